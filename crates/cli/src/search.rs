@@ -8,7 +8,7 @@ use std::io::{self, IsTerminal, Write};
 use std::time::{Duration, Instant};
 
 use lab::fuzz::{LINEARIZABILITY, PROGRESS};
-use lab::search::{Bounds, Counterexample, End, ModelChecker, Progress, Timeouts};
+use lab::search::{Bounds, Counterexample, Disks, End, ModelChecker, Progress, Timeouts};
 use lab::{Flaw, SystemEntry};
 use lexopt::{Parser, ValueExt};
 use sim::saved::{ClockMode, SavedRun, Setting};
@@ -39,6 +39,8 @@ its session, and one write):
   --crashes NUMBER       crashes of servers, with their power or without; they may begin again
   --drops NUMBER         messages that are lost
   --duplicates NUMBER    messages that arrive twice
+  --disks any|fast       a disk finishes at any time, or before anything but a crash of its server;
+                         with fast ones a search gets much deeper
   --ask WORDS            what a client is told, as in \"c1 put x 1 to leader\", or \"c1 create /a\" in
                          ZooKeeper; may be said again; - for nothing
   --max-states NUMBER    else 10000000, which takes some 300 MB
@@ -56,7 +58,7 @@ other moments and with other seeds. A run at whose end nothing new gets done, or
 what is not linearizable, is made short as a sweep does (docs/sweep.md).
 ";
 
-const OPTIONS: [&str; 12] = [
+const OPTIONS: [&str; 13] = [
     "from",
     "servers",
     "flaw",
@@ -66,6 +68,7 @@ const OPTIONS: [&str; 12] = [
     "crashes",
     "drops",
     "duplicates",
+    "disks",
     "ask",
     "max-states",
     "max-depth",
@@ -87,6 +90,7 @@ pub(crate) struct SearchWords {
     crashes: Option<u8>,
     drops: Option<u8>,
     duplicates: Option<u8>,
+    disks: Option<Disks>,
     asked: Option<Vec<String>>,
     states: Option<u64>,
     depth: Option<u32>,
@@ -115,6 +119,7 @@ impl SearchWords {
             "crashes" => self.crashes = Some(value.parse_with(read_count)?),
             "drops" => self.drops = Some(value.parse_with(read_count)?),
             "duplicates" => self.duplicates = Some(value.parse_with(read_count)?),
+            "disks" => self.disks = Some(value.parse_with(read_disks)?),
             "ask" => {
                 let asked = self.asked.get_or_insert_default();
                 asked.extend(Some(value.string()?).filter(|words| words != "-"));
@@ -154,6 +159,7 @@ impl SearchWords {
             drops: self.drops.unwrap_or(usual.drops),
             duplicates: self.duplicates.unwrap_or(usual.duplicates),
             timeouts: self.timeouts.unwrap_or(usual.timeouts),
+            disks: self.disks.unwrap_or(usual.disks),
             workload: self.asked.unwrap_or(usual.workload),
             promise: self.promise,
         };
@@ -202,6 +208,14 @@ fn read_setting(text: &str) -> Result<Setting, String> {
 
 fn read_count(text: &str) -> Result<u8, String> {
     text.parse().map_err(|_| "it is a whole number from 0 to 255".to_owned())
+}
+
+fn read_disks(text: &str) -> Result<Disks, String> {
+    match text.to_lowercase().as_str() {
+        "any" => Ok(Disks::Any),
+        "fast" => Ok(Disks::Fast),
+        _ => Err("disks are “any” or “fast”".to_owned()),
+    }
 }
 
 fn read_depth(text: &str) -> Result<u32, String> {

@@ -2,20 +2,14 @@
 //! smallest cluster and the fewest timeouts, crashes and duplicates that lead to a violation, if a
 //! search of reasonable size gets there.
 
-use protocol::{Log, NodeId};
-use raft::{Entry, Index, Message, Note, Term};
 use sim::saved::Setting;
-use sim::{Choice, DiskOf, Event, World};
+use sim::{Choice, World};
 use verify::search::{Bounds, ModelChecker, Searched, Usual};
 
 use crate::config::ClusterConfig;
 use crate::flaws::FLAWS;
 use crate::script;
-use crate::system::{Cluster, server};
-
-/// What properties read of a server: its term, whether it leads, its commit index, its log, and what
-/// is on its disk.
-type Shown = (Term, bool, Index, Log<Entry<kv::Request>>, DiskOf<Cluster>);
+use crate::system::Cluster;
 
 /// The model checker for this system.
 pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<Cluster>();
@@ -27,40 +21,6 @@ impl Searched for Cluster {
 
     fn timer_name(timer: kv::Timer) -> &'static str {
         lab::kit::timer_name(&script::TIMERS, timer)
-    }
-
-    type Shown = Shown;
-
-    fn shown(world: &World<Self>, node: NodeId) -> Option<Shown> {
-        let raft = server(world, node)?.raft();
-        let disk = world.host(node)?.disk.clone();
-        Some((raft.term(), raft.leads(), raft.commit(), raft.log().clone(), disk))
-    }
-
-    /// Only votes, answers and what is applied matter beside the state of a server.
-    fn is_silent(world: &World<Self>, events: &[Event<Self::Node>]) -> bool {
-        events.iter().all(|event| match event {
-            Event::Sent(id) => world.packet(*id).is_some_and(|packet| match &packet.message {
-                kv::Message::Raft(Message::VoteReply(reply)) => !reply.granted,
-                kv::Message::Raft(_) => true,
-                kv::Message::Request(_) | kv::Message::Read { .. } | kv::Message::Reply { .. } => {
-                    false
-                }
-            }),
-            Event::Note { node, note: kv::Note::Raft(Note::CountedVote { voter, .. }) } => {
-                voter != node
-            }
-            Event::Note { note: kv::Note::Raft(_), .. }
-            | Event::TimerSet { .. }
-            | Event::TimerCancelled { .. } => true,
-            Event::Note { .. }
-            | Event::Output { .. }
-            | Event::Lost { .. }
-            | Event::Wrote { .. }
-            | Event::Synced { .. }
-            | Event::Started(_)
-            | Event::Stopped(_) => false,
-        })
     }
 
     fn timer_names(_: &ClusterConfig) -> Vec<&'static str> {

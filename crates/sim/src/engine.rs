@@ -18,6 +18,7 @@ use crate::hooks::SystemHooks;
 use crate::host::{Host, StandIn, Syncing};
 use crate::hosts::Hosts;
 use crate::packet::{Packet, PacketId, PacketState, Packets};
+use crate::reads::ReadLog;
 use crate::refused::Refused;
 use crate::saved::Network;
 use crate::stream::Streams;
@@ -58,6 +59,7 @@ pub struct Engine<P: Process> {
     pub(crate) clogged: Vec<PacketId>,
     /// See [`Self::arrived`].
     pub(crate) arrived: Option<(PacketId, Micros)>,
+    pub(crate) reads: ReadLog,
 }
 
 /// Written by hand, so that `clone_from` reuses the memory of the old copy.
@@ -80,6 +82,7 @@ impl<P: Process> Clone for Engine<P> {
             streams: self.streams.clone(),
             clogged: self.clogged.clone(),
             arrived: self.arrived,
+            reads: ReadLog::default(),
         }
     }
 
@@ -88,7 +91,7 @@ impl<P: Process> Clone for Engine<P> {
         #[rustfmt::skip]
         let Self {
             hooks, has_streams, setup, now, nth, steps, digest, hosts, packets, sent, active_faults, calm, queue,
-            streams, clogged, arrived,
+            streams, clogged, arrived, reads: _,
         } = from;
         self.hooks.clone_from(hooks);
         if self.has_streams || *has_streams {
@@ -142,6 +145,7 @@ impl<P: Process> Engine<P> {
             streams: Streams::default(),
             clogged: Vec::new(),
             arrived: None,
+            reads: ReadLog::default(),
         }
     }
 
@@ -175,14 +179,24 @@ impl<P: Process> Engine<P> {
         &self.active_faults
     }
 
+    /// Whether every message can arrive, and the effect of a step depends on one machine alone: there
+    /// are no streams, lasting faults, pauses, or messages that are held or doomed.
+    pub fn has_local_steps(&self) -> bool {
+        let is_free = |it: &Packet<_>| it.state == PacketState::Flying && !it.will_be_lost;
+        self.calm
+            && !self.has_streams
+            && self.hosts.iter().all(|host| !host.paused)
+            && self.packets.iter().all(|(_, packet)| is_free(packet))
+    }
+
     /// All machines, by their numbers.
     pub fn hosts(&self) -> impl Iterator<Item = (NodeId, &Host<P>)> {
-        (0..).map(NodeId).zip(self.hosts.iter())
+        (0..).map(NodeId).zip(self.hosts.iter()).inspect(|(node, _)| self.reads.machine(*node))
     }
 
     /// The machine of this number.
     pub fn host(&self, node: NodeId) -> Option<&Host<P>> {
-        self.hosts.get(usize::from(node.0))
+        self.hosts.get(usize::from(node.0)).inspect(|_| self.reads.machine(node))
     }
 
     /// The process of this number, if it runs.
@@ -192,6 +206,7 @@ impl<P: Process> Engine<P> {
 
     /// The messages under way, by their names.
     pub fn packets(&self) -> impl Iterator<Item = (PacketId, &Packet<P::Message>)> {
+        self.reads.network();
         self.packets.iter()
     }
 

@@ -118,16 +118,8 @@ impl<S: System> World<S> {
     /// The fingerprint of everything but the messages under way. It has the order of those on
     /// streams.
     pub fn fingerprint_without_messages(&self) -> u64 {
-        self.fingerprint_with(None)
-    }
-
-    /// The same if one machine had another fingerprint.
-    pub fn fingerprint_with(&self, other: Option<(NodeId, u64)>) -> u64 {
         let mut all = FixedHasher::default();
-        for (node, host) in (0..).map(NodeId).zip(self.hosts.fingerprints(Self::machine)) {
-            let other = other.filter(|(it, _)| *it == node);
-            all.write_u64(other.map_or(host, |(_, other)| other));
-        }
+        self.hosts.fingerprints(Self::machine).for_each(|host| all.write_u64(host));
         if !self.calm {
             self.active_faults().hash(&mut all);
         }
@@ -135,13 +127,20 @@ impl<S: System> World<S> {
         all.finish()
     }
 
-    /// The fingerprint of one machine.
-    ///
-    /// # Panics
-    /// If there is no such node.
+    /// The fingerprint of one machine, with its number.
     pub fn fingerprint_of_machine(&self, node: NodeId) -> u64 {
-        let mut all = self.hosts.fingerprints(Self::machine);
-        all.nth(usize::from(node.0)).expect("every node has a machine")
+        of(&(node, self.hosts.fingerprints(Self::machine).nth(usize::from(node.0))))
+    }
+
+    /// The same with the counters that a fingerprint leaves out. While time stands still, machines of
+    /// one identity do exactly the same with the same input.
+    pub fn identity_of_machine(&self, node: NodeId) -> u64 {
+        let host = &self.hosts[usize::from(node.0)];
+        let mut all = FixedHasher::default();
+        (self.fingerprint_of_machine(node), &host.process).hash(&mut all);
+        (host.boots, host.last_write, host.synced).hash(&mut all);
+        host.timers.iter().for_each(|armed| armed.timer.hash(&mut all));
+        all.finish()
     }
 
     fn machine(host: &Host<S::Node>) -> u64 {
@@ -165,9 +164,9 @@ impl<S: System> World<S> {
         self.packets.fingerprints(Self::message).fold(0, u64::wrapping_add)
     }
 
-    /// The fingerprint of one message under way. None if a lasting fault may change its effect.
-    pub fn fingerprint_of_message(&self, id: PacketId) -> Option<u64> {
-        if self.calm { self.packets.fingerprint(id, Self::message) } else { None }
+    /// The fingerprint of one message, which must be under way.
+    pub fn fingerprint_of_message(&self, id: PacketId) -> u64 {
+        Self::message(id, &self.packets[id])
     }
 
     fn message(id: PacketId, packet: &Packet<MessageOf<S>>) -> u64 {

@@ -23,6 +23,7 @@ mod host;
 mod hosts;
 mod line;
 mod packet;
+mod reads;
 mod refused;
 pub mod saved;
 mod stream;
@@ -38,6 +39,7 @@ pub use fingerprint::FixedHasher;
 pub use history::{Checkpoints, Kind, Steps, Trace};
 pub use host::{Armed, Host, Machine, Syncing, Written};
 pub use packet::{Packet, PacketId, PacketState};
+pub use reads::Reads;
 pub use refused::Refused;
 pub use system::{
     Choice, CommandOf, DiskOf, Event, Link, Loss, MessageOf, NoteOf, OutputOf, Step, System,

@@ -205,34 +205,15 @@ impl<M> Packets<M> {
     /// The fingerprint of each message, computed by `of` if it is not known.
     pub(crate) fn fingerprints(
         &self,
-        of: impl Fn(PacketId, &Packet<M>) -> u64 + Copy,
+        of: impl Fn(PacketId, &Packet<M>) -> u64,
     ) -> impl Iterator<Item = u64> {
-        let one = move |(name, slot): &(u64, u32)| {
-            self.fingerprint_at(PacketId::unpacked(*name), *slot as usize, of)
-        };
-        self.names.iter().filter_map(one)
-    }
-
-    /// The same for one message.
-    pub(crate) fn fingerprint(
-        &self,
-        id: PacketId,
-        of: impl Fn(PacketId, &Packet<M>) -> u64,
-    ) -> Option<u64> {
-        self.fingerprint_at(id, self.slot(id)?, of)
-    }
-
-    fn fingerprint_at(
-        &self,
-        id: PacketId,
-        slot: usize,
-        of: impl Fn(PacketId, &Packet<M>) -> u64,
-    ) -> Option<u64> {
-        let known = &self.fingerprints[slot];
-        if known.get().is_none() {
-            known.set(self.slots[slot].as_ref().map(|packet| of(id, packet)));
-        }
-        known.get()
+        self.names.iter().filter_map(move |(name, slot)| {
+            let (packet, known) = (&self.slots[*slot as usize], &self.fingerprints[*slot as usize]);
+            if known.get().is_none() {
+                known.set(packet.as_ref().map(|packet| of(PacketId::unpacked(*name), packet)));
+            }
+            known.get()
+        })
     }
 }
 

@@ -36,7 +36,8 @@ pub trait Monitor<S: System> {
     }
     /// Hashes the part of its state that the world does not show. A search takes two paths to the
     /// same world for one only if this is equal too. State that is missing here could hide a
-    /// violation.
+    /// violation. It may leave out a copy of a node's state if it uses that only in steps of this
+    /// node: a search does not repeat a check whose step, memory and read machines it has seen.
     fn remember(&self, into: &mut dyn Hasher);
     /// A copy, for a checkpoint.
     fn copy(&self) -> Box<dyn Monitor<S>>;

@@ -20,30 +20,34 @@
 //! Left out: any other partial order reduction, symmetry reduction, liveness, and rules about elapsed time. While
 //! time stands still, every message from the leader is recent, so a lease never expires.
 
-use protocol::NodeId;
 use sim::saved::{SavedRun, Setting};
-use sim::{Choice, Event, TimerOf, World};
+use sim::{Choice, TimerOf, World};
 
 use crate::fuzz::Fuzzed;
 use crate::plan::Named;
 
 mod bounds;
 mod explore;
-mod forecast;
 mod moment;
 mod moves;
 mod mutate_seed;
+mod recall;
 mod roles;
 mod shortest;
 mod shrink;
+mod sketch;
+mod sketches;
 mod steps;
 mod tree;
 mod untimed;
 mod usual;
 mod visited;
 mod walk;
+mod way;
+mod worlds;
 
-pub use bounds::{BadBounds, Bounds, Timeouts};
+pub use bounds::{BadBounds, Bounds, Disks, Timeouts};
+pub use explore::begin_in_worlds;
 pub(crate) use roles::parts;
 pub use shrink::{Shrunk, shrink};
 pub use usual::Usual;
@@ -59,14 +63,6 @@ pub trait Searched: Fuzzed {
     fn timer_name(timer: TimerOf<Self>) -> &'static str;
     /// The names of all timers.
     fn timer_names(config: &Self::Config) -> Vec<&'static str>;
-    /// What properties read of one node.
-    type Shown: PartialEq;
-    /// What properties can read of this node, in its memory and on its disk. If a delivery leaves it as
-    /// it was, and [`Self::is_silent`], the search finds out its effect once, and not in every state.
-    /// None if any step of the node can matter, and in a system with streams, which a step can break.
-    fn shown(world: &World<Self>, node: NodeId) -> Option<Self::Shown>;
-    /// True if no property can depend on these events of a step.
-    fn is_silent(world: &World<Self>, events: &[Event<Self::Node>]) -> bool;
     /// The reason why a search with these settings says nothing, if it does: a rule depends on the
     /// clock, and the clock stands still.
     fn needs_clock(_: &Self::Config) -> Option<&'static str> {

@@ -33,10 +33,6 @@ trait Small: Clone + Debug + PartialEq + Eq + 'static {
     fn nodes(setting: u8) -> u8;
     fn boot(setting: u8, node: NodeId) -> Self::Node;
     fn monitor() -> Box<dyn Monitor<Of<Self>>>;
-    /// Whether the monitor never looks at this node.
-    fn is_hidden(_: NodeId) -> bool {
-        false
-    }
 }
 
 /// The system that runs a small protocol.
@@ -172,14 +168,6 @@ impl<P: Small> Searched for Of<P> {
     }
     fn timer_names(_: &u8) -> Vec<&'static str> {
         vec!["election"]
-    }
-    type Shown = ();
-
-    fn shown(_: &World<Self>, node: NodeId) -> Option<()> {
-        P::is_hidden(node).then_some(())
-    }
-    fn is_silent(_: &World<Self>, _: &[Event<Self::Node>]) -> bool {
-        true
     }
     fn usual((): (), _: Option<&str>) -> (Vec<Setting>, Bounds) {
         // Each server has one timer to expire, so this is no limit.

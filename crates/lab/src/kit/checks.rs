@@ -291,16 +291,6 @@ impl Searched for Cluster {
         timer.name
     }
 
-    type Shown = ();
-
-    fn shown(_: &World<Self>, _: NodeId) -> Option<()> {
-        None
-    }
-
-    fn is_silent(_: &World<Self>, _: &[Event<Node>]) -> bool {
-        false
-    }
-
     fn timer_names(config: &Config) -> Vec<&'static str> {
         config.which.timers().iter().map(|timer| timer.name).collect()
     }

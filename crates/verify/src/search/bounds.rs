@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-/// The bounds of a search. Messages may arrive, disks may finish writing and crashed servers may
-/// restart at any time, without a limit.
+/// The bounds of a search. Messages may arrive and crashed servers may restart at any time, without
+/// a limit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bounds {
     /// The most states.
@@ -18,11 +18,23 @@ pub struct Bounds {
     pub duplicates: u8,
     /// The most timers that expire.
     pub timeouts: Timeouts,
+    /// When disks finish writing.
+    pub disks: Disks,
     /// Commands for clients, in the words of a script. Each is given once, in this order, at any
     /// time.
     pub workload: Vec<String>,
     /// The only property to check; none for all of them.
     pub promise: Option<String>,
+}
+
+/// When disks finish writing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Disks {
+    /// At any time.
+    Any,
+    /// Before anything else happens, unless their server crashes first. There are far fewer states, but
+    /// none in which a server gets an input while it writes.
+    Fast,
 }
 
 /// How many timers may expire.
@@ -66,6 +78,7 @@ impl Default for Bounds {
             drops: 0,
             duplicates: 0,
             timeouts: Timeouts::Any(1),
+            disks: Disks::Any,
             workload: Vec::new(),
             promise: None,
         }

@@ -1,21 +1,21 @@
 //! A state of a search: the world, its monitors, and what is spent of the bounds.
 
 use std::hash::Hasher;
-use std::rc::Rc;
 
 use protocol::{Micros, NodeId};
 use sim::saved::{ClockMode, SavedRun};
-use sim::{Choice, Event, Fault, FixedHasher, Setup, Step, World};
+use sim::{Choice, Event, Fault, FixedHasher, Reads, Setup, Step, World};
 
+use super::Searched;
 use super::bounds::{BadBounds, Bounds, Timeouts};
-use super::{Searched, moves};
+use super::moves::{self, Move};
+use super::sketch::mix;
 use crate::monitor::Monitor;
 
 /// A state of a search.
 pub(super) struct Moment<S: Searched> {
     pub(super) world: World<S>,
-    /// Copies share them until a step concerns one.
-    pub(super) monitors: Rc<Vec<Box<dyn Monitor<S>>>>,
+    pub(super) monitors: Vec<Box<dyn Monitor<S>>>,
     pub(super) spent: Spent,
 }
 
@@ -27,6 +27,35 @@ pub(super) struct Spent {
     pub(super) duplicates: u8,
     pub(super) asked: u8,
     pub(super) expired: [u8; Timeouts::NAMES_MAX],
+}
+
+/// What is spent after one more event; none if the bounds do not allow it.
+impl Spent {
+    /// The limit is the result of [`Timeouts::place`].
+    pub(super) fn after_expiry(mut self, (place, most): (usize, u8)) -> Option<Self> {
+        self.expired[place] = one_more(self.expired[place], most)?;
+        Some(self)
+    }
+
+    pub(super) const fn after_command(self) -> Self {
+        Self { asked: self.asked + 1, ..self }
+    }
+
+    pub(super) fn after_crash(self, bounds: &Bounds) -> Option<Self> {
+        Some(Self { crashes: one_more(self.crashes, bounds.crashes)?, ..self })
+    }
+
+    pub(super) fn after_drop(self, bounds: &Bounds) -> Option<Self> {
+        Some(Self { drops: one_more(self.drops, bounds.drops)?, ..self })
+    }
+
+    pub(super) fn after_duplicate(self, bounds: &Bounds) -> Option<Self> {
+        Some(Self { duplicates: one_more(self.duplicates, bounds.duplicates)?, ..self })
+    }
+}
+
+fn one_more(count: u8, most: u8) -> Option<u8> {
+    (count < most).then(|| count + 1)
 }
 
 /// A violation.
@@ -74,7 +103,7 @@ impl<S: Searched> Moment<S> {
         let nodes = S::nodes(&config);
         let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
         let world = World::new(config, setup);
-        let mut begun = Self { world, monitors: Rc::new(monitors), spent: Spent::default() };
+        let mut begun = Self { world, monitors, spent: Spent::default() };
         let mut events = Vec::new();
         for node in (0..nodes).map(NodeId) {
             let broken = begun.make(&Choice::Start(node), &mut events);
@@ -117,16 +146,14 @@ impl<S: Searched> Moment<S> {
         Ok(())
     }
 
-    /// Makes a step that is possible, and that no property can depend on.
-    pub(super) fn make_hidden(
+    /// Makes a step within the bounds. Returns what the monitors have read, or the violation.
+    pub(super) fn take(
         &mut self,
-        choice: &Choice<S::Node>,
+        next: &Move<S>,
         events: &mut Vec<Event<S::Node>>,
-    ) {
-        events.clear();
-        let step = Step { at: self.world.now(), choice: choice.clone() };
-        let made = self.world.apply(&step, events).is_ok();
-        assert!(made, "only what can be done is chosen");
+    ) -> Result<Reads, Broken> {
+        self.spent = next.spent;
+        self.apply(Micros(0), &next.choice, events)
     }
 
     /// Makes a step that is possible. Returns the violation, if there is one.
@@ -145,33 +172,41 @@ impl<S: Searched> Moment<S> {
         choice: &Choice<S::Node>,
         events: &mut Vec<Event<S::Node>>,
     ) -> Option<Broken> {
+        self.apply(at, choice, events).err()
+    }
+
+    /// Makes a step, and lets every monitor check it. The error is the first violation.
+    fn apply(
+        &mut self,
+        at: Micros,
+        choice: &Choice<S::Node>,
+        events: &mut Vec<Event<S::Node>>,
+    ) -> Result<Reads, Broken> {
         events.clear();
         let step = Step { at: at.max(self.world.now()), choice: choice.clone() };
         let made = self.world.apply(&step, events).is_ok();
         assert!(made, "only what can be done is chosen");
-        self.watch(events)
+        let violations = self.monitors.iter_mut().filter_map(|monitor| {
+            let words = monitor.observe(&self.world, events)?;
+            Some(Broken { promise: monitor.property().name, words })
+        });
+        let (broken, reads) = self.world.reads_of(|| violations.reduce(|first, _| first));
+        broken.map_or(Ok(reads), Err)
     }
 
-    /// Lets every monitor check a step. Returns the first violation.
-    fn watch(&mut self, events: &[Event<S::Node>]) -> Option<Broken> {
-        let mut broken = None;
-        for monitor in Rc::make_mut(&mut self.monitors) {
-            if let Some(words) = monitor.observe(&self.world, events) {
-                let promise = monitor.property().name;
-                broken = broken.or(Some(Broken { promise, words }));
-            }
-        }
-        broken
+    /// The fingerprint of what the monitors remember.
+    pub(super) fn memory(&self) -> u64 {
+        let mut memory = FixedHasher::default();
+        self.monitors.iter().for_each(|monitor| monitor.remember(&mut memory));
+        memory.finish()
     }
 
     /// The parts of this state by which a search knows it.
     pub(super) fn parts(&self) -> Parts {
-        let mut memory = FixedHasher::default();
-        self.monitors.iter().for_each(|monitor| monitor.remember(&mut memory));
         Parts {
             machines: self.world.fingerprint_without_messages(),
             messages: self.world.fingerprint_of_messages(),
-            memory: memory.finish(),
+            memory: self.memory(),
             spent: self.spent,
         }
     }
@@ -193,11 +228,12 @@ impl Parts {
     pub(super) fn key(&self) -> u64 {
         let Self { machines, messages, memory, spent } = self;
         let Spent { crashes, drops, duplicates, asked, expired } = *spent;
-        let mut hasher = FixedHasher::default();
-        [*machines, *messages, *memory].into_iter().for_each(|part| hasher.write_u64(part));
-        hasher.write_u32(u32::from_le_bytes([crashes, drops, duplicates, asked]));
-        hasher.write_u64(u64::from_le_bytes(expired));
-        hasher.finish()
+        let faults = u32::from_le_bytes([crashes, drops, duplicates, asked]);
+        mix([*machines, *messages, *memory, faults.into(), u64::from_le_bytes(expired)])
+    }
+
+    pub(super) fn differs_in_messages_only(&self, other: &Self) -> bool {
+        Self { messages: other.messages, ..*self } == *other
     }
 }
 

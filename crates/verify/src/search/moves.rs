@@ -1,10 +1,10 @@
 //! Lists the steps that are possible in a state within the bounds, always in the same order.
 
-use protocol::NodeId;
+use protocol::{NodeId, Process};
 use sim::{Choice, Fault, Host, World};
 
 use super::Searched;
-use super::bounds::{BadBounds, Bounds};
+use super::bounds::{BadBounds, Bounds, Disks};
 use super::moment::{Moment, Spent};
 use crate::plan::ActionError;
 
@@ -26,29 +26,38 @@ pub(super) fn all<S: Searched>(moment: &Moment<S>, bounds: &Bounds) -> Vec<Move<
         }
     }
     if let Some(choice) = asked(world, *spent, bounds) {
-        moves.push(Move { choice, spent: Spent { asked: spent.asked + 1, ..*spent } });
+        moves.push(Move { choice, spent: spent.after_command() });
     }
     machines(moment, bounds, &mut moves);
     messages(moment, bounds, &mut moves);
+    if bounds.disks == Disks::Fast
+        && let Some((writer, _)) = world.hosts().find(|(_, it)| it.syncing.is_some() && !it.paused)
+    {
+        moves.retain(|it| ends_write(&it.choice, writer));
+    }
     moves
 }
 
+/// Whether the disk of this node finishes, or the node stops before that.
+fn ends_write<P: Process>(choice: &Choice<P>, writer: NodeId) -> bool {
+    if let Choice::Fault(fault) = choice {
+        return matches!(**fault, Fault::Crash(node) | Fault::PowerLoss(node) if node == writer);
+    }
+    matches!(choice, Choice::Sync(node) if *node == writer)
+}
+
 /// What is spent of the bounds after this choice; none if they do not allow it.
-fn counted<S: Searched>(
-    choice: &Choice<S::Node>,
-    mut spent: Spent,
-    bounds: &Bounds,
-) -> Option<Spent> {
+fn counted<S: Searched>(choice: &Choice<S::Node>, spent: Spent, bounds: &Bounds) -> Option<Spent> {
     let Choice::Expire(_, timer) = choice else { return Some(spent) };
-    let (place, most) = bounds.timeouts.place(S::timer_name(*timer))?;
-    let expired = &mut spent.expired[place];
-    let may = *expired < most;
-    *expired += u8::from(may);
-    may.then_some(spent)
+    spent.after_expiry(bounds.timeouts.place(S::timer_name(*timer))?)
 }
 
 /// The next client command of the workload, if it is possible now.
-fn asked<S: Searched>(world: &World<S>, spent: Spent, bounds: &Bounds) -> Option<Choice<S::Node>> {
+pub(super) fn asked<S: Searched>(
+    world: &World<S>,
+    spent: Spent,
+    bounds: &Bounds,
+) -> Option<Choice<S::Node>> {
     let words = bounds.workload.get(usize::from(spent.asked))?;
     let choice = S::choice(world, words).ok()?;
     world.check(&choice).is_ok().then_some(choice)
@@ -65,8 +74,7 @@ fn machines<S: Searched>(moment: &Moment<S>, bounds: &Bounds, moves: &mut Vec<Mo
         if host.can_restart() {
             moves.push(Move { choice: fault(Fault::Restart(node)), spent: *spent });
         }
-        if host.is_up() && spent.crashes < bounds.crashes {
-            let spent = Spent { crashes: spent.crashes + 1, ..*spent };
+        if let Some(spent) = spent.after_crash(bounds).filter(|_| host.is_up()) {
             moves.push(Move { choice: fault(Fault::Crash(node)), spent });
             if !is_durable(host) {
                 moves.push(Move { choice: fault(Fault::PowerLoss(node)), spent });
@@ -75,7 +83,7 @@ fn machines<S: Searched>(moment: &Moment<S>, bounds: &Bounds, moves: &mut Vec<Mo
     }
 }
 
-fn is_durable<P: protocol::Process>(host: &Host<P>) -> bool {
+fn is_durable<P: Process>(host: &Host<P>) -> bool {
     host.written.is_empty()
 }
 
@@ -88,15 +96,13 @@ fn messages<S: Searched>(moment: &Moment<S>, bounds: &Bounds, moves: &mut Vec<Mo
             moves.push(Move { choice, spent });
         }
     };
-    if bounds.drops <= spent.drops && bounds.duplicates <= spent.duplicates {
-        return;
-    }
+    let (dropped, doubled) = (spent.after_drop(bounds), spent.after_duplicate(bounds));
     for (id, _) in world.packets() {
-        if spent.drops < bounds.drops {
-            fault(Fault::Drop(id), Spent { drops: spent.drops + 1, ..*spent });
+        if let Some(spent) = dropped {
+            fault(Fault::Drop(id), spent);
         }
-        if spent.duplicates < bounds.duplicates {
-            fault(Fault::Duplicate(id), Spent { duplicates: spent.duplicates + 1, ..*spent });
+        if let Some(spent) = doubled {
+            fault(Fault::Duplicate(id), spent);
         }
     }
 }

@@ -22,6 +22,12 @@ impl StateId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Nth(pub(super) u16);
 
+impl Nth {
+    pub(super) const fn place(self) -> usize {
+        self.0 as usize
+    }
+}
+
 /// The parent and the choice of each state.
 ///
 /// Invariant: a parent has a lower number than its children, and the states of a layer are in the
@@ -54,6 +60,15 @@ impl Tree {
 
     pub(super) fn parent(&self, id: StateId) -> StateId {
         self.parents[id.place()]
+    }
+
+    /// The choices that lead from the start to this state.
+    pub(super) fn steps_to(&self, id: StateId) -> Vec<Nth> {
+        let back = std::iter::successors(Some(id), |id| Some(self.parent(*id)));
+        let back = back.take_while(|id| *id != StateId::START);
+        let mut steps: Vec<Nth> = back.map(|id| self.choice(id)).collect();
+        steps.reverse();
+        steps
     }
 
     pub(super) fn choice(&self, id: StateId) -> Nth {

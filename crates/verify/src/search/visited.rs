@@ -29,11 +29,6 @@ impl VisitedSet {
         is_new
     }
 
-    /// Whether a key is there.
-    pub(super) fn contains(&self, key: u64) -> bool {
-        self.places[self.place(key.max(1))] != 0
-    }
-
     /// The place of the key, or the free place for it.
     fn place(&self, key: u64) -> usize {
         let mask = self.places.len() - 1;
@@ -68,7 +63,6 @@ mod tests {
         for _ in 0..50_000 {
             // Many keys share their low bits, so that they collide in the table.
             let key = dice.below(20_000) << 40 | dice.below(3);
-            assert_eq!(seen.contains(key), tree.contains(&key.max(1)), "{key:x}");
             assert_eq!(seen.insert(key), tree.insert(key.max(1)), "{key:x}");
         }
         assert_eq!(seen.taken, tree.len());

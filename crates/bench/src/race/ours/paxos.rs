@@ -31,9 +31,6 @@ impl Small for Paxos {
     fn monitor() -> Box<dyn Monitor<Of<Self>>> {
         Box::new(Linearizable::default())
     }
-    fn is_hidden(node: NodeId) -> bool {
-        node.0 < SERVERS
-    }
 }
 
 /// A server, or a client that writes and then reads.

@@ -1,0 +1,53 @@
+//! Finds out which parts of a world a function reads. Its result is then the same in every world that
+//! agrees in these parts, so a model check need not call it again there.
+
+use std::cell::Cell;
+use std::fmt;
+
+use protocol::{NodeId, NodeSet, Process};
+
+use crate::engine::Engine;
+
+/// The parts of a world that were read.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Reads {
+    /// The machines, with their processes and disks.
+    pub machines: NodeSet,
+    /// Whether the messages under way were listed. One that is looked up by its name does not count.
+    pub network: bool,
+}
+
+/// The reads so far, while somebody asks for them. They are no part of the state, so they are left
+/// out of `Debug`.
+#[derive(Default)]
+pub(crate) struct ReadLog(Cell<Option<Reads>>);
+
+impl ReadLog {
+    #[inline]
+    pub(crate) fn machine(&self, node: NodeId) {
+        if let Some(mut reads) = self.0.get() {
+            reads.machines.insert(node);
+            self.0.set(Some(reads));
+        }
+    }
+
+    pub(crate) fn network(&self) {
+        self.0.set(self.0.get().map(|reads| Reads { network: true, ..reads }));
+    }
+}
+
+impl fmt::Debug for ReadLog {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("_")
+    }
+}
+
+impl<P: Process> Engine<P> {
+    /// The result of a function, and what it has read through [`Self::host`], [`Self::hosts`],
+    /// [`Self::process`] and [`Self::packets`].
+    pub fn reads_of<T>(&self, function: impl FnOnce() -> T) -> (T, Reads) {
+        self.reads.0.set(Some(Reads::default()));
+        let result = function();
+        (result, self.reads.0.take().expect("these calls are not nested"))
+    }
+}

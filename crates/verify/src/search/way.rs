@@ -1,0 +1,57 @@
+//! The states along one path from the start.
+//!
+//! Neighbours in a layer share most of their path, since a layer is in the order of its parents. So
+//! the next state is rebuilt from the last one that both paths share.
+
+use super::tree::{StateId, Tree};
+
+/// Invariant: the first state is the start, and the numbers rise. The places from `len` on hold
+/// states that are no longer needed, whose memory is used again.
+pub(super) struct Way<T> {
+    states: Vec<(StateId, T)>,
+    len: usize,
+    missing: Vec<StateId>,
+}
+
+impl<T: Clone> Way<T> {
+    pub(super) fn new(start: T) -> Self {
+        Self { states: vec![(StateId::START, start)], len: 1, missing: Vec::new() }
+    }
+
+    pub(super) fn start(&self) -> &T {
+        &self.states[0].1
+    }
+
+    /// The state that it has gone to, with its number.
+    pub(super) fn end(&self) -> &(StateId, T) {
+        &self.states[self.len - 1]
+    }
+
+    /// Goes to a state. `rebuild` gets the number of each missing state, its parent, and the place
+    /// for it.
+    pub(super) fn go_to(
+        &mut self,
+        tree: &Tree,
+        id: StateId,
+        mut rebuild: impl FnMut(StateId, &T, &mut T),
+    ) {
+        let mut shared = id;
+        while self.end().0 != shared {
+            if shared < self.end().0 {
+                self.len -= 1;
+            } else {
+                self.missing.push(shared);
+                shared = tree.parent(shared);
+            }
+        }
+        while let Some(id) = self.missing.pop() {
+            if self.len == self.states.len() {
+                self.states.push(self.end().clone());
+            }
+            let (before, after) = self.states.split_at_mut(self.len);
+            after[0].0 = id;
+            rebuild(id, &before[self.len - 1].1, &mut after[0].1);
+            self.len += 1;
+        }
+    }
+}
