@@ -34,6 +34,7 @@ const commands = {
     }
     return [...seeks, ...backs];
   },
+  search: () => timed(() => engine.search_paxos()),
   digests: () => [engine.digests()],
 };
 

@@ -10,6 +10,8 @@
 //! requests a second by itself. The program `synod-bench` measures them natively, and in
 //! WebAssembly with Node.
 //!
+//! [`race`] has the models for the benchmark of searches.
+//!
 //! Left out: the page. Its frames and its loading are measured in a browser.
 
 mod bare;
@@ -17,6 +19,7 @@ mod digests;
 mod hour;
 #[cfg(target_family = "wasm")]
 pub mod node;
+pub mod race;
 mod shipped;
 
 pub use bare::{Bare, Work};

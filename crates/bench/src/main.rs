@@ -14,14 +14,14 @@ mod clock;
 mod histories;
 mod long_run;
 mod module;
-mod race;
 mod rival;
 mod rows;
+mod side;
 mod statistics;
 
 use std::process::ExitCode;
 
-use race::Side;
+use side::Side;
 
 /// How much to measure.
 #[derive(Clone, Copy, Debug)]

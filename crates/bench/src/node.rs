@@ -20,6 +20,12 @@ pub fn play_bare(seed: u32, seconds: u32) -> String {
     bare.digest()
 }
 
+/// Searches the Paxos with three clients and returns the number of its states.
+#[wasm_bindgen]
+pub fn search_paxos() -> u64 {
+    crate::race::search_ours(crate::race::PAXOS).states
+}
+
 /// A long run for seeks.
 #[wasm_bindgen]
 pub struct LongRun(Hour);

@@ -1,6 +1,7 @@
 //! The rows of the table, and how each is measured.
 
 use protocol::Micros;
+use synod_bench::race::{self, Scope};
 use synod_bench::{Bare, Hour, Shipped, Work};
 
 use crate::Extent;
@@ -8,8 +9,8 @@ use crate::clock::{process_seconds, processor_seconds};
 use crate::histories::{self, CALLS, COUNT, Judged, KEYS};
 use crate::long_run::{LongRun, PASSES};
 use crate::module::{Module, number, write_digests};
-use crate::race::{self, Scope, Side};
 use crate::rival::Rival;
+use crate::side::Side;
 use crate::statistics::{exponent, median, quantile};
 
 /// All measurements are of runs with this seed.
@@ -33,6 +34,7 @@ pub(crate) fn print_all(extent: Extent) -> Result<Vec<String>, String> {
     with_length(&long, &mut table);
     histories(extent, &mut table);
     searches(extent, &mut table);
+    search_in_wasm(extent, &mut module, &mut table)?;
     same_digests(&mut module, &mut table)?;
     Ok(table.missed)
 }
@@ -304,6 +306,23 @@ fn race(
     let [ours, theirs] = rates;
     let what = format!("search of {model} beside the `stateright` crate, one thread, native");
     table.compare(&what, budget, least, "states per s of processor", [&ours, &theirs]);
+}
+
+fn search_in_wasm(extent: Extent, module: &mut Module, table: &mut Table) -> Outcome {
+    let (mut ours, mut theirs) = (Vec::new(), Vec::new());
+    for _ in 0..extent.rounds {
+        let mut states = 0;
+        let seconds = process_seconds(|| states = Side::Theirs.search(race::PAXOS).states);
+        let answer = module.ask("search")?;
+        if answer.get(1) != Some(&states.to_string()) {
+            return Err(format!("The search in Wasm does not find {states} states: {answer:?}"));
+        }
+        ours.push(float(states) / (number(&answer, 0)? / 1e6));
+        theirs.push(float(states) / seconds);
+    }
+    let what = "search of Paxos with 3 clients, Wasm, beside the native `stateright` crate";
+    table.compare(what, "1x, aim 4x", 1.0, "states per s of processor", [&ours, &theirs]);
+    Ok(())
 }
 
 fn same_digests(module: &mut Module, table: &mut Table) -> Outcome {

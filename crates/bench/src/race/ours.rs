@@ -176,7 +176,8 @@ impl<P: Small> Searched for Of<P> {
     }
 }
 
-pub(super) fn search(scope: Scope) -> super::Searched {
+/// Searches with this engine.
+pub fn search(scope: Scope) -> super::Searched {
     let (checker, setting) = match scope.protocol {
         Protocol::Raft { candidates } => (ModelChecker::of::<Of<raft::Raft>>(), candidates),
         Protocol::Paxos { clients } => (ModelChecker::of::<Of<paxos::Paxos>>(), clients),

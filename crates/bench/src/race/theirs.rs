@@ -12,7 +12,8 @@ use stateright::{Checker, CheckerBuilder, Model};
 
 use super::{Protocol, Scope, Searched};
 
-pub(super) fn search(scope: Scope) -> Searched {
+/// Searches with `stateright`.
+pub fn search(scope: Scope) -> Searched {
     match scope.protocol {
         Protocol::Raft { candidates } => run(raft::model(candidates).checker(), scope),
         Protocol::Paxos { clients } => run(paxos::model(clients).checker(), scope),
