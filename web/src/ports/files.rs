@@ -83,8 +83,10 @@ pub(crate) struct Opening {
 }
 
 impl Opening {
+    const UNREAD: &str = "The browser could not read this file";
+
     /// Starts to read the file chosen in the field of this id. `done` receives its text or an error
-    /// message. None if no file is chosen or it is too large.
+    /// message. None if no file is chosen, or it cannot be read.
     pub(crate) fn start(field_id: &str, done: Callback<Result<String, String>>) -> Option<Self> {
         let field: HtmlInputElement = page().get_element_by_id(field_id)?.dyn_into().ok()?;
         let file: File = field.files()?.get(0)?;
@@ -93,8 +95,11 @@ impl Opening {
             done.emit(Err("This file is too large to be a saved run".to_owned()));
             return None;
         }
-        let reader = FileReader::new().ok()?;
-        reader.read_as_array_buffer(&file).ok()?;
+        let begun = FileReader::new().and_then(|it| it.read_as_array_buffer(&file).map(|()| it));
+        let Ok(reader) = begun else {
+            done.emit(Err(Self::UNREAD.to_owned()));
+            return None;
+        };
         let (finished, failed) = (done.clone(), done);
         let source = reader.clone();
         let loaded = Listener::on(&reader, "load", move |_| {
@@ -102,7 +107,7 @@ impl Opening {
             finished.emit(text::decode(bytes.unwrap_or_default()).map_err(|why| why.to_string()));
         });
         let broken = Listener::on(&reader, "error", move |_| {
-            failed.emit(Err("The browser could not read this file".to_owned()));
+            failed.emit(Err(Self::UNREAD.to_owned()));
         });
         Some(Self { _listeners: vec![loaded, broken] })
     }
