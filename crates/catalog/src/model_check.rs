@@ -6,8 +6,8 @@
 //!
 //! Left out: the run as a story with captions. The page that opens it does that.
 
-use lab::search::{End, Progress, Searching};
-use sim::saved::Setting;
+use lab::search::{Bounds, Disks, End, ModelChecker, Progress, Searching, Timeouts};
+use sim::saved::{SavedRun, Setting};
 
 /// A search in progress.
 #[expect(missing_debug_implementations, reason = "what searches is behind a trait")]
@@ -19,7 +19,13 @@ impl ModelCheck {
     /// empty part stands for the default of that flaw, an empty property for all properties. The
     /// error is in the page's words.
     pub fn new(request: &str) -> Result<Self, String> {
-        begin(request).map(Self)
+        let (checker, run, bounds) = read(request)?;
+        (checker.begin)(&run, &bounds).map(Self).map_err(|bad| bad.to_string())
+    }
+
+    /// The bounds of the search for this request, in sentences.
+    pub fn bounds(request: &str) -> Result<String, String> {
+        read(request).map(|(_, _, bounds)| sentences(&bounds))
     }
 
     /// Visits about this many more states and returns the progress, with tabs between the parts:
@@ -33,7 +39,7 @@ impl ModelCheck {
     }
 }
 
-fn begin(request: &str) -> Result<Box<dyn Searching>, String> {
+fn read(request: &str) -> Result<(ModelChecker, SavedRun, Bounds), String> {
     let mut parts = request.split('\t');
     let mut part = || parts.next().unwrap_or_default();
     let (system, flaw, promise) = (part(), part(), part());
@@ -51,7 +57,35 @@ fn begin(request: &str) -> Result<Box<dyn Searching>, String> {
     bounds.crashes = number(crashes, bounds.crashes)?;
     bounds.drops = number(drops, bounds.drops)?;
     bounds.states = number(states, bounds.states)?;
-    (checker.begin)(&run, &bounds).map_err(|bad| bad.to_string())
+    Ok((checker, run, bounds))
+}
+
+fn sentences(bounds: &Bounds) -> String {
+    let mut counted = match &bounds.timeouts {
+        Timeouts::Any(most) => vec![(*most, "timeout".to_owned(), "s")],
+        Timeouts::Each(all) => {
+            all.iter().map(|(timer, most)| (*most, format!("{timer} timeout"), "s")).collect()
+        }
+    };
+    counted.extend([
+        (bounds.crashes, "crash".to_owned(), "es"),
+        (bounds.drops, "lost message".to_owned(), "s"),
+        (bounds.duplicates, "duplicate".to_owned(), "s"),
+    ]);
+    let allowed = counted.into_iter().filter(|(most, ..)| 0 < *most).map(|(most, what, plural)| {
+        format!("{most} {what}{}", if most == 1 { "" } else { plural })
+    });
+    let mut all = vec![match &*allowed.collect::<Vec<_>>().join(", ") {
+        "" => "Bounds: no timeouts and no faults.".to_owned(),
+        allowed => format!("Bounds: at most {allowed}."),
+    }];
+    if bounds.disks == Disks::Fast {
+        all.push("Disks are faster than messages.".to_owned());
+    }
+    if !bounds.workload.is_empty() {
+        all.push(format!("Commands: “{}”.", bounds.workload.join("”, “")));
+    }
+    all.join(" ")
 }
 
 fn number<N: std::str::FromStr>(text: &str, usual: N) -> Result<N, String> {
@@ -115,6 +149,16 @@ mod tests {
     fn an_honest_search_says_whether_it_saw_all_within_its_bounds() {
         assert!(last("raft\t\t\t\t\t\t2000").contains("\tbounded"));
         assert_eq!(last("raft").split('\t').nth(4), Some("complete"));
+    }
+
+    #[test]
+    fn the_bounds_are_told_as_they_are_searched() {
+        assert_eq!(
+            ModelCheck::bounds("raft\t\t\t\t2").unwrap(),
+            "Bounds: at most 1 election timeout, 2 crashes. Commands: “c1 put x 1 to leader”."
+        );
+        let paxos = ModelCheck::bounds("paxos").unwrap();
+        assert!(paxos.starts_with("Bounds: no timeouts and no faults. Disks are fast"), "{paxos}");
     }
 
     #[test]

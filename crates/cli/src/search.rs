@@ -32,7 +32,7 @@ Exit status: 0 where nothing was found, 1 where a promise was broken, 2 where th
                          no promise; it gives the settings, and nothing that it does counts below
 
 Bounds; what is usual is one election and one entry without faults (of ZooKeeper: one election with
-its session, and one write):
+its session, and one write; of Paxos: three ballots). The result names them:
 
   --timeouts LIST        how many timers expire: election=2,heartbeat=1 for these and no others, or a
                          number for any
@@ -43,7 +43,7 @@ its session, and one write):
                          with fast ones a search gets much deeper
   --ask WORDS            what a client is told, as in \"c1 put x 1 to leader\", or \"c1 create /a\" in
                          ZooKeeper; may be said again; - for nothing
-  --max-states NUMBER    else 10000000, which takes some 300 MB
+  --max-states NUMBER    mostly 10000000, which takes some 350 MB
   --max-depth NUMBER     no more steps than this away from the start
 ";
 
@@ -243,9 +243,6 @@ fn read_timeouts(text: &str) -> Result<Timeouts, String> {
 
 /// Number of states explored between two looks at the clock.
 const SLICE: u64 = 20_000;
-/// Remark after a search that found nothing, for a flaw that searches hardly reach.
-const NOT_SEARCHED: &str = "A search hardly comes to where this rule matters. A sweep finds a run that breaks \
-     a promise: docs/flaws.md has its link.";
 /// Shortest time between two progress messages.
 const SILENCE: Duration = Duration::from_secs(2);
 
@@ -269,11 +266,19 @@ pub(crate) fn search(wish: &Wish, out: &mut dyn Write) -> Result<bool, Failure> 
     match search.found() {
         None => {
             writeln!(out, "{}: {}", entry.title, nothing(&progress))?;
-            if flaw.is_some_and(|flaw| !flaw.searched) {
-                writeln!(out, "{NOT_SEARCHED}")?;
+            if let Some(flaw) = flaw.filter(|flaw| !flaw.searched) {
+                writeln!(
+                    out,
+                    "A search hardly comes to where this rule matters. A sweep finds a run that \
+                     breaks a promise: synod sweep {} --flaw {}",
+                    entry.name, flaw.name
+                )?;
             }
         }
         Some(found) => say_found(entry, *flaw, found, out)?,
+    }
+    if !run.script.is_empty() {
+        writeln!(out, "The script of this run is not played: only its settings count.")?;
     }
     writeln!(out, "Bounds: {}.", said_bounds(run, bounds))?;
     let Progress { states, steps, depth, .. } = progress;
@@ -316,6 +321,7 @@ fn said_bounds(run: &SavedRun, bounds: &Bounds) -> String {
     }
     let Bounds { crashes, drops, duplicates, workload, .. } = bounds;
     parts.push(format!("{crashes} crashes, {drops} drops, {duplicates} duplicates"));
+    parts.extend((bounds.disks == Disks::Fast).then(|| "fast disks".to_owned()));
     parts.extend(workload.iter().map(|words| format!("“{words}”")));
     parts.extend(bounds.promise.iter().map(|promise| format!("only {promise}")));
     parts.join(", ")

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use lab::fuzz::{Expected, StallCause};
 use lab::kit::{Checked, Cluster, Search};
+use lab::search::Disks;
 use multipaxos::{Config, Message, Node, Output, Role, Value};
 use protocol::{Micros, NodeId, NodeSet, Span, majority};
 use sim::World;
@@ -16,12 +17,13 @@ use crate::system::{MultiPaxos, disk, nodes, server};
 
 /// Two servers begin a ballot, and each has a client that writes.
 const TWO: Search = Search {
-    flaw: "",
     settings: &[("clients", "2"), ("think", "off")],
-    timeouts: &[],
-    crashes: 0,
     workload: &["s1 prepare", "c1 put x 1 to s1", "s2 prepare", "c2 put x 2 to s2"],
+    ..Search::PLAIN
 };
+
+/// The same for violations that are some twenty steps away.
+const DEEP: Search = Search { disks: Disks::Fast, ..TWO };
 
 impl Checked for MultiPaxos {
     const NAME: &'static str = "multipaxos";
@@ -68,8 +70,44 @@ impl Checked for MultiPaxos {
     const CAMPAIGN: &'static str = "prepare";
     const REQUESTS: &'static [&'static str] =
         &["put x 1", "get x", "append x 2", "cas x 1 2", "delete x"];
-    const SEARCHES: &'static [Search] =
-        &[TWO, Search { flaw: "acceptor-forgets", crashes: 1, ..TWO }];
+    const SEARCHES: &'static [Search] = &[
+        TWO,
+        Search { flaw: "acceptor-forgets", crashes: 1, ..TWO },
+        Search { flaw: "reports-ignored", ..DEEP },
+        Search {
+            flaw: "lowest-report",
+            workload: &[
+                "s1 prepare",
+                "c1 put x 1 to s1",
+                "s2 prepare",
+                "c2 put x 2 to s2",
+                "s2 prepare",
+            ],
+            ..DEEP
+        },
+        Search {
+            flaw: "checkpoint-ignored",
+            settings: &[("clients", "2"), ("think", "off"), ("checkpoint", "1")],
+            ..DEEP
+        },
+        Search {
+            flaw: "repeats-executed",
+            duplicates: 1,
+            workload: &["s1 prepare", "c1 append x a to s1"],
+            ..DEEP
+        },
+        Search {
+            flaw: "lease-broken",
+            settings: &[("clients", "2"), ("think", "off"), ("reads", "lease")],
+            workload: &["s1 prepare", "s2 prepare", "c2 put x 2 to s2", "c1 get x to s1"],
+            ..DEEP
+        },
+        Search {
+            flaw: "members-at-once",
+            workload: &["s1 prepare", "s1 members s1", "s2 prepare", "c2 put x 2 to s2"],
+            ..DEEP
+        },
+    ];
 
     fn patience(config: &Rc<Config>) -> Span {
         config.election

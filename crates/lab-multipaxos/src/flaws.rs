@@ -12,8 +12,7 @@ const FLAW: Flaw = Flaw {
     source: "",
     breaks: &[],
     needs: &[],
-    // Most take too many steps for a search; a fuzz run finds them.
-    searched: false,
+    searched: true,
 };
 
 /// All flaws, in the order of the menu.
@@ -25,7 +24,6 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "The earlier leader still gets values chosen for slots that the new one fills too.",
         source: "Paxos Made Simple 2.2",
         breaks: &["Kept promises", "Safe proposals", "Agreement"],
-        searched: true,
         ..FLAW
     },
     Flaw {
@@ -53,7 +51,6 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "After a restart it reports nothing, though it helped to choose a value.",
         source: "Paxos Made Simple 2.5",
         breaks: &["Kept promises", "Safe proposals", "Agreement"],
-        searched: true,
         ..FLAW
     },
     Flaw {
@@ -63,7 +60,6 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "Two leaders propose different values for one slot in one ballot.",
         source: "Paxos Made Simple 2.5",
         breaks: &["One value per ballot", "Agreement"],
-        searched: true,
         ..FLAW
     },
     Flaw {

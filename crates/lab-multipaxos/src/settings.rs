@@ -45,6 +45,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Checkpoints",
         Values::Choice(&[
             ("off", "None"),
+            ("1", "After every slot"),
             ("5", "Every 5 slots"),
             ("20", "Every 20 slots"),
             ("100", "Every 100 slots"),

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use lab::fuzz::StallCause;
 use lab::kit::{Checked, Search};
+use lab::search::Disks;
 use paxos::{Config, Node, Phase, Proposer};
 use protocol::{Micros, Span};
 
@@ -11,11 +12,18 @@ use crate::system::Paxos;
 
 /// Two clients want two values, through two proposers.
 const TWO: Search = Search {
-    flaw: "",
     settings: &[("clients", "2"), ("think", "off"), ("learning", "asking")],
-    timeouts: &[],
-    crashes: 0,
     workload: &["c1 propose x to s1", "c2 propose y to s2"],
+    ..Search::PLAIN
+};
+
+/// A third ballot is the first that can hear of two values, so two do not test the rule for choosing
+/// among them. The states are enough to complete it.
+const THREE: Search = Search {
+    disks: Disks::Fast,
+    workload: &["c1 propose x to s1", "c2 propose y to s2", "s2 prepare"],
+    states: 13_000_000,
+    ..TWO
 };
 
 impl Checked for Paxos {
@@ -53,7 +61,8 @@ impl Checked for Paxos {
     const CAMPAIGN: &'static str = "prepare";
     const REQUESTS: &'static [&'static str] = &["propose x", "propose y", "propose z"];
     const SEARCHES: &'static [Search] = &[
-        TWO,
+        THREE,
+        Search { flaw: "lowest-report", ..THREE },
         Search { flaw: "prepare-not-promised", ..TWO },
         Search { flaw: "reports-ignored", ..TWO },
         Search { flaw: "acceptor-forgets", crashes: 1, ..TWO },

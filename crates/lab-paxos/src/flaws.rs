@@ -42,8 +42,6 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "The oldest value may be one that was never chosen, and the newest one is: two values.",
         source: "Paxos Made Simple 2.2, P2c",
         breaks: &["Safe proposals", "Agreement"],
-        // It takes three ballots: too many steps for a search.
-        searched: false,
         ..FLAW
     },
     Flaw {

@@ -16,11 +16,10 @@ use crate::system::{Node, Pbft, nodes};
 
 /// Two clients, and a primary that tells two stories.
 const STORIES: Search = Search {
-    flaw: "",
     settings: &[("clients", "2"), ("think", "off")],
     timeouts: &[("lie", 1)],
-    crashes: 0,
     workload: &["s1 lie two-stories", "c1 put x 1", "c2 put x 2"],
+    ..Search::PLAIN
 };
 
 /// The replicas that may lie in a fuzz run. They stay the same, because what a replica told stays told.

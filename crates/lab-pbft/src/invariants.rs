@@ -2,11 +2,9 @@
 //!
 //! A replica that has lied once stays out, because what it told before stays told.
 
-use lab::kit::{Cluster, Invariant, invariant};
-use sim::World;
+use lab::kit::{Invariant, invariant};
 
 use crate::past::{Past, Rule};
-use crate::system::{nodes, replicas};
 
 /// All invariants, in the order of the page.
 pub(crate) const ALL: &[Invariant<Past>] = &[
@@ -70,8 +68,8 @@ pub(crate) const ALL: &[Invariant<Past>] = &[
         "No replica votes for two requests under one number in one view",
         "OSDI 1999, 4.2",
     ),
-    invariant(
-        bounded_logs,
+    rule(
+        || Past::of(Rule::Logs),
         "Bounded logs",
         "No log has more numbers than fit between the watermarks",
         "OSDI 1999, 4.2, 4.3",
@@ -86,12 +84,4 @@ const fn rule(
     source: &'static str,
 ) -> Invariant<Past> {
     invariant(|_, past: &Past| past.violation.clone(), name, words, source).with(begin)
-}
-
-fn bounded_logs(world: &World<Cluster>, past: &Past) -> Option<String> {
-    let window = nodes(world.config()).window;
-    let mut honest = replicas(world).filter(|(node, _)| !past.liars.contains(*node));
-    let (node, replica) = honest.find(|(_, replica)| window < replica.log_size())?;
-    let (name, size) = (world.name(node), replica.log_size());
-    Some(format!("The log of {name} has {size} numbers, and {window} fit between its watermarks"))
 }

@@ -7,17 +7,16 @@ use lab::kit::{Cluster, Memory, Node, Roster};
 use pbft::{Digest, Number, Prepare, Proposal, Signed, Timestamp};
 use protocol::{NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
-use sim::{Event, World};
+use sim::{Event, World, touched};
 
 use crate::service::{Operation, Result, answer};
-use crate::system::{Message, Note, Output};
+use crate::system::{Message, Note, Output, nodes, replica};
 
 /// What can go wrong in the past of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Rule {
-    /// Nothing: the world shows it.
     #[default]
-    None,
+    Logs,
     Agreement,
     Order,
     Once,
@@ -48,7 +47,7 @@ enum Content {
 pub struct Past {
     rule: Rule,
     /// The replicas that have lied.
-    pub(crate) liars: NodeSet,
+    liars: NodeSet,
     /// What the first replica had in each place, and which one that was.
     first: RedBlackTreeMap<Place, (Content, NodeId)>,
     /// The last request of each client, and the highest number that was answered before it.
@@ -75,7 +74,20 @@ impl Memory for Past {
                 self.count(roster, vote);
             }
         }
+        if self.rule == Rule::Logs
+            && let Some(node) = touched(events).filter(|node| !self.liars.contains(*node))
+            && let Some(words) = overfull_log(world, node)
+        {
+            self.violate(Rule::Logs, words);
+        }
     }
+}
+
+/// The violation in words, if the log of this replica is too long.
+fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<String> {
+    let (size, window) = (replica(world, node)?.log_size(), nodes(world.config()).window);
+    let name = (window < size).then(|| world.name(node))?;
+    Some(format!("The log of {name} has {size} numbers, and {window} fit between its watermarks"))
 }
 
 impl Past {
@@ -251,7 +263,7 @@ fn named(roster: &Roster, (rule, number, other, _): Place) -> String {
         Rule::States => format!("The state after number {number}"),
         Rule::Result => format!("The answer to {}", request()),
         Rule::Once => format!("The number of {}", request()),
-        Rule::None
+        Rule::Logs
         | Rule::Agreement
         | Rule::Order
         | Rule::Requests

@@ -42,7 +42,12 @@ pub(crate) fn nodes(config: &Config) -> &pbft::Config {
 /// The replicas that run.
 pub(crate) fn replicas(world: &World<Cluster>) -> impl Iterator<Item = (NodeId, &Replica)> {
     let all = nodes(world.config()).replicas().iter();
-    all.filter_map(|node| Some((node, world.process(node)?.get::<Node>().replica()?)))
+    all.filter_map(|node| Some((node, replica(world, node)?)))
+}
+
+/// This replica, if it runs.
+pub(crate) fn replica(world: &World<Cluster>, node: NodeId) -> Option<&Replica> {
+    world.process(node)?.get::<Node>().replica()
 }
 
 /// The replicas that lie now.

@@ -29,11 +29,10 @@ const SESSION_MS: u64 = 60;
 
 /// One election, one write and no faults.
 const HONEST: Search = Search {
-    flaw: "",
     settings: &[("servers", "3"), ("clients", "1")],
     timeouts: &[("finalize", 3)],
-    crashes: 0,
     workload: &["c1 create /a"],
+    ..Search::PLAIN
 };
 
 impl Checked for ZooKeeper {

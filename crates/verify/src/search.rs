@@ -47,7 +47,6 @@ mod way;
 mod worlds;
 
 pub use bounds::{BadBounds, Bounds, Disks, Timeouts};
-pub use explore::begin_in_worlds;
 pub(crate) use roles::parts;
 pub use shrink::{Shrunk, shrink};
 pub use usual::Usual;
@@ -132,6 +131,8 @@ pub struct ModelChecker {
     /// Begins a search within these bounds at the end of this run, which must have a stopped clock
     /// or no interventions.
     pub begin: fn(run: &SavedRun, bounds: &Bounds) -> Begun,
+    /// The same search, if it makes every step and recalls none. It is slower, and has the same results.
+    pub begin_in_worlds: fn(run: &SavedRun, bounds: &Bounds) -> Begun,
     /// Shrinks a run that violates a property.
     pub shrink: fn(run: &SavedRun) -> Option<Shrunk>,
     /// Walks at random within these bounds, also from the end of this run.
@@ -148,6 +149,9 @@ impl ModelChecker {
         Self {
             usual: |flaw| usual::<N::Subject>(N::WHICH, flaw),
             begin: |run, bounds| explore::begin::<N::Subject>(N::WHICH, run, bounds),
+            begin_in_worlds: |run, bounds| {
+                explore::begin_in_worlds::<N::Subject>(N::WHICH, run, bounds)
+            },
             shrink: |run| shrink::<N::Subject>(N::WHICH, run),
             walk: |run, bounds, how| walk::<N::Subject>(N::WHICH, run, bounds, how),
         }

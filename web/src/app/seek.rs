@@ -1,5 +1,6 @@
 //! The model check: the search in its worker, and the violating run that it finds.
 
+use catalog::ModelCheck;
 use yew::Context;
 
 use super::run::{Origin, Run};
@@ -13,11 +14,12 @@ impl App {
     pub(super) fn seek(&mut self, ctx: &Context<Self>, request: &str) {
         self.seeking = None;
         let told = ctx.link().callback(Msg::Sought);
-        let begun = Seeking::start(request, told);
+        let begun = ModelCheck::bounds(request)
+            .and_then(|bounds| Ok((bounds, Seeking::start(request, told)?)));
         self.sought = Some(match begun {
-            Ok(seeking) => {
+            Ok((bounds, seeking)) => {
                 self.seeking = Some(seeking);
-                Sought::begun()
+                Sought::begun(bounds)
             }
             Err(why) => Sought::wrong(why),
         });
@@ -28,7 +30,7 @@ impl App {
         if self.seeking.is_none() {
             return false;
         }
-        let sought = Sought::read(line);
+        let sought = self.sought.take().unwrap_or_default().read(line);
         if !sought.runs {
             self.seeking = None;
         }

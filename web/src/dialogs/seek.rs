@@ -13,6 +13,8 @@ use crate::ports::events;
 pub(crate) struct Sought {
     /// Is it running?
     pub(crate) runs: bool,
+    /// Its bounds, in sentences.
+    bounds: String,
     /// States per second.
     rate: String,
     states: String,
@@ -29,12 +31,12 @@ pub(crate) struct Sought {
 
 impl Sought {
     /// A search that has just begun.
-    pub(crate) fn begun() -> Self {
-        Self { runs: true, ..Self::default() }
+    pub(crate) fn begun(bounds: String) -> Self {
+        Self { runs: true, bounds, ..Self::default() }
     }
 
     /// Reads a line of the worker: the rate, then the fields that `catalog::ModelCheck` writes.
-    pub(crate) fn read(line: &str) -> Self {
+    pub(crate) fn read(self, line: &str) -> Self {
         let mut parts = line.split('\t').map(str::to_owned);
         let mut part = || parts.next().unwrap_or_default();
         let (rate, states, _steps, depth) = (part(), part(), part(), part());
@@ -42,6 +44,7 @@ impl Sought {
         let (settings, steps) = (part(), part());
         Self {
             runs: end.is_empty(),
+            bounds: self.bounds,
             rate,
             states,
             depth,
@@ -147,7 +150,7 @@ const FIELDS: [(&str, &str, &str); 6] = [
     ),
     ("seek-crashes", "Crashes", "At most so many; empty for what is usual for the rule"),
     ("seek-drops", "Lost messages", "At most so many; empty for what is usual for the rule"),
-    ("seek-states", "States", "At most so many; empty for ten million"),
+    ("seek-states", "States", "At most so many; empty for about ten million"),
 ];
 
 impl SeekProps {
@@ -162,8 +165,9 @@ impl SeekProps {
         let now = self.chosen();
         let group = |searched: bool, label: &'static str| {
             let flaws = self.flaws.iter().filter(|flaw| flaw.searched == searched);
+            let has_any = flaws.clone().next().is_some();
             let flaws = choices(flaws.map(|flaw| (flaw.name, flaw.label.to_owned())), now);
-            html! { <optgroup {label}>{ flaws }</optgroup> }
+            html! { if has_any { <optgroup {label}>{ flaws }</optgroup> } }
         };
         html! {
             <>
@@ -205,7 +209,7 @@ fn field(place: usize, input: Html) -> Html {
 }
 
 fn told(sought: &Sought, intent: &Callback<Intent>) -> Html {
-    let Sought { rate, states, depth, frontier, end, what, seen, .. } = sought;
+    let Sought { bounds, rate, states, depth, frontier, end, what, seen, .. } = sought;
     let so_far = if states.is_empty() {
         "Starting…".to_owned()
     } else {
@@ -230,5 +234,5 @@ fn told(sought: &Sought, intent: &Callback<Intent>) -> Html {
         _ if sought.runs => Html::default(),
         _ => html! { <p><b>{ format!("Stopped. Nothing found in {states} states.") }</b></p> },
     };
-    html! { <div class="sought" aria-live="polite">if end != "wrong" { <p class="hint">{ so_far }</p> }{ verdict }</div> }
+    html! { <div class="sought" aria-live="polite">if end != "wrong" { <p class="hint">{ bounds.clone() }</p><p class="hint">{ so_far }</p> }{ verdict }</div> }
 }

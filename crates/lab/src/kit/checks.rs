@@ -7,7 +7,7 @@ use sim::{Choice, Event, World};
 use verify::Dice;
 use verify::fuzz::{Diagnosis, Expected, FaultProfile, Fuzzed, StallCause};
 use verify::linear::{Heard, Judged, Model};
-use verify::search::{Bounds, Searched, Timeouts};
+use verify::search::{Bounds, Disks, Searched, Timeouts};
 
 use super::{Cluster, Config, Description, Memo, Message, Node, Timer, Which, roles, script};
 use crate::contract::MarkKind;
@@ -122,8 +122,28 @@ pub struct Search {
     pub timeouts: &'static [(&'static str, u8)],
     /// How often a server may crash.
     pub crashes: u8,
+    /// How many messages may arrive twice.
+    pub duplicates: u8,
+    /// When disks finish writing.
+    pub disks: Disks,
     /// The commands for clients.
     pub workload: &'static [&'static str],
+    /// The most states.
+    pub states: u64,
+}
+
+impl Search {
+    /// The correct system with its default settings, without timeouts, faults and commands.
+    pub const PLAIN: Self = Self {
+        flaw: "",
+        settings: &[],
+        timeouts: &[],
+        crashes: 0,
+        duplicates: 0,
+        disks: Disks::Any,
+        workload: &[],
+        states: Bounds::STATES_USUAL,
+    };
 }
 
 fn setting((key, value): (&str, &str)) -> Setting {
@@ -301,7 +321,10 @@ impl Searched for Cluster {
         let search = known.unwrap_or(&searches[0]);
         let timeouts = search.timeouts.iter().map(|(name, most)| ((*name).to_owned(), *most));
         let bounds = Bounds {
+            states: search.states,
             crashes: search.crashes,
+            duplicates: search.duplicates,
+            disks: search.disks,
             timeouts: Timeouts::Each(timeouts.collect()),
             workload: search.workload.iter().map(|words| (*words).to_owned()).collect(),
             ..Bounds::default()

@@ -66,13 +66,15 @@ impl Timeouts {
 impl Bounds {
     /// The most states of any search, since the number of a state has 32 bits.
     pub const STATES_MAX: u64 = 1 << 31;
+    /// The most states of a search that has no limit of its own.
+    pub const STATES_USUAL: u64 = 10_000_000;
 }
 
 impl Default for Bounds {
     /// One timer may expire, and there are no faults.
     fn default() -> Self {
         Self {
-            states: 10_000_000,
+            states: Self::STATES_USUAL,
             depth: 1_000,
             crashes: 0,
             drops: 0,

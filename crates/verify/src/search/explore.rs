@@ -34,9 +34,12 @@ pub(super) fn begin<S: Searched>(which: S::Which, run: &SavedRun, bounds: &Bound
     Ok(Box::new(Explorer::new(space, bounds)))
 }
 
-/// Begins a search that makes every step in a whole world. It is slower than
-/// [`ModelChecker::begin`](super::ModelChecker::begin), and must have the same results.
-pub fn begin_in_worlds<S: Searched>(which: S::Which, run: &SavedRun, bounds: &Bounds) -> Begun {
+/// Begins a search that makes every step in a whole world.
+pub(super) fn begin_in_worlds<S: Searched>(
+    which: S::Which,
+    run: &SavedRun,
+    bounds: &Bounds,
+) -> Begun {
     Ok(Box::new(Explorer::new(Box::new(worlds::<S>(which, run, bounds)?), bounds)))
 }
 

@@ -3,7 +3,7 @@
 
 /// A set of keys that only grows: a hash table with open addressing.
 ///
-/// Invariant: 0 marks a free place, and at most three quarters of the places are taken.
+/// Invariant: 0 marks a free place, and at most four fifths of the places are taken.
 #[derive(Clone, Debug)]
 pub(super) struct VisitedSet {
     places: Vec<u64>,
@@ -19,7 +19,7 @@ impl VisitedSet {
     pub(super) fn insert(&mut self, key: u64) -> bool {
         // 0 marks a free place, so the key 0 is stored as 1.
         let key = key.max(1);
-        if self.places.len() * 3 <= self.taken * 4 {
+        if self.places.len() * 4 <= self.taken * 5 {
             self.grow();
         }
         let place = self.place(key);

@@ -1,0 +1,67 @@
+//! Model checks of all systems. `docs/search.md` has the counts of whole searches.
+
+use lab::search::{Begun, Bounds, Counterexample, Disks, End, Progress, Timeouts};
+use lab::{Stop, Travel, Window};
+use synod_catalog::{SYSTEMS, find};
+
+fn finish(begun: Begun) -> (Progress, Option<Counterexample>) {
+    let mut search = begun.expect("the bounds are valid");
+    (search.advance(u64::MAX), search.found().cloned())
+}
+
+/// Raft and ZooKeeper compare their findings with scripts, in their own tests.
+#[test]
+fn a_search_finds_the_flaws_that_say_so_and_its_run_violates_the_same_property() {
+    for system in ["paxos", "multipaxos", "pbft"].map(|name| find(name).unwrap()) {
+        let checker = system.search.unwrap();
+        for flaw in system.flaws.iter().filter(|flaw| flaw.searched) {
+            let name = (system.name, flaw.name);
+            let (run, bounds) = (checker.usual)(Some(flaw.name));
+            let (_, found) = finish((checker.begin)(&run, &bounds));
+            let Counterexample { promise, mut run, .. } = found.expect(flaw.name);
+            assert!(flaw.breaks.contains(&promise), "{name:?}: {promise}");
+
+            let mut lab = (system.open)(&run).unwrap();
+            assert_eq!(lab.travel(Travel::To(1), u32::MAX).stop, Stop::Breach, "{name:?}");
+            assert_eq!(lab.frame(Window::default()).breach.unwrap().promise, promise, "{name:?}");
+
+            run.config.retain(|setting| setting.key != "flaw");
+            let stop = (system.open)(&run).map(|mut lab| lab.travel(Travel::To(1), u32::MAX).stop);
+            assert_ne!(stop.ok(), Some(Stop::Breach), "{name:?} with its rule");
+        }
+    }
+}
+
+#[test]
+fn recalled_steps_give_the_same_search_as_steps_that_are_made() {
+    for system in SYSTEMS {
+        let checker = system.search.unwrap();
+        let flaws = system.flaws.iter().filter(|flaw| flaw.searched).map(|flaw| Some(flaw.name));
+        for flaw in flaws.chain([None]) {
+            let (run, usual) = (checker.usual)(flaw);
+            let usual = Bounds { states: if flaw.is_some() { 3_000 } else { 20_000 }, ..usual };
+            let timeouts = Timeouts::Any(2);
+            let faulty = Bounds { crashes: 1, drops: 1, duplicates: 2, timeouts, ..usual.clone() };
+            let fast = Bounds { crashes: 1, disks: Disks::Fast, ..usual.clone() };
+            for bounds in [usual, faulty, fast] {
+                let [recalled, made] = [checker.begin, checker.begin_in_worlds]
+                    .map(|begin| finish(begin(&run, &bounds)));
+                assert_eq!(recalled, made, "{} {flaw:?} {bounds:?}", system.name);
+                assert!(flaw.is_some() || made.1.is_none(), "{}: {made:?}", system.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn fast_disks_leave_out_states_but_not_a_loss_of_power_during_a_write() {
+    let checker = find("raft").unwrap().search.unwrap();
+    let search = |flaw, disks| {
+        let (run, usual) = (checker.usual)(flaw);
+        finish((checker.begin)(&run, &Bounds { disks, ..usual }))
+    };
+    let [(any, _), (fast, _)] = [Disks::Any, Disks::Fast].map(|disks| search(None, disks));
+    assert_eq!((any.end, fast.end), (Some(End::Complete), Some(End::Complete)));
+    assert!(fast.states < any.states, "{fast:?}");
+    assert_eq!(search(Some("vote-not-durable"), Disks::Fast).0.end, Some(End::Found));
+}
