@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { api, start } from "../lib/synod.mjs";
+import { recorded } from "../lib/scenarios.mjs";
+import { SIZES, api, axe, start } from "../lib/synod.mjs";
 
 let synod;
 before(async () => {
@@ -25,9 +26,11 @@ test("the table of ballots shows what each acceptor did, and keeps its height", 
   await api(page).seek(0);
   const before = await height();
   assert.equal((await rows(page)).filter((row) => row !== "").length, 0);
+  assert.equal(await page.locator(".actor .in-quorum").count(), 0);
   await api(page).seek(1000000);
+  assert.equal(await page.locator(".actor .in-quorum").count(), 3);
   const seen = await rows(page);
-  assert.ok(seen.some((row) => /^\d\.\d by s\d \| “x” \| promised; accepted “x”/.test(row)), seen.join("\n"));
+  assert.ok(seen.some((row) => /^\d\.\d by s\d \| “x” chosen \| promised; accepted “x”/.test(row)), seen.join("\n"));
   assert.equal(await height(), before);
   await page.done();
 });
@@ -44,5 +47,41 @@ test("the legend names the roles of Paxos, and a server can be told to begin a b
   await api(page).inject("s3 prepare");
   await api(page).seek(2100000);
   assert.ok((await rows(page)).some((row) => row.includes("by s3")));
+  await page.done();
+});
+
+test("no cell of the table is cut off, and no names on the timeline overlap, in any size", async () => {
+  for (const size of Object.values(SIZES)) {
+    for (const name of ["adopted-value.toml", "duel.toml"]) {
+      const page = await synod.openPage({ size });
+      await api(page).open(recorded(name).text);
+      await api(page).pause();
+      await api(page).seek(125000);
+      assert.match(await page.textContent(".grid-remark"), /^Ballot \d\.\d (must take|takes) “x”/);
+      const wrong = await page.evaluate(() => {
+        const all = (selector) => [...document.querySelectorAll(selector)];
+        const isCut = (cell) => cell.clientWidth < cell.scrollWidth || cell.clientHeight + 2 < cell.scrollHeight;
+        const overlaps = (name, nth, names) => names[nth + 1]?.getBoundingClientRect().left < name.getBoundingClientRect().right;
+        return [...all(".grid .cell").filter(isCut), ...all(".band text").filter(overlaps)].map((it) => it.textContent);
+      });
+      assert.deepEqual([...wrong, ...(await axe(page, ".grid"))], [], `${name} ${size.width}`);
+      await page.done();
+    }
+  }
+});
+
+test("the search finds the flaw that takes three ballots, names its bounds, and opens the run", async () => {
+  const page = await synod.openPage();
+  await page.selectOption(".crumb-lab", "paxos");
+  await page.locator("#stage").press("v");
+  await page.selectOption("#seek-flaw", "lowest-report");
+  await page.getByRole("button", { name: "Search" }).press("Enter");
+  await page.waitForSelector("text=Safe proposals breaks", { timeout: 60000 });
+  assert.match(await page.textContent(".sought"), /Disks are faster than messages/);
+  await page.getByRole("button", { name: "Open the run" }).press("Enter");
+  await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
+  await api(page).seek(60000000);
+  assert.equal((await api(page).state()).frame.breach.promise, "Safe proposals");
+  assert.equal((await rows(page)).filter((row) => row !== "").length, 3);
   await page.done();
 });

@@ -133,6 +133,15 @@ fn where_a_search_says_little_it_says_so() {
     assert!(lease.status == 2 && lease.err.contains("a lease runs by the clock"), "{}", lease.err);
 }
 
+#[test]
+fn fast_disks_are_named_in_the_bounds_and_other_words_are_refused() {
+    let search = |disks| synod(&["search", "paxos", "--max-states", "100", "--disks", disks], "");
+    assert!(search("Fast").out.contains("0 duplicates, fast disks, “c1"));
+    assert!(search("any").out.contains("0 duplicates, “c1"));
+    let wrong = search("slow");
+    assert!(wrong.status == 2 && wrong.err.contains("“any” or “fast”"), "{}", wrong.err);
+}
+
 /// A run file with a stopped clock and these steps, as a person would write it.
 fn start(settings: &str, steps: &[&str]) -> String {
     let step =

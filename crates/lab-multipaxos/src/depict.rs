@@ -24,16 +24,11 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
             NodeView {
                 mark: promised.map_or(String::new(), |it| it.to_string()),
                 tone: tone(promised),
-                ..view(Shape::Circle, if is_new { "Starting" } else { "Down" })
+                ..NodeView::plain(Shape::Circle, if is_new { "Starting" } else { "Down" })
             }
         }
-        None => view(Shape::Card, "Client"),
+        None => NodeView::plain(Shape::Card, "Client"),
     }
-}
-
-fn view(shape: Shape, role: &str) -> NodeView {
-    let (mark, caption, votes) = (String::new(), String::new(), Vec::new());
-    NodeView { shape, role: role.to_owned(), mark, tone: Tone::Plain, caption, votes }
 }
 
 /// The colour and the number are those of the ballot that its acceptor has promised.
@@ -60,7 +55,7 @@ fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeView 
         tone: tone(promised),
         caption: format!("executed {executed}{}", if has_lease { " · lease" } else { "" }),
         votes,
-        ..view(shape, role)
+        ..NodeView::plain(shape, role)
     }
 }
 
@@ -85,7 +80,7 @@ fn of_client(world: &World<Cluster>, client: &Client) -> NodeView {
         }
         (Phase::Idle, None) => ("idle".to_owned(), Tone::Plain),
     };
-    NodeView { caption, tone, ..view(Shape::Card, "Client") }
+    NodeView { caption, tone, ..NodeView::plain(Shape::Card, "Client") }
 }
 
 /// The narration when only the current state is known.
@@ -100,6 +95,9 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
         }
         Some((name, Role::Preparing(promises))) => {
             (format!("{name} asks for promises for ballot {}.", promises.ballot()), "2.2")
+        }
+        None if world.hosts().all(|(_, host)| host.boots == 0) => {
+            ("The servers are about to start.".to_owned(), "3")
         }
         Some((_, Role::Following { .. })) | None if up < need => {
             (format!("{up} of {all} members run, and {need} are needed."), "2.2")

@@ -20,15 +20,10 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
             let host = world.host(node).expect("every node has a machine");
             let role = if host.boots == 0 { "Starting" } else { "Down" };
             let disk: Disk = host.disk.get();
-            with_acceptor(view(Shape::Circle, role), Some(&disk.acceptor))
+            with_acceptor(NodeView::plain(Shape::Circle, role), Some(&disk.acceptor))
         }
-        None => view(Shape::Card, "Client"),
+        None => NodeView::plain(Shape::Card, "Client"),
     }
-}
-
-fn view(shape: Shape, role: &str) -> NodeView {
-    let (mark, caption, votes) = (String::new(), String::new(), Vec::new());
-    NodeView { shape, role: role.to_owned(), mark, tone: Tone::Plain, caption, votes }
 }
 
 /// The colour and the number are those of the last promise, the caption is the last acceptance.
@@ -39,7 +34,7 @@ fn with_acceptor(view: NodeView, acceptor: Option<&Acceptor>) -> NodeView {
         mark: promised.map_or(String::new(), number),
         tone: tone(promised),
         caption: accepted
-            .map_or(String::new(), |it| format!("has {} of {}", it.value, number(it.ballot))),
+            .map_or(String::new(), |it| format!("has {} ({})", it.value, number(it.ballot))),
         ..view
     }
 }
@@ -61,7 +56,7 @@ fn of_server(server: &Server) -> NodeView {
             (Shape::Circle, role.to_owned())
         }
     };
-    let view = with_acceptor(view(shape, &role), server.acceptor());
+    let view = with_acceptor(NodeView::plain(shape, &role), server.acceptor());
     let ballot = match phase {
         Phase::Preparing { ballot, .. } => ballot,
         Phase::Proposing(proposal) => proposal.ballot,
@@ -81,7 +76,7 @@ fn of_client(config: &Config, client: &Client) -> NodeView {
         (None, Some(chosen)) => (format!("{chosen} is chosen"), Tone::Good),
         (None, None) => ("idle".to_owned(), Tone::Plain),
     };
-    NodeView { caption, tone, ..view(Shape::Card, "Client") }
+    NodeView { caption, tone, ..NodeView::plain(Shape::Card, "Client") }
 }
 
 /// The narration when only the current state is known.

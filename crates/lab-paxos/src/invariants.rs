@@ -126,9 +126,14 @@ impl Past {
     }
 
     /// The proposals that a quorum has accepted.
-    fn chosen(&self, config: &Config) -> impl Iterator<Item = Proposal> {
+    pub(crate) fn chosen(&self, config: &Config) -> impl Iterator<Item = Proposal> {
         let need = config.quorum();
         self.accepted.iter().filter(move |(_, who)| need <= who.count()).map(|(it, _)| it)
+    }
+
+    /// Whether this acceptor has accepted a proposal that is chosen.
+    pub(crate) fn has_chosen(&self, acceptor: NodeId, config: &Config) -> bool {
+        self.accepted.values().any(|who| config.quorum() <= who.count() && who.contains(acceptor))
     }
 
     /// P2c: there is a quorum that either has accepted nothing below this ballot, or whose highest

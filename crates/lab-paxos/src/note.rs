@@ -16,15 +16,9 @@ pub(crate) fn proposal(of: Proposal) -> String {
     format!("“{}” in ballot {}", of.value, number(of.ballot))
 }
 
-/// The place of a ballot among all. A round has nine, so that the six colours of the next round begin
-/// with other ones.
-pub(crate) fn order(of: Ballot) -> u64 {
-    of.place()
-}
-
 /// The colour of a ballot.
 pub(crate) fn tone(of: Option<Ballot>) -> Tone {
-    of.map_or(Tone::Plain, |ballot| Tone::Term(order(ballot)))
+    of.map_or(Tone::Plain, |ballot| Tone::Term(ballot.place()))
 }
 
 pub(crate) fn ballot(it: Ballot) -> (&'static str, String) {

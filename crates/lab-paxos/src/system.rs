@@ -4,16 +4,17 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use lab::kit::{
-    Cluster, Config, Data, Deed, Description, Invariant, NoteData, Roster, Seen, Sentences,
+    Cluster, Config, Data, Deed, Description, Invariant, Memo, NoteData, Roster, Seen, Sentences,
     SettingSpec, Settings, Which, texts,
 };
 use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent};
 use paxos::{Command, Disk, Message, Node, Note, Output, Timer};
 use protocol::NodeId;
 use scene::{Panel, Shape, Window};
-use sim::World;
+use sim::{Event, World};
 use verify::Named;
 
+use crate::ballots::Observed;
 use crate::{ballots, depict, facts, flaws, invariants, message, note, settings};
 
 /// Servers that choose one value, and clients that propose values.
@@ -145,8 +146,16 @@ impl Description for Paxos {
         ballots::deed(note)
     }
 
-    fn node_view(world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
-        depict::node_view(world, node)
+    fn watch(own: &mut Memo, world: &World<Cluster>, events: &[Event<lab::kit::Node>]) {
+        own.change::<Observed>().take_in(world, events);
+    }
+
+    fn node_view(world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView {
+        let has_chosen = |it: &Observed| it.past.has_chosen(node, nodes(world.config()));
+        NodeView {
+            in_quorum: seen.own.get().is_some_and(has_chosen),
+            ..depict::node_view(world, node)
+        }
     }
 
     fn facts(world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
@@ -154,7 +163,7 @@ impl Description for Paxos {
     }
 
     fn panels(world: &World<Cluster>, seen: &Seen, _: Window) -> Vec<Panel> {
-        ballots::panels(world.config(), &seen.rounds)
+        ballots::panels(world.config(), seen)
     }
 
     fn narrate(world: &World<Cluster>) -> Narration {

@@ -68,6 +68,7 @@ fn table(world: &World<Cluster>) -> GridPanel {
         rows: all.iter().map(row).collect(),
         rows_max: usize::from(nodes(world.config()).replicas),
         has_bands: true,
+        remark: None,
     }
 }
 

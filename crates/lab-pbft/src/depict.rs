@@ -26,9 +26,9 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
         Some(Node::Client(client)) => of_client(config, client),
         None if nodes(config).is_replica(node) => {
             let host = world.host(node).expect("every node has a machine");
-            view(Shape::Circle, if host.boots == 0 { "Starting" } else { "Down" })
+            NodeView::plain(Shape::Circle, if host.boots == 0 { "Starting" } else { "Down" })
         }
-        None => view(Shape::Card, "Client"),
+        None => NodeView::plain(Shape::Card, "Client"),
     }
 }
 
@@ -47,11 +47,6 @@ fn faces(world: &World<Cluster>, lie: Lie, liar: &Liar<Store>) -> String {
     parts.join(" · ")
 }
 
-fn view(shape: Shape, role: &str) -> NodeView {
-    let (mark, caption, votes) = (String::new(), String::new(), Vec::new());
-    NodeView { shape, role: role.to_owned(), mark, tone: Tone::Plain, caption, votes }
-}
-
 fn of_replica(world: &World<Cluster>, replica: &Replica) -> NodeView {
     let (shape, role) = match (replica.is_active(), replica.is_primary()) {
         (false, _) => (Shape::Diamond, "Between views"),
@@ -60,7 +55,12 @@ fn of_replica(world: &World<Cluster>, replica: &Replica) -> NodeView {
     };
     let number = replica.view().0;
     let caption = standing(world, replica);
-    NodeView { mark: number.to_string(), tone: Tone::Term(number), caption, ..view(shape, role) }
+    NodeView {
+        mark: number.to_string(),
+        tone: Tone::Term(number),
+        caption,
+        ..NodeView::plain(shape, role)
+    }
 }
 
 /// The phase of a replica with the current number, and what it still needs.
@@ -90,7 +90,7 @@ fn of_client(config: &Config, client: &Client<Store>) -> NodeView {
         }
         (None, None) => ("idle".to_owned(), Tone::Plain),
     };
-    NodeView { caption, tone, ..view(Shape::Card, "Client") }
+    NodeView { caption, tone, ..NodeView::plain(Shape::Card, "Client") }
 }
 
 /// Says so if more replicas lie than PBFT bears.

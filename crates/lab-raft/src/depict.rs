@@ -41,12 +41,11 @@ fn server_face(server: &kv::Server) -> NodeView {
         Role::Leader { .. } => (Shape::Hexagon, "Leader", Vec::new()),
     };
     NodeView {
-        shape,
-        role: role.to_owned(),
         mark: format!("t{}", raft.term().0),
         tone: tone(raft.term()),
         caption: format!("commit {}", raft.commit().0),
         votes,
+        ..NodeView::plain(shape, role)
     }
 }
 
@@ -74,18 +73,15 @@ fn down_face(world: &World<Cluster>, node: NodeId) -> NodeView {
         ),
     };
     NodeView {
-        shape: Shape::Circle,
-        role: role.to_owned(),
         mark: format!("t{}", term.0),
         tone: tone(term),
         caption,
-        votes: Vec::new(),
+        ..NodeView::plain(Shape::Circle, role)
     }
 }
 
 fn card(role: &str, caption: String, tone: Tone) -> NodeView {
-    let (role, mark) = (role.to_owned(), String::new());
-    NodeView { shape: Shape::Card, role, mark, tone, caption, votes: Vec::new() }
+    NodeView { tone, caption, ..NodeView::plain(Shape::Card, role) }
 }
 
 fn client_face(world: &World<Cluster>, client: &kv::Client) -> NodeView {

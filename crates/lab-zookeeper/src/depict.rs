@@ -57,12 +57,11 @@ fn server_face(server: &Server) -> NodeView {
     let (shape, role) = phase(server);
     let epoch = zab.accepted().max(zab.current());
     NodeView {
-        shape,
-        role: role.to_owned(),
         mark: format!("e{}", epoch.0),
         tone: tone(epoch),
         caption: format!("zxid {}", short(zab.last_zxid())),
         votes: votes(server),
+        ..NodeView::plain(shape, role)
     }
 }
 
@@ -94,18 +93,15 @@ fn down_face(world: &World<Cluster>, node: NodeId) -> NodeView {
         _ => ("Down", format!("zxid {} on disk", short(last))),
     };
     NodeView {
-        shape: Shape::Circle,
-        role: role.to_owned(),
         mark: format!("e{}", disk.accepted.0),
         tone: tone(disk.accepted),
         caption,
-        votes: Vec::new(),
+        ..NodeView::plain(Shape::Circle, role)
     }
 }
 
 fn card(role: &str, caption: String, tone: Tone) -> NodeView {
-    let (role, mark) = (role.to_owned(), String::new());
-    NodeView { shape: Shape::Card, role, mark, tone, caption, votes: Vec::new() }
+    NodeView { tone, caption, ..NodeView::plain(Shape::Card, role) }
 }
 
 /// Shows the last answer of a client that is connected and runs no recipe.

@@ -286,7 +286,7 @@ impl Description for ZooKeeper {
         matches!(note, Note::Zab(zab::Note::Established { .. }))
     }
 
-    fn watch(own: &mut Memo, events: &[Event<Node>]) {
+    fn watch(own: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) {
         if !events.is_empty() {
             own.change::<ObservedState>().look(events);
         }

@@ -134,6 +134,17 @@ pub struct NodeView {
     pub caption: String,
     /// See [`scene::Actor::votes`].
     pub votes: Vec<VoteMark>,
+    /// See [`scene::Actor::in_quorum`].
+    pub in_quorum: bool,
+}
+
+impl NodeView {
+    /// A node that shows nothing but its role.
+    pub fn plain(shape: Shape, role: &str) -> Self {
+        let (mark, caption, votes) = Default::default();
+        let role = role.to_owned();
+        Self { shape, role, mark, tone: Tone::Plain, caption, votes, in_quorum: false }
+    }
 }
 
 /// How a message looks.

@@ -54,6 +54,13 @@ pub struct Actor {
     pub dials: Vec<Dial>,
     /// The votes of a candidate: one mark for each server of the ring, in their order.
     pub votes: Vec<VoteMark>,
+    /// Whether it is one of a quorum that has chosen a value. It is lit up then.
+    pub in_quorum: bool,
+}
+
+impl Actor {
+    /// [`Self::in_quorum`] in words.
+    pub const IN_QUORUM: &str = "in a quorum that chose a value";
 }
 
 /// The place of an actor.
@@ -352,6 +359,8 @@ pub struct GridPanel {
     pub rows_max: usize,
     /// Whether the columns are phases that follow each other, so that the cells of a row form a band.
     pub has_bands: bool,
+    /// A sentence below the rows. If it is empty, its space is there already.
+    pub remark: Option<String>,
 }
 
 /// A row of a table.

@@ -3,6 +3,7 @@
 //! It writes presentation attributes only, no script and no style, and escapes every text. Left
 //! out: the page's own drawing, which can be selected and reached by keyboard.
 
+mod grid;
 mod logs;
 mod stage;
 #[cfg(test)]
@@ -178,7 +179,7 @@ pub fn paint_with_words(
     };
     let mut words = String::new();
     let mut line_y = 30.0;
-    for line in lines(sentence, layout.width - 40.0) {
+    for line in lines(sentence, layout.width - 40.0, 0.56 * SENTENCE_SIZE) {
         let anchor = Anchor::Start;
         let set = Type { size: SENTENCE_SIZE, weight: 550, mono: false, anchor, colour: theme.ink };
         write_text(&mut words, Point::new(20.0, line_y), set, &line);
@@ -195,9 +196,9 @@ pub fn paint_with_words(
 /// The size of the sentence above a picture, in CSS pixels.
 const SENTENCE_SIZE: f64 = 18.0;
 
-/// Breaks a text into lines of at most this width.
-fn lines(text: &str, width: f64) -> Vec<String> {
-    let fits = |line: &str| real(line.chars().count()) * SENTENCE_SIZE * 0.56 <= width;
+/// Breaks a text into lines of at most this width, with letters of that width.
+fn lines(text: &str, width: f64, letter: f64) -> Vec<String> {
+    let fits = |line: &str| real(line.chars().count()) * letter <= width;
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
         let longer = lines.last().map(|line| format!("{line} {word}")).filter(|line| fits(line));
@@ -223,7 +224,12 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
                 body += &tree.paint(Point::new(0.0, height));
                 height += tree.height();
             }
-            Panel::Table(_) | Panel::Grid(_) | Panel::Quorum(_) => {}
+            Panel::Grid(panel) => {
+                let (table, end) = grid::paint(panel, height, layout.width, theme);
+                body += &table;
+                height = end;
+            }
+            Panel::Table(_) | Panel::Quorum(_) => {}
         }
     }
     (body, height)

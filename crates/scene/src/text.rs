@@ -65,6 +65,7 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
         let has = actor.votes.iter().filter(|vote| **vote == VoteMark::Has).count();
         parts.push(format!("{has} of {} votes", actor.votes.len()));
     }
+    parts.extend(actor.in_quorum.then(|| Actor::IN_QUORUM.to_owned()));
     match actor.life {
         Life::Up => {}
         Life::Crashed => parts.push("crashed, disk kept".to_owned()),
@@ -235,6 +236,7 @@ fn grid_lines(grid: &GridPanel, lines: &mut Vec<String>) {
             cells.map(|(name, cell)| format!("{} {}", phase(name), cell.text)).collect();
         lines.push(format!("{}: {}", row.name, cells.join(", ")));
     }
+    lines.extend(grid.remark.clone().filter(|remark| !remark.is_empty()));
 }
 
 /// The name of a column without its count: `prepared` of `prepared: 3 of 4`.
@@ -283,6 +285,7 @@ mod tests {
             caption: caption.into(),
             dials: Vec::new(),
             votes: Vec::new(),
+            in_quorum: false,
         }
     }
 

@@ -9,7 +9,8 @@ use crate::look::tone_class;
 pub(super) fn grid(panel: &GridPanel) -> Html {
     let missing = panel.rows_max.saturating_sub(panel.rows.len());
     html! {
-        <section class={classes!("logs", "grid", panel.has_bands.then_some("has-bands"))} aria-label={panel.title.clone()}>
+        <section class={classes!("logs", "grid", panel.has_bands.then_some("has-bands"))} aria-label={panel.title.clone()}
+            tabindex={(!panel.has_bands).then_some("0")}>
             <table>
                 <thead><tr class="log-head">
                     <th scope="col" class="log-title">{ panel.title.clone() }</th>
@@ -20,6 +21,7 @@ pub(super) fn grid(panel: &GridPanel) -> Html {
                     { for (0..missing).map(|_| html! { <tr aria-hidden="true"><td></td></tr> }) }
                 </tbody>
             </table>
+            if let Some(remark) = &panel.remark { <p class="grid-remark">{ remark.clone() }</p> }
         </section>
     }
 }

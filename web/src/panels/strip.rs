@@ -114,7 +114,9 @@ fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {
         Shape::Faces => ("faces", *role),
         Shape::Circle | Shape::Card => ("circle", *role),
     };
-    let signs: Vec<(&str, &str)> = scene.roles.iter().map(role).chain(SIGNS).collect();
+    let is_lit = scene.actors.iter().any(|actor| actor.in_quorum);
+    let lit = is_lit.then_some(("lit", "In a quorum that chose a value"));
+    let signs: Vec<(&str, &str)> = scene.roles.iter().map(role).chain(lit).chain(SIGNS).collect();
     html! {
         <details class="legend">
             <summary>{ "Legend" }</summary>
@@ -141,6 +143,9 @@ fn drawn(sign: &str) -> Html {
         "circle" => html! { <circle class="body" cx="12" cy="12" r="8" /> },
         "diamond" => html! {
             <><polygon class="body" points="12,2 22,12 12,22 2,12" /><circle class="vote-dot" cx="12" cy="12" r="2.5" /></>
+        },
+        "lit" => html! {
+            <><circle class="in-quorum" cx="12" cy="12" r="11" /><circle class="body" cx="12" cy="12" r="6" /></>
         },
         "dashed" => html! { <circle class="body is-down" cx="12" cy="12" r="8" /> },
         "paused" => html! {

@@ -80,6 +80,7 @@ fn spoken(actor: &Actor) -> String {
         Life::Paused => words.push("paused"),
     }
     words.push(actor.caption.as_str());
+    words.extend(actor.in_quorum.then_some(Actor::IN_QUORUM));
     words.retain(|word| !word.is_empty());
     words.join(", ")
 }
@@ -97,7 +98,7 @@ fn node(props: &Picture, actor: &Actor, place: &Place, radius: f64) -> Html {
     let (x, y) = (number(centre.x), number(centre.y));
     html! {
         <>
-            <circle class="touch" cx={x.clone()} cy={y.clone()} r={number(shapes::reach(radius))} />
+            <circle class={classes!("touch", actor.in_quorum.then_some("in-quorum"))} cx={x.clone()} cy={y.clone()} r={number(shapes::reach(radius))} />
             { for dials(props, actor, place, radius) }
             { outline(actor, place, radius) }
             { for votes(props, actor, radius) }

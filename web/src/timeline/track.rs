@@ -19,8 +19,8 @@ const MARKS: f64 = 38.0;
 const APART: f64 = 9.0;
 /// Ordinary marks are kept further apart: a row of them would hide the others.
 const ORDINARY_APART: f64 = 30.0;
-/// A band narrower than this has no room for its name.
-const NAME_WIDTH: f64 = 44.0;
+/// The width of a letter in the name of a band.
+const LETTER: f64 = 6.1;
 
 /// The timeline, as a slider over the whole past.
 pub(super) fn track(footer: &FooterProps) -> Html {
@@ -70,17 +70,17 @@ fn band(band: &Band, x: &impl Fn(u64) -> f64) -> Html {
         <g class={classes!("band", tone_class(band.tone))}>
             <rect x={number(left)} y={number(BAND_TOP)} width={number(width)}
                 height={number(BAND_HEIGHT)} rx="3"><title>{ band.label.clone() }</title></rect>
-            if NAME_WIDTH <= width {
-                <text x={number(left + 3.0)} y="11">{ band.label.clone() }</text>
-            } else if 14.0 <= width {
-                <text x={number(left + 2.0)} y="11">{ last_word(&band.label) }</text>
+            if let Some(name) = fitting(&band.label, width) {
+                <text x={number(left + 2.0)} y="11">{ name.to_owned() }</text>
             }
         </g>
     }
 }
 
-fn last_word(label: &str) -> String {
-    label.rsplit(' ').next().unwrap_or(label).to_owned()
+/// The label or its last word, if it leaves a space before the next one.
+fn fitting(label: &str, width: f64) -> Option<&str> {
+    let fits = |name: &&str| real(name.chars().count() as u64 + 1) * LETTER <= width;
+    [label, label.rsplit(' ').next()?].into_iter().find(fits)
 }
 
 /// When a metric was above its limit.

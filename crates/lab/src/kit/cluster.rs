@@ -135,7 +135,7 @@ impl Subject for Cluster {
 
     /// Any event can concern a monitor, so each step with events changes everything.
     fn changes(seen: &mut Seen, world: &World<Self>, events: &[Event<Node>]) -> ChangeSet {
-        world.config().which.watch(&mut seen.own, events);
+        world.config().which.watch(&mut seen.own, world, events);
         for event in events {
             let Event::Note { node, note } = event else { continue };
             if let Some(deed) = note.of.deed(note) {

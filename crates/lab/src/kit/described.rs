@@ -132,7 +132,7 @@ pub trait Described: Debug {
     /// How many entries of its log a node knows to be committed.
     fn committed(&self, node: &Node) -> Option<u64>;
     /// Remembers what the pictures need of a step.
-    fn watch(&self, own: &mut Memo, events: &[Event<Node>]);
+    fn watch(&self, own: &mut Memo, world: &World<Cluster>, events: &[Event<Node>]);
     /// How a node looks.
     fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView;
     /// Everything about a node.
@@ -399,8 +399,8 @@ impl<T: Checked> Described for T {
         T::committed(node.get())
     }
 
-    fn watch(&self, own: &mut Memo, events: &[Event<Node>]) {
-        T::watch(own, events);
+    fn watch(&self, own: &mut Memo, world: &World<Cluster>, events: &[Event<Node>]) {
+        T::watch(own, world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView {

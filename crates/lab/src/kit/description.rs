@@ -155,7 +155,7 @@ pub trait Description: Debug + 'static {
     }
 
     /// Remembers of a step what the pictures need and the world forgets. It is in [`Seen::own`].
-    fn watch(_own: &mut Memo, _events: &[Event<Node>]) {}
+    fn watch(_own: &mut Memo, _world: &World<Cluster>, _events: &[Event<Node>]) {}
     /// How a node looks, running or not. The highest term or ballot that colours a server is that of
     /// the run. Actions apply to the first server that is no circle, if nothing is selected.
     fn node_view(world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView;

@@ -55,7 +55,7 @@ impl Deed {
 
 impl Rounds {
     /// How many rounds are kept: more rows do not fit below the stage.
-    const MAX: usize = 5;
+    const MAX: usize = 4;
 
     /// Keeps a deed, and drops the lowest round if there are too many.
     pub(super) fn keep(&mut self, deed: Deed) {
@@ -74,7 +74,8 @@ impl Rounds {
         }
     }
 
-    fn numbers(&self) -> BTreeSet<u64> {
+    /// The rounds that the table has, in the order of its rows.
+    pub fn numbers(&self) -> BTreeSet<u64> {
         self.0.iter().map(|deed| deed.round).collect()
     }
 
@@ -88,10 +89,11 @@ impl Rounds {
         let duel = if self.is_duel(nodes) { ": a duel" } else { "" };
         GridPanel {
             title: format!("{title}{duel}"),
-            columns: std::iter::once("proposes".to_owned()).chain(names).collect(),
+            columns: std::iter::once("value".to_owned()).chain(names).collect(),
             rows: self.numbers().into_iter().map(|round| self.row(round, roster, nodes)).collect(),
             rows_max: Self::MAX,
             has_bands: false,
+            remark: None,
         }
     }
 
@@ -190,9 +192,9 @@ mod tests {
         let roster = Roster::new(vec![NodeGroup { letter: 's', count: 2, place: Group::Server }]);
         let nodes: NodeSet = [0, 1].map(NodeId).into_iter().collect();
         let table = rounds.table("Rounds", &roster, nodes);
-        assert_eq!(table.columns, ["proposes", "s1", "s2"]);
-        assert_eq!(table.rows.len(), 5, "round 1 is the lowest of six");
-        let last = table.rows.last().expect("there are five");
+        assert_eq!(table.columns, ["value", "s1", "s2"]);
+        assert_eq!(table.rows.len(), 4, "rounds 1 and 2 are the lowest of six");
+        let last = table.rows.last().expect("there are four");
         let texts: Vec<&str> = last.cells.iter().map(|cell| cell.text.as_str()).collect();
         assert_eq!(
             (last.name.as_str(), &texts[..]),

@@ -107,6 +107,7 @@ impl<S: SystemView> RunController<S> {
             caption: face.caption,
             dials: dials.collect(),
             votes: face.votes,
+            in_quorum: face.in_quorum,
         }
     }
 

@@ -110,6 +110,12 @@ fn fault(out: &mut String, link: Link, layout: &Layout, theme: &Theme) {
 }
 
 fn node(out: &mut String, actor: &Actor, centre: Point, radius: f64, at_us: u64, theme: &Theme) {
+    if actor.in_quorum {
+        let good = theme.good;
+        let look =
+            format!("fill=\"{good}\" fill-opacity=\"0.3\" stroke=\"{good}\" stroke-width=\"2\"");
+        write_circle(out, centre, shapes::reach(radius), &look);
+    }
     let up = actor.life == Life::Up;
     if let (true, Shape::Circle | Shape::Diamond, Some(dial)) =
         (up, actor.shape, actor.dials.first())

@@ -32,6 +32,7 @@ fn actor(id: u8, shape: Shape, life: Life) -> Actor {
             due_us: 600 + 150 * u64::from(id),
         }],
         votes: Vec::new(),
+        in_quorum: false,
     }
 }
 
