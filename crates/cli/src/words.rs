@@ -178,7 +178,7 @@ Draws the stage as the page does, as an SVG file that needs nothing else.
                        times as large
   --size WIDTHxHEIGHT  of the stage as it is laid out, from 240x180 to 4000x3000; else 960x600, and
                        640x400 for a projector
-  --logs               with the logs beneath it
+  --logs               with the logs, ballots or certificates beneath it
 ";
 
 const SCENARIOS: &str = "\

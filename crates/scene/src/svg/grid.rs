@@ -8,20 +8,29 @@ use crate::measure::Face;
 use crate::shapes::number;
 
 const MARGIN: f64 = 18.0;
-const CELLS_X: f64 = 140.0;
+const CELLS_X: f64 = 150.0;
+const COLUMN_MIN: f64 = 84.0;
 const TEXT_SIZE: f64 = 11.0;
 const LINE: f64 = 14.0;
 /// Around the text of a cell, and between cells.
 const GAP: f64 = 4.0;
 
-/// The table from this height on, and where it ends. A row is as high as its texts need.
+/// The table from this height on, and where it ends. It is scaled down if words would not fit.
 pub(super) fn paint(grid: &GridPanel, top: f64, width: f64, theme: &Theme) -> (String, f64) {
+    let needed = width.max(CELLS_X + real(grid.columns.len()) * COLUMN_MIN + MARGIN);
+    let ((table, height), scale) = (table(grid, needed, theme), width / needed);
+    let place = format!("translate(0 {}) scale({scale:.3})", number(top));
+    (format!("<g transform=\"{place}\">{table}</g>"), top + (scale * height).ceil())
+}
+
+/// The table and its height. A row is as high as its texts need.
+fn table(grid: &GridPanel, width: f64, theme: &Theme) -> (String, f64) {
     let mut out = String::new();
     let border = format!("stroke=\"{}\"", theme.line);
-    write_line(&mut out, Point::new(0.0, top), Point::new(width, top), &border);
+    write_line(&mut out, Point::default(), Point::new(width, 0.0), &border);
     let column = (width - CELLS_X - MARGIN) / real(grid.columns.len().max(1));
     let corner = |nth: usize, y: f64| Point::new(CELLS_X + real(nth) * column, y);
-    let mut y = top + 2.0 * GAP;
+    let mut y = 2.0 * GAP;
     let title = text(&mut out, &grid.title, Point::new(MARGIN - GAP, y), CELLS_X, theme.soft);
     let heads = grid.columns.iter().enumerate();
     y += heads
@@ -44,10 +53,11 @@ pub(super) fn paint(grid: &GridPanel, top: f64, width: f64, theme: &Theme) -> (S
 /// Paints a cell, and returns its height.
 fn cell(out: &mut String, cell: &GridCell, at: Point, width: f64, theme: &Theme) -> f64 {
     let colour = theme.fill(cell.tone);
+    let edge = if colour == theme.panel { theme.faint } else { colour };
     let (look, ink) = if cell.is_solid {
-        (format!("fill=\"{colour}\""), theme.text_on(cell.tone))
+        (format!("fill=\"{colour}\" stroke=\"{edge}\""), theme.text_on(cell.tone))
     } else {
-        (format!("fill=\"none\" stroke=\"{colour}\" stroke-dasharray=\"3 2\""), theme.ink)
+        (format!("fill=\"none\" stroke=\"{edge}\" stroke-dasharray=\"3 2\""), theme.ink)
     };
     let mut words = String::new();
     let height = text(&mut words, &cell.text, at, width, ink);
