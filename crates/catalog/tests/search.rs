@@ -25,7 +25,8 @@ fn a_search_finds_the_flaws_that_say_so_and_its_run_violates_the_same_property()
             assert_eq!(lab.travel(Travel::To(1), u32::MAX).stop, Stop::Breach, "{name:?}");
             assert_eq!(lab.frame(Window::default()).breach.unwrap().promise, promise, "{name:?}");
 
-            run.config.retain(|setting| setting.key != "flaw");
+            // One flaw of PBFT is its number of replicas.
+            run.config.retain(|setting| !matches!(&*setting.key, "flaw" | "replicas"));
             let stop = (system.open)(&run).map(|mut lab| lab.travel(Travel::To(1), u32::MAX).stop);
             assert_ne!(stop.ok(), Some(Stop::Breach), "{name:?} with its rule");
         }
@@ -64,4 +65,13 @@ fn fast_disks_leave_out_states_but_not_a_loss_of_power_during_a_write() {
     assert_eq!((any.end, fast.end), (Some(End::Complete), Some(End::Complete)));
     assert!(fast.states < any.states, "{fast:?}");
     assert_eq!(search(Some("vote-not-durable"), Disks::Fast).0.end, Some(End::Found));
+}
+
+#[test]
+fn leases_of_multipaxos_are_refused_where_nobody_could_ever_lead() {
+    let checker = find("multipaxos").unwrap().search.unwrap();
+    let (mut run, bounds) = (checker.usual)(Some("lease-broken"));
+    run.config.retain(|setting| setting.key != "flaw");
+    let why = (checker.begin)(&run, &bounds).err().unwrap().to_string();
+    assert!(why.contains("a lease runs by the clock"), "{why}");
 }

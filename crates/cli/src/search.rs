@@ -43,7 +43,7 @@ its session, and one write; of Paxos: three ballots). The result names them:
                          with fast ones a search gets much deeper
   --ask WORDS            what a client is told, as in \"c1 put x 1 to leader\", or \"c1 create /a\" in
                          ZooKeeper; may be said again; - for nothing
-  --max-states NUMBER    mostly 10000000, which takes some 350 MB
+  --max-states NUMBER    mostly 10000000, which takes up to 400 MB
   --max-depth NUMBER     no more steps than this away from the start
 ";
 

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lab::fuzz::{Expected, StallCause};
 use lab::kit::{Checked, Cluster, Search};
 use lab::search::Disks;
-use multipaxos::{Config, Message, Node, Output, Role, Value};
+use multipaxos::{Config, Flaw, Message, Node, Output, Role, Value};
 use protocol::{Micros, NodeId, NodeSet, Span, majority};
 use sim::World;
 use verify::Dice;
@@ -111,6 +111,12 @@ impl Checked for MultiPaxos {
 
     fn patience(config: &Rc<Config>) -> Span {
         config.election
+    }
+
+    /// An acceptor that keeps leases promises nothing for some time after it starts.
+    fn needs_clock(config: &Rc<Config>) -> Option<&'static str> {
+        (config.lease.is_some() && config.flaw != Some(Flaw::LeaseBroken))
+            .then_some("Setting “reads”: a lease runs by the clock, which stands still in a search")
     }
 
     fn heard(output: &Output) -> Option<Heard> {

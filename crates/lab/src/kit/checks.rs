@@ -47,6 +47,10 @@ pub trait Checked: Description {
     fn waits(config: &Self::Config) -> Micros {
         Self::patience(config).min
     }
+    /// See [`Searched::needs_clock`].
+    fn needs_clock(_: &Self::Config) -> Option<&'static str> {
+        None
+    }
     /// What a client of a key-value store reports in this output, for histories.
     fn heard(_: &<Self::Node as Process>::Output) -> Option<Heard> {
         None
@@ -313,6 +317,10 @@ impl Searched for Cluster {
 
     fn timer_names(config: &Config) -> Vec<&'static str> {
         config.which.timers().iter().map(|timer| timer.name).collect()
+    }
+
+    fn needs_clock(config: &Config) -> Option<&'static str> {
+        config.which.needs_clock(config)
     }
 
     fn usual(which: Which, flaw: Option<&str>) -> (Vec<Setting>, Bounds) {

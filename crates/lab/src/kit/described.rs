@@ -96,6 +96,8 @@ pub trait Described: Debug {
     /// See [`Checked`].
     fn limit(&self, config: &Config) -> Micros;
     /// See [`Checked`].
+    fn needs_clock(&self, config: &Config) -> Option<&'static str>;
+    /// See [`Checked`].
     fn waits(&self, config: &Config) -> Micros;
     /// See [`Checked`].
     fn heard(&self, output: &Message) -> Option<Heard>;
@@ -325,6 +327,10 @@ impl<T: Checked> Described for T {
 
     fn limit(&self, config: &Config) -> Micros {
         T::limit(config.nodes())
+    }
+
+    fn needs_clock(&self, config: &Config) -> Option<&'static str> {
+        T::needs_clock(config.nodes())
     }
 
     fn waits(&self, config: &Config) -> Micros {
