@@ -85,3 +85,19 @@ test("the search finds the flaw that takes three ballots, names its bounds, and 
   assert.equal((await rows(page)).filter((row) => row !== "").length, 3);
   await page.done();
 });
+
+test("with seven acceptors the arrows scroll the table, and the legend opens inside the window", async () => {
+  for (const size of Object.values(SIZES)) {
+    const page = await synod.openPage({ size });
+    await api(page).open(recorded("adopted-value.toml").text.replace("[config]", "[config]\nservers = 7"));
+    await api(page).pause();
+    await api(page).seek(125000);
+    const cut = (cells) => cells.filter((it) => it.clientHeight + 2 < it.scrollHeight).map((it) => it.textContent);
+    assert.deepEqual(await page.locator(".grid .cell").evaluateAll(cut), [], `${size.width}`);
+    await page.locator(".grid").press("ArrowRight");
+    await page.waitForFunction(() => document.querySelector(".grid").scrollLeft > 0);
+    await page.locator(".legend summary").press("Enter");
+    assert.ok((await page.locator(".legend-list").boundingBox()).x >= 0, `${size.width}`);
+    await page.done();
+  }
+});

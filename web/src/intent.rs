@@ -468,6 +468,7 @@ fn is_taken(press: &Press) -> bool {
         Focus::Tab | Focus::Choice => {
             matches!(press.key.as_str(), " " | "ArrowLeft" | "ArrowRight" | "Home" | "End")
         }
+        Focus::Scroller => matches!(press.key.as_str(), "ArrowLeft" | "ArrowRight"),
         Focus::Stage | Focus::Page => false,
     }
 }

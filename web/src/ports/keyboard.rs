@@ -20,6 +20,8 @@ pub(crate) enum Focus {
     Tab,
     /// A drop-down list: arrows are its own, and Space and Enter, which open it.
     Choice,
+    /// A panel that is wider than its room: the arrows scroll it.
+    Scroller,
     /// A field to type in.
     Field,
 }
@@ -110,6 +112,12 @@ fn focus_of(element: &Element) -> Focus {
         ("input" | "textarea", _) => Focus::Field,
         ("button" | "a" | "summary", _) => Focus::Button,
         ("g", "button" | "option") => Focus::Stage,
+        ("section", _) if is_scroller(element) => Focus::Scroller,
         _ => Focus::Page,
     }
+}
+
+fn is_scroller(element: &Element) -> bool {
+    element.get_attribute("tabindex").as_deref() == Some("0")
+        && element.client_width() < element.scroll_width()
 }

@@ -1,6 +1,7 @@
 //! The timeline itself: terms as bands, marks below them, other branches as curves, the playhead.
 
 use lab::{Alert, Band, Branch, Mark, MarkKind, Series};
+use scene::measure::MONO_ADVANCE;
 use scene::shapes::number;
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
@@ -20,7 +21,7 @@ const APART: f64 = 9.0;
 /// Ordinary marks are kept further apart: a row of them would hide the others.
 const ORDINARY_APART: f64 = 30.0;
 /// The width of a letter in the name of a band.
-const LETTER: f64 = 6.1;
+const LETTER: f64 = 10.0 * MONO_ADVANCE;
 
 /// The timeline, as a slider over the whole past.
 pub(super) fn track(footer: &FooterProps) -> Html {
