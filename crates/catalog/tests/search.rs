@@ -14,6 +14,7 @@ fn finish(begun: Begun) -> (Progress, Option<Counterexample>) {
 fn a_search_finds_the_flaws_that_say_so_and_its_run_violates_the_same_property() {
     for system in ["paxos", "multipaxos", "pbft"].map(|name| find(name).unwrap()) {
         let checker = system.search.unwrap();
+        assert!(system.name == "pbft" || system.flaws.iter().all(|flaw| flaw.searched));
         for flaw in system.flaws.iter().filter(|flaw| flaw.searched) {
             let name = (system.name, flaw.name);
             let (run, bounds) = (checker.usual)(Some(flaw.name));

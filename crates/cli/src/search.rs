@@ -270,7 +270,7 @@ pub(crate) fn search(wish: &Wish, out: &mut dyn Write) -> Result<bool, Failure> 
                 writeln!(
                     out,
                     "A search hardly comes to where this rule matters. A sweep finds a run that \
-                     breaks a promise: synod sweep {} --flaw {}",
+                     breaks a promise: synod sweep {} --flaw {} --seeds 0..20000",
                     entry.name, flaw.name
                 )?;
             }

@@ -129,6 +129,9 @@ fn where_a_search_says_little_it_says_so() {
     assert!(said.status == 0 && said.out.contains(remark), "{}", said.out);
     let honest = synod(&["search", "raft", "--max-states", "100"], "");
     assert!(!honest.out.contains(remark), "{}", honest.out);
+    let scripted = "lab = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n";
+    let from = synod(&["search", "raft", "--from", "-", "--max-states", "100"], scripted);
+    assert!(from.out.contains("is not played") && !honest.out.contains("is not played"));
     let lease = synod(&["search", "raft", "--flaw", "lease-without-drift"], "");
     assert!(lease.status == 2 && lease.err.contains("a lease runs by the clock"), "{}", lease.err);
 }

@@ -33,8 +33,7 @@ impl Observed {
         let ValueSource::Reported { acceptor, ballot: earlier, .. } = source else {
             return Some(format!("Ballot {ballot} takes “{value}”, the proposer's own value."));
         };
-        let takes =
-            if nodes(config).flaw == Some(Flaw::LowestReport) { "takes" } else { "must take" };
+        let takes = if nodes(config).breaks(Flaw::LowestReport) { "takes" } else { "must take" };
         let name = config.roster.name(acceptor);
         Some(format!("Ballot {ballot} {takes} “{value}”: {name} accepted it in ballot {earlier}."))
     }

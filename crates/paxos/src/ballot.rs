@@ -17,7 +17,8 @@ pub struct Ballot {
 }
 
 impl Ballot {
-    /// Its place among the ballots of nine proposers, counted from 1.
+    /// Its place among the ballots of nine proposers, counted from 1. With nine, the six colours of the
+    /// next round begin with other ones.
     pub fn place(self) -> u64 {
         9 * u64::from(self.round - 1) + u64::from(self.proposer.0) + 1
     }

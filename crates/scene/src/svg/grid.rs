@@ -4,7 +4,7 @@ use super::{Theme, Type, lines, push, write_line, write_text};
 use crate::form::{GridCell, GridPanel};
 use crate::geometry::{Point, real};
 use crate::layout::Anchor;
-use crate::measure::Face;
+use crate::measure::{Face, MONO_ADVANCE};
 use crate::shapes::number;
 
 const MARGIN: f64 = 18.0;
@@ -70,7 +70,7 @@ fn cell(out: &mut String, cell: &GridCell, at: Point, width: f64, theme: &Theme)
 /// Writes a text into a box of this width, and returns the height of the box.
 fn text(out: &mut String, text: &str, at: Point, width: f64, colour: &'static str) -> f64 {
     let set = Type { size: TEXT_SIZE, weight: 400, mono: true, anchor: Anchor::Start, colour };
-    let lines = lines(text, width - 2.0 * GAP, 0.61 * TEXT_SIZE);
+    let lines = lines(text, width - 2.0 * GAP, MONO_ADVANCE * TEXT_SIZE);
     for (nth, line) in lines.iter().enumerate() {
         write_text(out, at.moved(GAP, GAP + TEXT_SIZE + real(nth) * LINE), set, line);
     }

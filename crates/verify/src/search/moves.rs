@@ -83,7 +83,7 @@ fn machines<S: Searched>(moment: &Moment<S>, bounds: &Bounds, moves: &mut Vec<Mo
     }
 }
 
-fn is_durable<P: Process>(host: &Host<P>) -> bool {
+pub(super) fn is_durable<P: Process>(host: &Host<P>) -> bool {
     host.written.is_empty()
 }
 

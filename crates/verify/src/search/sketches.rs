@@ -221,7 +221,7 @@ fn machine<S: Searched>(world: &World<S>, node: NodeId, bounds: &Bounds) -> Mach
         can_sync: host.syncing.is_some(),
         can_restart: is_server && host.can_restart(),
         can_crash: is_server && host.is_up(),
-        can_lose_power: is_server && host.is_up() && !host.written.is_empty(),
+        can_lose_power: is_server && host.is_up() && !moves::is_durable(host),
     }
 }
 

@@ -5,7 +5,7 @@ use sim::saved::SavedRun;
 
 use super::bounds::{BadBounds, Bounds};
 use super::moment::{Broken, Moment};
-use super::moves::{self, Move};
+use super::moves;
 use super::steps::{self, RecordedStep};
 use super::{Counterexample, Searched};
 use crate::Dice;
@@ -51,10 +51,9 @@ fn go<S: Searched>(
     for _ in 0..steps {
         let moves = moves::all(&moment, bounds);
         let nth = usize::try_from(dice.below(moves.len().max(1) as u64)).ok()?;
-        let Move { choice, spent } = moves.into_iter().nth(nth)?;
-        deeds.push(RecordedStep::of(&moment.world, Micros(0), &choice));
-        moment.spent = spent;
-        if let Some(broken) = moment.make(&choice, &mut events) {
+        let next = moves.get(nth)?;
+        deeds.push(RecordedStep::of(&moment.world, Micros(0), &next.choice));
+        if let Err(broken) = moment.take(next, &mut events) {
             return Some((deeds, broken));
         }
     }
