@@ -2,22 +2,22 @@
 
 mod act;
 mod answer;
-mod beat;
 mod course;
 mod crowd;
-mod desk;
+mod editor;
 mod experiments;
 mod memory;
+mod model_check;
 mod numbers;
 mod open;
 mod paint;
 mod pair;
 mod pane;
+mod pause_point;
 mod player;
 mod point;
 mod recall;
 mod run;
-mod seek;
 mod share;
 mod shown;
 mod start;
@@ -47,7 +47,7 @@ use crate::ports::frames::{self, FrameSource};
 use crate::ports::later::Later;
 use crate::ports::listener::Listener;
 use crate::ports::media::Theme;
-use crate::ports::seek::Seeking;
+use crate::ports::model_check::Seeking;
 use crate::ports::size::SizeWatch;
 use crate::stage::{Pointed, Slot};
 use course::Course;
@@ -162,7 +162,7 @@ struct Preferences {
     single_keys: SingleKeys,
     speed: usize,
     /// Whether to stop at pause points, if the user chose.
-    beats: Option<bool>,
+    pause_points: Option<bool>,
     /// Has the page offered its introduction before?
     welcomed: bool,
 }
@@ -170,7 +170,7 @@ struct Preferences {
 impl Preferences {
     /// Does a run of this origin stop at its pause points?
     fn pauses(&self, origin: Origin) -> bool {
-        self.beats.unwrap_or(matches!(origin, Origin::Scenario | Origin::PausingLink))
+        self.pause_points.unwrap_or(matches!(origin, Origin::Scenario | Origin::PausingLink))
     }
 }
 
@@ -380,7 +380,7 @@ impl App {
 
     /// Scrolls the script once to the pause point at which the run stands.
     fn follow_script(&mut self) {
-        let line = self.pane.shown.settled.beat.filter(|_| self.tab == Tab::Script);
+        let line = self.pane.shown.settled.pause_point.filter(|_| self.tab == Tab::Script);
         if line != self.followed_line {
             self.followed_line = line;
             document::bring_into(PANEL_ID, NOW_ID);

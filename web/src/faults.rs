@@ -1,18 +1,18 @@
 //! The actions for the selected thing as a list, for the console, the context menu and the inspector.
 
-use lab::{Offer, OfferGroup};
+use lab::{MenuAction, MenuGroup};
 use yew::{Callback, Html, classes, html};
 
 use crate::intent::Intent;
 use crate::look::Usable;
 
 /// Groups of offers, each under its title.
-pub(crate) fn groups(groups: &[OfferGroup], intent: &Callback<Intent>) -> Html {
+pub(crate) fn groups(groups: &[MenuGroup], intent: &Callback<Intent>) -> Html {
     html! { <>{ for groups.iter().map(|group| section(&group.title, &group.offers, intent)) }</> }
 }
 
 /// Offers under a title.
-pub(crate) fn section(title: &str, offers: &[Offer], intent: &Callback<Intent>) -> Html {
+pub(crate) fn section(title: &str, offers: &[MenuAction], intent: &Callback<Intent>) -> Html {
     html! {
         <section class="offers">
             <h3 class="panel-title">{ title.to_owned() }</h3>
@@ -21,7 +21,7 @@ pub(crate) fn section(title: &str, offers: &[Offer], intent: &Callback<Intent>) 
     }
 }
 
-fn offer(offer: &Offer, intent: &Callback<Intent>) -> Html {
+fn offer(offer: &MenuAction, intent: &Callback<Intent>) -> Html {
     let cannot = offer.disabled.is_some();
     let class = if offer.active { "is-on" } else { "" };
     html! {
@@ -47,7 +47,7 @@ fn say(
     intent: &Callback<Intent>,
 ) -> Html {
     let (said, intent) = (words.to_owned(), intent.clone());
-    let onclick = move |_| intent.emit(Intent::Say(said.clone()));
+    let onclick = move |_| intent.emit(Intent::Intervene(said.clone()));
     html! {
         <button type="button" class={classes!("button", "small", class)} aria-label={name.to_owned()}
             title={words.to_owned()} disabled={usable == Usable::No} {onclick}>{ label.to_owned() }</button>

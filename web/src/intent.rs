@@ -20,7 +20,7 @@ pub(crate) enum Intent {
     /// Selects the next or the previous thing on the stage.
     Neighbour(Turn),
     /// Applies a fault or command to the run.
-    Say(String),
+    Intervene(String),
     /// Sends a client a command that the user typed.
     Ask(String),
     /// Cuts the actors of these names off from the rest.
@@ -159,9 +159,9 @@ pub(crate) enum Action {
     PreviousMeaningful,
     First,
     Last,
-    NextBeat,
-    PreviousBeat,
-    Beats,
+    NextPausePoint,
+    PreviousPausePoint,
+    PausePoints,
     Reveal,
     NextScenario,
     FirstMinute,
@@ -377,9 +377,9 @@ pub(crate) static INTENTS: [Row; 59] = [
     row(Action::PreviousMeaningful, "previous", "Previous", "To the previous election, commit, fault or answer", &[shift("ArrowLeft")]).of(Area::Time).repeating(),
     row(Action::First, "first", "Start", "To the start of the run", &[key("Home")]).of(Area::Time),
     row(Action::Last, "last", "End", "To the furthest moment played", &[key("End")]).of(Area::Time),
-    row(Action::NextBeat, "next-beat", "Next pause", "Plays to the next pause point of the scenario; pressed again, it jumps there", &[key("PageDown")]).of(Area::Time),
-    row(Action::PreviousBeat, "previous-beat", "Previous pause", "Goes back to the pause point before", &[key("PageUp")]).of(Area::Time),
-    row(Action::Beats, "pause-at-beats", "Stop at pause points", "Pauses at each pause point, or plays through", &[key("b")]).of(Area::Time),
+    row(Action::NextPausePoint, "next-beat", "Next pause", "Plays to the next pause point of the scenario; pressed again, it jumps there", &[key("PageDown")]).of(Area::Time),
+    row(Action::PreviousPausePoint, "previous-beat", "Previous pause", "Goes back to the pause point before", &[key("PageUp")]).of(Area::Time),
+    row(Action::PausePoints, "pause-at-beats", "Stop at pause points", "Pauses at each pause point, or plays through", &[key("b")]).of(Area::Time),
     row(Action::Reveal, "reveal", "Show what happens", "Plays on from a question to the next pause point: the run is the answer", &[]).of(Area::Time),
     row(Action::NextScenario, "next-scenario", "Next scenario", "Opens the scenario that follows in the gallery", &[]).of(Area::Time),
     row(Action::FirstMinute, "first-minute", "The first minute", "Shows what this system is for, one idea at a time", &[]).of(Area::Time),

@@ -69,7 +69,7 @@ pub(crate) fn term_class(term: u64) -> &'static str {
 /// The sign and the word of a mark on the timeline.
 pub(crate) fn mark_sign(kind: MarkKind) -> (&'static str, &'static str) {
     match kind {
-        MarkKind::Breach => ("!", "violation"),
+        MarkKind::Violation => ("!", "violation"),
         MarkKind::Fault => ("✕", "fault"),
         MarkKind::Mended => ("↺", "something mended"),
         MarkKind::Request => ("›", "request"),
@@ -80,7 +80,7 @@ pub(crate) fn mark_sign(kind: MarkKind) -> (&'static str, &'static str) {
 }
 
 /// The heading of a violation. It is expected if the run has broken an assumption.
-pub(crate) const fn verdict(violation: &lab::Breached) -> &'static str {
+pub(crate) const fn verdict(violation: &lab::ViolationReport) -> &'static str {
     if violation.broken_assumption.is_some() { "Expected violation" } else { "Invariant violated" }
 }
 

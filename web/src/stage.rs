@@ -8,7 +8,7 @@ mod verbs;
 
 use std::fmt::Display;
 
-use lab::{Frame, Narration, Offer, Selection};
+use lab::{Frame, MenuAction, Narration, Selection};
 use scene::layout::Layout;
 use scene::shapes::{decimal, number};
 use scene::{ActorId, Point};
@@ -96,7 +96,7 @@ pub(crate) struct Picture {
     /// The layout of the frame.
     pub(crate) layout: ByAddress<Layout>,
     /// The actions for the selected thing, or for the leader.
-    pub(crate) offers: ByAddress<Vec<Offer>>,
+    pub(crate) offers: ByAddress<Vec<MenuAction>>,
     /// Do narration and verbs lie in corners of the drawing?
     pub(crate) corners: bool,
     /// What is selected.

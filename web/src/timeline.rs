@@ -23,7 +23,7 @@ pub(crate) struct Playback {
     /// The index of the speed in the list.
     pub(crate) speed: usize,
     /// The number of pause points, and how many of them the run has reached.
-    pub(crate) beats: (usize, usize),
+    pub(crate) pause_points: (usize, usize),
     /// Does it stop at pause points?
     pub(crate) pauses: bool,
     /// Has the user left the script by changing the run?
@@ -68,7 +68,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
             </div>
             <div class="clock"><span id={CLOCK_ID}></span></div>
             <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
-            if props.playback.beats.0 != 0 { { beats(props.playback, intent) } }
+            if props.playback.pause_points.0 != 0 { { pause_points(props.playback, intent) } }
             if props.lecture {
                 <div class="lecture-buttons" role="group" aria-label="Lecture">
                     if props.playback.off_plan { { look::button(Action::BackToPlan, "primary", intent) } }
@@ -86,10 +86,10 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
 }
 
 /// The controls for pause points.
-fn beats(playback: Playback, intent: &Callback<Intent>) -> Html {
-    let (count, here) = playback.beats;
+fn pause_points(playback: Playback, intent: &Callback<Intent>) -> Html {
+    let (count, here) = playback.pause_points;
     let to = intent.clone();
-    let onchange = move |_| to.emit(Intent::Do(Action::Beats));
+    let onchange = move |_| to.emit(Intent::Do(Action::PausePoints));
     let sign = |action, label, sign: &'static str| {
         sign_button(action, label, "small", html! { { sign } }, intent)
     };
@@ -97,9 +97,9 @@ fn beats(playback: Playback, intent: &Callback<Intent>) -> Html {
     let place = format!("{here}/{count}");
     html! {
         <div class="beats" role="group" aria-label="Pause points of this scenario">
-            { sign(Action::PreviousBeat, "Previous pause", "‹") }
+            { sign(Action::PreviousPausePoint, "Previous pause", "‹") }
             <span class="beat-number"><span class="unseen">{ "Pause point " }</span>{ place }</span>
-            { sign(Action::NextBeat, "Next pause", "›") }
+            { sign(Action::NextPausePoint, "Next pause", "›") }
             <label class="tick"><input type="checkbox" id="beats" checked={playback.pauses} {onchange} />{ "Stop at pause points" }</label>
         </div>
     }

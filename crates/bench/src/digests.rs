@@ -50,7 +50,7 @@ fn open(run: &SavedRun) -> Box<dyn Simulation> {
 
 fn played(run: &SavedRun) -> String {
     let mut lab = open(run);
-    while matches!(lab.advance(UNTIL_US, u32::MAX).stop, Stop::Breach | Stop::Beat) {}
+    while matches!(lab.advance(UNTIL_US, u32::MAX).stop, Stop::Violation | Stop::PausePoint) {}
     lab.position().digest
 }
 

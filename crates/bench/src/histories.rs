@@ -1,7 +1,7 @@
 //! Linearizability checks of 1,000 histories with 100 operations on 10 keys. Half of the histories
 //! have some falsified answers.
 
-use verify::Dice;
+use verify::Rng;
 use verify::linear::{Bound, History, Model, Shape, Verdict, check, draw};
 
 /// The number of histories.
@@ -20,20 +20,20 @@ pub(crate) struct Judged {
 
 /// Draws the histories.
 pub(crate) fn draw_all(seed: u64) -> Vec<History> {
-    let mut dice = Dice::new(seed);
-    let shape = |nth: u64, dice: &mut Dice| Shape {
+    let mut rng = Rng::new(seed);
+    let shape = |nth: u64, rng: &mut Rng| Shape {
         model: Model::Kv,
         calls: CALLS,
         keys: KEYS,
-        at_once: dice.one([3, 10, 30, 100]),
+        at_once: rng.one([3, 10, 30, 100]),
         values: 5,
-        info_permille: dice.one([0, 20, 100]),
+        info_permille: rng.one([0, 20, 100]),
         false_permille: if nth.is_multiple_of(2) { 0 } else { 20 },
     };
     (0..COUNT)
         .map(|nth| {
-            let shape = shape(nth, &mut dice);
-            draw(&mut dice, shape)
+            let shape = shape(nth, &mut rng);
+            draw(&mut rng, shape)
         })
         .collect()
 }

@@ -80,7 +80,7 @@ fn played(run: &mut dyn Simulation, saved: &SavedRun) -> Vec<Plan> {
     }
     let until_us = if saved.until_us == 0 { SCRIPT_US_MAX } else { saved.until_us };
     // A violation stops a run once.
-    while run.travel(Travel::To(until_us), STEPS_MAX).stop == Stop::Breach {}
+    while run.travel(Travel::To(until_us), STEPS_MAX).stop == Stop::Violation {}
     run.frame(Window::default()).plan
 }
 

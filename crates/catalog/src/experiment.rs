@@ -202,7 +202,7 @@ fn set(run: &mut SavedRun, key: &str, value: &str) {
 
 /// Plays a run to this time.
 fn play_to(run: &mut dyn Simulation, us: u64) {
-    while matches!(run.travel(Travel::To(us), STEPS).stop, Stop::Budget | Stop::Breach) {}
+    while matches!(run.travel(Travel::To(us), STEPS).stop, Stop::Budget | Stop::Violation) {}
 }
 
 /// Opens the run of an experiment, which has opened before with another seed.

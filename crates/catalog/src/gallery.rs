@@ -67,7 +67,7 @@ fn card(scenario: &Scenario) -> Card {
     let expect = match &run.expect {
         None => String::new(),
         Some(Expect::Holds) => "holds".to_owned(),
-        Some(Expect::Breaks(promise)) => format!("breaks {promise}"),
+        Some(Expect::Breaks(invariant)) => format!("breaks {invariant}"),
     };
     let flaw = run.config.iter().find(|it| it.key == "flaw" && it.value != "none");
     Card {
@@ -89,7 +89,7 @@ pub fn still(card: &Card, room: (f64, f64)) -> Still {
     let opened = crate::find(&card.run.lab).and_then(|system| (system.open)(&card.run).ok());
     let Some(mut lab) = opened else { unreachable!("every scenario of the catalog opens") };
     let (at_us, shows) = card.telling;
-    while matches!(lab.travel(Travel::To(at_us), STEPS).stop, Stop::Budget | Stop::Breach) {}
+    while matches!(lab.travel(Travel::To(at_us), STEPS).stop, Stop::Budget | Stop::Violation) {}
     let look = TreeLook { room, ..TreeLook::default() };
     let tree = if shows == Shows::Tree { lab.tree(&look) } else { None };
     Still { frame: lab.frame(Window::default()), tree }

@@ -42,7 +42,7 @@ impl ModelCheck {
 fn read(request: &str) -> Result<(ModelChecker, SavedRun, Bounds), String> {
     let mut parts = request.split('\t');
     let mut part = || parts.next().unwrap_or_default();
-    let (system, flaw, promise) = (part(), part(), part());
+    let (system, flaw, invariant) = (part(), part(), part());
     let (servers, crashes, drops, states) = (part(), part(), part(), part());
     let checker = crate::find(system).and_then(|system| system.search);
     let checker = checker.ok_or_else(|| format!("This build cannot search “{system}”"))?;
@@ -51,8 +51,8 @@ fn read(request: &str) -> Result<(ModelChecker, SavedRun, Bounds), String> {
         run.config.retain(|setting| setting.key != "servers");
         run.config.push(Setting { key: "servers".to_owned(), value: servers.to_owned() });
     }
-    if !promise.is_empty() {
-        bounds.promise = Some(promise.to_owned());
+    if !invariant.is_empty() {
+        bounds.invariant = Some(invariant.to_owned());
     }
     bounds.crashes = number(crashes, bounds.crashes)?;
     bounds.drops = number(drops, bounds.drops)?;
@@ -109,7 +109,8 @@ fn told(progress: Progress, search: &dyn Searching) -> String {
         let settings = settings.map(|setting| format!("{} {}", setting.key, setting.value));
         let steps = found.run.interventions.iter();
         let steps = steps.map(|step| format!("{} {} {}", step.at_us, step.nth, step.words));
-        for part in [found.promise.to_owned(), found.words.clone(), lines(settings), lines(steps)] {
+        for part in [found.invariant.to_owned(), found.words.clone(), lines(settings), lines(steps)]
+        {
             told.push('\t');
             told.push_str(&part);
         }

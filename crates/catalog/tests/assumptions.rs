@@ -1,6 +1,6 @@
 //! A violation outside the assumptions of its invariant is expected; one due to a bug is not.
 
-use lab::{Breached, Stop, Travel, Window};
+use lab::{Stop, Travel, ViolationReport, Window};
 use sim::saved::file;
 use synod_catalog::find;
 
@@ -25,11 +25,11 @@ action = [
 ]
 "#;
 
-fn violation(toml: &str) -> Option<Breached> {
+fn violation(toml: &str) -> Option<ViolationReport> {
     let run = file::read(toml).expect("it is valid");
     let mut lab = (find(&run.lab).expect("it is listed").open)(&run).expect("it opens");
-    while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Breach {}
-    lab.frame(Window::default()).breach
+    while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
+    lab.frame(Window::default()).violation
 }
 
 #[test]

@@ -102,12 +102,12 @@ fn every_comparison_of_the_gallery_goes_as_it_says() {
             for action in &frame.plan {
                 assert!(matches!(action.state, PlanState::Done(_)), "{title}: {action:?}");
             }
-            let breach = frame.breach.map(|breach| breach.promise);
+            let violation = frame.violation.map(|violation| violation.invariant);
             let expected = match &saved.expect {
-                Some(Expect::Breaks(promise)) => Some(promise.clone()),
+                Some(Expect::Breaks(invariant)) => Some(invariant.clone()),
                 Some(Expect::Holds) | None => None,
             };
-            assert_eq!(breach, expected, "{title}");
+            assert_eq!(violation, expected, "{title}");
         }
     }
 }

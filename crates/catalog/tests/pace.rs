@@ -1,6 +1,6 @@
 //! The pace at which the page plays a run, tested without a browser.
 
-use lab::{AtBeats, Pace, Simulation, Stop, Travel, Window};
+use lab::{AtPausePoints, Pace, Simulation, Stop, Travel, Window};
 use sim::saved::{Action, SavedRun, Setting, file};
 use synod_catalog::SYSTEMS;
 
@@ -28,7 +28,8 @@ impl Audience {
             self.now_ms += FRAME_MS;
             let frame = (self.now_ms, FRAME_MS);
             let stop =
-                self.pace.advance(self.lab.as_mut(), None, frame, AtBeats::GoOn, &mut || true);
+                self.pace
+                    .advance(self.lab.as_mut(), None, frame, AtPausePoints::GoOn, &mut || true);
             let headline = &self.pace.sentence().headline;
             match self.sentences.last_mut().filter(|(last, _)| last == headline) {
                 Some((_, shown_ms)) => *shown_ms += FRAME_MS,
@@ -107,7 +108,7 @@ fn the_pace_changes_nothing_in_the_run() {
         audience.watch(run.until_us);
         let at_us = audience.lab.position().at_us;
         let mut other = open(&run);
-        while other.travel(Travel::To(at_us), u32::MAX).stop == Stop::Breach {}
+        while other.travel(Travel::To(at_us), u32::MAX).stop == Stop::Violation {}
         assert_eq!(audience.lab.position().digest, other.position().digest, "{}", run.title);
     }
 }

@@ -76,7 +76,7 @@ fn a_script_with_roles_runs_in_every_system_with_a_leader() {
         let run = file::read(&text).expect("the file is valid");
         let system = synod_catalog::find(lab).expect("it is in the catalog");
         let mut simulation = (system.open)(&run).expect("the run is valid");
-        while simulation.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Breach {}
+        while simulation.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
         for action in simulation.frame(Window::default()).plan {
             assert!(matches!(action.state, PlanState::Done(_)), "{lab}: {action:?}");
         }

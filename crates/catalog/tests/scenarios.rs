@@ -20,7 +20,7 @@ fn scenarios() -> impl Iterator<Item = (&'static str, &'static Scenario)> {
 fn at_end(run: &SavedRun) -> Box<dyn Simulation> {
     let system = synod_catalog::find(&run.lab).expect("it is in the catalog");
     let mut lab = (system.open)(run).expect("the run is valid");
-    while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Breach {}
+    while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
     lab
 }
 
@@ -85,7 +85,7 @@ fn every_scenario_can_be_taught_with() {
         let slug = scenario.slug;
         assert!(!run.title.is_empty() && !run.about.is_empty() && !run.source.is_empty(), "{slug}");
         assert!((2..=4).contains(&run.questions.len()), "{slug}");
-        assert!(run.script.iter().filter(|action| action.is_beat()).count() >= 2, "{slug}");
+        assert!(run.script.iter().filter(|action| action.is_pause_point()).count() >= 2, "{slug}");
         assert!(run.script.iter().any(|action| !action.ask.is_empty()), "{slug} asks something");
         assert!(link::encode(&run).len() <= 4_000, "{slug}: its link is too long");
     }
@@ -101,7 +101,7 @@ fn a_flaw_alone_does_harm_in_its_scenario() {
             let has_flaw =
                 |run: &SavedRun| run.config.iter().any(|setting| setting.value == flaw.name);
             let mut run = { runs }.find(has_flaw).expect("every rule has a scenario");
-            let first = played(&run).breach.map(|breach| breach.promise);
+            let first = played(&run).violation.map(|violation| violation.invariant);
             let is_named = first.as_ref().is_some_and(|first| flaw.breaks.contains(&&**first));
             assert!(is_named, "{}: {first:?}", flaw.name);
             // Three replicas of PBFT bear no liar, whatever the rules are.

@@ -20,17 +20,21 @@ fn a_search_finds_the_flaws_that_say_so_and_its_run_violates_the_same_property()
             let name = (system.name, flaw.name);
             let (run, bounds) = (checker.usual)(Some(flaw.name));
             let (_, found) = finish((checker.begin)(&run, &bounds));
-            let Counterexample { promise, mut run, .. } = found.expect(flaw.name);
-            assert!(flaw.breaks.contains(&promise), "{name:?}: {promise}");
+            let Counterexample { invariant, mut run, .. } = found.expect(flaw.name);
+            assert!(flaw.breaks.contains(&invariant), "{name:?}: {invariant}");
 
             let mut lab = (system.open)(&run).unwrap();
-            assert_eq!(lab.travel(Travel::To(1), u32::MAX).stop, Stop::Breach, "{name:?}");
-            assert_eq!(lab.frame(Window::default()).breach.unwrap().promise, promise, "{name:?}");
+            assert_eq!(lab.travel(Travel::To(1), u32::MAX).stop, Stop::Violation, "{name:?}");
+            assert_eq!(
+                lab.frame(Window::default()).violation.unwrap().invariant,
+                invariant,
+                "{name:?}"
+            );
 
             // One flaw of PBFT is its number of replicas.
             run.config.retain(|setting| !matches!(&*setting.key, "flaw" | "replicas"));
             let stop = (system.open)(&run).map(|mut lab| lab.travel(Travel::To(1), u32::MAX).stop);
-            assert_ne!(stop.ok(), Some(Stop::Breach), "{name:?} with its rule");
+            assert_ne!(stop.ok(), Some(Stop::Violation), "{name:?} with its rule");
         }
     }
 }

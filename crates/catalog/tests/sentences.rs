@@ -12,7 +12,7 @@ fn every_table_is_well_formed_and_its_placeholders_are_filled() {
         for scenario in system.scenarios {
             let run = file::read(scenario.toml).unwrap();
             let mut lab = (system.open)(&run).unwrap();
-            while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Breach {}
+            while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
             for line in lab.story(10_000).lines {
                 let text = format!("{} {}", line.text, line.rule);
                 assert!(!text.contains(['{', '}']), "{}: {text}", scenario.slug);

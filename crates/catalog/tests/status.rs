@@ -9,7 +9,7 @@ fn after(system: &str, config: &str, commands: &[&str]) -> Frame {
     let mut lab =
         (synod_catalog::find(system).expect("it is listed").open)(&run).expect("it opens");
     for (second, command) in (1..).zip(commands.iter().map(Some).chain([None])) {
-        while lab.travel(Travel::To(second * 1_000_000), u32::MAX).stop == Stop::Breach {}
+        while lab.travel(Travel::To(second * 1_000_000), u32::MAX).stop == Stop::Violation {}
         if let Some(command) = command {
             lab.intervene(command).expect(command);
         }

@@ -16,8 +16,8 @@ const SOLUTIONS: &[(&str, &[(&str, &str)])] = &[
 
 fn is_done(run: &SavedRun, solution: &[(&str, &str)]) -> bool {
     let mut lab = (synod_catalog::find(&run.lab).unwrap().open)(run).unwrap();
-    while !lab.travel(Travel::NextBeat, 10_000).stop.eq(&Stop::Beat) {}
-    let set = lab.frame(Window::default()).beat.unwrap();
+    while !lab.travel(Travel::NextPausePoint, 10_000).stop.eq(&Stop::PausePoint) {}
+    let set = lab.frame(Window::default()).pause_point.unwrap();
     assert!(run.script[set].is_task(), "the first pause point sets the task");
     let begun = lab.position().at_us;
     for (after, words) in solution {

@@ -82,5 +82,5 @@ fn go(lab: &mut dyn Simulation, saved: &SavedRun, at_us: Option<u64>) {
         (None, None) if saved.until_us == 0 => Travel::To(play::UNTIL_US),
         (None, None) => Travel::To(saved.until_us),
     };
-    while matches!(lab.travel(travel, play::STEPS).stop, Stop::Budget | Stop::Breach) {}
+    while matches!(lab.travel(travel, play::STEPS).stop, Stop::Budget | Stop::Violation) {}
 }

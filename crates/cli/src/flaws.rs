@@ -37,7 +37,7 @@ pub(crate) fn flaws(wanted: &Sweep, out: &mut dyn Write) -> Result<bool, Failure
     for flaw in wanted.entry.flaws {
         let case = Case { flaw, hit: search(wanted, flaw)? };
         let said = match &case.hit {
-            Some(hit) => format!("{}: seed {}, {}\n", flaw.name, hit.seed, hit.found.promise),
+            Some(hit) => format!("{}: seed {}, {}\n", flaw.name, hit.seed, hit.found.invariant),
             None => format!("{}: no seed finds it\n", flaw.name),
         };
         drop(io::stderr().lock().write_all(said.as_bytes()));
@@ -57,14 +57,14 @@ fn search(wanted: &Sweep, flaw: &'static Flaw) -> Result<Option<Hit>, Failure> {
     let mut first = None;
     each(&wanted, &mut |outcome| {
         let found = outcome.found.as_ref();
-        if found.is_some_and(|found| flaw.breaks.contains(&found.promise)) {
+        if found.is_some_and(|found| flaw.breaks.contains(&found.invariant)) {
             first = Some(outcome.clone());
         }
         Ok(first.is_none())
     })?;
     let Some(outcome) = first else { return Ok(None) };
-    let promise = outcome.found.as_ref().map_or("", |found| found.promise);
-    let (mut run, found) = (wanted.fuzzer.shrink)(&outcome.run, promise);
+    let invariant = outcome.found.as_ref().map_or("", |found| found.invariant);
+    let (mut run, found) = (wanted.fuzzer.shrink)(&outcome.run, invariant);
     let found = found.expect("what was found breaks again");
     run.title = format!("{}: seed {}", flaw.label, outcome.seed);
     let interventions = run.interventions.len();
@@ -74,9 +74,9 @@ fn search(wanted: &Sweep, flaw: &'static Flaw) -> Result<Option<Hit>, Failure> {
 
 /// The remark [`VARIED`], for all runs or for those that violate certain invariants.
 fn varied(wanted: &Sweep, cases: &[Case]) -> String {
-    let promises = cases.iter().filter_map(|case| Some(case.hit.as_ref()?.found.promise));
+    let invariants = cases.iter().filter_map(|case| Some(case.hit.as_ref()?.found.invariant));
     let (mut varied, others): (Vec<&str>, Vec<&str>) =
-        promises.partition(|promise| (wanted.fuzzer.varies)(promise));
+        invariants.partition(|invariant| (wanted.fuzzer.varies)(invariant));
     varied.sort_unstable();
     varied.dedup();
     match (varied.as_slice(), others.as_slice()) {
@@ -112,8 +112,8 @@ fn document(wanted: &Sweep, cases: &[Case]) -> String {
         let row = hit.as_ref().map_or_else(
             || "not found | | | | ".to_owned(),
             |Hit { seed, found, interventions, .. }| {
-                let (promise, step, at) = (found.promise, found.step, show_us(found.at.0));
-                format!("{promise} | {seed} | {interventions} | {step} | {at}")
+                let (invariant, step, at) = (found.invariant, found.step, show_us(found.at.0));
+                format!("{invariant} | {seed} | {interventions} | {step} | {at}")
             },
         );
         line(&mut text, &format!("| `{name}` | {source} | {row} |"));

@@ -9,22 +9,22 @@
 use std::io::{self, Write};
 use std::process::ExitCode;
 
-use crate::words::Command;
+use crate::args::Command;
 
+mod args;
+mod check_history;
 mod draw;
 mod experiment;
 mod flaws;
-mod judge;
 mod metrics;
 mod play;
 mod replay;
 mod report;
 mod search;
+mod search_help;
 mod serve;
 mod source;
 mod sweep;
-mod timers;
-mod words;
 
 /// The name of this build. Builds for other people set `SYNOD_BUILD`.
 const BUILD: &str = match option_env!("SYNOD_BUILD") {
@@ -43,7 +43,7 @@ enum Failure {
 }
 
 fn main() -> ExitCode {
-    match words::read(lexopt::Parser::from_env()).and_then(|command| carry_out(&command)) {
+    match args::read(lexopt::Parser::from_env()).and_then(|command| carry_out(&command)) {
         Ok(status) => ExitCode::from(status),
         Err(failure) => explain(&failure),
     }
@@ -52,7 +52,7 @@ fn main() -> ExitCode {
 fn carry_out(command: &Command) -> Result<u8, Failure> {
     let mut out = io::stdout().lock();
     match command {
-        Command::Help(topic) => out.write_all(words::help(*topic).as_bytes())?,
+        Command::Help(topic) => out.write_all(args::help(*topic).as_bytes())?,
         Command::Version => writeln!(out, "synod {BUILD}")?,
         Command::Run(wanted) => {
             let (played, second) = play::play(wanted)?;
@@ -86,7 +86,7 @@ fn carry_out(command: &Command) -> Result<u8, Failure> {
         Command::Search(wish) => return Ok(u8::from(search::search(wish, &mut out)?)),
         Command::Shrink(run) => search::shrink(run, &mut out)?,
         Command::Sweep(wanted) => return Ok(u8::from(sweep::sweep(wanted, &mut out)?)),
-        Command::CheckHistory(asked) => return judge::judge(asked, &mut out),
+        Command::CheckHistory(asked) => return check_history::judge(asked, &mut out),
         Command::Replay(asked) => return replay::replay(asked, &mut out),
         Command::Experiment(wanted) => experiment::experiment(wanted, &mut out)?,
         Command::Serve(asked) => serve::serve(asked, &mut out)?,

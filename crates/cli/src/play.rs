@@ -8,7 +8,7 @@ use lab::trace::{End, Task, TraceError};
 use lab::{Frame, OpensAt, Simulation, Stop, Travel};
 use sim::saved::SavedRun;
 
-use crate::words::Wanted;
+use crate::args::Wanted;
 use crate::{BUILD, Failure, source};
 
 /// A run that was played.
@@ -28,7 +28,7 @@ pub(crate) struct Played {
 impl Played {
     /// True if an invariant was violated.
     pub(crate) const fn is_broken(&self) -> bool {
-        self.frame.breach.is_some()
+        self.frame.violation.is_some()
     }
 }
 
@@ -110,7 +110,7 @@ fn play_to(lab: &mut dyn Simulation, end: End) {
         };
         match progress.stop {
             Stop::Reached | Stop::Quiet | Stop::InVain => return,
-            Stop::Budget | Stop::Breach | Stop::Beat => {}
+            Stop::Budget | Stop::Violation | Stop::PausePoint => {}
         }
     }
 }

@@ -38,7 +38,7 @@ fn report(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     if let Some(drift) = &played.frame.drift {
         writeln!(out, "{drift}.")?;
     }
-    report_promises(played, out)?;
+    report_invariants(played, out)?;
     report_plan(played, out)?;
     report_metrics(&played.frame.metrics, out)?;
     match &played.link {
@@ -47,7 +47,7 @@ fn report(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     }
 }
 
-fn report_promises(played: &Played, out: &mut dyn Write) -> io::Result<()> {
+fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nPromises")?;
     let invariants = &played.frame.invariants;
     let is_shared =
@@ -72,10 +72,14 @@ fn report_promises(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     for assumption in invariants.iter().take(1).flat_map(|it| &it.assumptions).filter(is_shared) {
         writeln!(out, "  All assume: {assumption}")?;
     }
-    if let Some(breach) = &played.frame.breach {
-        let at = show_us(breach.at_us);
-        writeln!(out, "\n{} at {at}, step {}: {}", breach.promise, breach.step, breach.words)?;
-        if let Some(broken_assumption) = &breach.broken_assumption {
+    if let Some(violation) = &played.frame.violation {
+        let at = show_us(violation.at_us);
+        writeln!(
+            out,
+            "\n{} at {at}, step {}: {}",
+            violation.invariant, violation.step, violation.words
+        )?;
+        if let Some(broken_assumption) = &violation.broken_assumption {
             writeln!(out, "This violation is expected, because an assumption was broken.")?;
             writeln!(out, "{broken_assumption}")?;
         }

@@ -84,7 +84,7 @@ pub(crate) fn is_option(name: &str) -> bool {
 pub(crate) struct SearchWords {
     from: Option<OsString>,
     flaw: Option<String>,
-    promise: Option<String>,
+    invariant: Option<String>,
     settings: Vec<Setting>,
     timeouts: Option<Timeouts>,
     crashes: Option<u8>,
@@ -114,7 +114,7 @@ impl SearchWords {
             "servers" => self.settings.push(setting("servers", &value.string()?)),
             "flaw" => self.flaw = Some(value.string()?),
             "set" => self.settings.push(value.parse_with(read_setting)?),
-            "promise" => self.promise = Some(value.string()?),
+            "promise" => self.invariant = Some(value.string()?),
             "timeouts" => self.timeouts = Some(value.parse_with(read_timeouts)?),
             "crashes" => self.crashes = Some(value.parse_with(read_count)?),
             "drops" => self.drops = Some(value.parse_with(read_count)?),
@@ -161,7 +161,7 @@ impl SearchWords {
             timeouts: self.timeouts.unwrap_or(usual.timeouts),
             disks: self.disks.unwrap_or(usual.disks),
             workload: self.asked.unwrap_or(usual.workload),
-            promise: self.promise,
+            invariant: self.invariant,
         };
         // Reports everything that is wrong with the settings before the search begins.
         (checker.begin)(&run, &bounds).map_err(|why| wrong(why.to_string()))?;
@@ -323,7 +323,7 @@ fn said_bounds(run: &SavedRun, bounds: &Bounds) -> String {
     parts.push(format!("{crashes} crashes, {drops} drops, {duplicates} duplicates"));
     parts.extend((bounds.disks == Disks::Fast).then(|| "fast disks".to_owned()));
     parts.extend(workload.iter().map(|words| format!("“{words}”")));
-    parts.extend(bounds.promise.iter().map(|promise| format!("only {promise}")));
+    parts.extend(bounds.invariant.iter().map(|invariant| format!("only {invariant}")));
     parts.join(", ")
 }
 
@@ -333,11 +333,11 @@ fn say_found(
     found: &Counterexample,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let Counterexample { promise, words, run } = found;
+    let Counterexample { invariant, words, run } = found;
     let broken = flaw.map_or(entry.title, |flaw| flaw.label);
-    let run = SavedRun { title: format!("{broken}: {promise}"), ..run.clone() };
+    let run = SavedRun { title: format!("{broken}: {invariant}"), ..run.clone() };
     let count = run.interventions.len();
-    writeln!(out, "{promise} is broken after {count} steps: {words}.")?;
+    writeln!(out, "{invariant} is broken after {count} steps: {words}.")?;
     say_steps(&run, out)
 }
 
@@ -359,11 +359,11 @@ pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
         .and_then(|system| system.search)
         .ok_or_else(|| Failure::Run(format!("There is no search of {}", run.lab)))?;
     let Some(short) = (checker.shrink)(&run) else { return shrink_as_swept(&run, out) };
-    let (promise, words, before) = (short.promise, &short.words, short.steps_before);
+    let (invariant, words, before) = (short.invariant, &short.words, short.steps_before);
     let count = short.run.interventions.len();
     match short.run.clock {
-        ClockMode::Stopped => writeln!(out, "{promise}: {count} of {before} steps are left.")?,
-        ClockMode::Runs => say_timed(promise, &run, &short.run, out)?,
+        ClockMode::Stopped => writeln!(out, "{invariant}: {count} of {before} steps are left.")?,
+        ClockMode::Runs => say_timed(invariant, &run, &short.run, out)?,
     }
     writeln!(out, "Seen: {words}.")?;
     say_steps(&short.run, out)?;
@@ -373,26 +373,26 @@ pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
 /// Shrinks a run whose violation shows only at its end.
 fn shrink_as_swept(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure> {
     let fuzzer = catalog::find(&run.lab).and_then(|system| system.fuzz);
-    let found = [PROGRESS, LINEARIZABILITY].iter().find_map(|promise| {
-        let (short, found) = (fuzzer?.shrink)(run, promise);
+    let found = [PROGRESS, LINEARIZABILITY].iter().find_map(|invariant| {
+        let (short, found) = (fuzzer?.shrink)(run, invariant);
         Some((short, found?))
     });
     let (short, found) =
         found.ok_or_else(|| Failure::Run("This run breaks no promise".to_owned()))?;
-    say_timed(found.promise, run, &short, out)?;
+    say_timed(found.invariant, run, &short, out)?;
     writeln!(out, "Seen: {}.", found.words)?;
     say_steps(&short, out)?;
     Ok(())
 }
 
 fn say_timed(
-    promise: &str,
+    invariant: &str,
     before: &SavedRun,
     short: &SavedRun,
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let [count, before] = [short, before].map(|run| run.interventions.len());
-    writeln!(out, "{promise}: {count} of {before} interventions are left; it needs its clock.")
+    writeln!(out, "{invariant}: {count} of {before} interventions are left; it needs its clock.")
 }
 
 fn rate(states: u64, took: Duration) -> u64 {

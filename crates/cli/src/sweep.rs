@@ -115,9 +115,9 @@ fn link(outcome: &Outcome) -> String {
 }
 
 fn say_found(outcome: &Outcome, found: &Found, out: &mut dyn Write) -> io::Result<()> {
-    let Found { promise, words, at, step, .. } = found;
+    let Found { invariant, words, at, step, .. } = found;
     let seed = outcome.seed;
-    writeln!(out, "Seed {seed} breaks {promise} at {}, step {step}: {words}", show_us(at.0))?;
+    writeln!(out, "Seed {seed} breaks {invariant} at {}, step {step}: {words}", show_us(at.0))?;
     writeln!(out, "  {}", link(outcome))
 }
 

@@ -45,15 +45,18 @@ fn open(run: &SavedRun) -> Box<dyn Simulation> {
 }
 
 fn play(lab: &mut dyn Simulation, until_us: u64, steps: u32) -> String {
-    while matches!(lab.advance(until_us, steps).stop, Stop::Budget | Stop::Breach | Stop::Beat) {}
+    while matches!(
+        lab.advance(until_us, steps).stop,
+        Stop::Budget | Stop::Violation | Stop::PausePoint
+    ) {}
     lab.position().digest
 }
 
 fn traced(run: &SavedRun, arguments: &[&str]) -> Value {
     let said = synod(&[&["run", "-", "--trace", "-"], arguments].concat(), &file::write(run));
     let last: Value = serde_json::from_str(said.out.lines().last().unwrap()).unwrap();
-    let breaches = last["summary"]["breaches"].as_array().unwrap().len();
-    assert_eq!(said.status, i32::from(breaches > 0), "{}", said.err);
+    let violations = last["summary"]["breaches"].as_array().unwrap().len();
+    assert_eq!(said.status, i32::from(violations > 0), "{}", said.err);
     last["summary"].clone()
 }
 

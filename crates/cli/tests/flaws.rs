@@ -45,24 +45,24 @@ fn every_flaw_is_found_again_at_its_seed_by_the_right_promise() {
         let again =
             format!("; write {path} again: synod sweep {} --flaws --write {path}", entry.name);
         for (nth, flaw) in entry.flaws.iter().enumerate() {
-            let [_, source, promise, seed, interventions, steps, at] =
+            let [_, source, invariant, seed, interventions, steps, at] =
                 row(&document, flaw.name)[..]
             else {
                 panic!("the row of {} has another form", flaw.name);
             };
             assert_eq!(source, flaw.source);
-            assert!(flaw.breaks.contains(&promise), "{}: {promise}", flaw.name);
+            assert!(flaw.breaks.contains(&invariant), "{}: {invariant}", flaw.name);
             let seed: u64 = seed.parse().unwrap();
             let most = if RARE.contains(&flaw.name) { 50_000 } else { 5_000 };
             assert!(seed < most, "{}: seed {seed}", flaw.name);
             let outcome = (fuzzer.play)(seed, Some(flaw.name));
-            let found = outcome.found.map(|found| found.promise);
-            assert_eq!(found, Some(promise), "{} at seed {seed}{again}", flaw.name);
+            let found = outcome.found.map(|found| found.invariant);
+            assert_eq!(found, Some(invariant), "{} at seed {seed}{again}", flaw.name);
             // Shrinking is slow, so the default tier shrinks one run of each system.
             if nth > 0 && !test_tier::is_long() {
                 continue;
             }
-            let (short, found) = (fuzzer.shrink)(&outcome.run, promise);
+            let (short, found) = (fuzzer.shrink)(&outcome.run, invariant);
             let found = found.unwrap();
             let shown = [
                 short.interventions.len().to_string(),
@@ -89,14 +89,14 @@ fn every_link_breaks_its_promise_on_the_bench() {
             }
             let mut bench = (entry.open)(&link::decode(text).unwrap()).unwrap();
             let mut stop = Stop::Budget;
-            while stop == Stop::Budget || stop == Stop::Breach && is_expected(bench.as_mut()) {
+            while stop == Stop::Budget || stop == Stop::Violation && is_expected(bench.as_mut()) {
                 stop = bench.travel(Travel::To(60_000_000), 100_000).stop;
             }
-            assert_eq!(stop, Stop::Breach, "{}", flaw.name);
+            assert_eq!(stop, Stop::Violation, "{}", flaw.name);
             let frame = bench.frame(lab::Window::default());
             assert_eq!(frame.flaw.map(|shown| shown.name), Some(flaw.name));
-            let breach = frame.breach.unwrap();
-            assert_eq!(breach.promise, row(&document, flaw.name)[2], "{}", flaw.name);
+            let violation = frame.violation.unwrap();
+            assert_eq!(violation.invariant, row(&document, flaw.name)[2], "{}", flaw.name);
             let honest =
                 synod(&["show", text], "").out.replace(&format!("flaw = \"{}\"", flaw.name), "");
             assert!(!honest.contains("flaw ="));
@@ -110,7 +110,7 @@ fn every_link_breaks_its_promise_on_the_bench() {
 
 /// Whether all violations so far are due to broken assumptions, as those of a Redis lock can be.
 fn is_expected(run: &mut dyn lab::Simulation) -> bool {
-    run.frame(lab::Window::default()).breach.is_some_and(|it| it.broken_assumption.is_some())
+    run.frame(lab::Window::default()).violation.is_some_and(|it| it.broken_assumption.is_some())
 }
 
 /// No monitor checks progress. Shrinking does, at the end of the run: it must find a stall with the
@@ -119,7 +119,7 @@ fn is_stuck_only_with_its_flaw(text: &str, flaw: &str) {
     let run = link::decode(text).unwrap();
     let shrink = catalog::find(&run.lab).unwrap().fuzz.unwrap().shrink;
     let (short, found) = shrink(&run, PROGRESS);
-    assert_eq!((short, found.unwrap().promise), (run.clone(), PROGRESS), "{flaw}");
+    assert_eq!((short, found.unwrap().invariant), (run.clone(), PROGRESS), "{flaw}");
     let mut honest = run;
     honest.config.retain(|setting| setting.key != "flaw");
     assert_eq!(shrink(&honest, PROGRESS), (honest, None), "{flaw}");

@@ -56,13 +56,13 @@ const LONG_RUNS: &str = include_str!("long_runs.tsv");
 
 /// Shrinks a run. The result must violate the same invariant, also when it is replayed from its
 /// link. Returns the output and the run.
-fn shrunk(flaw: &str, promise: &str, run: &str) -> (String, SavedRun) {
+fn shrunk(flaw: &str, invariant: &str, run: &str) -> (String, SavedRun) {
     let said = synod(&["shrink", run], "");
     assert_eq!(said.status, 0, "{flaw}: {}", said.err);
-    assert!(said.out.starts_with(&format!("{promise}: ")), "{flaw}: {}", said.out);
+    assert!(said.out.starts_with(&format!("{invariant}: ")), "{flaw}: {}", said.out);
     let short = link::decode(link_in(&said.out)).unwrap();
     let again = synod(&["run", link_in(&said.out)], "");
-    assert!(again.out.contains(&format!("\n{promise} at ")), "{flaw}: {}", again.out);
+    assert!(again.out.contains(&format!("\n{invariant} at ")), "{flaw}: {}", again.out);
     assert!(!again.out.contains("Skipped"), "{flaw}: {}", again.out);
     (said.out, short)
 }
@@ -72,8 +72,8 @@ fn shrunk(flaw: &str, promise: &str, run: &str) -> (String, SavedRun) {
 fn a_long_run_is_shrunk_to_few_steps_of_the_same_promise() {
     for (flaw, most) in [("vote-not-durable", 5), ("half-quorum", 3)] {
         let line = LONG_RUNS.lines().find(|line| line.split('\t').next() == Some(flaw)).unwrap();
-        let [_, promise, run] = line.split('\t').collect::<Vec<_>>().try_into().unwrap();
-        let (said, short) = shrunk(flaw, promise, run);
+        let [_, invariant, run] = line.split('\t').collect::<Vec<_>>().try_into().unwrap();
+        let (said, short) = shrunk(flaw, invariant, run);
         assert_eq!(short.clock, ClockMode::Stopped, "{flaw}");
         assert!(short.interventions.len() <= most, "{flaw}: {said}");
     }

@@ -100,10 +100,10 @@ fn a_broken_promise_is_a_link_that_breaks_it_again() {
     let broken = broken(&said.out);
     assert!(broken.len() > 2, "{}", said.out);
     for (sentence, link) in broken {
-        let promise = sentence.split_once(" breaks ").unwrap().1.split_once(" at ").unwrap().0;
+        let invariant = sentence.split_once(" breaks ").unwrap().1.split_once(" at ").unwrap().0;
         let again = synod(&["run", link], "");
         assert_eq!(again.status, 1, "{sentence}\n{}", again.err);
-        assert!(again.out.contains(&format!("\n{promise} at ")), "{sentence}\n{}", again.out);
+        assert!(again.out.contains(&format!("\n{invariant} at ")), "{sentence}\n{}", again.out);
         let words = sentence.rsplit_once(": ").unwrap().1;
         assert!(again.out.contains(words), "{sentence}\n{}", again.out);
     }

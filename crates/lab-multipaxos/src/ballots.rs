@@ -1,6 +1,6 @@
 //! The table of the last ballots: who began each, and what the acceptors did in it.
 
-use lab::kit::{Config, Deed, DeedKind, Rounds};
+use lab::kit::{Config, RoundEvent, RoundEventKind, Rounds};
 use multipaxos::{Note, Proposal};
 use paxos::Ballot;
 use scene::GridPanel;
@@ -10,25 +10,29 @@ use crate::system::nodes;
 /// What a note tells of a ballot. Of the slots that a server has accepted in it, the last one is
 /// shown.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes are about a ballot as a whole")]
-pub(crate) fn deed(note: &Note) -> Option<Deed> {
-    let deed = |ballot: Ballot, kind, text| Some(Deed::new(ballot.place(), kind, text));
+pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
+    let round_event =
+        |ballot: Ballot, kind, text| Some(RoundEvent::new(ballot.place(), kind, text));
     match note {
-        Note::Prepared { ballot, .. } => deed(*ballot, DeedKind::Begins, ballot.to_string()),
+        Note::Prepared { ballot, .. } => {
+            round_event(*ballot, RoundEventKind::Begins, ballot.to_string())
+        }
         Note::Promised { ballot, accepted, .. } => {
             let text = match accepted.len() {
                 0 => "promised".to_owned(),
                 1 => "promised, has 1 slot".to_owned(),
                 more => format!("promised, has {more} slots"),
             };
-            deed(*ballot, DeedKind::Prepares, text)
+            round_event(*ballot, RoundEventKind::Prepares, text)
         }
         Note::Accepted { proposal: Proposal { ballot, slot, .. } } => {
-            let deed = deed(*ballot, DeedKind::Accepts, format!("accepted slot {}", slot.0));
-            deed.map(Deed::last_of_its_kind)
+            let round_event =
+                round_event(*ballot, RoundEventKind::Accepts, format!("accepted slot {}", slot.0));
+            round_event.map(RoundEvent::last_of_its_kind)
         }
         Note::RefusedPrepare { ballot, promised }
         | Note::RefusedAccept { proposal: Proposal { ballot, .. }, promised } => {
-            deed(*ballot, DeedKind::Refuses, format!("refused for {promised}"))
+            round_event(*ballot, RoundEventKind::Refuses, format!("refused for {promised}"))
         }
         _ => None,
     }

@@ -6,7 +6,7 @@ use lab::search::Disks;
 use multipaxos::{Flaw, Message, Role, Value};
 use protocol::{Micros, NodeId, NodeSet, Span, majority};
 use sim::World;
-use verify::Dice;
+use verify::Rng;
 
 use crate::note::servers;
 use crate::panels::speaker;
@@ -143,14 +143,14 @@ impl Fuzzing for MultiPaxos {
     fn order(
         &self,
         world: &World<Cluster>,
-        dice: &mut Dice,
+        rng: &mut Rng,
         later: Option<NodeId>,
     ) -> Option<String> {
         let config = nodes(world.config());
         let (leader, _) = speaker(world).filter(|_| later.is_none())?;
         let has_disk = |node: &NodeId| world.host(*node).is_some_and(|host| host.lost.is_none());
         let all: Vec<NodeId> = config.servers.iter().filter(has_disk).collect();
-        let out = dice.pick(&all)?;
+        let out = rng.pick(&all)?;
         let members: NodeSet = all.into_iter().filter(|node| *node != out).collect();
         let is_possible = config.servers != config.members && !members.is_empty();
         is_possible.then(|| format!("{} members {}", world.name(leader), servers(members)))

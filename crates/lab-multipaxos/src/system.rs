@@ -4,9 +4,9 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Deed, Description, Fields, Fuzzing, LeaderElection,
-    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, Seen,
-    Sentences, Settings, Spec, TimerSpec, Value, Which, texts,
+    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
+    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, RoundEvent,
+    Seen, Sentences, Settings, Spec, SystemRef, TimerSpec, Value, texts,
 };
 use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use multipaxos::{Disk, Node, Note, Output, Server, Timer};
@@ -27,7 +27,7 @@ pub struct MultiPaxos;
 
 impl Named for MultiPaxos {
     type Subject = Cluster;
-    const WHICH: Which = &Self;
+    const WHICH: SystemRef = &Self;
 }
 
 /// What the nodes of a run are started with.
@@ -206,8 +206,8 @@ impl Presentation for MultiPaxos {
         note::mark(note.get())
     }
 
-    fn deed(&self, note: &kit::Note) -> Option<Deed> {
-        ballots::deed(note.get())
+    fn round_event(&self, note: &kit::Note) -> Option<RoundEvent> {
+        ballots::round_event(note.get())
     }
 
     fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {

@@ -26,7 +26,7 @@ fn every_sentence_has_the_values_of_its_fields_and_a_reason_if_it_matters() {
     for seed in 0..40 {
         let run = (fuzzer.play)(seed, None).run;
         let mut lab = (ENTRY.open)(&run).expect("a fuzz run is valid");
-        while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Breach {}
+        while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
         for line in lab.story(100_000).lines {
             assert!(!line.text.contains(['{', '}']), "{}", line.text);
             let is_by_a_node = line.who.starts_with(['s', 'c']);

@@ -1,6 +1,6 @@
 //! The panels: the table of the last ballots, and the quorums of the highest one.
 
-use lab::kit::{Cluster, Config, Deed, DeedKind, Memory, Node, Seen, notes};
+use lab::kit::{Cluster, Config, Memory, Node, RoundEvent, RoundEventKind, Seen, notes};
 use paxos::{Flaw, Note, Proposal, ValueSource};
 use scene::Panel;
 use sim::{Event, World};
@@ -41,28 +41,28 @@ impl Observed {
 
 /// What a note tells of a ballot, if the panels show it.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes are about a ballot as a whole")]
-pub(crate) fn deed(note: &Note) -> Option<Deed> {
+pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
     let (ballot, kind, text) = match *note {
-        Note::Prepared { ballot, .. } => (ballot, DeedKind::Begins, ballot.to_string()),
+        Note::Prepared { ballot, .. } => (ballot, RoundEventKind::Begins, ballot.to_string()),
         Note::Proposed { proposal: it, .. } => {
-            (it.ballot, DeedKind::Proposes, format!("“{}”", it.value))
+            (it.ballot, RoundEventKind::Proposes, format!("“{}”", it.value))
         }
         Note::Promised { ballot, accepted: None } => {
-            (ballot, DeedKind::Prepares, "promised".to_owned())
+            (ballot, RoundEventKind::Prepares, "promised".to_owned())
         }
         Note::Promised { ballot, accepted: Some(it) } => {
-            (ballot, DeedKind::Prepares, format!("reported “{}” of {}", it.value, it.ballot))
+            (ballot, RoundEventKind::Prepares, format!("reported “{}” of {}", it.value, it.ballot))
         }
         Note::Accepted { proposal: it } => {
-            (it.ballot, DeedKind::Accepts, format!("accepted “{}”", it.value))
+            (it.ballot, RoundEventKind::Accepts, format!("accepted “{}”", it.value))
         }
         Note::RefusedPrepare { ballot, promised }
         | Note::RefusedAccept { proposal: Proposal { ballot, .. }, promised } => {
-            (ballot, DeedKind::Refuses, format!("refused for {promised}"))
+            (ballot, RoundEventKind::Refuses, format!("refused for {promised}"))
         }
         _ => return None,
     };
-    Some(Deed::new(ballot.place(), kind, text))
+    Some(RoundEvent::new(ballot.place(), kind, text))
 }
 
 /// The panels beside the stage.

@@ -4,9 +4,9 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Deed, Description, Fields, Fuzzing, Memo,
-    ModelChecking, NoteData, Presentation, Protocol, RoleWord, Roster, Seen, Sentences, Settings,
-    Spec, TimerSpec, Which, texts,
+    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, ModelChecking,
+    NoteData, Presentation, Protocol, RoleWord, Roster, RoundEvent, Seen, Sentences, Settings,
+    Spec, SystemRef, TimerSpec, texts,
 };
 use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use paxos::{Disk, Learning, Node, Output, Timer};
@@ -24,7 +24,7 @@ pub struct Paxos;
 
 impl Named for Paxos {
     type Subject = Cluster;
-    const WHICH: Which = &Self;
+    const WHICH: SystemRef = &Self;
 }
 
 /// What the nodes of a run are started with.
@@ -176,8 +176,8 @@ impl Presentation for Paxos {
         note::mark(note.get())
     }
 
-    fn deed(&self, note: &kit::Note) -> Option<Deed> {
-        ballots::deed(note.get())
+    fn round_event(&self, note: &kit::Note) -> Option<RoundEvent> {
+        ballots::round_event(note.get())
     }
 
     fn watch(&self, own: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {

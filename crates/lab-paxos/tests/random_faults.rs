@@ -11,7 +11,7 @@ use synod_lab_paxos::Paxos;
 use verify::{Plan, RandomFaults, Run, Subject};
 
 /// Draws the settings of a run.
-fn draw(dice: &mut RandomFaults, seed: u64) -> SavedRun {
+fn draw(rng: &mut RandomFaults, seed: u64) -> SavedRun {
     let mut run = SavedRun { seed, ..SavedRun::new("paxos") };
     for (key, values) in [
         ("servers", &["1", "2", "3", "3", "4", "5"][..]),
@@ -23,7 +23,7 @@ fn draw(dice: &mut RandomFaults, seed: u64) -> SavedRun {
         ("backoff", &["5ms", "50ms"]),
         ("think", &["5ms", "50ms", "500ms"]),
     ] {
-        let place = usize::try_from(dice.below(values.len() as u64)).expect("it is a place");
+        let place = usize::try_from(rng.below(values.len() as u64)).expect("it is a place");
         run.config.push(Setting { key: key.to_owned(), value: values[place].to_owned() });
     }
     run
@@ -53,8 +53,8 @@ fn force(run: &mut Run<Cluster>, plan: &Plan<Cluster>, at: Micros, fault: Fault)
 #[test]
 fn random_faults_violate_nothing_and_every_client_hears_the_value() {
     for seed in 0..1_500 {
-        let mut dice = RandomFaults::new(seed ^ 0xd1ce, 1);
-        let saved = draw(&mut dice, seed);
+        let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
+        let saved = draw(&mut rng, seed);
         let config = Cluster::read(&Paxos, &saved).expect("the settings are valid");
         let plan = Plan::read(&saved, &config).expect("it has no script");
         let servers = config.roster.servers().count();
@@ -79,7 +79,7 @@ fn random_faults_violate_nothing_and_every_client_hears_the_value() {
             force(&mut run, &plan, now, fault);
         }
         play(&mut run, &plan, Micros(now.0 + 60_000_000));
-        assert_eq!(run.breaches(), [], "seed {seed}: {:?}", saved.config);
+        assert_eq!(run.violations(), [], "seed {seed}: {:?}", saved.config);
         for client in run.world().config().roster.clients() {
             let chosen =
                 run.world().process(client).and_then(|node| node.get::<Node>().client()?.chosen());

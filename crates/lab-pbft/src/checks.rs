@@ -5,7 +5,7 @@ use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, ModelChecking, Search};
 use pbft::View;
 use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::World;
-use verify::Dice;
+use verify::Rng;
 
 use crate::lies;
 use crate::system::{Pbft, nodes};
@@ -113,11 +113,11 @@ impl Fuzzing for Pbft {
         format!("timeout {} view", world.name(server))
     }
 
-    fn order(&self, world: &World<Cluster>, dice: &mut Dice, _: Option<NodeId>) -> Option<String> {
+    fn order(&self, world: &World<Cluster>, rng: &mut Rng, _: Option<NodeId>) -> Option<String> {
         let liars: Vec<NodeId> = may_lie(world).iter().collect();
         let name = |node| world.name(node);
-        let liar = name(dice.pick(&liars)?);
-        let (order, ..) = dice.pick(lies::ORDERS)?;
+        let liar = name(rng.pick(&liars)?);
+        let (order, ..) = rng.pick(lies::ORDERS)?;
         let together: Vec<String> = liars.iter().copied().map(name).collect();
         Some(format!(
             "{liar} {}",

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lab::kit::{
     self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
     ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, Seen,
-    Sentences, Settings, Spec, TimerSpec, Which, texts,
+    Sentences, Settings, Spec, SystemRef, TimerSpec, texts,
 };
 use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use pbft::Timer;
@@ -33,7 +33,7 @@ pub(crate) type Replica = pbft::Replica<Store>;
 
 impl Named for Pbft {
     type Subject = Cluster;
-    const WHICH: Which = &Self;
+    const WHICH: SystemRef = &Self;
 }
 
 /// What the nodes of a run are started with.

@@ -297,11 +297,11 @@ mod tests {
         });
         let monitors = crate::monitors::all(&config);
         // Fuzz runs check one more property.
-        let mut promises = vec![verify::fuzz::PROGRESS];
-        promises.extend(monitors.iter().map(|monitor| monitor.property().name));
+        let mut invariants = vec![verify::fuzz::PROGRESS];
+        invariants.extend(monitors.iter().map(|monitor| monitor.property().name));
         for (at, flaw) in FLAWS.iter().enumerate() {
             assert!(FLAWS[..at].iter().all(|other| other.name != flaw.name), "{}", flaw.name);
-            assert!(flaw.breaks.iter().all(|promise| promises.contains(promise)), "{flaw:?}");
+            assert!(flaw.breaks.iter().all(|invariant| invariants.contains(invariant)), "{flaw:?}");
             assert!(flaw.instead.ends_with('.') && flaw.cost.ends_with('.'), "{flaw:?}");
         }
     }

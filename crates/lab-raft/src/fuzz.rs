@@ -9,7 +9,7 @@ use protocol::{Micros, NodeId, NodeSet, SortedMap, Span};
 use raft::{Index, Note as Raft, Term};
 use sim::saved::{SavedRun, Setting};
 use sim::{Choice, Event, World};
-use verify::Dice;
+use verify::Rng;
 use verify::fuzz::{self, Diagnosis, FaultProfile, Fuzzed, Fuzzer};
 
 use crate::config::ClusterConfig;
@@ -31,8 +31,8 @@ impl Fuzzed for Cluster {
     type Work = Fresh;
 
     /// Leases expire by the clock, and a stall is defined by its length. Nothing else needs time.
-    fn varies((): (), promise: &str) -> bool {
-        promise == fuzz::PROGRESS || promise == "Fresh reads"
+    fn varies((): (), invariant: &str) -> bool {
+        invariant == fuzz::PROGRESS || invariant == "Fresh reads"
     }
 
     fn lab((): ()) -> &'static str {
@@ -47,57 +47,57 @@ impl Fuzzed for Cluster {
         stall::CARDS
     }
 
-    fn draw((): (), dice: &mut Dice, profile: FaultProfile) -> Vec<Setting> {
+    fn draw((): (), rng: &mut Rng, profile: FaultProfile) -> Vec<Setting> {
         let mut settings = Vec::new();
         let mut set = |key: &str, value: &str| {
             settings.push(Setting { key: key.to_owned(), value: value.to_owned() });
         };
         let servers = match profile {
             FaultProfile::Uniform => "5",
-            FaultProfile::Swarm => dice.one(["3", "3", "5", "5", "7", "1", "2", "4"]),
+            FaultProfile::Swarm => rng.one(["3", "3", "5", "5", "7", "1", "2", "4"]),
             FaultProfile::Hard | FaultProfile::LeaderChanges => {
-                dice.one(["3", "3", "5", "5", "5", "4"])
+                rng.one(["3", "3", "5", "5", "5", "4"])
             }
         };
         set("servers", servers);
-        set("clients", &dice.between(1, 3).to_string());
+        set("clients", &rng.between(1, 3).to_string());
         let timers = match profile {
             FaultProfile::Uniform => "paper",
             FaultProfile::Swarm | FaultProfile::Hard | FaultProfile::LeaderChanges => {
-                dice.one(["paper", "paper", "paper", "raftscope", "raftscope", "etcd"])
+                rng.one(["paper", "paper", "paper", "raftscope", "raftscope", "etcd"])
             }
         };
         set("timers", timers);
-        set("noop", if dice.permille(500) { "on" } else { "off" });
+        set("noop", if rng.permille(500) { "on" } else { "off" });
         let batch = match profile {
             FaultProfile::Uniform => 8,
-            FaultProfile::Swarm => dice.doubled(1, 5),
-            FaultProfile::Hard | FaultProfile::LeaderChanges => dice.between(1, 2),
+            FaultProfile::Swarm => rng.doubled(1, 5),
+            FaultProfile::Hard | FaultProfile::LeaderChanges => rng.between(1, 2),
         };
         set("batch", &batch.to_string());
         if profile != FaultProfile::Uniform {
             // Both prevent elections, so they are rarer where leader changes are wanted.
             let often = if profile == FaultProfile::LeaderChanges { 120 } else { 350 };
-            set("pre-vote", if dice.permille(often) { "on" } else { "off" });
-            set("check-quorum", if dice.permille(often) { "on" } else { "off" });
-            set("sessions", if dice.permille(500) { "on" } else { "off" });
-            set("max-inflight", dice.one(["off", "off", "off", "1", "2", "4", "16"]));
+            set("pre-vote", if rng.permille(often) { "on" } else { "off" });
+            set("check-quorum", if rng.permille(often) { "on" } else { "off" });
+            set("sessions", if rng.permille(500) { "on" } else { "off" });
+            set("max-inflight", rng.one(["off", "off", "off", "1", "2", "4", "16"]));
         }
-        let think = match dice.below(6) {
+        let think = match rng.below(6) {
             0 => "off".to_owned(),
-            _ => format!("{}ms", dice.doubled(4, 6)),
+            _ => format!("{}ms", rng.doubled(4, 6)),
         };
         set("think", &think);
-        let patience_ms = match profile {
-            FaultProfile::Uniform | FaultProfile::Swarm => dice.between(50, 400),
-            FaultProfile::Hard | FaultProfile::LeaderChanges => dice.between(8, 200),
+        let timeout_ms = match profile {
+            FaultProfile::Uniform | FaultProfile::Swarm => rng.between(50, 400),
+            FaultProfile::Hard | FaultProfile::LeaderChanges => rng.between(8, 200),
         };
-        set("timeout", &format!("{patience_ms}ms"));
+        set("timeout", &format!("{timeout_ms}ms"));
         settings
     }
 
-    fn draw_more((): (), dice: &mut Dice, run: &mut SavedRun) {
-        members::draw_more(dice, run);
+    fn draw_more((): (), rng: &mut Rng, run: &mut SavedRun) {
+        members::draw_more(rng, run);
     }
 
     fn kinds(config: &ClusterConfig) -> &'static [&'static str] {
@@ -114,7 +114,7 @@ impl Fuzzed for Cluster {
 
     /// Ten election timeouts (`ValuesNotStuck` of Vanlightly's specification, bounded), plus the
     /// time that a client may need to ask every server in vain, since some may be down for good.
-    fn patience(config: &ClusterConfig) -> Micros {
+    fn progress_bound(config: &ClusterConfig) -> Micros {
         Micros(10 * config.store.raft.election.max.0 + stall::search(config).0)
     }
 
@@ -127,36 +127,36 @@ impl Fuzzed for Cluster {
         Box::new(move |servers| members::decides(&all, servers))
     }
 
-    fn order(world: &World<Self>, dice: &mut Dice, server: Option<NodeId>) -> Option<String> {
-        members::order(world, dice, server)
+    fn order(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
+        members::order(world, rng, server)
     }
 
     fn rival_orders(
         world: &World<Self>,
-        dice: &mut Dice,
+        rng: &mut Rng,
         servers: [NodeId; 2],
     ) -> Option<(NodeId, [String; 2])> {
-        members::rival_orders(world, dice, servers)
+        members::rival_orders(world, rng, servers)
     }
 
     fn campaign(world: &World<Self>, server: NodeId) -> String {
         format!("timeout {} election", world.name(server))
     }
 
-    fn request(world: &World<Self>, dice: &mut Dice, server: Option<NodeId>) -> Option<String> {
+    fn request(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
         let config = world.config();
-        let client = u8::try_from(dice.below(u64::from(config.clients.max(1)))).ok()?;
+        let client = u8::try_from(rng.below(u64::from(config.clients.max(1)))).ok()?;
         let name = world.name(NodeId(config.servers + client));
-        let number = dice.below(1_000);
-        let key = dice.one(["x", "y", "z"]);
+        let number = rng.below(1_000);
+        let key = rng.one(["x", "y", "z"]);
         // Reads without the log are requested more often.
-        let reads = config.store.workload.reads != How::Log && dice.permille(400);
-        let operation = match dice.below(8) {
+        let reads = config.store.workload.reads != How::Log && rng.permille(400);
+        let operation = match rng.below(8) {
             _ if reads => format!("get {key}"),
             0 => format!("get {key}"),
             1 => format!("delete {key}"),
             3 => format!("append {key} {}", number % 10),
-            2 => format!("cas {key} {} {number}", dice.below(1_000)),
+            2 => format!("cas {key} {} {number}", rng.below(1_000)),
             _ => format!("put {key} {number}"),
         };
         let to = server.map_or(String::new(), |server| format!(" to {}", world.name(server)));

@@ -16,7 +16,7 @@ impl Judged for Cluster {
 
     /// Without sessions, a request that the network duplicates is applied twice (thesis 6.3). Local
     /// reads may be stale.
-    fn promises_linearizability(config: &ClusterConfig) -> bool {
+    fn guarantees_linearizability(config: &ClusterConfig) -> bool {
         config.store.workload.sessions && config.store.workload.reads != How::Local
     }
 

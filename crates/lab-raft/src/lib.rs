@@ -1,6 +1,7 @@
 //! The Raft lab: a cluster of the key-value store, its clients, its invariants, and the texts and
 //! pictures for them.
 
+mod acked_writes;
 mod assumptions;
 mod config;
 pub mod coverage;
@@ -25,7 +26,6 @@ pub mod stall;
 mod status;
 mod system;
 mod system_view;
-mod told;
 mod trace;
 
 pub use config::ClusterConfig;

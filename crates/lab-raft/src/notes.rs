@@ -3,7 +3,7 @@
 
 use kv::{Answer, ClientNote, How, Request, ServerNote, Word};
 use lab::kit::{Data, Datum, NoteData, Sentences};
-use lab::{MarkKind, Said, data};
+use lab::{MarkKind, NoteText, data};
 use protocol::NodeId;
 use raft::{
     AppendRefusal, Asks, BadChange, ChangeRefusal, Effective, Index, Note, Position, ReplyIgnored,
@@ -41,7 +41,7 @@ pub(crate) const fn mark(note: &kv::Note) -> Option<MarkKind> {
 }
 
 /// A note in a sentence that follows the name of the node.
-pub(crate) fn say(config: &ClusterConfig, node: NodeId, note: &kv::Note) -> Said {
+pub(crate) fn say(config: &ClusterConfig, node: NodeId, note: &kv::Note) -> NoteText {
     let mut note = of(config, note);
     note.more.push(("self", node.into()));
     SENTENCES.say(&note, config.flaw(), &|node| name(config, node))

@@ -2,7 +2,7 @@
 //! it.
 
 use kv::NodeCommand;
-use lab::{Offer, OfferGroup};
+use lab::{MenuAction, MenuGroup};
 use protocol::NodeId;
 use raft::Change;
 use sim::{Choice, World};
@@ -12,21 +12,21 @@ use crate::script;
 use crate::system::{Cluster, leader, server};
 
 /// The menu entries in groups; none for a client.
-pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> Vec<OfferGroup> {
+pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
     if node.0 >= world.config().servers {
         return Vec::new();
     }
     let mut cluster = orders(world, node);
     cluster.push(force_new_cluster(world, node));
     vec![
-        OfferGroup { title: "Timers".to_owned(), offers: vec![time_out(world, node)] },
-        OfferGroup { title: "Cluster".to_owned(), offers: cluster },
+        MenuGroup { title: "Timers".to_owned(), offers: vec![time_out(world, node)] },
+        MenuGroup { title: "Cluster".to_owned(), offers: cluster },
     ]
 }
 
-fn force_new_cluster(world: &World<Cluster>, node: NodeId) -> Offer {
+fn force_new_cluster(world: &World<Cluster>, node: NodeId) -> MenuAction {
     let choice = Choice::Command(node, Box::new(NodeCommand::ForceNewCluster));
-    Offer {
+    MenuAction {
         verb: "force-new-cluster".to_owned(),
         label: format!("Make {} a cluster of its own", world.name(node)),
         words: script::words(world, &choice),
@@ -37,7 +37,7 @@ fn force_new_cluster(world: &World<Cluster>, node: NodeId) -> Offer {
     }
 }
 
-fn time_out(world: &World<Cluster>, node: NodeId) -> Offer {
+fn time_out(world: &World<Cluster>, node: NodeId) -> MenuAction {
     let name = world.name(node);
     let timer = kv::Timer::Raft(raft::Timer::Election);
     let leads = server(world, node).is_some_and(|server| server.raft().leads());
@@ -47,7 +47,7 @@ fn time_out(world: &World<Cluster>, node: NodeId) -> Offer {
     } else {
         refused.map(|refused| refused.to_string())
     };
-    Offer {
+    MenuAction {
         verb: "timeout".to_owned(),
         label: format!("Time out {name} now"),
         words: format!("timeout {name} election"),
@@ -60,7 +60,7 @@ fn time_out(world: &World<Cluster>, node: NodeId) -> Offer {
 }
 
 /// The orders that the leader can get about this server.
-fn orders(world: &World<Cluster>, node: NodeId) -> Vec<Offer> {
+fn orders(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
     let name = world.name(node);
     let leads = leader(world);
     let hand_over = order(
@@ -123,7 +123,7 @@ fn order(
     label: String,
     help: &str,
     refused: Option<String>,
-) -> Offer {
+) -> MenuAction {
     let leads = leader(world);
     let (words, disabled) = match leads {
         Some((node, _)) => {
@@ -135,7 +135,7 @@ fn order(
         None => (String::new(), Some("No server leads".to_owned())),
     };
     let (verb, help) = (verb.to_owned(), help.to_owned());
-    Offer { verb, label, words, help, disabled, active: false, steps: Vec::new() }
+    MenuAction { verb, label, words, help, disabled, active: false, steps: Vec::new() }
 }
 
 /// Begins the text with a capital letter.

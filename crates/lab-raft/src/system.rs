@@ -60,7 +60,7 @@ impl System for Cluster {
 }
 
 impl Subject for Cluster {
-    type Which = ();
+    type SystemRef = ();
     type Condition = Condition;
 
     fn read((): (), run: &SavedRun) -> Result<ClusterConfig, String> {

@@ -2,8 +2,8 @@
 
 use lab::kit::Roster;
 use lab::{
-    Epoch, Fact, FactGroup, Flaw, MarkKind, MessageView, Narration, NodeView, OfferGroup,
-    RequestEvent, Said, SettingForm, Status, SystemView, Texts,
+    Epoch, Fact, FactGroup, Flaw, MarkKind, MenuGroup, MessageView, Narration, NodeView, NoteText,
+    RequestEvent, SettingForm, Status, SystemView, Texts,
 };
 use protocol::{Micros, NodeId};
 use raft::Role;
@@ -90,7 +90,7 @@ impl SystemView for Cluster {
         servers(world).map(|(_, server)| server.raft().commit().0).max()
     }
 
-    fn patience(config: &ClusterConfig) -> Option<Micros> {
+    fn election_timeout(config: &ClusterConfig) -> Option<Micros> {
         Some(config.store.raft.election.min)
     }
 
@@ -113,7 +113,7 @@ impl SystemView for Cluster {
         matches!(note, kv::Note::Raft(raft::Note::Won { .. }))
     }
 
-    fn say(world: &World<Self>, node: NodeId, note: &kv::Note) -> Said {
+    fn say(world: &World<Self>, node: NodeId, note: &kv::Note) -> NoteText {
         notes::say(world.config(), node, note)
     }
 
@@ -195,7 +195,7 @@ impl SystemView for Cluster {
         facts::of_message(world.config(), from, message)
     }
 
-    fn offers(world: &World<Self>, node: NodeId) -> Vec<OfferGroup> {
+    fn offers(world: &World<Self>, node: NodeId) -> Vec<MenuGroup> {
         offers::of_node(world, node)
     }
 }

@@ -132,7 +132,7 @@ fn played(script: &[(u64, &str)], until_us: u64) -> RunController<Cluster> {
     let action = |(ms, words): &(u64, &str)| Action::new(Trigger::At(ms * 1_000), words, "");
     run.script = script.iter().map(action).collect();
     let mut lab = RunController::open(&run).expect("the run is valid");
-    while matches!(lab.travel(Travel::To(until_us), 1_000).stop, Stop::Budget | Stop::Breach) {}
+    while matches!(lab.travel(Travel::To(until_us), 1_000).stop, Stop::Budget | Stop::Violation) {}
     lab
 }
 
@@ -152,7 +152,7 @@ fn a_server_alone_goes_on_if_it_is_made_a_cluster_of_its_own() {
         }
         let mut lab = played(&script, 1_500_000);
         let frame = lab.frame(Window::default());
-        assert!(frame.breach.is_none(), "{:?}", frame.breach);
+        assert!(frame.violation.is_none(), "{:?}", frame.violation);
         let told =
             lab.story(100).lines.into_iter().any(|line| line.text.contains("hears: get x gives 1"));
         assert_eq!(told, forced);
@@ -181,8 +181,8 @@ fn an_entry_that_a_returned_server_lets_others_undo_is_a_violation_with_its_reas
     let mut lab = played(&script, 2_400_000);
     let frame = lab.frame(Window::default());
     assert!(frame.narration.rule.contains("it knows entries 1 to 5"), "{:?}", frame.narration);
-    let breach = frame.breach.expect("it is broken");
-    assert!(breach.broken_assumption.expect("there is a reason").contains("s2 returned"));
+    let violation = frame.violation.expect("it is broken");
+    assert!(violation.broken_assumption.expect("there is a reason").contains("s2 returned"));
 }
 
 #[test]

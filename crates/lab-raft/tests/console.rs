@@ -1,7 +1,9 @@
 //! The fault menu: every offered fault can be applied in each strength, and ended again. A disabled
 //! one is refused for the reason that the menu gives.
 
-use lab::{Change, Offer, OpensAt, RunController, Selection, Simulation, Stop, SystemView, Travel};
+use lab::{
+    Change, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, SystemView, Travel,
+};
 use sim::saved::{SavedRun, Setting};
 use sim::{Event, Setup, System, World};
 use synod_lab_raft::Cluster;
@@ -20,7 +22,7 @@ fn busy() -> (RunController<Cluster>, Vec<Option<Selection>>) {
     (lab, all)
 }
 
-fn offers(lab: &RunController<Cluster>, what: Option<&Selection>) -> Vec<Offer> {
+fn offers(lab: &RunController<Cluster>, what: Option<&Selection>) -> Vec<MenuAction> {
     lab.console(what).into_iter().flat_map(|group| group.offers).collect()
 }
 
@@ -226,7 +228,7 @@ fn the_page_says_that_a_wrong_wall_clock_changes_nothing_and_why() {
     let clock = offers(&lab, Some(&actor))
         .into_iter()
         .filter(|offer| offer.verb == "jump" || offer.verb == "skew");
-    let clock: Vec<Offer> = clock.collect();
+    let clock: Vec<MenuAction> = clock.collect();
     assert_eq!(clock.len(), 2);
     assert!(clock.iter().all(|offer| offer.help.contains("changes nothing (Raft 5.2, 5.6)")));
     let story = |words: &[&str]| {

@@ -14,7 +14,7 @@ const LONG_RUNS: &str = include_str!("../../cli/tests/long_runs.tsv");
 fn monitors_that_are_asked_after_every_step_see_no_more() {
     let mut broken = 0;
     for line in LONG_RUNS.lines() {
-        let [flaw, promise, text] = *line.split('\t').collect::<Vec<_>>() else {
+        let [flaw, invariant, text] = *line.split('\t').collect::<Vec<_>>() else {
             panic!("{line} has other parts");
         };
         let saved = link::decode(text).expect("the link opens");
@@ -34,10 +34,11 @@ fn monitors_that_are_asked_after_every_step_see_no_more() {
                 }
             }
         }
-        let told = run.breaches().iter();
-        let told: Vec<_> =
-            told.map(|breach| (breach.promise.name, breach.words.clone(), breach.step)).collect();
-        assert!(told.iter().any(|(name, ..)| *name == promise), "{flaw} breaks {promise}");
+        let told = run.violations().iter();
+        let told: Vec<_> = told
+            .map(|violation| (violation.invariant.name, violation.words.clone(), violation.step))
+            .collect();
+        assert!(told.iter().any(|(name, ..)| *name == invariant), "{flaw} breaks {invariant}");
         assert_eq!(told, seen, "{flaw}");
         broken += told.len();
     }

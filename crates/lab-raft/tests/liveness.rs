@@ -14,7 +14,7 @@ const FLAW: &str = "truncate-always";
 fn stuck(count: usize) -> Vec<Outcome> {
     let seeds = (0..2_000).map(|seed| (FUZZER.play)(seed, Some(FLAW)));
     let stuck = seeds
-        .filter(|outcome| outcome.found.as_ref().is_some_and(|found| found.promise == PROGRESS));
+        .filter(|outcome| outcome.found.as_ref().is_some_and(|found| found.invariant == PROGRESS));
     stuck.take(count).collect()
 }
 

@@ -1,7 +1,6 @@
 //! The tests of this crate, in one program: what they share is compiled once.
 
 mod acceptance;
-mod beats;
 mod by_hand;
 mod common;
 mod console;
@@ -11,6 +10,7 @@ mod fingerprint;
 mod glances;
 mod liveness;
 mod network;
+mod pause_points;
 mod raft_rules;
 mod random_menu;
 mod random_schedule;

@@ -1,6 +1,6 @@
 //! Scheduling by hand: the clock stands still, and the reader picks every event from an inbox.
 
-use lab::{Goal, OfferGroup, Simulation, Stop, Travel};
+use lab::{Goal, MenuGroup, Simulation, Stop, Travel};
 use sim::saved::{ClockMode, SavedRun};
 
 fn open(clock: ClockMode) -> Box<dyn Simulation> {
@@ -11,7 +11,7 @@ fn open(clock: ClockMode) -> Box<dyn Simulation> {
 }
 
 /// The command of a button in the inbox of a node.
-fn words(inbox: &[OfferGroup], node: &str, label: &str) -> Option<String> {
+fn words(inbox: &[MenuGroup], node: &str, label: &str) -> Option<String> {
     let group = inbox.iter().find(|group| group.title == node)?;
     let offer = group.offers.iter().find(|offer| offer.label.contains(label))?;
     Some(offer.words.clone())
@@ -46,7 +46,7 @@ fn everything_in_an_inbox_can_be_done_and_plays_again_from_the_saved_run() {
     let mut lab = open(ClockMode::Stopped);
     for nth in 0..60_usize {
         let inbox = lab.inbox();
-        let all: Vec<&lab::Offer> = inbox.iter().flat_map(|group| &group.offers).collect();
+        let all: Vec<&lab::MenuAction> = inbox.iter().flat_map(|group| &group.offers).collect();
         for offer in &all {
             let mut copy = (synod_lab_raft::ENTRY.open)(&lab.saved(lab::OpensAt::Moment)).unwrap();
             copy.travel(Travel::Moment, 100_000);
@@ -97,6 +97,6 @@ fn a_run_plays_until_its_goal_and_then_to_the_next_one() {
 #[test]
 fn what_does_not_happen_is_waited_for_in_vain_and_no_longer_than_said() {
     let mut lab = open(ClockMode::Runs);
-    let progress = lab.travel(Travel::Until(Goal::Breach, 3_000_000), u32::MAX);
+    let progress = lab.travel(Travel::Until(Goal::Violation, 3_000_000), u32::MAX);
     assert_eq!((progress.stop, progress.at_us), (Stop::InVain, 3_000_000));
 }

@@ -2,16 +2,16 @@
 //! the saved run replays identically, however it is sliced.
 
 use lab::{
-    Change, InvariantState, Offer, OpensAt, RunController, Selection, Simulation, Stop, Travel,
+    Change, InvariantState, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, Travel,
 };
 use protocol::majority;
 use sim::saved::SavedRun;
 use synod_lab_raft::Cluster;
 
 /// `SplitMix64`, Steele, Lea, Flood 2014.
-struct Dice(u64);
+struct Rng(u64);
 
-impl Dice {
+impl Rng {
     fn below(&mut self, count: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut bits = self.0;
@@ -27,7 +27,7 @@ fn play_to(lab: &mut RunController<Cluster>, us: u64, steps: u32) {
 
 /// A fault that the menu offers now, in one of its strengths. It destroys a disk only if a majority
 /// of servers keeps theirs.
-fn any_words(lab: &mut RunController<Cluster>, dice: &mut Dice) -> Option<String> {
+fn any_words(lab: &mut RunController<Cluster>, rng: &mut Rng) -> Option<String> {
     let actors = lab.frame(lab::Window::default()).scene.actors.len();
     let packets: Vec<String> = lab
         .frame(lab::Window::default())
@@ -36,30 +36,30 @@ fn any_words(lab: &mut RunController<Cluster>, dice: &mut Dice) -> Option<String
         .into_iter()
         .map(|packet| packet.id)
         .collect();
-    let actor = |dice: &mut Dice| u8::try_from(dice.below(actors)).expect("there are few");
-    let what = match dice.below(5) {
+    let actor = |rng: &mut Rng| u8::try_from(rng.below(actors)).expect("there are few");
+    let what = match rng.below(5) {
         0 => None,
-        1 | 2 => Some(Selection::Actor(actor(dice))),
-        3 => Some(Selection::Link(actor(dice), actor(dice))),
+        1 | 2 => Some(Selection::Actor(actor(rng))),
+        3 => Some(Selection::Link(actor(rng), actor(rng))),
         _ if packets.is_empty() => None,
-        _ => Some(Selection::Packet(packets[dice.below(packets.len())].clone())),
+        _ => Some(Selection::Packet(packets[rng.below(packets.len())].clone())),
     };
     let gone =
         lab.frame(lab::Window::default()).faults.iter().filter(|line| line.heal.is_empty()).count()
             as u64;
     let offers = lab.console(what.as_ref()).into_iter().flat_map(|group| group.offers);
-    let can = |offer: &Offer| {
+    let can = |offer: &MenuAction| {
         let is_borne = match offer.verb.as_str() {
             "wipe" => majority(5) + gone < 5,
             verb => verb != "force-new-cluster",
         };
         offer.disabled.is_none() && is_borne
     };
-    let offers: Vec<Offer> = offers.filter(can).collect();
-    let offer = offers.get(dice.below(offers.len().max(1)))?;
+    let offers: Vec<MenuAction> = offers.filter(can).collect();
+    let offer = offers.get(rng.below(offers.len().max(1)))?;
     let mut words: Vec<&String> = offer.steps.iter().map(|(_, words)| words).collect();
     words.push(&offer.words);
-    Some(words[dice.below(words.len())].clone())
+    Some(words[rng.below(words.len())].clone())
 }
 
 #[test]
@@ -69,12 +69,12 @@ fn no_mischief_breaks_a_promise_or_the_replay() {
     for seed in 0..seeds {
         let run = SavedRun { seed, ..SavedRun::new("raft") };
         let mut lab = RunController::<Cluster>::open(&run).expect("the run is valid");
-        let mut dice = Dice(seed);
+        let mut rng = Rng(seed);
         let mut now = 0;
         for _ in 0..40 {
-            now += dice.below(120_000) as u64;
+            now += rng.below(120_000) as u64;
             play_to(&mut lab, now, 1_000_000);
-            let Some(words) = any_words(&mut lab, &mut dice) else { continue };
+            let Some(words) = any_words(&mut lab, &mut rng) else { continue };
             lab.intervene(&words).unwrap_or_else(|why| panic!("{seed}: {words}: {why}"));
             verbs.extend(words.split(' ').next().map(str::to_owned));
         }
@@ -88,7 +88,7 @@ fn no_mischief_breaks_a_promise_or_the_replay() {
         assert!(
             frame.invariants.iter().all(|invariant| invariant.state == InvariantState::Holds),
             "{seed}: {:?}",
-            frame.breach
+            frame.violation
         );
         let mut again =
             RunController::<Cluster>::open(&lab.saved(OpensAt::Start)).expect("it was saved");

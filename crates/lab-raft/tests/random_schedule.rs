@@ -48,9 +48,9 @@ struct FaultProfile {
 
 fn walk(seed: u64) -> Sights {
     let _seed = Seed(seed);
-    let mut dice = RandomFaults::new(seed, 1);
-    let servers = 1 + u8::try_from(dice.below(5)).expect("it is small");
-    let (noop, batch) = (dice.below(2) == 0, 1 + dice.below(4));
+    let mut rng = RandomFaults::new(seed, 1);
+    let servers = 1 + u8::try_from(rng.below(5)).expect("it is small");
+    let (noop, batch) = (rng.below(2) == 0, 1 + rng.below(4));
     // Each extension of the paper is on in a quarter of the walks, drawn by separate dice.
     let mut more = RandomFaults::new(!seed, 1);
     let mut on = || more.below(4) == 0;
@@ -67,13 +67,13 @@ fn walk(seed: u64) -> Sights {
     let network = Network { delay, loss_permille: 0 };
     let mut watched = Watched::new(&config, Setup { network, fsync: delay, seed });
     let profile = FaultProfile {
-        faults: dice.below(100),
-        timers: 1 + dice.below(200),
-        in_order: dice.below(100),
+        faults: rng.below(100),
+        timers: 1 + rng.below(200),
+        in_order: rng.below(100),
     };
     let mut goals = Sights::default();
     for _ in 0..STEPS {
-        let Some(choice) = pick(&watched, &mut dice, &profile) else { continue };
+        let Some(choice) = pick(&watched, &mut rng, &profile) else { continue };
         if let Choice::Fault(fault) = &choice {
             goals.before(watched.run.world(), fault);
         }
@@ -91,20 +91,19 @@ fn walk(seed: u64) -> Sights {
 
 fn pick(
     watched: &Watched,
-    dice: &mut RandomFaults,
+    rng: &mut RandomFaults,
     profile: &FaultProfile,
 ) -> Option<Choice<kv::Node>> {
-    if dice.below(1_000) < profile.faults {
-        let choice = Choice::Fault(Box::new(fault(watched, dice)?));
+    if rng.below(1_000) < profile.faults {
+        let choice = Choice::Fault(Box::new(fault(watched, rng)?));
         return watched.run.world().check(&choice).is_ok().then_some(choice);
     }
     let enabled = watched.run.world().enabled();
     let (timers, others): (Vec<_>, Vec<_>) =
         enabled.into_iter().partition(|choice| matches!(choice, Choice::Expire(..)));
-    let pool =
-        if others.is_empty() || dice.below(1_000) < profile.timers { timers } else { others };
-    let in_order = dice.below(100) < profile.in_order;
-    let nth = usize::try_from(dice.below(pool.len().max(1) as u64)).expect("it is small");
+    let pool = if others.is_empty() || rng.below(1_000) < profile.timers { timers } else { others };
+    let in_order = rng.below(100) < profile.in_order;
+    let nth = usize::try_from(rng.below(pool.len().max(1) as u64)).expect("it is small");
     let choice = pool.get(nth)?.clone();
     if let Choice::Deliver(id) = choice
         && in_order
@@ -119,14 +118,14 @@ fn first_on_link(watched: &Watched, id: PacketId) -> PacketId {
     link.find(|other| other.from() == id.from() && other.to() == id.to()).unwrap_or(id)
 }
 
-fn fault(watched: &Watched, dice: &mut RandomFaults) -> Option<Fault> {
+fn fault(watched: &Watched, rng: &mut RandomFaults) -> Option<Fault> {
     let world = watched.run.world();
     let server =
-        NodeId(u8::try_from(dice.below(u64::from(world.config().servers))).expect("it is small"));
+        NodeId(u8::try_from(rng.below(u64::from(world.config().servers))).expect("it is small"));
     let nth =
-        usize::try_from(dice.below(world.packets().count().max(1) as u64)).expect("it is small");
+        usize::try_from(rng.below(world.packets().count().max(1) as u64)).expect("it is small");
     let packet = world.packets().nth(nth).map(|(id, _)| id);
-    Some(match dice.below(6) {
+    Some(match rng.below(6) {
         _ if !world.host(server)?.is_up() => Fault::Restart(server),
         0 | 1 => Fault::Drop(packet?),
         2 | 3 => Fault::Duplicate(packet?),

@@ -4,7 +4,7 @@ use lab::{InvariantState, OpensAt, PlanState, RunController, Simulation, Stop, T
 use sim::saved::{Expect, SavedRun, Trigger, file, link};
 use synod_lab_raft::{Cluster, SCENARIOS};
 
-use crate::common::next_beat;
+use crate::common::next_pause_point;
 
 fn open(run: &SavedRun) -> RunController<Cluster> {
     RunController::open(run).expect("it is a run")
@@ -15,7 +15,7 @@ fn plain(seed: u64) -> SavedRun {
 }
 
 fn go(lab: &mut RunController<Cluster>, at_us: u64) {
-    while matches!(lab.travel(Travel::To(at_us), 10_000).stop, Stop::Budget | Stop::Breach) {}
+    while matches!(lab.travel(Travel::To(at_us), 10_000).stop, Stop::Budget | Stop::Violation) {}
 }
 
 /// Plays a scenario to its end, and asserts that all planned actions happened.
@@ -52,14 +52,14 @@ fn what_was_done_while_playing_is_played_again_with_the_same_digest() {
 }
 
 #[test]
-fn what_was_done_at_a_beat_follows_it_at_once() {
+fn what_was_done_at_a_pause_point_follows_it_at_once() {
     for scenario in SCENARIOS {
         let run = file::read(scenario.toml).expect("it is a file");
-        let beats = run.script.iter().filter(|action| action.is_beat()).count();
-        for beat in 1..=beats {
+        let pause_points = run.script.iter().filter(|action| action.is_pause_point()).count();
+        for pause_point in 1..=pause_points {
             let mut lab = open(&run);
             // A task waits for the reader.
-            if !(0..beat).all(|_| next_beat(&mut lab)) {
+            if !(0..pause_point).all(|_| next_pause_point(&mut lab)) {
                 continue;
             }
             lab.intervene("loss 7").expect("it can be done");
@@ -67,10 +67,14 @@ fn what_was_done_at_a_beat_follows_it_at_once() {
             go(&mut lab, run.until_us);
             let recorded = lab.record().expect("it is short");
             let slug = scenario.slug;
-            assert_eq!(recorded.differs, None, "{slug}, beat {beat}");
+            assert_eq!(recorded.differs, None, "{slug}, beat {pause_point}");
             let mut again = open(&recorded.run);
             go(&mut again, run.until_us);
-            assert_eq!(again.position().digest, lab.position().digest, "{slug}, beat {beat}");
+            assert_eq!(
+                again.position().digest,
+                lab.position().digest,
+                "{slug}, beat {pause_point}"
+            );
         }
     }
 }
@@ -93,7 +97,7 @@ fn what_was_done_in_the_middle_of_a_moment_says_so_where_it_differs() {
 }
 
 #[test]
-fn what_no_longer_applied_is_left_out_and_a_breach_is_expected() {
+fn what_no_longer_applied_is_left_out_and_a_violation_is_expected() {
     let text = "lab = \"raft\"\nseed = 5\n[config]\nservers = 3\nclients = 0\n\
         flaw = \"vote-not-durable\"\n\
         [[intervention]]\nat = \"10ms\"\ndo = \"fsync s2 constant 300ms\"\n\
@@ -117,7 +121,7 @@ fn what_no_longer_applied_is_left_out_and_a_breach_is_expected() {
     let recorded = lab.record().expect("it is short");
     assert_eq!((recorded.run.script.len(), recorded.differs), (7, None));
     assert!(recorded.run.script.iter().all(|action| matches!(action.trigger, Trigger::At(_))));
-    let first = frame.breach.expect("one is broken").promise;
+    let first = frame.violation.expect("one is broken").invariant;
     assert_eq!(recorded.run.expect, Some(Expect::Breaks(first)));
     assert_eq!(digest_of(&recorded.run), lab.position().digest);
 }

@@ -225,7 +225,7 @@ fn a_run_goes_to_a_planned_action_but_not_past_a_question() {
     };
     let (stop, crashed) = go(0);
     assert!(stop == Stop::Reached && crashed < 3 * SECOND);
-    assert_eq!(go(2), (Stop::Beat, 3 * SECOND));
+    assert_eq!(go(2), (Stop::PausePoint, 3 * SECOND));
     let (stop, said) = go(2);
     assert!(stop == Stop::Reached && (4 * SECOND..5 * SECOND).contains(&said));
 }

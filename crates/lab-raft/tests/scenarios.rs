@@ -8,7 +8,7 @@ use lab::{InvariantState, PlanState, RunController, Scenario, Simulation, Stop, 
 use sim::saved::{Action, Expect, duration::show_us, file, link};
 use synod_lab_raft::{Cluster, SCENARIOS};
 
-use crate::common::next_beat;
+use crate::common::next_pause_point;
 
 /// The scenarios that play by themselves. A task waits for the reader.
 fn told() -> impl Iterator<Item = &'static Scenario> {
@@ -22,7 +22,9 @@ fn story_of(toml: &str) -> String {
     assert_eq!(link::decode(&link::encode(&run)).as_ref(), Ok(&run), "a link holds it all");
     assert!(run.until_us > 0, "a scenario says how long it is");
     let mut lab = RunController::<Cluster>::open(&run).expect("the run is valid");
-    while matches!(lab.travel(Travel::To(run.until_us), 1_000).stop, Stop::Budget | Stop::Breach) {}
+    while matches!(lab.travel(Travel::To(run.until_us), 1_000).stop, Stop::Budget | Stop::Violation)
+    {
+    }
     let frame = lab.frame(lab::Window::default());
     let broken: Vec<&str> = frame
         .invariants
@@ -32,7 +34,7 @@ fn story_of(toml: &str) -> String {
         .collect();
     match run.expect.as_ref().expect("a scenario says what becomes of the promises") {
         Expect::Holds => assert!(broken.is_empty(), "{broken:?}"),
-        Expect::Breaks(promise) => assert!(broken.contains(&&**promise), "{broken:?}"),
+        Expect::Breaks(invariant) => assert!(broken.contains(&&**invariant), "{broken:?}"),
     }
     assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
     for action in &frame.plan {
@@ -68,7 +70,7 @@ fn every_scenario_can_be_taught_with() {
         let slug = scenario.slug;
         assert!(!run.title.is_empty() && !run.about.is_empty() && !run.source.is_empty(), "{slug}");
         assert!((2..=4).contains(&run.questions.len()), "{slug}");
-        assert!(run.script.iter().filter(|action| action.is_beat()).count() >= 2, "{slug}");
+        assert!(run.script.iter().filter(|action| action.is_pause_point()).count() >= 2, "{slug}");
         assert!(run.script.iter().any(|action| !action.ask.is_empty()), "{slug} asks something");
         let length = link::encode(&run).len();
         assert!(length <= 4_000, "{slug}: a link of {length} characters is cut by some messengers");
@@ -77,28 +79,34 @@ fn every_scenario_can_be_taught_with() {
 
 /// Reaches the beats by playing, and by going from one to the next.
 #[test]
-fn every_scenario_pauses_at_its_beats_in_order() {
+fn every_scenario_pauses_at_its_pause_points_in_order() {
     for scenario in told() {
         let run = file::read(scenario.toml).expect("the file is valid");
         let planned: Vec<usize> =
-            (0..run.script.len()).filter(|number| run.script[*number].is_beat()).collect();
+            (0..run.script.len()).filter(|number| run.script[*number].is_pause_point()).collect();
         let open = || RunController::<Cluster>::open(&run).expect("the run is valid");
         let (mut played, mut paged) = (open(), open());
         let mut reached = Vec::new();
         loop {
             match played.advance(run.until_us, 1_000).stop {
-                Stop::Beat => reached
-                    .push(played.frame(lab::Window::default()).beat.expect("it stands at one")),
+                Stop::PausePoint => reached.push(
+                    played.frame(lab::Window::default()).pause_point.expect("it stands at one"),
+                ),
                 // A violation and what the script says about it are one stop.
-                Stop::Breach => reached.extend(played.frame(lab::Window::default()).beat),
+                Stop::Violation => reached.extend(played.frame(lab::Window::default()).pause_point),
                 Stop::Budget => {}
                 Stop::Reached | Stop::Quiet | Stop::InVain => break,
             }
         }
         assert_eq!(reached, planned, "{}", scenario.slug);
         for number in planned {
-            assert!(next_beat(&mut paged), "{}", scenario.slug);
-            assert_eq!(paged.frame(lab::Window::default()).beat, Some(number), "{}", scenario.slug);
+            assert!(next_pause_point(&mut paged), "{}", scenario.slug);
+            assert_eq!(
+                paged.frame(lab::Window::default()).pause_point,
+                Some(number),
+                "{}",
+                scenario.slug
+            );
         }
     }
 }
@@ -111,7 +119,7 @@ fn a_broken_promise_names_the_assumption_that_the_run_did_not_keep() {
         let mut lab = RunController::<Cluster>::open(&run).expect("the run is valid");
         while lab.travel(Travel::To(run.until_us), 1_000).stop != Stop::Reached {}
         let frame = lab.frame(lab::Window::default());
-        let beyond = frame.breach.and_then(|breach| breach.broken_assumption);
+        let beyond = frame.violation.and_then(|violation| violation.broken_assumption);
         let part = match scenario.slug {
             "stale-lease" => Some("allow for clocks that differ by 10 thousandths"),
             "returned-server" => Some("s2 returned under its name"),

@@ -75,32 +75,32 @@ fn flawed(flaw: &str) -> (SavedRun, Bounds) {
 }
 
 /// Plays a run as the page does. Returns the first invariant that breaks, and after how many steps.
-fn breach(run: &SavedRun) -> Option<(String, u64)> {
+fn violation(run: &SavedRun) -> Option<(String, u64)> {
     let mut bench = (ENTRY.open)(run).unwrap();
     let stop = bench.travel(Travel::To(60_000_000), 1_000_000).stop;
-    let breach = bench.frame(lab::Window::default()).breach?;
-    assert_eq!(stop, Stop::Breach);
-    Some((breach.promise, breach.step))
+    let violation = bench.frame(lab::Window::default()).violation?;
+    assert_eq!(stop, Stop::Violation);
+    Some((violation.invariant, violation.step))
 }
 
 #[test]
 fn a_flaw_is_found_as_fast_as_by_hand_and_its_link_breaks_the_same_promise() {
     let slow = SLOW.iter().filter(|_| test_tier::is_long());
-    for (flaw, promise, by_hand) in BY_HAND.iter().chain(slow) {
+    for (flaw, invariant, by_hand) in BY_HAND.iter().chain(slow) {
         let (run, bounds) = flawed(flaw);
         let nodes = if *flaw == "votes-counted-twice" { NODES + 1 } else { NODES };
         let (progress, found) = search(&run, &bounds, 10_000);
         assert_eq!(progress.end, Some(End::Found), "{flaw}");
         let found = found.unwrap();
-        assert_eq!(found.promise, *promise, "{flaw}");
+        assert_eq!(found.invariant, *invariant, "{flaw}");
         let named = ENTRY.flaws.iter().find(|known| known.name == *flaw).unwrap();
-        assert!(named.breaks.contains(&found.promise), "{flaw}");
+        assert!(named.breaks.contains(&found.invariant), "{flaw}");
         let linked = link::decode(&link::encode(&found.run)).unwrap();
         assert_eq!(linked, found.run);
         let steps = found.run.interventions.len() as u64;
-        assert_eq!(breach(&linked), Some(((*promise).to_owned(), nodes + steps)), "{flaw}");
-        let hand = breach(&said(&run, nodes, by_hand)).map(|breach| breach.0);
-        assert_eq!(hand.as_deref(), Some(*promise), "{flaw}");
+        assert_eq!(violation(&linked), Some(((*invariant).to_owned(), nodes + steps)), "{flaw}");
+        let hand = violation(&said(&run, nodes, by_hand)).map(|violation| violation.0);
+        assert_eq!(hand.as_deref(), Some(*invariant), "{flaw}");
         assert_eq!(steps, by_hand.len() as u64, "{flaw}: {:?}", found.run.interventions);
     }
 }
@@ -124,20 +124,20 @@ fn said(run: &SavedRun, nodes: u64, words: &[&str]) -> SavedRun {
 #[test]
 fn a_vote_sent_before_it_was_durable_takes_few_steps_to_two_leaders() {
     let (run, bounds) = flawed("vote-not-durable");
-    let promise = "Election Safety";
+    let invariant = "Election Safety";
     let (progress, found) =
-        search(&run, &Bounds { promise: Some(promise.to_owned()), ..bounds }, 10_000);
+        search(&run, &Bounds { invariant: Some(invariant.to_owned()), ..bounds }, 10_000);
     let found = found.unwrap();
-    assert_eq!((progress.states, progress.depth, found.promise), (28_397, 8, promise));
+    assert_eq!((progress.states, progress.depth, found.invariant), (28_397, 8, invariant));
     assert_eq!(found.run.interventions.len(), 8, "{:?}", found.run.interventions);
     let frame = {
         let mut bench = (ENTRY.open)(&found.run).unwrap();
-        while bench.travel(Travel::To(1_000_000), 1_000).stop == Stop::Breach {}
+        while bench.travel(Travel::To(1_000_000), 1_000).stop == Stop::Violation {}
         bench.frame(lab::Window::default())
     };
     let broken = |invariant: &&lab::InvariantStatus| invariant.state == lab::InvariantState::Broken;
     let mut broken = frame.invariants.iter().filter(broken);
-    assert!(broken.any(|invariant| invariant.name == promise), "{:?}", frame.invariants);
+    assert!(broken.any(|status| status.name == invariant), "{:?}", frame.invariants);
 }
 
 #[test]
@@ -149,20 +149,20 @@ fn a_walk_finds_what_is_deep_and_shrinking_leaves_nothing_to_leave_out() {
     let walk = Walk { seed: 1, walks: 5_000, steps: 300 };
     let found = (MODEL_CHECKER.walk)(&run, &bounds, walk).unwrap().expect("a walk gets there");
     let short = (MODEL_CHECKER.shrink)(&found.run).unwrap();
-    let (_, promise, by_hand) =
+    let (_, invariant, by_hand) =
         BY_HAND.iter().find(|(flaw, ..)| *flaw == "truncate-always").unwrap();
-    assert_eq!((found.promise, short.promise), (*promise, *promise));
+    assert_eq!((found.invariant, short.invariant), (*invariant, *invariant));
     let (before, after) = (found.run.interventions.len(), short.run.interventions.len());
     assert!(after < before && 5 * after <= 6 * by_hand.len(), "{before} steps became {after}");
     assert_eq!(short.steps_before, before as u64);
-    let again = breach(&short.run).map(|breach| breach.0);
-    assert_eq!(again.as_deref(), Some(found.promise));
+    let again = violation(&short.run).map(|violation| violation.0);
+    assert_eq!(again.as_deref(), Some(found.invariant));
     let again = (MODEL_CHECKER.shrink)(&short.run).unwrap();
     assert_eq!(again.run, short.run, "what is short stays as it is");
     for left_out in 0..after {
         let mut run = short.run.clone();
         run.interventions.remove(left_out);
-        assert_eq!(breach(&run), None, "without {}", short.run.interventions[left_out].words);
+        assert_eq!(violation(&run), None, "without {}", short.run.interventions[left_out].words);
     }
 }
 
@@ -183,21 +183,21 @@ fn an_honest_run_cannot_be_shrunk_and_an_honest_walk_breaks_nothing() {
 #[test]
 fn a_search_and_a_walk_begin_where_a_run_has_come_to() {
     let (run, usual) = flawed("vote-not-durable");
-    let (_, promise, by_hand) = BY_HAND[0];
+    let (_, invariant, by_hand) = BY_HAND[0];
     let start = said(&run, NODES, &by_hand[..3]);
     let bounds = Bounds { crashes: 0, timeouts: Timeouts::Any(1), ..usual };
     let (progress, found) = search(&start, &bounds, 1);
     let found = found.unwrap();
-    assert_eq!((found.promise, progress.depth), (promise, 2));
+    assert_eq!((found.invariant, progress.depth), (invariant, 2));
     assert_eq!(found.run, said(&run, NODES, by_hand), "the start, and then the way");
-    assert_eq!(breach(&found.run), Some((promise.to_owned(), NODES + 5)));
+    assert_eq!(violation(&found.run), Some((invariant.to_owned(), NODES + 5)));
     let again = search(&run, &bounds, 1_000);
     assert_eq!(again.1, None, "nothing can fail from the beginning on");
 
     let walk = Walk { seed: 1, walks: 100, steps: 50 };
     let walked = (MODEL_CHECKER.walk)(&start, &bounds, walk).unwrap().expect("it is near");
     assert_eq!(walked.run.interventions[..3], start.interventions);
-    assert_eq!(breach(&walked.run).map(|breach| breach.0).as_deref(), Some(promise));
+    assert_eq!(violation(&walked.run).map(|violation| violation.0).as_deref(), Some(invariant));
     let short = (MODEL_CHECKER.shrink)(&walked.run).unwrap();
     assert_eq!(short.run.interventions.len(), by_hand.len(), "the start is steps like any other");
 }
@@ -208,7 +208,7 @@ fn a_start_that_cannot_be_played_is_explained() {
     let why = |run: &SavedRun| {
         (MODEL_CHECKER.begin)(run, &bounds).err().map_or(String::new(), |why| why.to_string())
     };
-    let (_, promise, by_hand) = BY_HAND[0];
+    let (_, invariant, by_hand) = BY_HAND[0];
     let start = said(&run, NODES, &by_hand[..3]);
     assert_eq!(why(&start), "");
     let runs = SavedRun { clock: sim::saved::ClockMode::Runs, ..start.clone() };
@@ -218,7 +218,7 @@ fn a_start_that_cannot_be_played_is_explained() {
         trigger: Trigger::At(0),
         words: "crash s3".to_owned(),
         caption: String::new(),
-        beat: false,
+        pause_point: false,
         ask: String::new(),
     };
     let scripted = SavedRun { script: vec![act], ..start };
@@ -227,7 +227,7 @@ fn a_start_that_cannot_be_played_is_explained() {
     }
     let broken = why(&said(&run, NODES, by_hand));
     assert!(broken.contains("“timeout s2 election”: already broken there: "), "{broken}");
-    assert!(broken.contains(promise), "{broken}");
+    assert!(broken.contains(invariant), "{broken}");
     for (words, part) in [
         ("deliver s1>s2#1", "“deliver s1>s2#1”: "),
         ("crash leader", "“crash leader”: waits for a leader"),
@@ -247,7 +247,7 @@ fn what_cannot_be_searched_is_explained() {
     };
     let lossy = SavedRun { network: Network { loss_permille: 1, ..run.network }, ..run.clone() };
     assert!(why(&lossy, &usual).contains("no chance"));
-    let none = Bounds { promise: Some("Kindness".to_owned()), ..usual.clone() };
+    let none = Bounds { invariant: Some("Kindness".to_owned()), ..usual.clone() };
     assert!(why(&run, &none).contains("Kindness"));
     for words in ["c1 sing", "crash s1"] {
         let asked = Bounds { workload: vec![words.to_owned()], ..usual.clone() };

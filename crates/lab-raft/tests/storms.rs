@@ -67,19 +67,19 @@ fn two_thousand_storms_break_no_promise_and_work_goes_on_after_each() {
 /// Several phases with random faults, each followed by one without.
 fn random_faults(seed: u64) -> Sights {
     let _seed = Seed(seed);
-    let mut dice = RandomFaults::new(seed ^ 0xd1ce, 1);
-    let config = settings(&mut dice);
-    let mut watched = Watched::new(&config, network(&mut dice, seed));
+    let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
+    let config = settings(&mut rng);
+    let mut watched = Watched::new(&config, network(&mut rng, seed));
     let mut random_faults = RandomFaults::new(seed, config.servers);
-    let mildness = 1 + dice.below(6);
+    let mildness = 1 + rng.below(6);
     let mut goals = Sights::default();
     for _ in 0..ROUNDS {
-        let end = Micros(watched.now().0 + 100_000 + dice.below(1_500_000));
+        let end = Micros(watched.now().0 + 100_000 + rng.below(1_500_000));
         fault_phase(&mut watched, &mut random_faults, mildness, end, &mut goals);
         heal(&mut watched);
-        let patience = Micros(watched.now().0 + 10 * config.store.raft.election.max.0);
-        assert!(commits_something_new(&mut watched, patience, &mut goals), "the cluster is stuck");
-        let end = Micros(watched.now().0 + dice.below(500_000));
+        let deadline = Micros(watched.now().0 + 10 * config.store.raft.election.max.0);
+        assert!(commits_something_new(&mut watched, deadline, &mut goals), "the cluster is stuck");
+        let end = Micros(watched.now().0 + rng.below(500_000));
         while watched.step(end) {
             goals.look(watched.run.world(), &watched.events);
         }
@@ -116,10 +116,10 @@ fn fault_phase(
     }
 }
 
-fn settings(dice: &mut RandomFaults) -> ClusterConfig {
-    let mut byte = |below: u64| u8::try_from(dice.below(below)).expect("it is small");
+fn settings(rng: &mut RandomFaults) -> ClusterConfig {
+    let mut byte = |below: u64| u8::try_from(rng.below(below)).expect("it is small");
     let (servers, clients) = (1 + byte(7), 1 + byte(3));
-    let mut ms = |from: u64, count: u64| from + dice.below(count);
+    let mut ms = |from: u64, count: u64| from + rng.below(count);
     let election_min = ms(100, 150);
     let election = Span {
         min: Micros::from_millis(election_min),
@@ -144,15 +144,15 @@ fn settings(dice: &mut RandomFaults) -> ClusterConfig {
         })
 }
 
-fn network(dice: &mut RandomFaults, seed: u64) -> Setup {
-    let min_us = dice.below(10_000);
-    let delay = match dice.below(3) {
+fn network(rng: &mut RandomFaults, seed: u64) -> Setup {
+    let min_us = rng.below(10_000);
+    let delay = match rng.below(3) {
         0 => Delay::Constant { us: min_us },
-        1 => Delay::Uniform { min_us, max_us: min_us + dice.below(20_000) },
-        _ => Delay::Exponential { min_us, mean_us: dice.below(20_000) },
+        1 => Delay::Uniform { min_us, max_us: min_us + rng.below(20_000) },
+        _ => Delay::Exponential { min_us, mean_us: rng.below(20_000) },
     };
-    let loss_permille = u16::try_from(dice.below(3) * dice.below(60)).expect("it is small");
-    let fsync = Delay::Uniform { min_us: 0, max_us: dice.below(10_000) };
+    let loss_permille = u16::try_from(rng.below(3) * rng.below(60)).expect("it is small");
+    let fsync = Delay::Uniform { min_us: 0, max_us: rng.below(10_000) };
     Setup { network: Network { delay, loss_permille }, fsync, seed }
 }
 

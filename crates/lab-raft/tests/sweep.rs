@@ -67,17 +67,18 @@ fn a_run_is_made_short_without_losing_what_breaks_in_it() {
     let seeds = (0..).map(|seed| (FUZZER.play)(seed, Some("half-quorum")));
     let broken = seeds.filter(|outcome| outcome.found.is_some()).take(3);
     for outcome in broken {
-        let promise = outcome.found.expect("one that is broken").promise;
-        let (short, found) = (FUZZER.shrink)(&outcome.run, promise);
+        let invariant = outcome.found.expect("one that is broken").invariant;
+        let (short, found) = (FUZZER.shrink)(&outcome.run, invariant);
         let again = replay(&short);
         assert!(short.interventions.len() < outcome.run.interventions.len());
-        assert_eq!(again.breaches()[0].promise.name, promise);
-        assert_eq!(found.map(|found| found.step), Some(again.breaches()[0].step));
+        assert_eq!(again.violations()[0].invariant.name, invariant);
+        assert_eq!(found.map(|found| found.step), Some(again.violations()[0].step));
         for left_out in 0..short.interventions.len() {
             let mut shorter = short.clone();
             shorter.interventions.remove(left_out);
-            let breaches = replay(&shorter).breaches().to_vec();
-            let still = breaches.first().is_some_and(|breach| breach.promise.name == promise);
+            let violations = replay(&shorter).violations().to_vec();
+            let still =
+                violations.first().is_some_and(|violation| violation.invariant.name == invariant);
             assert!(!still, "intervention {left_out} is not needed");
         }
     }

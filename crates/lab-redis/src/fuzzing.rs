@@ -6,7 +6,7 @@ use protocol::{Micros, NodeId, NodeSet, Span};
 use redis::Deployment;
 use sim::World;
 use sim::saved::Setting;
-use verify::Dice;
+use verify::Rng;
 
 use crate::nodes::{self, Nodes};
 use crate::status;
@@ -105,10 +105,10 @@ impl Fuzzing for Redis {
         Span { min, max: config.ttl.max(Micros::from_millis(1_000)) }
     }
 
-    fn draw(&self, dice: &mut Dice, _: FaultProfile) -> Vec<Setting> {
-        let choices = dice.one([SINGLE, REDLOCK, SENTINEL]).iter().chain(FUZZ.settings);
+    fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
+        let choices = rng.one([SINGLE, REDLOCK, SENTINEL]).iter().chain(FUZZ.settings);
         let draw = |&(key, values): &(&str, &[&str])| {
-            Some(Setting { key: key.to_owned(), value: dice.pick(values)?.to_owned() })
+            Some(Setting { key: key.to_owned(), value: rng.pick(values)?.to_owned() })
         };
         choices.filter_map(draw).collect()
     }
@@ -121,31 +121,31 @@ impl Fuzzing for Redis {
     fn fuzz_request(
         &self,
         world: &World<Cluster>,
-        dice: &mut Dice,
+        rng: &mut Rng,
         _: Option<NodeId>,
     ) -> Option<String> {
-        let client = pick(world, dice, world.redis().client_ids())?;
-        Some(format!("{client} {}", dice.pick(FUZZ.requests)?))
+        let client = pick(world, rng, world.redis().client_ids())?;
+        Some(format!("{client} {}", rng.pick(FUZZ.requests)?))
     }
 
     fn fault(
         &self,
         world: &World<Cluster>,
-        dice: &mut Dice,
+        rng: &mut Rng,
         index: usize,
     ) -> Option<FaultWithRepair> {
         let config = world.redis();
-        let client = pick(world, dice, config.client_ids())?;
-        let us = dice.between(1_000, 3 * config.ttl.0);
+        let client = pick(world, rng, config.client_ids())?;
+        let us = rng.between(1_000, 3 * config.ttl.0);
         let (fault, repair) = match FUZZ.faults[index] {
             "client pause" => (format!("pause {client}"), Some(format!("resume {client}"))),
             "client clock drift" => {
-                let ppm = dice.one([-100_000, -10_000, 100_000]);
+                let ppm = rng.one([-100_000, -10_000, 100_000]);
                 (format!("drift {client} {ppm}"), Some(format!("drift {client} normal")))
             }
             "worker interrupt" => (format!("{client} interrupt"), None),
             "small clock jump" => {
-                (format!("jump {} {}ms", pick(world, dice, config.server_ids())?, us / 1_000), None)
+                (format!("jump {} {}ms", pick(world, rng, config.server_ids())?, us / 1_000), None)
             }
             _ => {
                 let master = world.name(status::master(world)?);
@@ -187,6 +187,6 @@ impl Fuzzing for Redis {
     }
 }
 
-fn pick(world: &World<Cluster>, dice: &mut Dice, nodes: NodeSet) -> Option<String> {
-    dice.pick(&nodes.iter().collect::<Vec<_>>()).map(|node| world.name(node))
+fn pick(world: &World<Cluster>, rng: &mut Rng, nodes: NodeSet) -> Option<String> {
+    rng.pick(&nodes.iter().collect::<Vec<_>>()).map(|node| world.name(node))
 }

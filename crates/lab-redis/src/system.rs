@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lab::kit::{
     self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
     Memory, ModelChecking, NoteData, Presentation, Protocol, Roster, Seen, Sentences, Settings,
-    Spec, TimerSpec, Which,
+    Spec, SystemRef, TimerSpec,
 };
 use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use protocol::{Micros, NodeId, NodeSet, majority};
@@ -27,7 +27,7 @@ pub struct Redis;
 
 impl Named for Redis {
     type Subject = Cluster;
-    const WHICH: Which = &Self;
+    const WHICH: SystemRef = &Self;
 }
 
 pub(crate) const SPEC: Spec = Spec {

@@ -1,7 +1,7 @@
 //! Typed commands and settings: good ones survive in links and files, bad ones change nothing.
 
 use lab::OpensAt;
-use sim::saved::{file, link, typed};
+use sim::saved::{file, link, normalize};
 use synod_lab_redis::ENTRY;
 
 use crate::harness::{Lab, saved};
@@ -16,7 +16,10 @@ fn quoted_text_reaches_the_server_and_survives_a_link_and_a_file() {
     for copy in
         [link::decode(&link::encode(&run)).unwrap(), file::read(&file::write(&run)).unwrap()]
     {
-        assert_eq!(Lab::at_end(&typed::run(&copy)).0.position().digest, lab.0.position().digest);
+        assert_eq!(
+            Lab::at_end(&normalize::run(&copy)).0.position().digest,
+            lab.0.position().digest
+        );
     }
 }
 

@@ -28,7 +28,7 @@ fn a_fuzz_run_replays_from_its_link_rewinds_and_has_complete_sentences() {
         let mut lab = Lab::at_end(&link::decode(&link::encode(&outcome.run)).unwrap());
         assert_eq!(lab.logged("{"), 0, "seed {seed}");
         for step in [outcome.steps / 3, outcome.steps] {
-            while lab.0.travel(Travel::AfterStep(step), u32::MAX).stop == Stop::Breach {}
+            while lab.0.travel(Travel::AfterStep(step), u32::MAX).stop == Stop::Violation {}
         }
         assert_eq!(
             lab.frame().position.digest,

@@ -41,7 +41,7 @@ impl Lab {
 
     pub(crate) fn wait(&mut self, ms: u64) -> &mut Self {
         let until = self.0.position().at_us + ms * 1_000;
-        while self.0.travel(Travel::To(until), u32::MAX).stop == Stop::Breach {}
+        while self.0.travel(Travel::To(until), u32::MAX).stop == Stop::Violation {}
         self
     }
 

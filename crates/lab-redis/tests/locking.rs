@@ -49,7 +49,7 @@ fn an_extension_resets_the_ttl_and_reports_a_lost_lock() {
 fn the_renewal_limit_frees_an_orphaned_lock() {
     let mut lab = Lab::new("watchdog=on max-renewals=2 flaw=orphan-watchdog");
     assert_eq!(lab.act("c2 acquire; c2 interrupt").wait(20_000).cli("GET lock"), "(nil)");
-    assert_eq!((lab.logged("c2 extends"), lab.frame().breach), (2, None));
+    assert_eq!((lab.logged("c2 extends"), lab.frame().violation), (2, None));
 }
 
 #[test]

@@ -23,7 +23,7 @@ fn a_counterexample_replays_as_an_unexpected_violation() {
         let mut search = (checker.begin)(&run, &bounds).unwrap();
         search.advance(u64::MAX);
         let found = search.found().expect(flaw.name);
-        let violation = Lab::at_end(&found.run).wait(1).frame().breach.unwrap();
-        assert_eq!((&*violation.promise, violation.broken_assumption), (flaw.breaks[0], None));
+        let violation = Lab::at_end(&found.run).wait(1).frame().violation.unwrap();
+        assert_eq!((&*violation.invariant, violation.broken_assumption), (flaw.breaks[0], None));
     }
 }

@@ -5,7 +5,7 @@ use lab::InvariantState;
 use crate::harness::Lab;
 
 fn assumption(lab: &mut Lab) -> Option<String> {
-    lab.frame().breach.expect("an invariant is violated").broken_assumption
+    lab.frame().violation.expect("an invariant is violated").broken_assumption
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn drift_matters_only_beyond_the_allowance() {
         lab.act(&format!("drift c1 {ppm}; c1 acquire; c2 acquire")).wait(12_000);
         lab
     };
-    assert_eq!(contend(-10_000).frame().breach, None);
+    assert_eq!(contend(-10_000).frame().violation, None);
     assert!(assumption(&mut contend(-50_000)).unwrap().contains("c1's clock ran slow"));
 }
 
@@ -40,7 +40,7 @@ fn drift_matters_only_beyond_the_allowance() {
 fn a_constant_clock_offset_does_no_harm() {
     let mut lab = Lab::new("deployment=redlock servers=3 retry-delay=50ms");
     lab.act("skew s1 10min; skew s2 -10min; c1 acquire; c2 acquire").wait(12_000);
-    assert_eq!((lab.logged("acquires the lock"), lab.frame().breach), (2, None));
+    assert_eq!((lab.logged("acquires the lock"), lab.frame().violation), (2, None));
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn an_earlier_fault_does_not_excuse_a_bug() {
 
 #[test]
 fn a_typed_del_violates_ownership_only_for_another_client() {
-    assert_eq!(Lab::new("").act("c1 acquire; c1 DEL lock").frame().breach, None);
+    assert_eq!(Lab::new("").act("c1 acquire; c1 DEL lock").frame().violation, None);
     let named = assumption(Lab::new("").act("c1 acquire; c2 DEL lock"));
     assert!(named.unwrap().contains("c2 changed the key from its console"));
 }
@@ -77,7 +77,7 @@ fn the_picture_shows_two_holders_and_the_stale_write() {
     assert_eq!(Lab::scenario("paused-holder").actor("db1").alert, "stale write");
     let frame = Lab::scenario("paused-holder").frame();
     assert_eq!(
-        [frame.breach, frame.announced].map(|it| it.unwrap().promise),
+        [frame.violation, frame.announced].map(|it| it.unwrap().invariant),
         ["Mutual Exclusion", "No Stale Write"]
     );
     let fenced = Lab::scenario("fencing-token").actor("db1");

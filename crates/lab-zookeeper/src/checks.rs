@@ -16,7 +16,7 @@ use lab::kit::{
 use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::saved::{SavedRun, Setting};
 use sim::{Event, World};
-use verify::Dice;
+use verify::Rng;
 use zab::{Role, Zxid};
 use zookeeper::{Config, Note, ServerNote, SessionState};
 
@@ -94,50 +94,50 @@ impl Fuzzing for ZooKeeper {
         format!("timeout {} {timer}", world.name(node))
     }
 
-    fn draw(&self, dice: &mut Dice, profile: FaultProfile) -> Vec<Setting> {
+    fn draw(&self, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting> {
         let mut settings = Vec::new();
         let mut set = |key: &str, value: &str| {
             settings.push(Setting { key: key.to_owned(), value: value.to_owned() });
         };
         let servers = match profile {
             FaultProfile::Uniform => 3,
-            FaultProfile::Swarm => dice.one([3, 3, 5, 5, 4, 1, 2]),
-            FaultProfile::Hard | FaultProfile::LeaderChanges => dice.one([3, 3, 5]),
+            FaultProfile::Swarm => rng.one([3, 3, 5, 5, 4, 1, 2]),
+            FaultProfile::Hard | FaultProfile::LeaderChanges => rng.one([3, 3, 5]),
         };
         set("servers", &servers.to_string());
-        let observers = if profile == FaultProfile::Swarm { dice.one([0, 0, 0, 1, 2]) } else { 0 };
+        let observers = if profile == FaultProfile::Swarm { rng.one([0, 0, 0, 1, 2]) } else { 0 };
         set("observers", &observers.to_string());
-        set("clients", &dice.between(1, 4).to_string());
+        set("clients", &rng.between(1, 4).to_string());
         let tick_ms = match profile {
             FaultProfile::Uniform => 200,
             FaultProfile::Swarm | FaultProfile::Hard | FaultProfile::LeaderChanges => {
-                dice.one([50, 100, 200])
+                rng.one([50, 100, 200])
             }
         };
         set("tick", &format!("{tick_ms}ms"));
         // A client waits for each server for its share of the timeout only, and a new session must
         // reach the disks of a quorum in that time.
         let least_ms = least_ms(servers + observers);
-        set("session", &format!("{}ms", least_ms.max(tick_ms * dice.between(2, 12))));
-        set("init-limit", &dice.between(5, 10).to_string());
-        set("sync-limit", &dice.between(2, 5).to_string());
+        set("session", &format!("{}ms", least_ms.max(tick_ms * rng.between(2, 12))));
+        set("init-limit", &rng.between(5, 10).to_string());
+        set("sync-limit", &rng.between(2, 5).to_string());
         if profile != FaultProfile::Uniform {
-            set("committed-log", dice.one(["0", "1", "2", "5", "500"]));
-            set("disk-log", dice.one(["0", "2", "10", "10000"]));
-            set("snapshot-count", dice.one(["off", "off", "2", "5", "20"]));
+            set("committed-log", rng.one(["0", "1", "2", "5", "500"]));
+            set("disk-log", rng.one(["0", "2", "10", "10000"]));
+            set("snapshot-count", rng.one(["off", "off", "2", "5", "20"]));
             // The leader gives up when the counter of its epoch is used up.
-            if dice.permille(100) {
-                set("counter-start", &(u64::from(u32::MAX) - dice.between(3, 40)).to_string());
+            if rng.permille(100) {
+                set("counter-start", &(u64::from(u32::MAX) - rng.between(3, 40)).to_string());
             }
-            set("container-check", dice.one(["200ms", "1s", "6s"]));
+            set("container-check", rng.one(["200ms", "1s", "6s"]));
         }
         settings
     }
 
     /// Gives 40 % of the runs the shortest session timeout, so that clients contend for locks. A
     /// vain wait is a violation only after a timeout, and few runs are free of faults for long.
-    fn draw_more(&self, dice: &mut Dice, run: &mut SavedRun) {
-        if !dice.permille(400) {
+    fn draw_more(&self, rng: &mut Rng, run: &mut SavedRun) {
+        if !rng.permille(400) {
             return;
         }
         let settings = Settings::read(SETTINGS, &run.config).expect("its settings are valid");
@@ -150,11 +150,11 @@ impl Fuzzing for ZooKeeper {
     fn fuzz_request(
         &self,
         world: &World<Cluster>,
-        dice: &mut Dice,
+        rng: &mut Rng,
         to: Option<NodeId>,
     ) -> Option<String> {
         let config = config(world);
-        let nth = usize::try_from(dice.below(u64::from(config.clients.max(1)))).ok()?;
+        let nth = usize::try_from(rng.below(u64::from(config.clients.max(1)))).ok()?;
         let node = world.config().roster.clients().nth(nth)?;
         let name = world.name(node);
         let connect = || match to {
@@ -166,13 +166,13 @@ impl Fuzzing for ZooKeeper {
             return Some(format!("{name} {}", connect()));
         }
         if contends(config)
-            && let Some(words) = contend(dice)
+            && let Some(words) = contend(rng)
         {
             return Some(format!("{name} {words}"));
         }
-        let number = dice.below(1_000);
+        let number = rng.below(1_000);
         // Half of all requests are writes that are always possible.
-        let words = match dice.below(60) {
+        let words = match rng.below(60) {
             0 => "create /a".to_owned(),
             1 => "delete /a".to_owned(),
             2 => "get -w /a".to_owned(),
@@ -283,8 +283,8 @@ fn contends(config: &Config) -> bool {
 }
 
 /// A lock request in five of eight cases, otherwise none.
-fn contend(dice: &mut Dice) -> Option<&'static str> {
-    match dice.below(8) {
+fn contend(rng: &mut Rng) -> Option<&'static str> {
+    match rng.below(8) {
         0 | 1 => Some("lock /lock"),
         2 => Some("write-lock /lock"),
         3 | 4 => Some("release"),

@@ -161,10 +161,11 @@ mod tests {
     fn every_rule_of_the_cores_has_its_card_and_names_promises_that_exist() {
         assert_eq!(FLAWS.len(), KINDS.len());
         let monitors = crate::monitors::all();
-        let promises: Vec<&str> = monitors.iter().map(|monitor| monitor.property().name).collect();
+        let invariants: Vec<&str> =
+            monitors.iter().map(|monitor| monitor.property().name).collect();
         for (at, flaw) in FLAWS.iter().enumerate() {
             assert!(FLAWS[..at].iter().all(|other| other.name != flaw.name), "{}", flaw.name);
-            assert!(flaw.breaks.iter().all(|promise| promises.contains(promise)), "{flaw:?}");
+            assert!(flaw.breaks.iter().all(|invariant| invariants.contains(invariant)), "{flaw:?}");
             assert!(flaw.instead.ends_with('.') && flaw.cost.ends_with('.'), "{flaw:?}");
         }
     }

@@ -1,7 +1,7 @@
 //! ZooKeeper's own actions in the menu of a node: commands to a client, and the expiry of a timer.
 
 use lab::kit::{Cluster, offer};
-use lab::{Offer, OfferGroup};
+use lab::{MenuAction, MenuGroup};
 use protocol::NodeId;
 use sim::World;
 
@@ -48,9 +48,9 @@ const TIMERS: &[(&str, &str)] = &[
 ];
 
 /// The actions for a node, in groups.
-pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> Vec<OfferGroup> {
+pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
     let name = world.name(node);
-    let (title, offers): (&str, Vec<Offer>) = if config(world).zab.servers().contains(node) {
+    let (title, offers): (&str, Vec<MenuAction>) = if config(world).zab.servers().contains(node) {
         let expire = |(timer, label): &(&str, &str)| {
             let words = format!("timeout {name} {timer}");
             let label = format!("{label} {name}");
@@ -63,10 +63,10 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> Vec<OfferGroup> {
         let tell = |(words, label, help): &(&str, &str, &str)| {
             let told = offer(world, "tell", format!("{name} {words}"), (*label).to_owned(), help);
             let why = is_down.then(|| "It is down".to_owned());
-            Offer { disabled: why.or(told.disabled), ..told }
+            MenuAction { disabled: why.or(told.disabled), ..told }
         };
         ("Client", TOLD.iter().map(tell).collect())
     };
-    let group = OfferGroup { title: title.to_owned(), offers };
+    let group = MenuGroup { title: title.to_owned(), offers };
     (!group.offers.is_empty()).then_some(group).into_iter().collect()
 }

@@ -5,10 +5,10 @@ use std::hash::Hasher;
 use lab::kit::{
     self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
     ModelChecking, Node, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
-    Settings, Spec, Test, TimerSpec, Value, Which,
+    Settings, Spec, SystemRef, Test, TimerSpec, Value,
 };
 use lab::{
-    Epoch, FactGroup, MarkKind, MessageView, Narration, NodeView, OfferGroup, RequestEvent, Status,
+    Epoch, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent, Status,
     Texts,
 };
 use protocol::{Micros, NodeId, NodeSet, Process};
@@ -29,7 +29,7 @@ pub struct ZooKeeper;
 
 impl Named for ZooKeeper {
     type Subject = Cluster;
-    const WHICH: Which = &Self;
+    const WHICH: SystemRef = &Self;
 }
 
 /// The disk of a server.
@@ -306,7 +306,7 @@ impl Presentation for ZooKeeper {
         leader(world).map_or(NodeId(0), |(node, _)| node)
     }
 
-    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<OfferGroup> {
+    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         offers::of_node(world, node)
     }
 }

@@ -11,7 +11,7 @@ use synod_lab_zookeeper::ENTRY;
 /// transactions that open the clients' sessions from 215 ms on.
 struct Hand {
     flaw: &'static str,
-    promise: &'static str,
+    invariant: &'static str,
     clients: &'static str,
     /// Times in milliseconds, each with its intervention.
     script: &'static [(u64, &'static str)],
@@ -20,7 +20,7 @@ struct Hand {
 const BY_HAND: &[Hand] = &[
     Hand {
         flaw: "ack-before-disk",
-        promise: "Durable on a quorum",
+        invariant: "Durable on a quorum",
         clients: "1",
         script: &[
             // c1 is about to ask s3 for a session. Both followers acknowledge it at once, but
@@ -31,7 +31,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "counter-only",
-        promise: "Primary integrity",
+        invariant: "Primary integrity",
         clients: "3",
         script: &[
             // Three sessions are transactions of epoch 1. The client that was at s3 opens a session
@@ -43,7 +43,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "no-trunc",
-        promise: "Total order",
+        invariant: "Total order",
         clients: "3",
         script: &[
             // s3 has just made a transaction of the third session, which nobody else has got.
@@ -55,14 +55,14 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "serve-without-quorum",
-        promise: "Live quorum",
+        invariant: "Live quorum",
         clients: "3",
         // s3 leads, and continues to lead alone.
         script: &[(500, "isolate s3")],
     },
     Hand {
         flaw: "global-sequence",
-        promise: "Sequence numbers",
+        invariant: "Sequence numbers",
         clients: "1",
         script: &[
             // The root has had a child, which was not sequential.
@@ -73,7 +73,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "list-then-watch",
-        promise: "No vain wait",
+        invariant: "No vain wait",
         clients: "2",
         script: &[
             // The client that c2 has to wait for.
@@ -86,7 +86,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "ignore-owner",
-        promise: "Own session",
+        invariant: "Own session",
         clients: "1",
         script: &[
             // The node of c1 is being created.
@@ -97,7 +97,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "act-while-suspended",
-        promise: "Stops in doubt",
+        invariant: "Stops in doubt",
         clients: "1",
         script: &[
             // At 900 ms c1 leads.
@@ -107,7 +107,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "serve-ahead-client",
-        promise: "Single system image",
+        invariant: "Single system image",
         clients: "1",
         script: &[
             // s2 leads epoch 2, and c1 connects to it with its old session.
@@ -120,7 +120,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "follower-expiry",
-        promise: "Never early",
+        invariant: "Never early",
         clients: "3",
         // c2 has been at s2, and has pinged there. s2 hears nothing more of it.
         script: &[(1_000, "c2 connect s1")],
@@ -149,21 +149,21 @@ fn play(run: &SavedRun) -> (Option<String>, usize) {
     let mut bench = (ENTRY.open)(run).expect("the run is valid");
     let stop = loop {
         match bench.travel(Travel::To(run.until_us), 1_000_000).stop {
-            Stop::Budget | Stop::Beat => {}
-            stop @ (Stop::Breach | Stop::Reached | Stop::Quiet | Stop::InVain) => break stop,
+            Stop::Budget | Stop::PausePoint => {}
+            stop @ (Stop::Violation | Stop::Reached | Stop::Quiet | Stop::InVain) => break stop,
         }
     };
     let frame = bench.frame(lab::Window::default());
-    assert_eq!(frame.breach.is_some(), stop == Stop::Breach);
-    (frame.breach.map(|breach| breach.promise), frame.skipped.len())
+    assert_eq!(frame.violation.is_some(), stop == Stop::Violation);
+    (frame.violation.map(|violation| violation.invariant), frame.skipped.len())
 }
 
 #[test]
 fn every_rule_has_a_script_that_breaks_a_promise_it_names() {
     assert!(BY_HAND.iter().map(|hand| hand.flaw).eq(ENTRY.flaws.iter().map(|flaw| flaw.name)));
     for (hand, flaw) in BY_HAND.iter().zip(ENTRY.flaws) {
-        assert!(flaw.breaks.contains(&hand.promise), "{}", flaw.name);
-        let all_done = (Some(hand.promise.to_owned()), 0);
+        assert!(flaw.breaks.contains(&hand.invariant), "{}", flaw.name);
+        let all_done = (Some(hand.invariant.to_owned()), 0);
         assert_eq!(play(&hand.run()), all_done, "{}", flaw.name);
     }
 }
@@ -184,7 +184,7 @@ fn nothing_of_a_script_can_be_left_out() {
             let mut without = hand.run();
             without.interventions.remove(nth);
             let (broken, _) = play(&without);
-            assert_ne!(broken.as_deref(), Some(hand.promise), "{} without {words}", hand.flaw);
+            assert_ne!(broken.as_deref(), Some(hand.invariant), "{} without {words}", hand.flaw);
         }
     }
 }
@@ -196,7 +196,7 @@ fn what_a_sweep_finds_is_made_as_short_as_by_hand() {
         let (_, part) = document.split_once(&format!("\n## {}\n", hand.flaw)).expect("it is there");
         let text = part.lines().find(|line| line.starts_with("#s=")).expect("it has a link");
         let run = link::decode(text).expect("it can be read");
-        assert_eq!(play(&run).0.as_deref(), Some(hand.promise), "{}", hand.flaw);
+        assert_eq!(play(&run).0.as_deref(), Some(hand.invariant), "{}", hand.flaw);
         let (short, by_hand) = (run.interventions.len(), hand.script.len());
         assert!(5 * short <= 6 * by_hand, "{}: {short}, and {by_hand} by hand", hand.flaw);
     }

@@ -23,7 +23,9 @@ fn story_of(toml: &str) -> String {
     assert_eq!(link::decode(&link::encode(&run)).as_ref(), Ok(&run), "a link holds it all");
     assert!(run.until_us > 0, "a scenario says how long it is");
     let mut lab = RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
-    while matches!(lab.travel(Travel::To(run.until_us), 1_000).stop, Stop::Budget | Stop::Breach) {}
+    while matches!(lab.travel(Travel::To(run.until_us), 1_000).stop, Stop::Budget | Stop::Violation)
+    {
+    }
     let frame = lab.frame(lab::Window::default());
     let broken: Vec<&str> = frame
         .invariants
@@ -33,7 +35,7 @@ fn story_of(toml: &str) -> String {
         .collect();
     match run.expect.as_ref().expect("a scenario says what becomes of the promises") {
         Expect::Holds => assert!(broken.is_empty(), "{broken:?}"),
-        Expect::Breaks(promise) => assert!(broken.contains(&&**promise), "{broken:?}"),
+        Expect::Breaks(invariant) => assert!(broken.contains(&&**invariant), "{broken:?}"),
     }
     assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
     for action in &frame.plan {
@@ -69,15 +71,15 @@ fn every_scenario_can_be_taught_with() {
         let slug = scenario.slug;
         assert!(!run.title.is_empty() && !run.about.is_empty() && !run.source.is_empty(), "{slug}");
         assert!((2..=4).contains(&run.questions.len()), "{slug}");
-        assert!(run.script.iter().filter(|action| action.is_beat()).count() >= 2, "{slug}");
+        assert!(run.script.iter().filter(|action| action.is_pause_point()).count() >= 2, "{slug}");
         assert!(run.script.iter().any(|action| !action.ask.is_empty()), "{slug} asks something");
         if let Some(flaw) = run.config.iter().find(|setting| setting.key == "flaw") {
             let known = ENTRY.flaws.iter().find(|known| known.name == flaw.value);
             let breaks = known.expect("it is in the menu").breaks;
-            let Some(Expect::Breaks(promise)) = &run.expect else {
+            let Some(Expect::Breaks(invariant)) = &run.expect else {
                 panic!("{slug} breaks nothing")
             };
-            assert!(breaks.contains(&&**promise), "{slug}: the menu says {breaks:?}");
+            assert!(breaks.contains(&&**invariant), "{slug}: the menu says {breaks:?}");
         }
         let length = link::encode(&run).len();
         assert!(length <= 4_000, "{slug}: a link of {length} characters is cut by some messengers");
@@ -86,21 +88,22 @@ fn every_scenario_can_be_taught_with() {
 
 /// The pause points come in order, both when playing and when jumping from one to the next.
 #[test]
-fn every_scenario_pauses_at_its_beats_in_order() {
+fn every_scenario_pauses_at_its_pause_points_in_order() {
     for scenario in told() {
         let run = file::read(scenario.toml).expect("the file is valid");
         let planned: Vec<usize> =
-            (0..run.script.len()).filter(|number| run.script[*number].is_beat()).collect();
+            (0..run.script.len()).filter(|number| run.script[*number].is_pause_point()).collect();
         let open =
             || RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
         let (mut played, mut paged) = (open(), open());
         let mut reached = Vec::new();
         loop {
             match played.advance(run.until_us, 1_000).stop {
-                Stop::Beat => reached
-                    .push(played.frame(lab::Window::default()).beat.expect("it stands at one")),
+                Stop::PausePoint => reached.push(
+                    played.frame(lab::Window::default()).pause_point.expect("it stands at one"),
+                ),
                 // A violation and what the script says about it are one stop.
-                Stop::Breach => reached.extend(played.frame(lab::Window::default()).beat),
+                Stop::Violation => reached.extend(played.frame(lab::Window::default()).pause_point),
                 Stop::Budget => {}
                 Stop::Reached | Stop::Quiet | Stop::InVain => break,
             }
@@ -108,13 +111,18 @@ fn every_scenario_pauses_at_its_beats_in_order() {
         assert_eq!(reached, planned, "{}", scenario.slug);
         for number in planned {
             loop {
-                let stop = paged.travel(Travel::NextBeat, 1_000).stop;
-                let at_beat = paged.frame(lab::Window::default()).beat.is_some();
-                if stop == Stop::Beat || stop == Stop::Breach && at_beat {
+                let stop = paged.travel(Travel::NextPausePoint, 1_000).stop;
+                let at_pause_point = paged.frame(lab::Window::default()).pause_point.is_some();
+                if stop == Stop::PausePoint || stop == Stop::Violation && at_pause_point {
                     break;
                 }
             }
-            assert_eq!(paged.frame(lab::Window::default()).beat, Some(number), "{}", scenario.slug);
+            assert_eq!(
+                paged.frame(lab::Window::default()).pause_point,
+                Some(number),
+                "{}",
+                scenario.slug
+            );
         }
     }
 }
@@ -145,7 +153,9 @@ fn tree_of(slug: &str) -> scene::TreePanel {
     let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("it is in the list");
     let run = file::read(scenario.toml).expect("the file is valid");
     let mut lab = RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
-    while matches!(lab.travel(Travel::To(run.until_us), 1_000).stop, Stop::Budget | Stop::Breach) {}
+    while matches!(lab.travel(Travel::To(run.until_us), 1_000).stop, Stop::Budget | Stop::Violation)
+    {
+    }
     let panels = lab.frame(lab::Window::default()).scene.panels;
     let tree = panels.into_iter().find_map(|panel| match panel {
         scene::Panel::Tree(tree) => Some(tree),

@@ -181,14 +181,17 @@ fn a_search_from_an_established_ensemble_gets_to_where_both_writes_are_committed
     let (progress, found) = search(&run, &bounds);
     let found = found.unwrap();
     let states = if test_tier::is_long() { 195_917 } else { 588 };
-    assert_eq!((found.promise, progress.states, progress.depth), ("Sequence numbers", states, 14));
+    assert_eq!(
+        (found.invariant, progress.states, progress.depth),
+        ("Sequence numbers", states, 14)
+    );
     let steps: Vec<&str> = found.run.interventions.iter().map(|step| &*step.words).collect();
     let (before, way) = steps.split_at(ESTABLISHED.len());
     assert_eq!((before, way.len()), (ESTABLISHED, 14));
     let again = link::decode(&link::encode(&found.run)).unwrap();
-    assert_eq!(breach(&again), Some(("Sequence numbers".to_owned(), found.words)));
+    assert_eq!(violation(&again), Some(("Sequence numbers".to_owned(), found.words)));
     let (honest, _) = established(None, crashes);
-    assert_eq!(breach(&said(&honest, &steps)), None);
+    assert_eq!(violation(&said(&honest, &steps)), None);
 }
 
 /// All possible next steps. They must be those of the model checker, but the code is independent.
@@ -389,20 +392,20 @@ fn said(run: &SavedRun, words: &[&str]) -> SavedRun {
 }
 
 /// Plays a run as the page does. Returns the first violated invariant and its description.
-fn breach(run: &SavedRun) -> Option<(String, String)> {
+fn violation(run: &SavedRun) -> Option<(String, String)> {
     let mut lab = (ENTRY.open)(run).unwrap();
     let stop = lab.travel(Travel::To(60_000_000), 1_000_000).stop;
-    let breach = lab.frame(lab::Window::default()).breach?;
-    assert_eq!(stop, Stop::Breach);
-    Some((breach.promise, breach.words))
+    let violation = lab.frame(lab::Window::default()).violation?;
+    assert_eq!(stop, Stop::Violation);
+    Some((violation.invariant, violation.words))
 }
 
 #[test]
 fn by_hand_every_step_is_needed_and_with_every_rule_kept_nothing_breaks() {
-    for (flaw, promise, steps) in BY_HAND {
-        let broken = |run: &SavedRun| breach(run).map(|(promise, _)| promise);
+    for (flaw, invariant, steps) in BY_HAND {
+        let broken = |run: &SavedRun| violation(run).map(|(invariant, _)| invariant);
         let (run, _) = (MODEL_CHECKER.usual)(Some(flaw));
-        assert_eq!(broken(&said(&run, steps)).as_deref(), Some(*promise), "{flaw}");
+        assert_eq!(broken(&said(&run, steps)).as_deref(), Some(*invariant), "{flaw}");
         for nth in 0..steps.len() {
             let without = [&steps[..nth], &steps[nth + 1..]].concat();
             assert_eq!(broken(&said(&run, &without)), None, "{flaw} without {}", steps[nth]);
@@ -416,14 +419,14 @@ fn by_hand_every_step_is_needed_and_with_every_rule_kept_nothing_breaks() {
 /// Both are found by the named invariants, in as few steps as by hand.
 #[test]
 fn a_rule_that_is_left_out_is_found_in_as_few_steps_as_by_hand_and_plays_again() {
-    for (flaw, promise, by_hand) in BY_HAND {
+    for (flaw, invariant, by_hand) in BY_HAND {
         let (run, bounds) = (MODEL_CHECKER.usual)(Some(flaw));
         let (progress, found) = search(&run, &bounds);
         let found = found.unwrap_or_else(|| panic!("{flaw}: {progress:?}"));
         let steps = found.run.interventions.len();
-        assert_eq!((found.promise, steps), (*promise, by_hand.len()), "{flaw}");
+        assert_eq!((found.invariant, steps), (*invariant, by_hand.len()), "{flaw}");
         let again = link::decode(&link::encode(&found.run)).unwrap();
-        let seen = Some(((*promise).to_owned(), found.words));
-        assert_eq!(breach(&again), seen, "{flaw}");
+        let seen = Some(((*invariant).to_owned(), found.words));
+        assert_eq!(violation(&again), seen, "{flaw}");
     }
 }

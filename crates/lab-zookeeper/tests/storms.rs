@@ -46,7 +46,7 @@ struct Watched {
     run: Run<Cluster>,
     plan: Plan<Cluster>,
     events: Vec<Event<Node>>,
-    dice: RandomFaults,
+    rng: RandomFaults,
     told: u64,
     /// The time up to which the run has been played, even if nothing happened then.
     now: Micros,
@@ -55,24 +55,16 @@ struct Watched {
 
 impl Watched {
     fn new(seed: u64, change: fn(Config) -> Config) -> Self {
-        let mut dice = RandomFaults::new(seed ^ 0xd1ce, 1);
-        let servers = if dice.below(3) == 0 { 5 } else { 3 };
+        let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
+        let servers = if rng.below(3) == 0 { 5 } else { 3 };
         let config = synod_lab_zookeeper::ensemble(change(ensemble(servers)));
-        let delay = Delay::Uniform { min_us: 200, max_us: 400 + dice.below(8_000) };
-        let loss_permille = u16::try_from(dice.below(2) * dice.below(4)).expect("it is small");
-        let fsync = Delay::Uniform { min_us: 100, max_us: 200 + dice.below(8_000) };
+        let delay = Delay::Uniform { min_us: 200, max_us: 400 + rng.below(8_000) };
+        let loss_permille = u16::try_from(rng.below(2) * rng.below(4)).expect("it is small");
+        let fsync = Delay::Uniform { min_us: 100, max_us: 200 + rng.below(8_000) };
         let setup = Setup { network: Network { delay, loss_permille }, fsync, seed };
         let plan = Plan::read(&SavedRun::new("zookeeper"), &config).expect("nothing is planned");
         let run = Run::new(World::new(config, setup), &plan);
-        Self {
-            run,
-            plan,
-            events: Vec::new(),
-            dice,
-            told: 0,
-            now: Micros(0),
-            goals: BTreeSet::new(),
-        }
+        Self { run, plan, events: Vec::new(), rng, told: 0, now: Micros(0), goals: BTreeSet::new() }
     }
 
     fn servers(&self) -> u8 {
@@ -82,7 +74,7 @@ impl Watched {
 
     /// Plays until this time, or until a violation.
     fn until(&mut self, end: Micros) {
-        while self.run.breaches().is_empty()
+        while self.run.violations().is_empty()
             && self.run.step(&self.plan, end, &mut self.events).is_some()
         {
             self.goals.extend(self.events.iter().filter_map(goal));
@@ -106,9 +98,9 @@ impl Watched {
     /// Gives a random command to a random client.
     fn work(&mut self) {
         self.told += 1;
-        let client = 1 + self.dice.below(u64::from(CLIENTS));
+        let client = 1 + self.rng.below(u64::from(CLIENTS));
         let told = self.told;
-        let words = match self.dice.below(12) {
+        let words = match self.rng.below(12) {
             0 => "create /a".to_owned(),
             1 | 2 => format!("set /a {told}"),
             3 => "get -w /a".to_owned(),
@@ -126,13 +118,13 @@ impl Watched {
 
     fn fault_phase(&mut self, random_faults: &mut RandomFaults, ms: u64) {
         let end = Micros(self.now.0 + ms * 1_000);
-        while self.now < end && self.run.breaches().is_empty() {
-            let pause = 1 + self.dice.below(60_000);
+        while self.now < end && self.run.violations().is_empty() {
+            let pause = 1 + self.rng.below(60_000);
             self.until(Micros(self.now.0 + pause).min(end));
-            if self.now < end && self.dice.below(2) == 0 {
+            if self.now < end && self.rng.below(2) == 0 {
                 self.work();
             }
-            if self.dice.below(4) == 0
+            if self.rng.below(4) == 0
                 && let Some(fault) = random_faults.fault(self.run.world())
             {
                 self.force(Choice::Fault(Box::new(fault)));
@@ -161,8 +153,8 @@ impl Watched {
         }
     }
 
-    fn breach(&self) -> Option<&'static str> {
-        self.run.breaches().first().map(|breach| breach.promise.name)
+    fn violation(&self) -> Option<&'static str> {
+        self.run.violations().first().map(|violation| violation.invariant.name)
     }
 
     /// True if a client leads, or if none wants to.
@@ -261,16 +253,16 @@ fn watch(watched: &mut Watched, seed: u64) -> Result<u64, &'static str> {
     let servers = watched.servers();
     let mut random_faults = RandomFaults::new(seed, servers);
     for _ in 0..ROUNDS {
-        let ms = 500 + watched.dice.below(4_000);
+        let ms = 500 + watched.rng.below(4_000);
         watched.fault_phase(&mut random_faults, ms);
         watched.heal();
-        let patience = Micros(watched.now.0 + 20_000_000);
+        let deadline = Micros(watched.now.0 + 20_000_000);
         let done = |watched: &Watched| watched.all_well() && watched.somebody_leads();
-        while watched.breach().is_none() && !done(watched) && watched.now < patience {
+        while watched.violation().is_none() && !done(watched) && watched.now < deadline {
             watched.until(Micros(watched.now.0 + 200_000));
         }
-        if let Some(promise) = watched.breach() {
-            return Err(promise);
+        if let Some(invariant) = watched.violation() {
+            return Err(invariant);
         }
         assert!(watched.all_well(), "seed {seed}: the ensemble is stuck");
         if !watched.somebody_leads() {
@@ -357,10 +349,10 @@ fn each_rule_that_is_switched_off_is_found_by_its_promise() {
             &["Own session"],
         ),
     ];
-    for (name, change, promises) in flaws {
+    for (name, change, invariants) in flaws {
         let found = (0..2_000).any(|seed| {
-            random_faults(seed, change).is_err_and(|promise| promises.contains(&promise))
+            random_faults(seed, change).is_err_and(|invariant| invariants.contains(&invariant))
         });
-        assert!(found, "{name}: none of {promises:?} is broken");
+        assert!(found, "{name}: none of {invariants:?} is broken");
     }
 }

@@ -53,15 +53,15 @@ fn a_run_is_made_short_without_losing_what_breaks_in_it() {
     let seeds = (0..).map(|seed| (FUZZER.play)(seed, Some("ack-before-disk")));
     let broken = seeds.filter(|outcome| outcome.found.is_some()).take(3);
     for outcome in broken {
-        let promise = outcome.found.expect("one that is broken").promise;
-        let (short, found) = (FUZZER.shrink)(&outcome.run, promise);
+        let invariant = outcome.found.expect("one that is broken").invariant;
+        let (short, found) = (FUZZER.shrink)(&outcome.run, invariant);
         let again = replay(&short, u64::MAX);
         assert!(short.interventions.len() < outcome.run.interventions.len());
-        assert_eq!(again.breaches()[0].promise.name, promise);
-        assert_eq!(found.map(|found| found.step), Some(again.breaches()[0].step));
+        assert_eq!(again.violations()[0].invariant.name, invariant);
+        assert_eq!(found.map(|found| found.step), Some(again.violations()[0].step));
         let mut honest = short;
         honest.config.retain(|setting| setting.key != "flaw");
-        assert_eq!(replay(&honest, u64::MAX).breaches(), &[], "with every rule kept");
+        assert_eq!(replay(&honest, u64::MAX).violations(), &[], "with every rule kept");
     }
 }
 

@@ -12,9 +12,9 @@ use serde::Serialize;
 use sim::saved::SavedRun;
 use sim::saved::check::Place;
 
-pub use ahead::NextBeat;
+pub use ahead::NextPausePoint;
 pub use choices::{
-    Asks, Fact, FactGroup, Inspection, Offer, OfferGroup, Selection, SettingForm, SettingKind,
+    Asks, Fact, FactGroup, Inspection, MenuAction, MenuGroup, Selection, SettingForm, SettingKind,
 };
 pub use news::{Followed, News, Outlook};
 pub use scenario::{Scenario, Shows};
@@ -42,7 +42,7 @@ pub trait Simulation {
     /// it again with the same travel.
     fn travel(&mut self, travel: Travel, steps_max: u32) -> Progress;
     /// Looks for the next beat, at most `steps_max` steps ahead. The playhead does not move.
-    fn next_beat(&self, steps_max: u32) -> NextBeat;
+    fn next_pause_point(&self, steps_max: u32) -> NextPausePoint;
     /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
     /// in the past, this starts a new branch, and the old one is kept.
     fn intervene(&mut self, words: &str) -> Result<(), Refused>;
@@ -64,13 +64,13 @@ pub trait Simulation {
     fn inspect(&mut self, what: &Selection) -> Inspection;
     /// Actions on the selected thing, or on the leader when nothing is selected. For a node the
     /// first three are the verbs `crash`, `cut` and `slow`, each a toggle.
-    fn offers(&self, what: Option<&Selection>) -> Vec<Offer>;
+    fn offers(&self, what: Option<&Selection>) -> Vec<MenuAction>;
     /// All faults for the selected thing, or for the whole cluster when nothing is selected. The
     /// fault console and the context menu show them.
-    fn console(&self, what: Option<&Selection>) -> Vec<OfferGroup>;
+    fn console(&self, what: Option<&Selection>) -> Vec<MenuGroup>;
     /// All events that can happen next, whenever they are due, grouped by node: the inbox of each
     /// node. For scheduling by hand.
-    fn inbox(&self) -> Vec<OfferGroup>;
+    fn inbox(&self) -> Vec<MenuGroup>;
     /// The settings of this run, as a form.
     fn settings(&self) -> Vec<SettingForm>;
     /// The tree of names at the playhead, laid out for this view, if the system has one.
@@ -144,10 +144,12 @@ pub enum Stop {
     /// It used up its steps; call again.
     Budget,
     /// An invariant was violated at this step, for the first time.
-    Breach,
+    #[serde(rename = "Breach")]
+    Violation,
     /// A beat, which is a pause point of the script. Only [`Simulation::advance`] and the travels
     /// between beats stop there. To play on, call again.
-    Beat,
+    #[serde(rename = "Beat")]
+    PausePoint,
     /// Nothing more will happen by itself.
     Quiet,
     /// The goal of [`Travel::Until`] was not reached by its time limit.
@@ -164,7 +166,7 @@ pub enum Goal {
     /// A client hears an answer.
     Answer,
     /// An invariant is violated for the first time. A run stops there whatever its goal is.
-    Breach,
+    Violation,
     /// The planned action of this number is over. A run also stops at a question before it.
     Planned(usize),
 }
@@ -181,9 +183,9 @@ pub enum Travel {
     /// To the previous event with a mark, or to the start.
     PreviousMeaningful,
     /// To the next beat of the script, at most to the end of the run. Stays if no beat is left.
-    NextBeat,
+    NextPausePoint,
     /// To the beat before the playhead, or to the start.
-    PreviousBeat,
+    PreviousPausePoint,
     /// To this time, in microseconds; beyond the tip the run is played on.
     To(u64),
     /// Right after this many steps.
@@ -235,15 +237,17 @@ pub struct Frame {
     /// The actions of the script, planned and done.
     pub plan: Vec<Plan>,
     /// The index in `plan` of the beat at which the playhead stands, if any.
-    pub beat: Option<usize>,
+    #[serde(rename = "beat")]
+    pub pause_point: Option<usize>,
     /// Interventions that could not be applied.
     pub skipped: Vec<Skipped>,
     /// What was counted up to here.
     pub metrics: Metrics,
     /// The first unexpected violation up to here, or else the first expected one.
-    pub breach: Option<Breached>,
+    #[serde(rename = "breach")]
+    pub violation: Option<ViolationReport>,
     /// The violation to announce: the first unexpected one, or else the latest expected one.
-    pub announced: Option<Breached>,
+    pub announced: Option<ViolationReport>,
     /// The first difference, if this build plays the run differently from the one that saved it.
     pub drift: Option<String>,
     /// Whether an intervention can be undone.
@@ -308,7 +312,8 @@ pub struct Plan {
     /// Its caption.
     pub caption: String,
     /// Whether the run pauses here. It does at every question.
-    pub beat: bool,
+    #[serde(rename = "beat")]
+    pub pause_point: bool,
     /// The question that the run asks here before it goes on; may be empty.
     pub ask: String,
     /// Its progress.
@@ -341,9 +346,10 @@ pub struct Skipped {
 
 /// A violation of an invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Breached {
+pub struct ViolationReport {
     /// The name of the invariant.
-    pub promise: String,
+    #[serde(rename = "promise")]
+    pub invariant: String,
     /// The evidence, in a sentence or two.
     pub words: String,
     /// The assumption that was broken at that step, if any. Then the violation is expected.
@@ -398,7 +404,8 @@ pub struct Mark {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum MarkKind {
     /// An invariant was violated.
-    Breach,
+    #[serde(rename = "Breach")]
+    Violation,
     /// A fault was injected.
     Fault,
     /// A fault was repaired.

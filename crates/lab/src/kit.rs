@@ -11,7 +11,7 @@
 //!
 //! [`Cluster`] makes from it all that the simulator, the verifier and the page ask for. It is one
 //! type for all described systems: their nodes, messages and notes are trait objects ([`Value`]), and
-//! [`Which`] says whose they are.
+//! [`SystemRef`] says whose they are.
 //!
 //! Invariant: only `adapter.rs`, `value.rs` and `invariants.rs` are generic over a system, because
 //! each system adds a copy of such code to the page.
@@ -33,14 +33,14 @@ mod roster;
 mod rounds;
 mod script;
 mod settings;
+mod templates;
 mod trace;
 mod value;
-mod worded;
 
 pub use adapter::{Protocol, TimerSpec};
 pub use cluster::{Cluster, Config, Seen};
 pub use data::{Data, Datum, Names, Order, Written};
-pub use description::{CommandLine, Description, LeaderElection, ReplicatedLog, Spec, Which};
+pub use description::{CommandLine, Description, LeaderElection, ReplicatedLog, Spec, SystemRef};
 pub use drift::{BOUNDED_DRIFT, excess_drift};
 pub use fuzzing::{FuzzSpec, Fuzzing};
 pub use invariants::{Invariant, Memory, invariant, monitors};
@@ -51,9 +51,9 @@ pub use precompile::precompile;
 pub use presentation::Presentation;
 pub use roles::{RoleWord, Roles, crashed};
 pub use roster::{NodeGroup, Roster, Zone};
-pub use rounds::{Deed, DeedKind, Rounds};
+pub use rounds::{RoundEvent, RoundEventKind, Rounds};
 pub use script::{Condition, Test, choice_words, offer, plain_choice, timer_name, unknown_command};
 pub use settings::{SettingSpec, Settings, Values};
+pub use templates::{Fields, MessageText, NoteData, Sentences, facts, fill, listed, texts};
 pub use trace::AsFacts;
 pub use value::{Disk, Message, Node, Note, Timer, Value, notes, outputs};
-pub use worded::{Fields, MessageText, NoteData, Sentences, facts, fill, listed, texts};

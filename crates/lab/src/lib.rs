@@ -22,23 +22,23 @@ pub mod trace;
 pub mod tree;
 
 pub use contract::{
-    Asks, Band, Branch, Breached, Change, Fact, FactGroup, FaultLine, Followed, Frame, Goal,
-    Inspection, InvariantState, InvariantStatus, Mark, MarkKind, Narration, News, NextBeat, Offer,
-    OfferGroup, OpenError, OpensAt, Outlook, Plan, PlanState, Position, Progress, Recorded,
+    Asks, Band, Branch, Change, Fact, FactGroup, FaultLine, Followed, Frame, Goal, Inspection,
+    InvariantState, InvariantStatus, Mark, MarkKind, MenuAction, MenuGroup, Narration, News,
+    NextPausePoint, OpenError, OpensAt, Outlook, Plan, PlanState, Position, Progress, Recorded,
     Refused, Scenario, Selection, SettingForm, SettingKind, Shows, Simulation, Skipped, Stop,
-    Story, StoryLine, Timeline, Travel, TreeLook, TreeView,
+    Story, StoryLine, Timeline, Travel, TreeLook, TreeView, ViolationReport,
 };
 pub use difference::{Difference, first_difference};
 pub use metrics::{
     Alert, Counter, Histogram, Leadership, MetricRow, MetricTable, Metrics, RequestEvent, Requests,
     Series, Signal, Times, Unit, spaced,
 };
-pub use pace::{AtBeats, Companion, Pace};
+pub use pace::{AtPausePoints, Companion, Pace};
 pub use run_controller::{RunController, open};
 /// Model checks, linearizability checks, and fuzz runs for the command line.
-pub use verify::{Dice, fuzz, linear, search};
+pub use verify::{Rng, fuzz, linear, search};
 
 pub use scene::{Tone, Window};
 pub use status::{Epoch, Role, Status};
 pub use system_entry::{Flaw, SystemEntry};
-pub use system_view::{MessageView, NodeView, Said, SystemView, Texts, Weight};
+pub use system_view::{MessageView, NodeView, NoteText, SystemView, Texts, Weight};

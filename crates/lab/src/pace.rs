@@ -14,7 +14,7 @@ const READ_MS_A_CHARACTER: f64 = 1_000.0 / 15.0;
 /// How long a message travels that matters.
 const HOP_MS: f64 = 1_100.0;
 /// While nothing happens, the time since the last event grows by a factor of e in this time.
-const CALM_MS: f64 = 700.0;
+const FAULT_FREE_MS: f64 = 700.0;
 /// How far apart events are shown that repeat themselves.
 const REPEAT_MS: f64 = 1_200.0;
 /// The fastest pace: thirty simulated seconds in a second.
@@ -26,7 +26,7 @@ const STEPS_A_SLICE: u32 = 200;
 
 /// What a playing run does at a pause point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AtBeats {
+pub enum AtPausePoints {
     /// It pauses.
     Pause,
     /// It plays on.
@@ -120,8 +120,8 @@ impl Pace {
         let speed = if after_news || before_news {
             slow
         } else {
-            let calm = (self.at_us - self.last_us) / CALM_MS;
-            calm.max(self.apart_us / REPEAT_MS).clamp(slow, FASTEST.max(slow))
+            let fault_free = (self.at_us - self.last_us) / FAULT_FREE_MS;
+            fault_free.max(self.apart_us / REPEAT_MS).clamp(slow, FASTEST.max(slow))
         };
         let (left_us, left_ms) = (real(self.next.at_us) - self.at_us, self.read_ms - now_ms);
         match awaited && 0.0 < left_ms {
@@ -139,7 +139,7 @@ impl Pace {
         lab: &mut dyn Simulation,
         mut companion: Option<Companion<'_>>,
         (now_ms, passed_ms): (f64, f64),
-        at_beats: AtBeats,
+        at_pause_points: AtPausePoints,
         has_time: &mut dyn FnMut() -> bool,
     ) -> Option<Stop> {
         let mut left_ms = passed_ms;
@@ -170,13 +170,13 @@ impl Pace {
             }
             match followed.stop {
                 Stop::Reached => {}
-                Stop::Beat if at_beats == AtBeats::GoOn => {}
+                Stop::PausePoint if at_pause_points == AtPausePoints::GoOn => {}
                 Stop::Budget => {
                     if !has_time() {
                         return None;
                     }
                 }
-                Stop::Breach | Stop::Quiet | Stop::Beat | Stop::InVain => {
+                Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::InVain => {
                     return Some(followed.stop);
                 }
             }
@@ -192,8 +192,8 @@ impl Pace {
                 followed.news == News::None && matches!(followed.stop, Stop::Reached | Stop::Quiet);
             self.at_us = if is_there { until_us } else { real(followed.at_us) };
             self.hear(lab, followed.news, now_ms);
-            if followed.stop == Stop::Breach {
-                return Some(Stop::Breach);
+            if followed.stop == Stop::Violation {
+                return Some(Stop::Violation);
             }
             if is_there {
                 return None;

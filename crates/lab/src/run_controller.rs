@@ -5,7 +5,7 @@
 
 use protocol::Micros;
 use sim::saved::check::Place;
-use sim::saved::{Expect, Landmark, Moment, SavedRun};
+use sim::saved::{Expect, Moment, RecordedDigest, SavedRun};
 use sim::{Checkpoints, Setup, Step, Steps, Trace, World};
 use verify::{Named, Plan, Run, Turn};
 
@@ -13,7 +13,7 @@ use crate::contract::{Goal, MarkKind, OpenError, Position, Progress, Simulation,
 use crate::metrics::{Counts, Recorder};
 use crate::system_view::SystemView;
 
-mod beats;
+mod active_faults;
 mod console;
 mod edit;
 mod erased;
@@ -24,23 +24,23 @@ mod inbox;
 mod inspect;
 mod marks;
 mod narrate;
+mod narration;
 mod offers;
+mod pause_points;
 mod record;
 mod sentences;
 mod story;
-mod telling;
 mod view;
-mod wrongs;
 
-use self::beats::Beat;
 use self::event_log::{EventLog, StepExtras};
 use self::goal::End;
 use self::marks::{chosen_mark, code, more_important};
-use self::telling::Telling;
+use self::narration::Narrator;
+use self::pause_points::PausePoint;
 
 /// A run of one system, with its history.
 pub struct RunController<S: SystemView> {
-    which: S::Which,
+    which: S::SystemRef,
     saved: SavedRun,
     plan: Plan<S>,
     run: Run<S>,
@@ -53,17 +53,17 @@ pub struct RunController<S: SystemView> {
     recorder: Recorder,
     checkpoints: Checkpoints<(Run<S>, Counts)>,
     epochs: Vec<Epoch>,
-    beats: Vec<Beat>,
+    pause_points: Vec<PausePoint>,
     event_log: EventLog<S>,
     told_from: u64,
-    telling: Telling,
+    narrator: Narrator,
     /// The last single step, by its number: what happened in it.
     stepped: Option<(u64, String)>,
-    landmarks: Vec<Option<u16>>,
+    recorded_digests: Vec<Option<u16>>,
     redo: Vec<sim::saved::Intervention>,
-    lines: Vec<Line>,
+    lines: Vec<SavedBranch>,
     lines_opened: u32,
-    breach_told: u64,
+    violation_told: u64,
     drift: Option<String>,
     version: u64,
 }
@@ -77,10 +77,10 @@ struct Epoch {
 }
 
 /// An abandoned branch of the run.
-struct Line {
+struct SavedBranch {
     number: u32,
     interventions: Vec<sim::saved::Intervention>,
-    landmarks: Vec<Option<u16>>,
+    recorded_digests: Vec<Option<u16>>,
     from: Micros,
     tip: Micros,
     label: String,
@@ -93,7 +93,7 @@ pub fn open<N: Named<Subject: SystemView>>(
     Ok(Box::new(RunController::<N::Subject>::open_as(N::WHICH, saved)?))
 }
 
-impl<S: SystemView<Which = ()>> RunController<S> {
+impl<S: SystemView<SystemRef = ()>> RunController<S> {
     /// Opens a saved run at its start.
     pub fn open(saved: &SavedRun) -> Result<Self, OpenError> {
         Self::open_as((), saved)
@@ -105,7 +105,7 @@ impl<S: SystemView> RunController<S> {
     const CHECKPOINTS_MAX: usize = 1_024;
 
     /// Opens a saved run of one of the systems that share this type.
-    pub fn open_as(which: S::Which, saved: &SavedRun) -> Result<Self, OpenError> {
+    pub fn open_as(which: S::SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
         let refused = |words: String, place| OpenError { words, place: Some(place) };
         sim::saved::validate(saved).map_err(|bad| refused(bad.to_string(), bad.place))?;
         let config = S::read(which, saved)
@@ -133,13 +133,13 @@ impl<S: SystemView> RunController<S> {
         }
         let mut checkpoints = Checkpoints::new(Self::CHECKPOINT_EVERY, Self::CHECKPOINTS_MAX);
         checkpoints.offer(0, || (run.clone(), Counts::default()));
-        let landmark = |number: usize| {
+        let recorded_digest = |number: usize| {
             let known = saved.digests.iter().find(|mark| usize::from(mark.before) == number);
             known.map(|mark| mark.digest)
         };
         Ok(Self {
             which,
-            landmarks: (0..saved.interventions.len()).map(landmark).collect(),
+            recorded_digests: (0..saved.interventions.len()).map(recorded_digest).collect(),
             saved: saved.clone(),
             plan,
             run,
@@ -150,22 +150,22 @@ impl<S: SystemView> RunController<S> {
             recorder: Recorder::default(),
             checkpoints,
             epochs: Vec::new(),
-            beats: Vec::new(),
+            pause_points: Vec::new(),
             event_log: EventLog::default(),
             told_from: 0,
-            telling: Telling::default(),
+            narrator: Narrator::default(),
             stepped: None,
             redo: Vec::new(),
             lines: Vec::new(),
             lines_opened: 0,
-            breach_told: 0,
+            violation_told: 0,
             drift: None,
             version: 0,
         })
     }
 
     /// The first setting that the lab cannot read.
-    fn bad_setting(which: S::Which, saved: &SavedRun) -> Option<Place> {
+    fn bad_setting(which: S::SystemRef, saved: &SavedRun) -> Option<Place> {
         let mut run = SavedRun { config: Vec::new(), ..saved.clone() };
         let is_bad = |setting: &sim::saved::Setting| {
             run.config.push(setting.clone());
@@ -199,9 +199,9 @@ impl<S: SystemView> RunController<S> {
     /// Makes the next step due by `until`, or stops before it at a beat that makes no step.
     fn turn(&mut self, until: Micros) -> Option<Turn<S>> {
         loop {
-            let beats = self.run.beats().len();
+            let pause_points = self.run.pause_points().len();
             let turn = self.turn_or_text(until)?;
-            if matches!(turn, Turn::Step(_)) || beats < self.run.beats().len() {
+            if matches!(turn, Turn::Step(_)) || pause_points < self.run.pause_points().len() {
                 return Some(turn);
             }
         }
@@ -215,13 +215,13 @@ impl<S: SystemView> RunController<S> {
         }
         let turn = self.event_log.take_in(|events| self.run.turn(&self.plan, until, events));
         if self.run.interventions_done() > done {
-            self.compare_landmark(done, digest);
+            self.compare_recorded_digest(done, digest);
         }
         let turn = turn?;
         if let Turn::Step(step) = &turn {
             self.keep(step);
         }
-        self.keep_beats();
+        self.keep_pause_points();
         Some(turn)
     }
 
@@ -236,7 +236,7 @@ impl<S: SystemView> RunController<S> {
             let nth = self.world().nth();
             self.trail.push(Trace::of(step, nth, mark.map_or(0, code)));
             if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Mended)) {
-                self.keep_reign(number, step.at);
+                self.record_epoch(number, step.at);
             }
         }
         let (run, counts) = (&self.run, &self.counts);
@@ -256,12 +256,13 @@ impl<S: SystemView> RunController<S> {
             Some(Expect::Breaks(name)) => name,
             Some(Expect::Holds) | None => "",
         };
-        let breaches = self.run.breaches().iter().filter(|breach| breach.step == number);
-        let breach = breaches.min_by_key(|breach| breach.promise.name != expected);
-        if chosen || breach.is_some() {
+        let violations = self.run.violations().iter().filter(|violation| violation.step == number);
+        let violation = violations.min_by_key(|violation| violation.invariant.name != expected);
+        if chosen || violation.is_some() {
             mark = more_important(mark, chosen_mark(&step.choice));
-            mark = more_important(mark, breach.map(|_| MarkKind::Breach));
-            let broken = breach.map(|breach| format!("{}: {}", breach.promise.name, breach.words));
+            mark = more_important(mark, violation.map(|_| MarkKind::Violation));
+            let broken = violation
+                .map(|violation| format!("{}: {}", violation.invariant.name, violation.words));
             let chosen = chosen.then(|| step.choice.clone());
             extras = Some(Box::new(StepExtras { chosen, broken }));
         }
@@ -269,7 +270,7 @@ impl<S: SystemView> RunController<S> {
         mark
     }
 
-    fn keep_reign(&mut self, step: u64, at: Micros) {
+    fn record_epoch(&mut self, step: u64, at: Micros) {
         let name = S::texts(self.world().config()).epoch_name;
         let epoch = S::epoch(self.world()).map(|epoch| (epoch.number, format!("{name} {epoch}")));
         let (number, label) = epoch.unwrap_or_default();
@@ -279,9 +280,9 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Compares the digest before an intervention with the one recorded when the run was saved.
-    fn compare_landmark(&mut self, number: usize, digest: u16) {
-        let Some(landmark) = self.landmarks.get_mut(number) else { return };
-        let recorded = landmark.replace(digest);
+    fn compare_recorded_digest(&mut self, number: usize, digest: u16) {
+        let Some(recorded_digest) = self.recorded_digests.get_mut(number) else { return };
+        let recorded = recorded_digest.replace(digest);
         if recorded.is_some_and(|recorded| recorded != digest) && self.drift.is_none() {
             let place = match number {
                 0 => "before its first intervention".to_owned(),
@@ -295,11 +296,11 @@ impl<S: SystemView> RunController<S> {
     fn cut_after(&mut self, steps: u64, at: Micros) {
         self.trail.truncate(steps);
         self.checkpoints.truncate(steps);
-        self.beats.truncate(self.run.beats().len());
+        self.pause_points.truncate(self.run.pause_points().len());
         self.epochs.retain(|epoch| epoch.step <= steps);
         self.tip = at;
         self.recorder.cut_at(at);
-        self.breach_told = self.breach_told.min(steps);
+        self.violation_told = self.violation_told.min(steps);
     }
 
     /// Restores the last checkpoint up to this step, unless the run is already between the two.
@@ -338,7 +339,7 @@ impl<S: SystemView> RunController<S> {
     fn play(&mut self, until: Micros, steps_max: u32, end: End) -> Progress {
         let until = until.min(World::<S>::TIME_MAX);
         for _ in 0..steps_max {
-            let beats = self.run.beats().len();
+            let pause_points = self.run.pause_points().len();
             let Some(turn) = self.turn(until) else {
                 self.at = self.at.max(until);
                 self.tip = self.tip.max(self.at);
@@ -349,21 +350,23 @@ impl<S: SystemView> RunController<S> {
                 return self.progress(if quiet { Stop::Quiet } else { end.in_time() });
             };
             self.arrive(&turn);
-            if let Some(stop) = self.new_breach() {
+            if let Some(stop) = self.new_violation() {
                 return stop;
             }
             match end {
-                End::Beat if beats < self.run.beats().len() => return self.progress(Stop::Beat),
+                End::PausePoint if pause_points < self.run.pause_points().len() => {
+                    return self.progress(Stop::PausePoint);
+                }
                 End::Goal(goal @ Goal::Planned(_)) if self.reaches(goal) => {
                     return self.progress(Stop::Reached);
                 }
-                End::Goal(Goal::Planned(_)) if self.has_asked(beats) => {
-                    return self.progress(Stop::Beat);
+                End::Goal(Goal::Planned(_)) if self.has_asked(pause_points) => {
+                    return self.progress(Stop::PausePoint);
                 }
                 End::Goal(goal) if matches!(turn, Turn::Step(_)) && self.reaches(goal) => {
                     return self.progress(Stop::Reached);
                 }
-                End::Time | End::Beat | End::Goal(_) => {}
+                End::Time | End::PausePoint | End::Goal(_) => {}
             }
         }
         self.progress(Stop::Budget)
@@ -375,15 +378,15 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Stops at a violation that has not been reported yet.
-    fn new_breach(&mut self) -> Option<Progress> {
-        let step = self.run.breaches().last()?.step;
-        if step != self.steps() || step <= self.breach_told {
+    fn new_violation(&mut self) -> Option<Progress> {
+        let step = self.run.violations().last()?.step;
+        if step != self.steps() || step <= self.violation_told {
             return None;
         }
-        self.breach_told = step;
+        self.violation_told = step;
         // What the script says about the violation belongs to this moment.
         self.idle();
-        Some(self.progress(Stop::Breach))
+        Some(self.progress(Stop::Violation))
     }
 
     /// Plays one event: a step, or a beat that only shows a caption or asks a question.
@@ -395,14 +398,14 @@ impl<S: SystemView> RunController<S> {
         if let Turn::Step(step) = &turn {
             self.stepped = Some((self.steps(), self.event(&step.choice)));
         }
-        self.new_breach().unwrap_or_else(|| self.progress(Stop::Reached))
+        self.new_violation().unwrap_or_else(|| self.progress(Stop::Reached))
     }
 
     fn next_meaningful(&mut self, steps_max: u32) -> Progress {
         for _ in 0..steps_max {
             let progress = self.one_step();
             let marked = self.trail.get(self.steps()).is_some_and(|trace| trace.mark != 0)
-                || self.beat_here().is_some();
+                || self.pause_point_here().is_some();
             if progress.stop != Stop::Reached || marked {
                 return progress;
             }
@@ -466,7 +469,7 @@ impl<S: SystemView> RunController<S> {
     }
 
     fn compare_moment(&mut self, moment: Moment) {
-        self.breach_told = self.breach_told.max(self.steps());
+        self.violation_told = self.violation_told.max(self.steps());
         if self.drift.is_none() && self.world().digest().short() != moment.digest {
             let place = match self.plan.interventions.len() {
                 0 => "before the shared moment".to_owned(),
@@ -483,10 +486,10 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// At most eight of the known digests, evenly spread.
-    fn landmarks(&self) -> Vec<Landmark> {
-        let numbered = (0..).zip(&self.landmarks);
-        let known: Vec<Landmark> = numbered
-            .filter_map(|(before, digest)| Some(Landmark { before, digest: (*digest)? }))
+    fn recorded_digests(&self) -> Vec<RecordedDigest> {
+        let numbered = (0..).zip(&self.recorded_digests);
+        let known: Vec<RecordedDigest> = numbered
+            .filter_map(|(before, digest)| Some(RecordedDigest { before, digest: (*digest)? }))
             .collect();
         let every = known.len().div_ceil(8).max(1);
         known.into_iter().step_by(every).collect()
@@ -512,8 +515,8 @@ impl<S: SystemView> RunController<S> {
             }
             Travel::NextMeaningful => self.next_meaningful(steps_max),
             Travel::PreviousMeaningful => self.previous_meaningful(),
-            Travel::NextBeat => self.next_beat(steps_max),
-            Travel::PreviousBeat => self.previous_beat(),
+            Travel::NextPausePoint => self.next_pause_point(steps_max),
+            Travel::PreviousPausePoint => self.previous_pause_point(),
             Travel::To(us) => self.go_to_time(Micros(us), steps_max),
             Travel::AfterStep(step) => self.go_to_step(step, steps_max),
             Travel::Until(goal, us) => self.play(Micros(us), steps_max, End::Goal(goal)),

@@ -6,7 +6,7 @@ use sim::{Choice, Event, MessageOf, NoteOf, OutputOf, TimerOf, World};
 use verify::Subject;
 
 use crate::contract::{
-    Fact, FactGroup, MarkKind, Narration, OfferGroup, SettingForm, TreeLook, TreeView,
+    Fact, FactGroup, MarkKind, MenuGroup, Narration, SettingForm, TreeLook, TreeView,
 };
 use crate::kit::Roster;
 use crate::metrics::{Counter, RequestEvent};
@@ -71,7 +71,7 @@ pub trait SystemView: Subject {
         None
     }
     /// How long a server waits for its leader at least, before it wants another one.
-    fn patience(config: &Self::Config) -> Option<Micros>;
+    fn election_timeout(config: &Self::Config) -> Option<Micros>;
     /// What the names of its metrics begin with.
     fn metrics_prefix(config: &Self::Config) -> &'static str;
     /// What a client reports of a request, and the number that it gave to it.
@@ -85,7 +85,7 @@ pub trait SystemView: Subject {
     ) {
     }
     /// A note in a sentence.
-    fn say(world: &World<Self>, node: NodeId, note: &NoteOf<Self>) -> Said;
+    fn say(world: &World<Self>, node: NodeId, note: &NoteOf<Self>) -> NoteText;
     /// The narration when only the current state is known.
     fn narrate(world: &World<Self>) -> Narration;
     /// The current term, epoch or view.
@@ -104,7 +104,7 @@ pub trait SystemView: Subject {
     /// Everything in a message, field by field, by the names of the paper.
     fn message_facts(world: &World<Self>, from: NodeId, message: &MessageOf<Self>) -> Vec<Fact>;
     /// Actions on a node that only this system has, in groups.
-    fn offers(world: &World<Self>, node: NodeId) -> Vec<OfferGroup>;
+    fn offers(world: &World<Self>, node: NodeId) -> Vec<MenuGroup>;
 }
 
 /// The texts of a system that no run changes.
@@ -185,7 +185,7 @@ pub struct MessageView {
 
 /// A note in a sentence.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Said {
+pub struct NoteText {
     /// The event, as the rest of a sentence that begins with the name of the node.
     pub text: String,
     /// Why, with the source of the rule.

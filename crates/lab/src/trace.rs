@@ -19,7 +19,7 @@ use sim::{
 use verify::{Named, Plan, Run};
 
 use self::line::{
-    AlsoLost, BreachLine, First, Last, Line, NoteLine, Sent, Summary, TimerLine, loss, node_of,
+    AlsoLost, First, Last, Line, NoteLine, Sent, Summary, TimerLine, ViolationLine, loss, node_of,
     packet_of,
 };
 use crate::contract::OpenError;
@@ -111,7 +111,7 @@ pub fn write<N: Traced>(
 
 /// Opens a run at its start, with its plan.
 pub(crate) fn open<S: SystemView>(
-    which: S::Which,
+    which: S::SystemRef,
     saved: &SavedRun,
 ) -> Result<(Run<S>, Plan<S>), TraceError> {
     let open = |why: String| TraceError::Open(OpenError { words: why, place: None });
@@ -275,19 +275,19 @@ impl<N: Traced> Teller<'_, N> {
     }
 
     fn sum_up(&mut self, task: &Task<'_>) -> Result<(), TraceError> {
-        let line = |breach: &verify::Violation| BreachLine {
-            promise: breach.promise.name,
-            words: breach.words.clone(),
-            at_us: breach.at.0,
-            n: breach.step,
+        let line = |violation: &verify::Violation| ViolationLine {
+            invariant: violation.invariant.name,
+            words: violation.words.clone(),
+            at_us: violation.at.0,
+            n: violation.step,
         };
-        let breaches = self.run.breaches().iter().map(line).collect();
+        let violations = self.run.violations().iter().map(line).collect();
         let at_us = match task.end {
             End::Time(us) => us,
             End::Moment(moment) => moment.at_us,
         };
         let (steps, digest) = (self.run.world().steps(), self.digest());
-        self.line(&Last { summary: Summary { at_us, steps, digest, breaches, link: task.link } })
+        self.line(&Last { summary: Summary { at_us, steps, digest, violations, link: task.link } })
     }
 
     fn digest(&self) -> String {

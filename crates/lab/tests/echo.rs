@@ -10,13 +10,13 @@ use synod_lab::fuzz::FaultWithRepair;
 use synod_lab::kit::{
     self, Cluster, CommandLine, Config, Data, Description, FuzzSpec, Fuzzing, Invariant, Memory,
     Message, NodeGroup, Note, NoteData, Presentation, Protocol, RoleWord, Roster, Seen, Sentences,
-    Settings, Spec, TimerSpec, Which, invariant, outputs,
+    Settings, Spec, SystemRef, TimerSpec, invariant, outputs,
 };
 use synod_lab::{
     Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Role, Status,
     Texts,
 };
-use verify::{ActionError, Dice, Monitor, Named};
+use verify::{ActionError, Monitor, Named, Rng};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Echo;
@@ -88,7 +88,7 @@ const SPEC: Spec = Spec {
 
 impl Named for Echo {
     type Subject = Cluster;
-    const WHICH: Which = &Self;
+    const WHICH: SystemRef = &Self;
 }
 
 impl Protocol for Echo {
@@ -212,7 +212,7 @@ impl Fuzzing for Echo {
         format!("{} hello", world.name(server))
     }
 
-    fn fault(&self, _: &World<Cluster>, _: &mut Dice, index: usize) -> Option<FaultWithRepair> {
+    fn fault(&self, _: &World<Cluster>, _: &mut Rng, index: usize) -> Option<FaultWithRepair> {
         let now = vec![format!("c1 {}", self.fuzz_spec().faults[index])];
         Some(FaultWithRepair { now, later: vec![(10, "c1 repaired".to_owned())] })
     }

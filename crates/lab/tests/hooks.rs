@@ -20,11 +20,11 @@ fn after(commands: &[&str]) -> Box<dyn Simulation> {
 fn a_violation_keeps_its_broken_assumption_and_hides_no_unexpected_one() {
     let frame = after(&["c1 late", "c1 hello"]).frame(Window::default());
     assert_eq!(frame.invariants[0].assumptions, ["Nothing is late"]);
-    assert_eq!(frame.breach.unwrap().broken_assumption.unwrap(), "It was late.");
+    assert_eq!(frame.violation.unwrap().broken_assumption.unwrap(), "It was late.");
     assert!(frame.invariants[0].broken_assumption.is_some());
     for commands in [["c1 late", "c1 wrong"], ["c1 wrong", "c1 late"]] {
         let frame = after(&commands).frame(Window::default());
-        assert_eq!(frame.breach.unwrap().words, "wrong");
+        assert_eq!(frame.violation.unwrap().words, "wrong");
         assert_eq!(frame.invariants[0].broken_assumption, None);
     }
 }

@@ -27,6 +27,7 @@ mod client;
 mod config;
 mod copies;
 mod encode;
+mod equivocation;
 mod execution;
 mod flaw;
 mod liar;
@@ -43,7 +44,6 @@ mod replica;
 mod service;
 mod slot;
 mod state;
-mod stories;
 mod timers;
 mod view_change;
 

@@ -131,7 +131,7 @@ impl<P: Process> Engine<P> {
         let packet = self.packets.remove(id).expect("it was checked to be under way");
         let why = if packet.will_be_lost {
             Some(Loss::Chance)
-        } else if !self.calm && self.active_faults.blocks(id.from(), id.to(), self.now) {
+        } else if !self.fault_free && self.active_faults.blocks(id.from(), id.to(), self.now) {
             Some(Loss::Cut)
         } else if !self.hosts[usize::from(id.to().0)].is_up() {
             Some(Loss::Down)
@@ -161,7 +161,7 @@ impl<P: Process> Engine<P> {
         let cause = cause(3, &[u64::from(node.0), syncing.cause]);
         self.run(node, Input::Synced(syncing.write), cause, events);
         self.begin_sync(node);
-        if !self.calm && self.active_faults.stalls.contains(node) {
+        if !self.fault_free && self.active_faults.stalls.contains(node) {
             self.requeue_at_once(node);
         }
     }

@@ -32,7 +32,7 @@ impl<P: Process> Engine<P> {
         } else {
             self.befall(fault, events)
         };
-        self.calm = self.active_faults == ActiveFaults::default();
+        self.fault_free = self.active_faults == ActiveFaults::default();
         then
     }
 

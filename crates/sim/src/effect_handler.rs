@@ -62,7 +62,7 @@ impl<P: Process> Effects<P> for EffectHandler<'_, P> {
     fn set_timer_by(&mut self, clock: Clock, timer: P::Timer, after: Span) {
         let (node, cause) = (self.node, self.cause);
         let us = self.world.draw_timer(node, timer, after, cause);
-        let (armed, calm) = (self.world.now, self.world.calm);
+        let (armed, fault_free) = (self.world.now, self.world.fault_free);
         let host = &mut self.world.hosts[usize::from(node.0)];
         let us = match clock {
             Clock::Monotonic => Rate::of(host.clocks.drift_ppm).passes(us),
@@ -73,7 +73,7 @@ impl<P: Process> Effects<P> for EffectHandler<'_, P> {
         host.arms += 1;
         let arm = host.arms;
         // Most timers are set again before they expire. These reuse the old entry of the queue.
-        let stand_in = left.filter(|left| calm && left.at <= due);
+        let stand_in = left.filter(|left| fault_free && left.at <= due);
         host.timers.push(Armed { timer, armed, due, arm, clock, cause, stand_in });
         if stand_in.is_none() {
             self.world.queue.push(due, Due::Expire(node, arm));

@@ -52,7 +52,7 @@ pub struct Engine<P: Process> {
     pub(crate) active_faults: ActiveFaults,
     /// Are there no faults of links, disks and processors? Follows from `active_faults`, and spares
     /// most steps a check of each of them.
-    pub(crate) calm: bool,
+    pub(crate) fault_free: bool,
     pub(crate) queue: Queue,
     pub(crate) streams: Streams,
     /// Messages that a clog holds back, in the order in which they arrived.
@@ -77,7 +77,7 @@ impl<P: Process> Clone for Engine<P> {
             packets: self.packets.clone(),
             sent: self.sent.clone(),
             active_faults: self.active_faults.clone(),
-            calm: self.calm,
+            fault_free: self.fault_free,
             queue: self.queue.clone(),
             streams: self.streams.clone(),
             clogged: self.clogged.clone(),
@@ -90,7 +90,7 @@ impl<P: Process> Clone for Engine<P> {
         // Named one by one, so that none is forgotten.
         #[rustfmt::skip]
         let Self {
-            hooks, has_streams, setup, now, nth, steps, digest, hosts, packets, sent, active_faults, calm, queue,
+            hooks, has_streams, setup, now, nth, steps, digest, hosts, packets, sent, active_faults, fault_free, queue,
             streams, clogged, arrived, reads: _,
         } = from;
         self.hooks.clone_from(hooks);
@@ -103,10 +103,10 @@ impl<P: Process> Clone for Engine<P> {
         self.hosts.clone_from(hosts);
         self.packets.clone_from(packets);
         self.sent.clone_from(sent);
-        if !self.calm || !calm {
+        if !self.fault_free || !fault_free {
             self.active_faults.clone_from(active_faults);
         }
-        self.calm = *calm;
+        self.fault_free = *fault_free;
         self.queue.clone_from(queue);
         self.clogged.clone_from(clogged);
         self.arrived = *arrived;
@@ -140,7 +140,7 @@ impl<P: Process> Engine<P> {
             packets: Packets::default(),
             sent: vec![0; count * count],
             active_faults: ActiveFaults::default(),
-            calm: true,
+            fault_free: true,
             queue,
             streams: Streams::default(),
             clogged: Vec::new(),
@@ -183,7 +183,7 @@ impl<P: Process> Engine<P> {
     /// are no streams, lasting faults, pauses, or messages that are held or doomed.
     pub fn has_local_steps(&self) -> bool {
         let is_free = |it: &Packet<_>| it.state == PacketState::Flying && !it.will_be_lost;
-        self.calm
+        self.fault_free
             && !self.has_streams
             && self.hosts.iter().all(|host| !host.paused)
             && self.packets.iter().all(|(_, packet)| is_free(packet))
@@ -244,7 +244,7 @@ impl<P: Process> Engine<P> {
                 continue;
             }
             if let Due::Deliver(id) = due
-                && !self.calm
+                && !self.fault_free
                 && self.active_faults.clogs(id.from(), id.to())
             {
                 self.queue.pop();
@@ -257,7 +257,7 @@ impl<P: Process> Engine<P> {
                 self.wait(node, due);
                 continue;
             }
-            if !self.calm && self.lines_up(node, at, due) {
+            if !self.fault_free && self.lines_up(node, at, due) {
                 continue;
             }
             return Some(Step { at: at.max(self.now), choice });
@@ -337,7 +337,7 @@ impl<P: Process> Engine<P> {
             Choice::Close(end, peer) => Due::Close(*end, *peer),
             Choice::Command(..) | Choice::Fault(_) => return,
         };
-        if !self.calm {
+        if !self.fault_free {
             self.hosts[usize::from(due.node().0)].line.leave(due);
         }
         if self.queue.is_next(due) {
@@ -403,7 +403,7 @@ impl<P: Process> Engine<P> {
     /// began is handled with it.
     fn waits_for_disk(&self, at: Micros, due: Due) -> bool {
         let node = due.node();
-        !self.calm
+        !self.fault_free
             && !matches!(due, Due::Sync(_))
             && self.active_faults.stalls.contains(node)
             && self.hosts[usize::from(node.0)]

@@ -120,7 +120,7 @@ impl<S: System> World<S> {
     pub fn fingerprint_without_messages(&self) -> u64 {
         let mut all = FixedHasher::default();
         self.hosts.fingerprints(Self::machine).for_each(|host| all.write_u64(host));
-        if !self.calm {
+        if !self.fault_free {
             self.active_faults().hash(&mut all);
         }
         self.fingerprint_streams(&mut all);

@@ -4,14 +4,14 @@
 //! parses them in one place. So a new word breaks no link, and this crate knows no protocol.
 
 pub mod check;
+mod dictionary;
 pub mod duration;
 pub mod file;
 pub mod link;
+pub mod normalize;
 mod pack;
 pub mod pair;
 pub mod text;
-pub mod typed;
-mod words;
 
 use crate::delay::Delay;
 
@@ -51,7 +51,7 @@ pub struct SavedRun {
     /// The actions of a person, in order.
     pub interventions: Vec<Intervention>,
     /// Short digests at some interventions: at most 8, by rising `before`.
-    pub digests: Vec<Landmark>,
+    pub digests: Vec<RecordedDigest>,
     /// The moment this run was shared at, if it was.
     pub moment: Option<Moment>,
 }
@@ -90,7 +90,7 @@ pub fn read(text: &str) -> Result<SavedRun, String> {
     } else {
         file::read(text).map_err(|why| why.to_string())
     };
-    run.map(|run| typed::run(&run))
+    run.map(|run| normalize::run(&run))
 }
 
 /// Is this text a link, or text with one in it? Otherwise it is read as a file, which names its lab.
@@ -153,7 +153,7 @@ pub struct Action {
     /// A caption to show from then on; may be empty. At most 200 characters.
     pub caption: String,
     /// Is it a pause point? The run pauses right after it, if the reader asks for that.
-    pub beat: bool,
+    pub pause_point: bool,
     /// A question about what comes next, at most 200 characters; may be empty. An action that asks
     /// does nothing else, so that the run pauses before the answer.
     pub ask: String,
@@ -167,12 +167,12 @@ impl Action {
     /// An action that is not a pause point.
     pub fn new(trigger: Trigger, words: &str, caption: &str) -> Self {
         let (words, caption) = (words.to_owned(), caption.to_owned());
-        Self { trigger, words, caption, beat: false, ask: String::new() }
+        Self { trigger, words, caption, pause_point: false, ask: String::new() }
     }
 
     /// Is it a pause point? Every question is one.
-    pub fn is_beat(&self) -> bool {
-        self.beat || !self.ask.is_empty()
+    pub fn is_pause_point(&self) -> bool {
+        self.pause_point || !self.ask.is_empty()
     }
 
     /// Is it a task for the reader?
@@ -203,7 +203,7 @@ pub struct Intervention {
 
 /// The digest of a run just before an intervention, shortened to 16 bits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Landmark {
+pub struct RecordedDigest {
     /// Just before the intervention of this number, counted from 0.
     pub before: u16,
     /// The lowest 16 bits of the digest then.

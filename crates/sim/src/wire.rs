@@ -74,7 +74,7 @@ impl<P: Process> Engine<P> {
 
     pub(crate) fn delay(&self, id: PacketId) -> Delay {
         let usual = self.setup.network.delay;
-        if self.calm {
+        if self.fault_free {
             return usual;
         }
         let delay = self.active_faults.delay(id.from(), id.to()).unwrap_or(usual);

@@ -5,7 +5,7 @@ use data_encoding::BASE64URL_NOPAD;
 use synod_sim::saved::check::validate;
 use synod_sim::saved::{BadLink, SavedRun, link};
 
-use crate::runs::{Dice, lesson, scenario};
+use crate::runs::{Rng, lesson, scenario};
 
 const HEAP_MAX: u64 = 4 << 20;
 
@@ -31,23 +31,23 @@ impl Decoder {
     }
 }
 
-fn byte(dice: &mut Dice) -> u8 {
-    dice.next().to_le_bytes()[7]
+fn byte(rng: &mut Rng) -> u8 {
+    rng.next().to_le_bytes()[7]
 }
 
 /// One or a few changes: a bit, a cut, an insertion, a piece moved from elsewhere.
-fn mutate(bytes: &mut Vec<u8>, dice: &mut Dice) {
-    for _ in 0..=dice.below(3) {
-        let place = dice.below(bytes.len().max(1));
-        match dice.below(5) {
-            0 if !bytes.is_empty() => bytes[place] ^= 1 << dice.below(8),
-            1 if !bytes.is_empty() => bytes[place] = byte(dice),
+fn mutate(bytes: &mut Vec<u8>, rng: &mut Rng) {
+    for _ in 0..=rng.below(3) {
+        let place = rng.below(bytes.len().max(1));
+        match rng.below(5) {
+            0 if !bytes.is_empty() => bytes[place] ^= 1 << rng.below(8),
+            1 if !bytes.is_empty() => bytes[place] = byte(rng),
             2 => bytes.truncate(place),
-            3 => bytes.insert(place.min(bytes.len()), byte(dice)),
+            3 => bytes.insert(place.min(bytes.len()), byte(rng)),
             _ => {
-                let from = dice.below(bytes.len().max(1));
-                let piece: Vec<u8> = bytes.iter().skip(from).take(dice.below(9)).copied().collect();
-                let end = (place + dice.below(9)).min(bytes.len());
+                let from = rng.below(bytes.len().max(1));
+                let piece: Vec<u8> = bytes.iter().skip(from).take(rng.below(9)).copied().collect();
+                let end = (place + rng.below(9)).min(bytes.len());
                 bytes.splice(place.min(end)..end, piece);
             }
         }
@@ -76,10 +76,10 @@ fn opened(link: &str) -> (u8, Vec<u8>) {
 fn damaged(decoder: &mut Decoder) {
     let runs = [SavedRun::new("raft"), scenario(10), scenario(50), lesson(10)];
     let links = runs.each_ref().map(|run| format!("#{}", link::encode(run)));
-    let mut dice = Dice(7);
+    let mut rng = Rng(7);
     for _ in 0..link_count() / 2 {
-        let mut bytes = links[dice.below(links.len())].clone().into_bytes();
-        mutate(&mut bytes, &mut dice);
+        let mut bytes = links[rng.below(links.len())].clone().into_bytes();
+        mutate(&mut bytes, &mut rng);
         if let Ok(run) = decoder.decode(&String::from_utf8_lossy(&bytes)) {
             assert!(runs.contains(&run), "a mutated link opened as another run");
         }
@@ -90,11 +90,11 @@ fn damaged(decoder: &mut Decoder) {
 fn forged(decoder: &mut Decoder) {
     let runs = [scenario(0), scenario(10), scenario(50), lesson(2), lesson(10)];
     let links = runs.map(|run| opened(&link::encode(&run)));
-    let mut dice = Dice(11);
+    let mut rng = Rng(11);
     let mut accepted = 0;
     for _ in 0..link_count() / 2 {
-        let (flag, mut body) = links[dice.below(links.len())].clone();
-        mutate(&mut body, &mut dice);
+        let (flag, mut body) = links[rng.below(links.len())].clone();
+        mutate(&mut body, &mut rng);
         if let Ok(run) = decoder.decode(&sealed(flag, &body)) {
             assert_eq!(validate(&run), Ok(()));
             assert_eq!(link::decode(&link::encode(&run)), Ok(run));

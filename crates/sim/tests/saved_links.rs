@@ -5,7 +5,7 @@ use std::path::Path;
 
 use synod_sim::saved::{Action, BadLink, SavedRun, Trigger, file, link};
 
-use crate::runs::{Dice, lesson, scenario};
+use crate::runs::{Rng, lesson, scenario};
 
 /// The whole address, on an origin of 30 characters.
 fn address(run: &SavedRun) -> String {
@@ -24,10 +24,10 @@ fn links_are_short_enough_for_any_messenger() {
     }
 }
 
-fn unlike_words(dice: &mut Dice) -> String {
-    let (node, other) = (1 + dice.below(9), 1 + dice.below(9));
-    let (number, longer) = (dice.below(100), 100 + dice.below(900));
-    match dice.below(8) {
+fn unlike_words(rng: &mut Rng) -> String {
+    let (node, other) = (1 + rng.below(9), 1 + rng.below(9));
+    let (number, longer) = (rng.below(100), 100 + rng.below(900));
+    match rng.below(8) {
         0 => format!("crash s{node}"),
         1 => format!("restart s{node}"),
         2 => format!("put x {longer} from c{node} to s{other}"),
@@ -41,12 +41,12 @@ fn unlike_words(dice: &mut Dice) -> String {
 
 #[test]
 fn fifty_unlike_actions_are_short_enough_too() {
-    let mut dice = Dice(41);
+    let mut rng = Rng(41);
     let mut run = scenario(0);
     let mut at_us = 0;
     for _ in 0..50 {
-        at_us += 1_000 * (dice.next() % 2_000);
-        run.script.push(Action::new(Trigger::At(at_us), &unlike_words(&mut dice), ""));
+        at_us += 1_000 * (rng.next() % 2_000);
+        run.script.push(Action::new(Trigger::At(at_us), &unlike_words(&mut rng), ""));
     }
     let address = address(&run);
     assert!(address.len() <= 700, "{}", address.len());

@@ -8,8 +8,8 @@ use proptest::test_runner::RngSeed;
 use synod_sim::delay::Delay;
 use synod_sim::saved::check::{TIME_US_MAX, tidy_text, validate};
 use synod_sim::saved::{
-    Action, ClockMode, Expect, Intervention, Landmark, Moment, Network, SavedRun, Setting, Trigger,
-    file, link,
+    Action, ClockMode, Expect, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting,
+    Trigger, file, link,
 };
 
 const KNOWN: &[&str] =
@@ -66,11 +66,11 @@ fn settings() -> impl Strategy<Value = Vec<Setting>> {
 fn action() -> impl Strategy<Value = Action> {
     let trigger = prop_oneof![time_us().prop_map(Trigger::At), words().prop_map(Trigger::When)];
     let rest = (option::of(words()), text(200), any::<bool>(), text(200));
-    (trigger, rest).prop_map(|(trigger, (words, caption, beat, ask))| {
+    (trigger, rest).prop_map(|(trigger, (words, caption, pause_point, ask))| {
         let (says_nothing, does) = (caption.is_empty() && ask.is_empty(), words.is_some());
         let words =
             words.unwrap_or(if says_nothing { "heal all".to_owned() } else { String::new() });
-        Action { trigger, words, caption, beat, ask: if does { String::new() } else { ask } }
+        Action { trigger, words, caption, pause_point, ask: if does { String::new() } else { ask } }
     })
 }
 
@@ -102,12 +102,12 @@ prop_compose! {
         digests in vec(any::<u16>(), 0..8),
         moment in option::of((time_us(), any::<u32>(), any::<u16>())),
     ) -> SavedRun {
-        let landmarks = (0_u16..).zip(digests).take(interventions.len());
+        let recorded_digests = (0_u16..).zip(digests).take(interventions.len());
         SavedRun {
             lab, title, about, questions, source, expect, config, seed, until_us, script, fsync,
             network: Network { delay: network_delay, loss_permille },
             clock: if stopped { ClockMode::Stopped } else { ClockMode::Runs },
-            digests: landmarks.map(|(before, digest)| Landmark { before, digest }).collect(),
+            digests: recorded_digests.map(|(before, digest)| RecordedDigest { before, digest }).collect(),
             moment: moment.map(|(at_us, nth, digest)| Moment { at_us, nth, digest }),
             interventions,
         }

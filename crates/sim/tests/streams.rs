@@ -133,7 +133,7 @@ fn world(seed: u64, loss_permille: u16) -> World<Counters> {
 
 /// Is the run free of anything that could break a stream?
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Calm {
+enum FaultFree {
     Yes,
     No,
 }
@@ -151,7 +151,7 @@ struct Seen {
 
 impl Seen {
     /// Numbers must rise. An end misses some only after it learned of a break or restarted.
-    fn take(&mut self, events: &[Event<Counter>], calm: Calm) {
+    fn take(&mut self, events: &[Event<Counter>], fault_free: FaultFree) {
         for event in events {
             match event {
                 Event::Output { node, output: Report::Heard(from, number) } => {
@@ -164,7 +164,7 @@ impl Seen {
                     self.reports.push((*node, Report::Heard(*from, *number)));
                 }
                 Event::Output { node, output: Report::Closed(peer) } => {
-                    assert_eq!(calm, Calm::No, "nothing broke");
+                    assert_eq!(fault_free, FaultFree::No, "nothing broke");
                     self.reports.push((*node, Report::Closed(*peer)));
                     if let Some((_, may_skip)) = self.heard.get_mut(&(*node, *peer)) {
                         *may_skip = true;
@@ -192,12 +192,12 @@ impl Seen {
     }
 }
 
-fn run(world: &mut World<Counters>, until_ms: u64, seen: &mut Seen, calm: Calm) {
+fn run(world: &mut World<Counters>, until_ms: u64, seen: &mut Seen, fault_free: FaultFree) {
     while let Some(step) = world.next_due().filter(|step| step.at <= Micros::from_millis(until_ms))
     {
         let mut events = Vec::new();
         world.apply(&step, &mut events).expect("what is due can be done");
-        seen.take(&events, calm);
+        seen.take(&events, fault_free);
     }
 }
 
@@ -205,7 +205,7 @@ fn apply_fault(world: &mut World<Counters>, at_ms: u64, fault: Fault, seen: &mut
     let step = Step { at: Micros::from_millis(at_ms), choice: Choice::Fault(Box::new(fault)) };
     let mut events = Vec::new();
     world.apply(&step, &mut events).expect("this can happen now");
-    seen.take(&events, Calm::No);
+    seen.take(&events, FaultFree::No);
 }
 
 /// The messages from A to B, in order.
@@ -217,7 +217,7 @@ fn from_a_to_b(world: &World<Counters>) -> Vec<PacketId> {
 #[test]
 fn everything_arrives_in_order_and_once_however_long_it_takes() {
     let (mut world, mut seen) = (world(7, 0), Seen::default());
-    run(&mut world, 5_000, &mut seen, Calm::Yes);
+    run(&mut world, 5_000, &mut seen, FaultFree::Yes);
     assert_eq!((seen.lost.len(), seen.skips), (0, 6), "only the first of each is no successor");
     assert!(2_500 < seen.reports.len());
 }
@@ -225,7 +225,7 @@ fn everything_arrives_in_order_and_once_however_long_it_takes() {
 #[test]
 fn a_loss_breaks_the_stream_and_both_ends_are_told() {
     let (mut world, mut seen) = (world(7, 20), Seen::default());
-    run(&mut world, 20_000, &mut seen, Calm::No);
+    run(&mut world, 20_000, &mut seen, FaultFree::No);
     assert!(100 < seen.skips, "{}", seen.skips);
     assert!(seen.lost.contains(&Loss::Chance) && seen.lost.contains(&Loss::Broken));
     assert!(20 < seen.closed(A, B) && 20 < seen.closed(B, A));
@@ -234,28 +234,28 @@ fn a_loss_breaks_the_stream_and_both_ends_are_told() {
 #[test]
 fn a_cut_breaks_a_stream_when_a_message_is_due_and_the_next_one_opens_after_it() {
     let (mut world, mut seen) = (world(3, 0), Seen::default());
-    run(&mut world, 1_000, &mut seen, Calm::Yes);
+    run(&mut world, 1_000, &mut seen, FaultFree::Yes);
     apply_fault(&mut world, 1_000, Fault::Cut(A, B), &mut seen);
-    run(&mut world, 3_000, &mut seen, Calm::No);
+    run(&mut world, 3_000, &mut seen, FaultFree::No);
     let (at_a, at_b) = (seen.closed(A, B), seen.closed(B, A));
     assert!(1 < at_a && 1 < at_b, "and again each time that one tries");
     assert_eq!(seen.closed(A, NodeId(2)), 0, "the others are as they were");
     let heard = |seen: &Seen| seen.heard[&(B, A)].0;
     let before = heard(&seen);
     apply_fault(&mut world, 3_000, Fault::HealAll, &mut seen);
-    run(&mut world, 4_000, &mut seen, Calm::No);
+    run(&mut world, 4_000, &mut seen, FaultFree::No);
     assert!(before + 50 < heard(&seen));
 }
 
 #[test]
 fn a_node_that_crashes_is_missed_and_hears_nothing_of_before() {
     let (mut world, mut seen) = (world(5, 0), Seen::default());
-    run(&mut world, 1_000, &mut seen, Calm::Yes);
+    run(&mut world, 1_000, &mut seen, FaultFree::Yes);
     apply_fault(&mut world, 1_000, Fault::Crash(B), &mut seen);
-    run(&mut world, 2_000, &mut seen, Calm::No);
+    run(&mut world, 2_000, &mut seen, FaultFree::No);
     assert!(0 < seen.closed(A, B) && seen.closed(A, NodeId(2)) == 0);
     apply_fault(&mut world, 2_000, Fault::Restart(B), &mut seen);
-    run(&mut world, 3_000, &mut seen, Calm::No);
+    run(&mut world, 3_000, &mut seen, FaultFree::No);
     assert_eq!(seen.started.iter().filter(|node| **node == B).count(), 2);
     assert!(seen.heard.contains_key(&(B, A)) && seen.heard.contains_key(&(A, B)));
 }
@@ -263,21 +263,21 @@ fn a_node_that_crashes_is_missed_and_hears_nothing_of_before() {
 #[test]
 fn nothing_overtakes_a_message_that_is_held() {
     let (mut world, mut seen) = (world(9, 0), Seen::default());
-    run(&mut world, 1_000, &mut seen, Calm::Yes);
+    run(&mut world, 1_000, &mut seen, FaultFree::Yes);
     let first = from_a_to_b(&world)[0];
     apply_fault(&mut world, 1_000, Fault::Hold(first), &mut seen);
     let before = seen.heard[&(B, A)].0;
-    run(&mut world, 2_000, &mut seen, Calm::Yes);
+    run(&mut world, 2_000, &mut seen, FaultFree::Yes);
     assert_eq!(seen.heard[&(B, A)].0, before, "all wait behind it");
     apply_fault(&mut world, 2_000, Fault::Release(first), &mut seen);
-    run(&mut world, 3_000, &mut seen, Calm::Yes);
+    run(&mut world, 3_000, &mut seen, FaultFree::Yes);
     assert!(before + 150 < seen.heard[&(B, A)].0);
 }
 
 #[test]
 fn only_the_next_of_a_stream_can_arrive() {
     let (mut world, mut seen) = (world(9, 0), Seen::default());
-    run(&mut world, 1_000, &mut seen, Calm::Yes);
+    run(&mut world, 1_000, &mut seen, FaultFree::Yes);
     let ids = from_a_to_b(&world);
     assert!(1 < ids.len(), "several are under way");
     let offered: Vec<PacketId> = world
@@ -315,7 +315,7 @@ fn whatever_is_done_to_one_message_breaks_the_stream() {
         let due = |world: &World<Counters>, id| world.packet(id).map(|packet| packet.due);
         let (at_ms, one, other) = (1_000..)
             .find_map(|at_ms| {
-                run(&mut world, at_ms, &mut seen, Calm::Yes);
+                run(&mut world, at_ms, &mut seen, FaultFree::Yes);
                 let ids = from_a_to_b(&world);
                 let (one, other) = (*ids.first()?, *ids.last()?);
                 (due(&world, one) != due(&world, other)).then_some((at_ms, one, other))
@@ -323,7 +323,7 @@ fn whatever_is_done_to_one_message_breaks_the_stream() {
             .expect("two that arrive at different times");
         apply_fault(&mut world, at_ms, deed(one, other), &mut seen);
         assert!(from_a_to_b(&world).is_empty(), "all of it is lost");
-        run(&mut world, 2_000, &mut seen, Calm::No);
+        run(&mut world, 2_000, &mut seen, FaultFree::No);
         assert_eq!((seen.closed(A, B), seen.closed(B, A)), (1, 1));
     }
 }
@@ -331,15 +331,15 @@ fn whatever_is_done_to_one_message_breaks_the_stream() {
 #[test]
 fn an_end_can_be_told_at_once() {
     let (mut world, mut seen) = (world(9, 0), Seen::default());
-    run(&mut world, 1_000, &mut seen, Calm::Yes);
+    run(&mut world, 1_000, &mut seen, FaultFree::Yes);
     let first = from_a_to_b(&world)[0];
     apply_fault(&mut world, 1_000, Fault::Drop(first), &mut seen);
     let step = Step { at: world.now(), choice: Choice::Close(B, A) };
     let mut events = Vec::new();
     world.apply(&step, &mut events).expect("it was to be told");
-    seen.take(&events, Calm::No);
+    seen.take(&events, FaultFree::No);
     assert_eq!((seen.closed(B, A), seen.closed(A, B)), (1, 0), "each at its own time");
-    run(&mut world, 2_000, &mut seen, Calm::No);
+    run(&mut world, 2_000, &mut seen, FaultFree::No);
     assert_eq!((seen.closed(B, A), seen.closed(A, B)), (1, 1));
 }
 
@@ -369,14 +369,14 @@ fn any_weather_keeps_the_contract_and_plays_the_same_again() {
             (0..).zip(weathers.iter().cycle().skip(usize::try_from(seed).unwrap() % 9)).take(12)
         {
             let at_ms = 500 * (nth + 1);
-            run(&mut world, at_ms, &mut seen, Calm::No);
+            run(&mut world, at_ms, &mut seen, FaultFree::No);
             for fault in mends.iter().cloned().chain([weather(seed)]) {
                 if world.check(&Choice::Fault(Box::new(fault.clone()))).is_ok() {
                     apply_fault(&mut world, at_ms, fault, &mut seen);
                 }
             }
         }
-        run(&mut world, 8_000, &mut seen, Calm::No);
+        run(&mut world, 8_000, &mut seen, FaultFree::No);
         (world.digest(), world.fingerprint(), seen.skips)
     };
     let mut skips = 0;
@@ -419,11 +419,11 @@ fn what_is_done_does_not_depend_on_how_far_somebody_looked_ahead() {
                     let mut events = Vec::new();
                     let done = world.apply(&Step { at: end, choice }, &mut events);
                     assert!(done.is_ok() || done == Err(Refused::NotFlying), "{done:?}");
-                    seen.take(&events, Calm::No);
+                    seen.take(&events, FaultFree::No);
                 }
                 at_us += 30_000;
             }
-            run(&mut world, 500, &mut seen, Calm::No);
+            run(&mut world, 500, &mut seen, FaultFree::No);
             world.digest()
         });
         assert_eq!(digests[0], digests[1], "seed {seed}");
@@ -436,7 +436,7 @@ fn what_comes_later_can_be_held_though_somebody_looked_ahead() {
     for seed in 0..200 {
         for (nth, pauses) in [false, true].into_iter().enumerate() {
             let (mut world, mut seen) = (world(seed, 0), Seen::default());
-            run(&mut world, 100, &mut seen, Calm::Yes);
+            run(&mut world, 100, &mut seen, FaultFree::Yes);
             // The others wait for their turn behind a held message, or at the paused node.
             let Some(first) = from_a_to_b(&world).first().copied() else { continue };
             let fault = if pauses { Fault::Pause(B) } else { Fault::Hold(first) };
@@ -458,7 +458,7 @@ fn what_comes_later_can_be_held_though_somebody_looked_ahead() {
 #[test]
 fn streams_settle_when_all_that_was_under_way_has_arrived() {
     let (mut world, mut seen) = (world(7, 0), Seen::default());
-    run(&mut world, 1_000, &mut seen, Calm::Yes);
+    run(&mut world, 1_000, &mut seen, FaultFree::Yes);
     let all: NodeSet = (0..NODES).map(NodeId).collect();
     let under_way: Vec<PacketId> = world.packets().map(|(id, _)| id).collect();
     let settled = world.streams_settle(all).expect("something is under way");

@@ -15,9 +15,9 @@ use protocol::{Digest, Micros, NodeId, NodeSet, Span, majority};
 use sim::saved::{SavedRun, Setting};
 use sim::{Event, World};
 
-use crate::dice::Dice;
 use crate::linear::Judged;
 use crate::plan::{Named, Subject};
+use crate::rng::Rng;
 
 mod clients;
 mod core;
@@ -52,7 +52,7 @@ pub trait Fuzzed: Subject + Judged {
     /// True if runs that violate this property are also shrunk by trying other seeds and times,
     /// once nothing more can be removed. This is for properties that need the clock. Other runs are
     /// shrunk step by step ([`crate::search`]).
-    fn varies(_which: Self::Which, _promise: &str) -> bool {
+    fn varies(_which: Self::SystemRef, _invariant: &str) -> bool {
         false
     }
     /// Phase 1 injects no more faults once a run has this many interventions, so that it fits into
@@ -62,17 +62,17 @@ pub trait Fuzzed: Subject + Judged {
     }
 
     /// Its name in saved runs: `raft`.
-    fn lab(which: Self::Which) -> &'static str;
+    fn lab(which: Self::SystemRef) -> &'static str;
     /// The names of the rare states that fuzz runs must reach: the "sometimes" assertions beside
     /// the invariants.
     fn coverage_goals(config: &Self::Config) -> &'static [&'static str];
     /// The known causes of a stall while a majority is healthy.
     fn stall_causes(config: &Self::Config) -> &'static [StallCause];
     /// Draws the settings of a run.
-    fn draw(which: Self::Which, dice: &mut Dice, profile: FaultProfile) -> Vec<Setting>;
+    fn draw(which: Self::SystemRef, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting>;
     /// Draws settings of optional features. It is called for some runs only, so that the others
     /// stay as they were before these features existed.
-    fn draw_more(_which: Self::Which, _dice: &mut Dice, _run: &mut SavedRun) {}
+    fn draw_more(_which: Self::SystemRef, _rng: &mut Rng, _run: &mut SavedRun) {}
     /// The message kinds that a fault can drop by name.
     fn kinds(config: &Self::Config) -> &'static [&'static str];
     /// The number of servers. They are the first nodes.
@@ -80,7 +80,7 @@ pub trait Fuzzed: Subject + Judged {
     /// How long a server waits for a leader.
     fn election(config: &Self::Config) -> Span;
     /// The time limit for new work once everything is repaired.
-    fn patience(config: &Self::Config) -> Micros;
+    fn progress_bound(config: &Self::Config) -> Micros;
     /// The servers that believe that they lead.
     fn leaders(world: &World<Self>) -> NodeSet;
     /// Returns a predicate for sets of servers that can decide without all others: a majority, in
@@ -92,14 +92,14 @@ pub trait Fuzzed: Subject + Judged {
     }
     /// A command with an order, such as a membership change, to this server or else to a leader.
     /// Afterwards enough members must still have their disks.
-    fn order(_world: &World<Self>, _dice: &mut Dice, _server: Option<NodeId>) -> Option<String> {
+    fn order(_world: &World<Self>, _rng: &mut Rng, _server: Option<NodeId>) -> Option<String> {
         None
     }
     /// Orders to two servers that then decide without each other if a rule is broken, and the other
     /// server that the first one needs for that.
     fn rival_orders(
         _world: &World<Self>,
-        _dice: &mut Dice,
+        _rng: &mut Rng,
         _servers: [NodeId; 2],
     ) -> Option<(NodeId, [String; 2])> {
         None
@@ -109,13 +109,13 @@ pub trait Fuzzed: Subject + Judged {
         &[]
     }
     /// The fault with this index in [`Fuzzed::own_faults`]; none if it makes no sense now.
-    fn own_fault(_: &World<Self>, _: &mut Dice, _index: usize) -> Option<FaultWithRepair> {
+    fn own_fault(_: &World<Self>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
         None
     }
     /// The command that expires the election timer of this server now.
     fn campaign(world: &World<Self>, server: NodeId) -> String;
     /// The command for a client request, to this server if one is named.
-    fn request(world: &World<Self>, dice: &mut Dice, server: Option<NodeId>) -> Option<String>;
+    fn request(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String>;
     /// True for a decisive event, such as an election or a commitment.
     fn is_decisive(event: &Event<Self::Node>) -> bool;
     /// Looks for coverage goals after a step. Calls `see` with the index of each reached goal in
@@ -205,7 +205,7 @@ pub struct Outcome {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     /// The name of the violated property.
-    pub promise: &'static str,
+    pub invariant: &'static str,
     /// A description of the violation.
     pub words: String,
     /// The time of the violation.
@@ -229,9 +229,9 @@ pub struct Fuzzer {
     /// Plays the run of a seed; with a flaw, if one is named.
     pub play: fn(seed: u64, flaw: Option<&str>) -> Outcome,
     /// Shrinks a run that violates this property.
-    pub shrink: fn(run: &SavedRun, promise: &str) -> (SavedRun, Option<Found>),
+    pub shrink: fn(run: &SavedRun, invariant: &str) -> (SavedRun, Option<Found>),
     /// See [`Fuzzed::varies`].
-    pub varies: fn(promise: &str) -> bool,
+    pub varies: fn(invariant: &str) -> bool,
     /// See [`Fuzzed::coverage_goals`].
     pub goals: &'static [&'static str],
     /// See [`Fuzzed::stall_causes`].
@@ -248,8 +248,8 @@ impl Fuzzer {
     ) -> Self {
         Self {
             play: |seed, flaw| run::<N::Subject>(N::WHICH, seed, flaw),
-            shrink: |run, promise| shrink::<N::Subject>(N::WHICH, run, promise),
-            varies: |promise| N::Subject::varies(N::WHICH, promise),
+            shrink: |run, invariant| shrink::<N::Subject>(N::WHICH, run, invariant),
+            varies: |invariant| N::Subject::varies(N::WHICH, invariant),
             goals,
             stalls,
             orders: N::Subject::ORDERS,

@@ -3,18 +3,18 @@
 
 mod change_set;
 mod ddmin;
-mod dice;
 pub mod fuzz;
 pub mod linear;
 mod monitor;
 mod plan;
 mod random_faults;
+mod rng;
 mod run;
 pub mod search;
 
 pub use change_set::ChangeSet;
-pub use dice::Dice;
 pub use monitor::{Monitor, Property};
 pub use plan::{ActionError, BadPlan, Named, Plan, Subject};
 pub use random_faults::RandomFaults;
+pub use rng::Rng;
 pub use run::{ActionState, Run, SkippedIntervention, Turn, Violation};

@@ -13,12 +13,12 @@ use crate::monitor::Monitor;
 /// A system whose runs can be scripted and checked.
 pub trait Subject: System {
     /// Which system is meant, if this type stands for several. Otherwise `()`.
-    type Which: Copy + 'static;
+    type SystemRef: Copy + 'static;
     /// A parsed condition of a script.
     type Condition: Clone + std::fmt::Debug;
 
     /// Reads the settings of a saved run. An error names the setting and says what is wrong.
-    fn read(which: Self::Which, run: &SavedRun) -> Result<Self::Config, String>;
+    fn read(which: Self::SystemRef, run: &SavedRun) -> Result<Self::Config, String>;
 
     /// Parses a condition: `leader elected`.
     fn condition(config: &Self::Config, words: &str) -> Result<Self::Condition, String>;
@@ -55,10 +55,10 @@ pub trait Named: 'static {
     /// The type that plays the runs of the system.
     type Subject: Subject;
     /// Which system of that type it is.
-    const WHICH: <Self::Subject as Subject>::Which;
+    const WHICH: <Self::Subject as Subject>::SystemRef;
 }
 
-impl<S: Subject<Which = ()>> Named for S {
+impl<S: Subject<SystemRef = ()>> Named for S {
     type Subject = S;
     const WHICH: () = ();
 }
@@ -149,7 +149,7 @@ pub struct Plan<S: Subject> {
 pub(crate) struct Planned<S: Subject> {
     pub(crate) trigger: ParsedTrigger<S>,
     pub(crate) words: String,
-    pub(crate) is_beat: bool,
+    pub(crate) is_pause_point: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -158,7 +158,7 @@ pub(crate) enum ParsedTrigger<S: Subject> {
     /// Right after the action above, at the same time. Every system has this trigger.
     AtOnce,
     /// A promise is broken. Every system has this trigger.
-    PromiseBroken,
+    InvariantViolated,
     When(S::Condition),
 }
 
@@ -169,12 +169,18 @@ impl<S: Subject> Plan<S> {
             let trigger = match &action.trigger {
                 Trigger::At(us) => ParsedTrigger::At(Micros(*us)),
                 Trigger::When(words) if words == "at once" => ParsedTrigger::AtOnce,
-                Trigger::When(words) if words == "promise broken" => ParsedTrigger::PromiseBroken,
+                Trigger::When(words) if words == "promise broken" => {
+                    ParsedTrigger::InvariantViolated
+                }
                 Trigger::When(words) => ParsedTrigger::When(
                     S::condition(config, words).map_err(|why| BadPlan { action: i, why })?,
                 ),
             };
-            Ok(Planned { trigger, words: action.words.clone(), is_beat: action.is_beat() })
+            Ok(Planned {
+                trigger,
+                words: action.words.clone(),
+                is_pause_point: action.is_pause_point(),
+            })
         };
         let actions = run.script.iter().enumerate().map(read).collect::<Result<_, _>>()?;
         Ok(Self { clock: run.clock, actions, interventions: run.interventions.clone() })

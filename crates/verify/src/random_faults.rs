@@ -5,13 +5,13 @@ use protocol::{Micros, NodeId, NodeSet};
 use sim::delay::Delay;
 use sim::{Choice, Fault, PacketId, Step, World};
 
-use crate::dice::Dice;
 use crate::plan::Subject;
+use crate::rng::Rng;
 
 /// A source of random faults.
 #[derive(Clone, Debug)]
 pub struct RandomFaults {
-    dice: Dice,
+    rng: Rng,
     kinds: u64,
     pace: u64,
     servers: u8,
@@ -22,16 +22,15 @@ impl RandomFaults {
 
     /// The random faults of this seed, for a cluster with these servers.
     pub fn new(seed: u64, servers: u8) -> Self {
-        let mut random_faults =
-            Self { dice: Dice::new(seed ^ 0x5_707e), kinds: 0, pace: 0, servers };
-        random_faults.kinds = random_faults.dice.next() | random_faults.dice.next();
+        let mut random_faults = Self { rng: Rng::new(seed ^ 0x5_707e), kinds: 0, pace: 0, servers };
+        random_faults.kinds = random_faults.rng.next() | random_faults.rng.next();
         random_faults.pace = 5_000 + random_faults.below(120_000);
         random_faults
     }
 
     /// A number below `count`, which is not 0.
     pub fn below(&mut self, count: u64) -> u64 {
-        self.dice.below(count)
+        self.rng.below(count)
     }
 
     /// The time of the next fault after `now`.

@@ -18,14 +18,14 @@ pub struct Run<S: Subject> {
     world: World<S>,
     monitors: Vec<(ChangeSet, Box<dyn Monitor<S>>)>,
     seen: S::ObservedState,
-    breaches: Vec<Violation>,
+    violations: Vec<Violation>,
     actions: Vec<ActionState>,
     holds: Option<usize>,
     /// The time of the last action that only showed text. The world's time may be earlier.
     said: Micros,
     next_intervention: usize,
     skipped: Vec<SkippedIntervention>,
-    beats: Vec<usize>,
+    pause_points: Vec<usize>,
     /// How many actions that only show text have happened.
     texts: usize,
     idled: bool,
@@ -54,7 +54,7 @@ impl<S: Subject> Turn<S> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
     /// The violated property.
-    pub promise: Property,
+    pub invariant: Property,
     /// A description of the violation.
     pub words: String,
     /// The time of the violation.
@@ -118,13 +118,13 @@ impl<S: Subject> Run<S> {
             monitors: monitors.map(|monitor| (monitor.looks_at(), monitor)).collect(),
             seen: S::ObservedState::default(),
             world,
-            breaches: Vec::new(),
+            violations: Vec::new(),
             actions: vec![ActionState::Ahead; plan.actions.len()],
             holds: None,
             said: Micros(0),
             next_intervention: 0,
             skipped: Vec::new(),
-            beats: Vec::new(),
+            pause_points: Vec::new(),
             texts: 0,
             idled: false,
         }
@@ -147,13 +147,13 @@ impl<S: Subject> Run<S> {
 
     /// The first violation that no broken assumption explains.
     pub fn unexpected(&self) -> Option<&Violation> {
-        self.breaches.iter().find(|violation| !violation.is_expected())
+        self.violations.iter().find(|violation| !violation.is_expected())
     }
 
     /// The violations in order of time: the first of each property and, if that was expected, also
     /// its first unexpected one.
-    pub fn breaches(&self) -> &[Violation] {
-        &self.breaches
+    pub fn violations(&self) -> &[Violation] {
+        &self.violations
     }
 
     /// The state of each planned action.
@@ -172,8 +172,8 @@ impl<S: Subject> Run<S> {
     }
 
     /// The indices of the actions that are pause points and happened, in order.
-    pub fn beats(&self) -> &[usize] {
-        &self.beats
+    pub fn pause_points(&self) -> &[usize] {
+        &self.pause_points
     }
 
     /// True if a script action or an intervention ran after the last step without making a new one.
@@ -298,7 +298,9 @@ impl<S: Subject> Run<S> {
             let now = self.world.now();
             let at = match plan.actions[number].trigger {
                 ParsedTrigger::AtOnce => now.max(self.said),
-                ParsedTrigger::At(_) | ParsedTrigger::PromiseBroken | ParsedTrigger::When(_) => now,
+                ParsedTrigger::At(_)
+                | ParsedTrigger::InvariantViolated
+                | ParsedTrigger::When(_) => now,
             };
             return Some((number, at));
         }
@@ -329,7 +331,7 @@ impl<S: Subject> Run<S> {
         self.said = at;
         self.texts += 1;
         self.actions[number] = ActionState::Done(at);
-        self.beats.extend(plan.actions[number].is_beat.then_some(number));
+        self.pause_points.extend(plan.actions[number].is_pause_point.then_some(number));
         self.look_ahead(plan, &[]);
     }
 
@@ -381,7 +383,7 @@ impl<S: Subject> Run<S> {
         };
         self.actions[number] = state;
         if step.is_some() {
-            self.beats.extend(plan.actions[number].is_beat.then_some(number));
+            self.pause_points.extend(plan.actions[number].is_pause_point.then_some(number));
         } else {
             self.look_ahead(plan, &[]);
         }
@@ -398,12 +400,12 @@ impl<S: Subject> Run<S> {
                 continue;
             }
             let Some(words) = monitor.observe(&self.world, events) else { continue };
-            let promise = monitor.property();
+            let invariant = monitor.property();
             let broken_assumption = broken_assumption(&**monitor, &self.world);
-            let violation = Violation { promise, words, at, step, broken_assumption };
-            let last = self.breaches.iter().rfind(|known| known.promise == promise);
+            let violation = Violation { invariant, words, at, step, broken_assumption };
+            let last = self.violations.iter().rfind(|known| known.invariant == invariant);
             if last.is_none_or(|last| last.is_expected() && !violation.is_expected()) {
-                self.breaches.push(violation);
+                self.violations.push(violation);
             }
         }
         self.retry();
@@ -430,7 +432,7 @@ impl<S: Subject> Run<S> {
         let holds = match &plan.actions[first].trigger {
             ParsedTrigger::At(_) => false,
             ParsedTrigger::AtOnce => true,
-            ParsedTrigger::PromiseBroken => !self.breaches.is_empty(),
+            ParsedTrigger::InvariantViolated => !self.violations.is_empty(),
             ParsedTrigger::When(condition) => S::holds(condition, &self.world, events),
         };
         if holds && self.actions[first] == ActionState::Ahead {

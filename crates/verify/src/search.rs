@@ -28,15 +28,15 @@ use crate::plan::Named;
 
 mod bounds;
 mod explore;
-mod moment;
 mod moves;
 mod mutate_seed;
-mod recall;
 mod roles;
 mod shortest;
 mod shrink;
 mod sketch;
 mod sketches;
+mod state;
+mod step_cache;
 mod steps;
 mod tree;
 mod untimed;
@@ -70,7 +70,7 @@ pub trait Searched: Fuzzed {
     }
     /// The default settings and bounds, for the correct system or for one with a flaw: a rule that
     /// is switched off.
-    fn usual(which: Self::Which, flaw: Option<&str>) -> (Vec<Setting>, Bounds);
+    fn usual(which: Self::SystemRef, flaw: Option<&str>) -> (Vec<Setting>, Bounds);
 }
 
 /// A search in progress, independent of the type of the system.
@@ -114,7 +114,7 @@ pub enum End {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counterexample {
     /// The name of the violated property.
-    pub promise: &'static str,
+    pub invariant: &'static str,
     /// A description of the violation.
     pub words: String,
     /// The run: its clock stands still, and its interventions are the steps.
@@ -159,7 +159,7 @@ impl ModelChecker {
     }
 }
 
-fn usual<S: Searched>(which: S::Which, flaw: Option<&str>) -> (SavedRun, Bounds) {
+fn usual<S: Searched>(which: S::SystemRef, flaw: Option<&str>) -> (SavedRun, Bounds) {
     let (config, bounds) = S::usual(which, flaw);
     (SavedRun { config, ..SavedRun::new(S::lab(which)) }, bounds)
 }

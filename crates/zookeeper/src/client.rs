@@ -6,6 +6,7 @@ use std::rc::Rc;
 use protocol::{Effects, Micros, NodeId, Span};
 use zab::{Connection, Zxid};
 
+use crate::client_watches::{Remembered, Watcher, usual_watcher};
 use crate::code::Code;
 use crate::config::{ClientConfig, Connects};
 use crate::message::{Message, ToClient, ToServer};
@@ -13,7 +14,6 @@ use crate::node::{Node, Output, Timer};
 use crate::note::{ClientNote, Lost, Note};
 use crate::op::{Op, Outcome, WatchEvent};
 use crate::recipe::{Cause, Recipe, Said, Wanted};
-use crate::remembered::{Remembered, Watcher, usual_watcher};
 use crate::session::{ClientCommand, ClientTimer, Link, Pending, Session, SessionState};
 use crate::txn::Cxid;
 use crate::walk::Walk;
@@ -189,10 +189,10 @@ impl Client {
         let (timeout_ms, seen) = (self.timeout_ms, self.seen);
         self.say(server, ToServer::Connect { session, timeout_ms, seen }, out);
         // Each server gets an equal part of the timeout to answer (`connectTimeout`).
-        let patience = Micros::from_millis(self.timeout() / u64::from(servers));
+        let timeout = Micros::from_millis(self.timeout() / u64::from(servers));
         out.cancel_timer(Timer::Client(ClientTimer::Ping));
         out.cancel_timer(Timer::Client(ClientTimer::Reconnect));
-        out.set_timer(Timer::Client(ClientTimer::Silence), Span::exactly(patience));
+        out.set_timer(Timer::Client(ClientTimer::Silence), Span::exactly(timeout));
     }
 
     fn timeout(&self) -> u64 {
@@ -278,8 +278,8 @@ impl Client {
     /// Restarts the silence timer. After two thirds of its timeout in silence the client tries
     /// another server.
     fn wait_for_word(&self, out: &mut impl Effects<Node>) {
-        let patience = Micros(self.timeout() * 1_000 * 2 / 3);
-        out.set_timer(Timer::Client(ClientTimer::Silence), Span::exactly(patience));
+        let timeout = Micros(self.timeout() * 1_000 * 2 / 3);
+        out.set_timer(Timer::Client(ClientTimer::Silence), Span::exactly(timeout));
     }
 
     fn connected(&mut self, server: NodeId, session: Session, out: &mut impl Effects<Node>) {

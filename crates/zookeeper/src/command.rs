@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use protocol::NodeId;
 
-use crate::contend::Manner;
 use crate::gather::Purpose;
+use crate::lock::Manner;
 use crate::op::{Mode, Op, Reach, Watch};
 use crate::path::{Path, Sequential};
 use crate::recipe::Wanted;

@@ -164,7 +164,7 @@ impl Gatherer {
             // Somebody deleted the queue, or a node above it.
             (Op::Create { .. } | Op::Children { .. }, Err(_)) => self.begin(said),
             (Op::Children { .. }, Ok(Answer::Children { names, .. })) => {
-                let first = names.iter().min_by_key(|name| crate::contend::suffix(name));
+                let first = names.iter().min_by_key(|name| crate::lock::suffix(name));
                 self.waits = first.is_none();
                 if let Some(name) = first {
                     let path = self.root.child(name);

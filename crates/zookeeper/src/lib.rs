@@ -19,14 +19,15 @@
 //!
 //! Left out: access control, quotas, local sessions, read-only mode, reconfiguration.
 
-mod attached;
 mod client;
+mod client_watches;
 mod code;
 pub mod command;
 mod config;
-mod contend;
+mod connections;
 mod flaw;
 mod gather;
+mod lock;
 mod message;
 mod node;
 mod note;
@@ -34,7 +35,6 @@ mod op;
 mod path;
 mod prepare;
 mod recipe;
-mod remembered;
 mod server;
 mod session;
 mod tracker;
@@ -43,20 +43,20 @@ mod txn;
 mod walk;
 mod watches;
 
-pub use attached::{Attached, Attachment, Waiting};
 pub use client::Client;
+pub use client_watches::{Remembered, Watcher};
 pub use code::Code;
 pub use config::{ClientConfig, Config, Connects, Service};
-pub use contend::{Contender, Manner, Stage};
+pub use connections::{Attached, Attachment, Waiting};
 pub use flaw::Flaw;
 pub use gather::{Gatherer, Purpose, Stays};
+pub use lock::{Contender, Manner, Stage};
 pub use message::{Ask, Between, Message, Password, Request, ToClient, ToServer, ZabMessage};
 pub use node::{Node, Output, Record, Timer};
 pub use note::{ClientNote, Lost, Note, ServerNote};
 pub use op::{Answer, EventKind, Mode, Op, Outcome, Reach, Rewatch, Watch, WatchEvent};
 pub use path::{Path, Sequential};
 pub use recipe::{Cause, Recipe, Running, Said, Wanted};
-pub use remembered::{Remembered, Watcher};
 pub use server::{Disk, LeaderSide, Server, ServerTimer};
 pub use session::{ClientCommand, ClientTimer, Link, Pending, Session, SessionState};
 pub use tracker::{Tracked, Tracker};

@@ -7,11 +7,11 @@ use protocol::{Canonical, Digest, Effects, Input, NodeId, Now, Process};
 use zab::{Established, Zxid};
 
 use crate::client::Client;
+use crate::client_watches::Watcher;
 use crate::config::Config;
 use crate::message::Message;
 use crate::note::Note;
 use crate::op::{Op, Outcome, WatchEvent, digest_outcome};
-use crate::remembered::Watcher;
 use crate::server::{Disk, Server, ServerTimer};
 use crate::session::{ClientCommand, ClientTimer, SessionState};
 use crate::tree::Tree;

@@ -5,14 +5,14 @@ use std::rc::Rc;
 
 use protocol::{Canonical, Digest};
 
+use crate::client_watches::Watcher;
 use crate::code::Code;
-use crate::contend::{Contender, Manner, Stage};
 use crate::flaw::Flaw;
 use crate::gather::{Gatherer, Purpose, Stays};
+use crate::lock::{Contender, Manner, Stage};
 use crate::note::ClientNote;
 use crate::op::{Mode, Op, Outcome, WatchEvent};
 use crate::path::{Path, Sequential};
-use crate::remembered::Watcher;
 use crate::tree::SessionId;
 
 /// The recipe that a client is to run, and its node.

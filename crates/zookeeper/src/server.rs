@@ -7,8 +7,8 @@ use std::rc::Rc;
 use protocol::{Effects, Input, Micros, Nested, NodeId, Now, Process, SortedMap, Span};
 use zab::{Entry, Epoch, Zab, Zxid};
 
-use crate::attached::Attached;
 use crate::config::{Config, Service};
+use crate::connections::Attached;
 use crate::flaw::Flaw;
 use crate::message::{Ask, Between, Message, Request, ToClient};
 use crate::node::{Node, Output, Timer};

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use protocol::{Canonical, Digest, NodeId};
 
+use crate::client_watches::Watcher;
 use crate::message::Password;
 use crate::op::Op;
 use crate::path::Path;
 use crate::recipe::Wanted;
-use crate::remembered::Watcher;
 use crate::tree::SessionId;
 use crate::txn::Cxid;
 use crate::walk::Errand;

@@ -28,7 +28,7 @@ impl App {
             Intent::Select(selection) => self.select(selection),
             Intent::SelectServer(place) => self.select_server(place),
             Intent::Neighbour(turn) => self.select_neighbour(turn),
-            Intent::Say(words) => {
+            Intent::Intervene(words) => {
                 self.say(&words);
                 self.close_menu();
             }
@@ -105,9 +105,9 @@ impl App {
             Action::PreviousMeaningful => self.go(Travel::PreviousMeaningful),
             Action::First => self.go(Travel::To(0)),
             Action::Last => self.go(Travel::AfterStep(self.pane.run.lab.position().tip_step)),
-            Action::NextBeat => self.next_beat(),
-            Action::PreviousBeat => self.go(Travel::PreviousBeat),
-            Action::Beats => self.turn_beats(),
+            Action::NextPausePoint => self.next_pause_point(),
+            Action::PreviousPausePoint => self.go(Travel::PreviousPausePoint),
+            Action::PausePoints => self.turn_pause_points(),
             Action::Until => self.dialog = Some(Dialog::Time),
             Action::Network => self.be_the_network(),
             Action::Crash => self.verb("crash"),
@@ -379,7 +379,7 @@ impl App {
 
     fn dismiss(&mut self) {
         if self.notice.take().is_none() {
-            self.pane.breach_read = self.pane.shown.frame.announced.as_ref().map(|it| it.step);
+            self.pane.violation_read = self.pane.shown.frame.announced.as_ref().map(|it| it.step);
         }
     }
 
@@ -393,10 +393,10 @@ impl App {
         }
     }
 
-    fn turn_beats(&mut self) {
-        self.player.beats = !self.player.beats;
-        self.preferences.beats = Some(self.player.beats);
-        let _kept = store::keep_beats(if self.player.beats { "on" } else { "off" });
+    fn turn_pause_points(&mut self) {
+        self.player.pause_points = !self.player.pause_points;
+        self.preferences.pause_points = Some(self.player.pause_points);
+        let _kept = store::keep_pause_points(if self.player.pause_points { "on" } else { "off" });
     }
 
     fn set_theme(&mut self, theme: Theme) {

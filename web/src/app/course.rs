@@ -78,7 +78,7 @@ impl App {
     pub(super) fn is_off_plan(&self) -> bool {
         let frame = &self.pane.shown.settled;
         frame.can_undo
-            && frame.plan.iter().any(|plan| plan.beat)
+            && frame.plan.iter().any(|plan| plan.pause_point)
             && self.pane.run.saved.interventions.is_empty()
     }
 

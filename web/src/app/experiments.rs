@@ -5,7 +5,7 @@ use yew::{Context, Html, html};
 use super::{App, Msg};
 use crate::dialogs::{Experiments, Tried};
 use crate::look::ByAddress;
-use crate::ports::seek::Seeking;
+use crate::ports::model_check::Seeking;
 
 impl App {
     /// Starts an experiment, and ends a running one.

@@ -16,7 +16,7 @@ impl App {
         let (slot, intent) = (pane.slot, self.intent.clone());
         let is_active = slot == self.pane.slot;
         let onclick = move |_| intent.emit(Intent::Pair(PairIntent::TurnTo(slot)));
-        let verdict = pane.shown.frame.breach.as_ref().map(crate::look::verdict);
+        let verdict = pane.shown.frame.violation.as_ref().map(crate::look::verdict);
         html! {
             <h2 class="pane-title">
                 <button type="button" id={slot.id("choose")} class="pane-name" aria-pressed={is_active.to_string()}

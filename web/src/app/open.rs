@@ -214,12 +214,12 @@ impl App {
         self.followed = (None, None);
         self.pane.trees.node = None;
         self.pane.window = lab::Window::default();
-        self.pane.breach_read = None;
+        self.pane.violation_read = None;
         self.pane.recall = Recall::default();
         self.player.pending_seek = None;
         self.paused_by_dialog = PausedByDialog::Nothing;
         self.player.start_anew(self.pane.run.lab.position().at_us);
-        self.player.beats = self.preferences.pauses(origin);
+        self.player.pause_points = self.preferences.pauses(origin);
         let look = self.tree_look();
         let room = self.room();
         self.pane.shown = Shown::new(self.pane.run.lab.as_mut(), room, &look);

@@ -40,7 +40,7 @@ impl App {
         if self.lags() {
             self.catch_up();
         }
-        if matches!(stop, Some(Stop::Breach | Stop::Quiet | Stop::Beat)) {
+        if matches!(stop, Some(Stop::Violation | Stop::Quiet | Stop::PausePoint)) {
             self.arrived_ms = frame.began_ms;
             self.player.leave_way();
             self.redraw();

@@ -31,7 +31,7 @@ pub(super) struct Pane {
     pub(super) window: Window,
     pub(super) pointer: Pointer,
     /// The step of the violation whose notice the user has dismissed.
-    pub(super) breach_read: Option<u64>,
+    pub(super) violation_read: Option<u64>,
     /// What happened since the run last stood still.
     pub(super) recall: Recall,
     /// The size of its stage, in CSS pixels.
@@ -72,7 +72,7 @@ impl Pane {
             trees,
             window: Window::default(),
             pointer: Pointer::default(),
-            breach_read: None,
+            violation_read: None,
             recall: Recall::default(),
             size: room.size,
             room_node: NodeRef::default(),

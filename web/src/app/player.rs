@@ -1,6 +1,6 @@
 //! The player: how far each frame advances the run, without ever blocking the page.
 
-use lab::{AtBeats, Companion, Narration, Pace, Simulation, Stop, Travel};
+use lab::{AtPausePoints, Companion, Narration, Pace, Simulation, Stop, Travel};
 use scene::within;
 
 use crate::look::{real, whole};
@@ -48,7 +48,7 @@ enum Aim {
     /// Until somebody stops it.
     Open,
     /// To the next pause point, at the run's own pace.
-    NextBeat,
+    NextPausePoint,
 }
 
 /// Plays a run.
@@ -60,7 +60,7 @@ pub(crate) struct Player {
     /// Reduced motion: one event at a time, without animation.
     pub(crate) discrete: bool,
     /// Does it stop at pause points?
-    pub(crate) beats: bool,
+    pub(crate) pause_points: bool,
     /// The seek in progress.
     pub(crate) pending_seek: Option<PendingSeek>,
     /// How far it plays.
@@ -84,7 +84,7 @@ impl Player {
             playing: false,
             speed,
             discrete: false,
-            beats: false,
+            pause_points: false,
             pending_seek: None,
             aim: Aim::Open,
             pace: None,
@@ -127,18 +127,18 @@ impl Player {
     }
 
     /// Stops at the next pause point, whatever the user chose.
-    pub(crate) const fn stop_at_beat(&mut self) {
-        self.aim = Aim::NextBeat;
+    pub(crate) const fn stop_at_pause_point(&mut self) {
+        self.aim = Aim::NextPausePoint;
     }
 
     /// Does it play to the next pause point?
     pub(crate) fn is_on_the_way(&self) -> bool {
-        self.aim == Aim::NextBeat
+        self.aim == Aim::NextPausePoint
     }
 
-    /// Takes back [`Self::stop_at_beat`] and pauses. Returns whether it was set.
+    /// Takes back [`Self::stop_at_pause_point`] and pauses. Returns whether it was set.
     pub(crate) fn leave_way(&mut self) -> bool {
-        let was_set = std::mem::replace(&mut self.aim, Aim::Open) == Aim::NextBeat;
+        let was_set = std::mem::replace(&mut self.aim, Aim::Open) == Aim::NextPausePoint;
         self.playing &= !was_set;
         was_set
     }
@@ -195,7 +195,7 @@ impl Player {
         beside: Option<&mut dyn Simulation>,
         frame: Frame,
     ) -> Option<Stop> {
-        let pauses = self.beats || self.aim == Aim::NextBeat;
+        let pauses = self.pause_points || self.aim == Aim::NextPausePoint;
         let ahead = steps_ahead(beside.as_deref());
         let pace = self.pace.get_or_insert_with(|| Pace::new(lab, frame.began_ms, ahead));
         let companion = beside.map(|lab| {
@@ -212,13 +212,13 @@ impl Player {
             if let Some(Companion { pace, lab: beside }) = companion {
                 pace.follow(beside, real(lab.position().at_us), frame.began_ms);
             }
-            return stop.filter(|stop| *stop != Stop::Beat || pauses);
+            return stop.filter(|stop| *stop != Stop::PausePoint || pauses);
         }
         let mut has_time =
             || frame.budget_ms.is_none_or(|budget| now_ms() - frame.began_ms < budget);
         let times = (frame.began_ms, frame.passed_ms);
-        let at_beats = if pauses { AtBeats::Pause } else { AtBeats::GoOn };
-        let stop = pace.advance(lab, companion, times, at_beats, &mut has_time);
+        let at_pause_points = if pauses { AtPausePoints::Pause } else { AtPausePoints::GoOn };
+        let stop = pace.advance(lab, companion, times, at_pause_points, &mut has_time);
         self.anchor(lab.position().at_us);
         stop
     }
@@ -229,7 +229,7 @@ impl Player {
             let progress = lab.advance(target_us, STEPS_A_SLICE);
             match progress.stop {
                 Stop::Reached => return None,
-                Stop::Beat if !self.beats => {}
+                Stop::PausePoint if !self.pause_points => {}
                 Stop::Budget => {
                     let spent = now_ms() - frame.began_ms;
                     if frame.budget_ms.is_some_and(|budget| budget <= spent) {
@@ -238,7 +238,7 @@ impl Player {
                         return None;
                     }
                 }
-                Stop::Breach | Stop::Quiet | Stop::Beat | Stop::InVain => {
+                Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::InVain => {
                     self.anchor(progress.at_us);
                     return Some(progress.stop);
                 }

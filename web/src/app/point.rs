@@ -42,7 +42,7 @@ pub(super) enum PausedByDialog {
     /// The run was playing.
     Play,
     /// The run was playing to a pause point.
-    WayToBeat,
+    WayToPausePoint,
 }
 
 impl App {
@@ -199,7 +199,7 @@ impl App {
     /// Pauses the run while a dialog is open.
     pub(super) fn pause_for_dialog(&mut self) {
         self.paused_by_dialog = if self.player.is_on_the_way() {
-            PausedByDialog::WayToBeat
+            PausedByDialog::WayToPausePoint
         } else {
             PausedByDialog::Play
         };
@@ -211,7 +211,7 @@ impl App {
         match std::mem::take(&mut self.paused_by_dialog) {
             PausedByDialog::Nothing => {}
             PausedByDialog::Play => self.play(),
-            PausedByDialog::WayToBeat => self.reveal(),
+            PausedByDialog::WayToPausePoint => self.reveal(),
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use lab::{SettingForm, SettingKind, Simulation, SystemEntry};
 use sim::saved::link::BadLink;
-use sim::saved::{self, ClockMode, SavedRun, Setting, is_link, link, typed};
+use sim::saved::{self, ClockMode, SavedRun, Setting, is_link, link, normalize};
 
 use crate::look::ByAddress;
 
@@ -132,10 +132,8 @@ pub(crate) fn read(text: &str) -> Result<(SavedRun, Origin), Trouble> {
         });
     }
     let origin = if text.contains(PAUSES) { Origin::PausingLink } else { Origin::Link };
-    link::decode(text).map(|saved| (typed::run(&saved), origin)).map_err(|error: BadLink| Trouble {
-        cause: error.to_string(),
-        kind: TroubleKind::Link,
-        received,
+    link::decode(text).map(|saved| (normalize::run(&saved), origin)).map_err(|error: BadLink| {
+        Trouble { cause: error.to_string(), kind: TroubleKind::Link, received }
     })
 }
 

@@ -1,8 +1,8 @@
 //! The data that the components show, and how often each part of it is updated.
 
 use lab::{
-    Frame, Inspection, Narration, Offer, OfferGroup, Selection, Series, SettingForm, Simulation,
-    Story, Timeline, TreeLook, TreeView,
+    Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series, SettingForm,
+    Simulation, Story, Timeline, TreeLook, TreeView,
 };
 use scene::layout::{Layout, Plan, TierPlan};
 use scene::{Group, Scene, Window};
@@ -63,11 +63,11 @@ pub(crate) struct Shown {
     /// The selected thing, if something is selected.
     pub(crate) inspection: Option<ByAddress<Inspection>>,
     /// The actions for the selected thing, or for the leader.
-    pub(crate) offers: ByAddress<Vec<Offer>>,
+    pub(crate) offers: ByAddress<Vec<MenuAction>>,
     /// All faults that can be applied, read only while the user looks at them.
-    pub(crate) console: ByAddress<Vec<OfferGroup>>,
+    pub(crate) console: ByAddress<Vec<MenuGroup>>,
     /// The events that can happen next, if the clock is stopped.
-    pub(crate) inbox: Option<ByAddress<Vec<OfferGroup>>>,
+    pub(crate) inbox: Option<ByAddress<Vec<MenuGroup>>>,
     /// The settings of the run.
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
     /// The tree of names in the settled frame, if the system has one.

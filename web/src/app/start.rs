@@ -50,7 +50,7 @@ impl App {
         document::set_theme(preferences.theme);
         let speed = SPEEDS[preferences.speed].1;
         let mut player = Player::new(speed);
-        player.beats = preferences.pauses(run.origin);
+        player.pause_points = preferences.pauses(run.origin);
         player.discrete = media::reduced_motion();
         // Inside another page nothing moves before the reader asks for it.
         player.playing = travel.is_none() && !run.is_stopped() && !address::is_embedded();
@@ -196,7 +196,7 @@ fn read_wishes() -> Preferences {
         theme_chosen,
         theme: theme_chosen.unwrap_or_else(media::theme),
         single_keys: store::single_keys(),
-        beats: store::beats(),
+        pause_points: store::pause_points(),
         welcomed: store::welcomed(),
         speed: 0,
     }
@@ -227,14 +227,15 @@ fn keys(link: &Scope<App>) -> Callback<Press, bool> {
     let link = link.clone();
     Callback::from(move |press: Press| {
         let listens = link.get_component().map(|app| {
-            let has_beats = app.pane.shown.frame.plan.iter().any(|plan| plan.beat);
-            (app.dialog, app.preferences.single_keys, has_beats)
+            let has_pause_points = app.pane.shown.frame.plan.iter().any(|plan| plan.pause_point);
+            (app.dialog, app.preferences.single_keys, has_pause_points)
         });
         // An open dialog has the keyboard to itself; the browser closes it on Escape.
-        let Some((None, single_keys, has_beats)) = listens else { return false };
+        let Some((None, single_keys, has_pause_points)) = listens else { return false };
         let Some(intent) = of_press(&press, single_keys) else { return false };
-        let to_beat = [Action::NextBeat, Action::PreviousBeat].map(Intent::Do).contains(&intent);
-        if to_beat && !has_beats {
+        let to_pause_point =
+            [Action::NextPausePoint, Action::PreviousPausePoint].map(Intent::Do).contains(&intent);
+        if to_pause_point && !has_pause_points {
             return false;
         }
         link.send_message(<App as Component>::Message::Intent(intent));

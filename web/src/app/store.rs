@@ -14,7 +14,7 @@ use crate::ports::storage::{self, Keep};
 
 const RUN: &str = "synod.run";
 const THEME: &str = "synod.theme";
-const BEATS: &str = "synod.beats";
+const PAUSE_POINTS: &str = "synod.beats";
 const KEYS: &str = "synod.keys";
 const WELCOMED: &str = "synod.welcomed";
 /// The delay from a pause to writing the address, so that quick steps write it once.
@@ -40,8 +40,8 @@ pub(super) fn single_keys() -> SingleKeys {
 }
 
 /// Whether to stop at pause points, if the user chose.
-pub(super) fn beats() -> Option<bool> {
-    storage::read(Keep::Always, BEATS).map(|kept| kept == "on")
+pub(super) fn pause_points() -> Option<bool> {
+    storage::read(Keep::Always, PAUSE_POINTS).map(|kept| kept == "on")
 }
 
 /// Was the introduction offered before?
@@ -55,8 +55,8 @@ pub(super) fn keep_welcomed() -> bool {
 }
 
 /// Saves whether to stop at pause points.
-pub(super) fn keep_beats(switch: &str) -> bool {
-    storage::write(Keep::Always, BEATS, switch)
+pub(super) fn keep_pause_points(switch: &str) -> bool {
+    storage::write(Keep::Always, PAUSE_POINTS, switch)
 }
 
 /// Saves the theme. If storage is forbidden, it lasts until the page is closed.

@@ -52,7 +52,8 @@ impl App {
     /// The options that the link adds after the run.
     pub(super) fn manner(&self) -> [&'static str; 3] {
         let servers = self.view_now() == Some(View::Cluster);
-        let pauses = self.player.beats && self.pane.shown.frame.plan.iter().any(|plan| plan.beat);
+        let pauses = self.player.pause_points
+            && self.pane.shown.frame.plan.iter().any(|plan| plan.pause_point);
         let chosen = [(servers, SERVERS), (pauses, PAUSES), (self.lecture, LECTURE)];
         chosen.map(|(is_on, words)| if is_on { words } else { "" })
     }

@@ -96,10 +96,12 @@ impl App {
 
     fn notices(&self) -> Html {
         let frame = &self.pane.shown.frame;
-        let breach =
-            frame.announced.clone().filter(|breach| self.pane.breach_read != Some(breach.step));
+        let violation = frame
+            .announced
+            .clone()
+            .filter(|violation| self.pane.violation_read != Some(violation.step));
         html! {
-            <Notices notice={self.notice.clone()} {breach} drift={frame.drift.clone()}
+            <Notices notice={self.notice.clone()} {violation} drift={frame.drift.clone()}
                 travelling={self.player.pending_seek.is_some()} intent={self.intent.clone()} />
         }
     }
@@ -161,8 +163,8 @@ impl App {
         let playback = Playback {
             playing: self.player.playing,
             speed: self.preferences.speed,
-            beats: beats(&self.pane.shown.settled),
-            pauses: self.player.beats,
+            pause_points: pause_points(&self.pane.shown.settled),
+            pauses: self.player.pause_points,
             off_plan: self.is_off_plan(),
         };
         html! {
@@ -268,11 +270,11 @@ impl App {
 }
 
 /// The number of pause points, and how many of them the run has reached.
-fn beats(frame: &Frame) -> (usize, usize) {
-    let count = |plan: &[Plan]| plan.iter().filter(|plan| plan.beat).count();
-    let done = |plan: &&Plan| plan.beat && matches!(plan.state, PlanState::Done(_));
+fn pause_points(frame: &Frame) -> (usize, usize) {
+    let count = |plan: &[Plan]| plan.iter().filter(|plan| plan.pause_point).count();
+    let done = |plan: &&Plan| plan.pause_point && matches!(plan.state, PlanState::Done(_));
     // A pause point with a question is not done while the run stands at it.
-    let here = frame.beat.map_or(0, |at| count(&frame.plan[..=at]));
+    let here = frame.pause_point.map_or(0, |at| count(&frame.plan[..=at]));
     (count(&frame.plan), frame.plan.iter().filter(done).count().max(here))
 }
 

@@ -2,7 +2,7 @@
 
 use yew::{AttrValue, Callback, Html, InputEvent, Properties, function_component, html};
 
-use super::still::Still;
+use super::thumbnail::Still;
 use crate::intent::{Action, Intent};
 use crate::look::{ByAddress, button, opens_field};
 use crate::ports::events;
@@ -121,8 +121,8 @@ impl GalleryProps {
                     </span>
                     <b>{ card.title.clone() }</b>
                     <span class="card-about">{ card.about.clone() }</span>
-                    if let Some(promise) = breaks {
-                        <span class="card-breaks">{ why }{ promise.to_owned() }{ " fails" }</span>
+                    if let Some(invariant) = breaks {
+                        <span class="card-breaks">{ why }{ invariant.to_owned() }{ " fails" }</span>
                     }
                     <span class="card-facts">{ facts }</span>
                 </button>

@@ -1,6 +1,6 @@
 //! The context menu: every action for the selected thing, at the place of the pointer.
 
-use lab::{Frame, OfferGroup};
+use lab::{Frame, MenuGroup};
 use yew::{Callback, Html, KeyboardEvent, Properties, function_component, html};
 
 use crate::faults::groups;
@@ -12,7 +12,7 @@ use crate::ports::document;
 #[derive(Properties, PartialEq)]
 pub(crate) struct MenuProps {
     /// The actions.
-    pub(crate) console: ByAddress<Vec<OfferGroup>>,
+    pub(crate) console: ByAddress<Vec<MenuGroup>>,
     /// The frame that is shown.
     pub(crate) frame: ByAddress<Frame>,
     /// Called with what the user asks for.

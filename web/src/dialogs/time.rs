@@ -10,7 +10,7 @@ const GOALS: [(Goal, &str); 4] = [
     (Goal::Leader, "A leader is elected"),
     (Goal::Commit, "Something is committed"),
     (Goal::Answer, "A client is answered"),
-    (Goal::Breach, "An invariant is violated"),
+    (Goal::Violation, "An invariant is violated"),
 ];
 
 /// See [`Time`].

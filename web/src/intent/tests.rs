@@ -37,7 +37,7 @@ fn a_place_that_uses_a_key_keeps_it() {
         ("Escape", Focus::Field, Some(Action::Leave)),
         ("ArrowLeft", Focus::Tab, None),
         ("ArrowLeft", Focus::Choice, None),
-        ("PageDown", Focus::Choice, Some(Action::NextBeat)),
+        ("PageDown", Focus::Choice, Some(Action::NextPausePoint)),
         ("ArrowLeft", Focus::Stage, Some(Action::Back)),
     ] {
         let found = of_press(&press(key, focus), SingleKeys::On);

@@ -28,11 +28,11 @@ pub(crate) struct LessonProps {
 #[function_component]
 pub(crate) fn Lesson(props: &LessonProps) -> Html {
     let plan = &props.frame.plan;
-    if !plan.iter().any(|plan| plan.beat) {
+    if !plan.iter().any(|plan| plan.pause_point) {
         return if props.welcome { welcome(&props.intent) } else { Html::default() };
     }
     if let Some(task) = open_task(plan) {
-        let asks = props.frame.beat.is_some_and(|at| plan[at].ask == task) && !props.playing;
+        let asks = props.frame.pause_point.is_some_and(|at| plan[at].ask == task) && !props.playing;
         let to = props.intent.clone();
         let start = move |_| to.emit(Intent::Do(Action::Reveal));
         return html! {
@@ -42,7 +42,7 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
             </section>
         };
     }
-    let asked = props.frame.beat.map(|at| &plan[at].ask);
+    let asked = props.frame.pause_point.map(|at| &plan[at].ask);
     if let Some(question) = asked.filter(|ask| !ask.is_empty() && !props.playing) {
         return html! {
             <section class="question" aria-label="A question">
@@ -51,13 +51,13 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
             </section>
         };
     }
-    let ahead = |plan: &&Plan| plan.beat && !matches!(plan.state, PlanState::Done(_));
+    let ahead = |plan: &&Plan| plan.pause_point && !matches!(plan.state, PlanState::Done(_));
     let left = plan.iter().filter(ahead).count();
     html! {
         <section class="plan-row" aria-label="The plan">
             if 0 < left {
                 <p>{ match left { 1 => "One more pause point".to_owned(), left => format!("{left} more pause points") } }</p>
-                if !props.playing { { button_again(Usable::Yes, Action::NextBeat, &props.intent) } }
+                if !props.playing { { button_again(Usable::Yes, Action::NextPausePoint, &props.intent) } }
             } else if let Some(next) = &props.next {
                 <p>{ "Next: " }<b>{ next.clone() }</b></p>
                 { button(Action::NextScenario, "", &props.intent) }
@@ -72,7 +72,7 @@ pub(crate) fn Lesson(props: &LessonProps) -> Html {
 /// The task that the user is at: its next pause point is still ahead.
 fn open_task(plan: &[Plan]) -> Option<&str> {
     let is_done = |plan: &&Plan| matches!(plan.state, PlanState::Done(_));
-    let last = plan.iter().filter(|plan| plan.beat).take_while(is_done).last()?;
+    let last = plan.iter().filter(|plan| plan.pause_point).take_while(is_done).last()?;
     last.ask.starts_with(saved::Action::TASK).then_some(&last.ask)
 }
 

@@ -1,7 +1,7 @@
 //! Notices above the stage, which never cover it. A violation stands in the corner of the side
 //! panel, so that the stage keeps its place at this very moment.
 
-use lab::Breached;
+use lab::ViolationReport;
 use yew::{AttrValue, Callback, Html, Properties, function_component, html};
 
 use crate::app::{Notice, Trouble, TroubleKind};
@@ -14,7 +14,7 @@ pub(crate) struct NoticesProps {
     /// The last notice.
     pub(crate) notice: Option<Notice>,
     /// A violation that the user has not dismissed.
-    pub(crate) breach: Option<Breached>,
+    pub(crate) violation: Option<ViolationReport>,
     /// Where this build first plays the run differently, if it does.
     pub(crate) drift: Option<String>,
     /// Is a seek in progress?
@@ -30,7 +30,7 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
     html! {
         <div class="notices" role="region" aria-label="Notices" aria-live="polite">
             if props.travelling { <p class="notice">{ "Playing on… Esc stops" }</p> }
-            { for props.breach.as_ref().map(|it| breach(it, intent)) }
+            { for props.violation.as_ref().map(|it| violation(it, intent)) }
             if let Some(drift) = &props.drift {
                 <p class="notice is-doubt"><b>{ "This build plays the run differently. " }</b>{ drift.clone() }</p>
             }
@@ -67,15 +67,15 @@ fn foreign(title: &AttrValue, about: &AttrValue, intent: &Callback<Intent>) -> H
     }
 }
 
-fn breach(breach: &Breached, intent: &Callback<Intent>) -> Html {
-    let (step, to) = (breach.step, intent.clone());
+fn violation(violation: &ViolationReport, intent: &Callback<Intent>) -> Html {
+    let (step, to) = (violation.step, intent.clone());
     let onclick = move |_| to.emit(Intent::AfterStep(step));
     html! {
         <div class="notice is-bad is-breach" role="alert">
             <p>
-                <b>{ format!("{} at {}: {}. ", verdict(breach), seconds(breach.at_us), breach.promise) }</b>
-                if let Some(assumption) = &breach.broken_assumption { <span class="beyond">{ assumption }{ " " }</span> }
-                <span class="evidence">{ breach.words.clone() }</span>
+                <b>{ format!("{} at {}: {}. ", verdict(violation), seconds(violation.at_us), violation.invariant) }</b>
+                if let Some(assumption) = &violation.broken_assumption { <span class="beyond">{ assumption }{ " " }</span> }
+                <span class="evidence">{ violation.words.clone() }</span>
             </p>
             <button type="button" class="button small" {onclick}>{ "Go there" }</button>
             { button(Action::Share, "small", intent) }

@@ -27,7 +27,7 @@ pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>
                 <p class="empty">{ "This run has no script: whatever happens, you do it" }</p>
             }
             <ol class="plan">
-                { for plan[..told].iter().enumerate().map(|(at, it)| planned(at, it, (frame.beat == Some(at)).then_some(NOW_ID), intent)) }
+                { for plan[..told].iter().enumerate().map(|(at, it)| planned(at, it, (frame.pause_point == Some(at)).then_some(NOW_ID), intent)) }
                 if told < plan.len() {
                     <li class="planned is-ahead">
                         <span class="planned-sign" aria-hidden="true">{ "?" }</span>
@@ -48,8 +48,9 @@ pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>
 fn veiled(frame: &Frame) -> usize {
     let plan = &frame.plan;
     let is_ahead = |plan: &Plan| matches!(plan.state, PlanState::Ahead | PlanState::Waits(_));
-    let is_open =
-        |at: &usize| !plan[*at].ask.is_empty() && (is_ahead(&plan[*at]) || frame.beat == Some(*at));
+    let is_open = |at: &usize| {
+        !plan[*at].ask.is_empty() && (is_ahead(&plan[*at]) || frame.pause_point == Some(*at))
+    };
     let open = (0..plan.len()).find(is_open);
     open.map_or(0, |at| plan[at + 1..].iter().rev().take_while(|plan| is_ahead(plan)).count())
 }

@@ -1,6 +1,6 @@
 //! The side panel: its tabs, and the invariants below them.
 
-use lab::{Frame, Inspection, OfferGroup, Selection, Series, Story};
+use lab::{Frame, Inspection, MenuGroup, Selection, Series, Story};
 use sim::saved::SavedRun;
 use yew::{
     AttrValue, Callback, Html, KeyboardEvent, Properties, classes, function_component, html,
@@ -45,9 +45,9 @@ pub(crate) struct SideProps {
     /// The selected thing, if something is selected.
     pub(crate) inspection: Option<ByAddress<Inspection>>,
     /// All faults for it or for the cluster, read while their tab is open.
-    pub(crate) console: ByAddress<Vec<OfferGroup>>,
+    pub(crate) console: ByAddress<Vec<MenuGroup>>,
     /// The events that can happen next, if the clock is stopped.
-    pub(crate) inbox: Option<ByAddress<Vec<OfferGroup>>>,
+    pub(crate) inbox: Option<ByAddress<Vec<MenuGroup>>>,
     /// The run as it was opened, with its questions and its source.
     pub(crate) lesson: ByAddress<SavedRun>,
     /// What is selected.

@@ -1,6 +1,6 @@
 //! The strip below the stage: active faults and their repair, buttons such as undo, and the legend.
 
-use lab::{FaultLine, Frame, Offer, SettingForm};
+use lab::{FaultLine, Frame, MenuAction, SettingForm};
 use scene::{Actor, Scene, Shape};
 use yew::{Callback, Html, Properties, function_component, html};
 
@@ -22,7 +22,7 @@ pub(crate) struct StripProps {
     /// Has the user left the script by changing the run?
     pub(crate) off_plan: bool,
     /// The actions on the selected thing, in a comparison: its stages have no buttons.
-    pub(crate) verbs: Option<ByAddress<Vec<Offer>>>,
+    pub(crate) verbs: Option<ByAddress<Vec<MenuAction>>>,
     /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
@@ -76,7 +76,7 @@ fn run_buttons(strip: &StripProps) -> Html {
 fn fault(fault: &FaultLine, intent: &Callback<Intent>) -> Html {
     let (words, intent) = (fault.heal.clone(), intent.clone());
     let title = format!("{}: {}", fault.text, fault.heal);
-    let onclick = move |_| intent.emit(Intent::Say(words.clone()));
+    let onclick = move |_| intent.emit(Intent::Intervene(words.clone()));
     html! {
         <li class="fault">
             <span title={fault.text.clone()}>{ fault.text.clone() }</span>

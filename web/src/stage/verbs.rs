@@ -1,6 +1,6 @@
 //! The large buttons for the most common faults. The label of each is its next effect.
 
-use lab::Offer;
+use lab::MenuAction;
 use yew::{Callback, Html, classes, html};
 
 use crate::intent::{Action, Intent, row_of};
@@ -13,7 +13,7 @@ const TIMING_VERBS: [(&str, Action, &str); 2] =
     [("pause", Action::PauseNode, "‖"), ("jump", Action::JumpClock, "↷")];
 
 /// The row of buttons.
-pub(crate) fn verbs(offers: &[Offer], intent: &Callback<Intent>) -> Html {
+pub(crate) fn verbs(offers: &[MenuAction], intent: &Callback<Intent>) -> Html {
     let has_timing = offers.iter().any(|offer| offer.verb == "jump");
     let shown = VERBS.iter().chain(TIMING_VERBS.iter().filter(|_| has_timing));
     html! {
@@ -26,7 +26,12 @@ pub(crate) fn verbs(offers: &[Offer], intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn button(action: Action, sign: &str, offer: Option<&Offer>, intent: &Callback<Intent>) -> Html {
+fn button(
+    action: Action,
+    sign: &str,
+    offer: Option<&MenuAction>,
+    intent: &Callback<Intent>,
+) -> Html {
     let row = row_of(action);
     let disabled = offer.and_then(|offer| offer.disabled.clone());
     let active = offer.is_some_and(|offer| offer.active);

@@ -125,7 +125,7 @@ fn apart(one: MarkKind, other: MarkKind) -> f64 {
 fn mark(at: f64, mark: &Mark) -> Html {
     let (sign, word) = mark_sign(mark.kind);
     let kind = match mark.kind {
-        MarkKind::Breach => "is-breach",
+        MarkKind::Violation => "is-breach",
         MarkKind::Fault => "is-fault",
         MarkKind::Mended => "is-mended",
         MarkKind::Role => "is-role",
@@ -178,12 +178,12 @@ mod tests {
         let mark = |at_us, kind| Mark { at_us, step: at_us, kind };
         let marks = [
             mark(10, MarkKind::Answer),
-            mark(12, MarkKind::Breach),
+            mark(12, MarkKind::Violation),
             mark(14, MarkKind::Commit),
             mark(40, MarkKind::Commit),
         ];
         let kept = sparse(&marks, &|at_us| crate::look::real(at_us));
         let kinds: Vec<MarkKind> = kept.iter().map(|(_, mark)| mark.kind).collect();
-        assert_eq!(kinds, [MarkKind::Breach, MarkKind::Commit]);
+        assert_eq!(kinds, [MarkKind::Violation, MarkKind::Commit]);
     }
 }

@@ -12,7 +12,7 @@ use sim::{Choice, Event, OutputOf, System, World};
 use verify::fuzz::{Diagnosis, FaultProfile, Fuzzed, StallCause};
 use verify::linear::{Heard, Judged, Model};
 use verify::search::{Bounds, End, ModelChecker, Searched, Timeouts};
-use verify::{ActionError, ChangeSet, Dice, Monitor, Subject};
+use verify::{ActionError, ChangeSet, Monitor, Rng, Subject};
 
 use super::{Protocol, Scope};
 
@@ -64,7 +64,7 @@ impl<P: Small> System for Of<P> {
 }
 
 impl<P: Small> Subject for Of<P> {
-    type Which = ();
+    type SystemRef = ();
     type Condition = ();
     type ObservedState = ();
 
@@ -93,7 +93,7 @@ impl<P: Small> Subject for Of<P> {
 impl<P: Small> Judged for Of<P> {
     const MODEL: Model = Model::Register;
 
-    fn promises_linearizability(_: &u8) -> bool {
+    fn guarantees_linearizability(_: &u8) -> bool {
         false
     }
     fn clients(_: &u8) -> u64 {
@@ -121,7 +121,7 @@ impl<P: Small> Fuzzed for Of<P> {
     fn stall_causes(_: &u8) -> &'static [StallCause] {
         &[]
     }
-    fn draw((): (), _: &mut Dice, _: FaultProfile) -> Vec<Setting> {
+    fn draw((): (), _: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         Vec::new()
     }
     fn kinds(_: &u8) -> &'static [&'static str] {
@@ -137,7 +137,7 @@ impl<P: Small> Fuzzed for Of<P> {
     fn diagnose((): &(), _: &World<Self>, _: NodeSet) -> Diagnosis {
         unreachable!("it is searched and never swept")
     }
-    fn patience(_: &u8) -> Micros {
+    fn progress_bound(_: &u8) -> Micros {
         Micros(0)
     }
     fn leaders(_: &World<Self>) -> NodeSet {
@@ -146,7 +146,7 @@ impl<P: Small> Fuzzed for Of<P> {
     fn campaign(_: &World<Self>, _: NodeId) -> String {
         String::new()
     }
-    fn request(_: &World<Self>, _: &mut Dice, _: Option<NodeId>) -> Option<String> {
+    fn request(_: &World<Self>, _: &mut Rng, _: Option<NodeId>) -> Option<String> {
         None
     }
     fn is_decisive(_: &Event<Self::Node>) -> bool {

@@ -1,6 +1,6 @@
 //! How many servers? Clusters of several sizes under the same faults.
 
-use lab::{Dice, SystemEntry, Window};
+use lab::{Rng, SystemEntry, Window};
 use sim::saved::{Action, SavedRun, Trigger};
 
 use super::{Cell, Experiment, Measure, Outcome, Place, Unit, opened, play_to, set};
@@ -8,7 +8,7 @@ use super::{Cell, Experiment, Measure, Outcome, Place, Unit, opened, play_to, se
 const SIZES: [u8; 5] = [3, 4, 5, 7, 9];
 /// How long a run is, and after what time faults begin.
 const RUN_US: u64 = 20_000_000;
-const CALM_US: u64 = 2_000_000;
+const FAULT_FREE_US: u64 = 2_000_000;
 /// How often each server fails in a run, and how long it stays down, in milliseconds.
 const OUTAGES: u64 = 2;
 const DOWN_MS: (u64, u64) = (1_000, 4_000);
@@ -73,12 +73,12 @@ fn probe(run: &SavedRun) -> Outcome {
 /// Lets each server crash and come back. When depends on the seed and on the server alone, so a larger
 /// cluster has the faults of a smaller one, and those of its further servers.
 fn add_outages(run: &mut SavedRun, servers: u8) {
-    let part_ms = (RUN_US - CALM_US) / OUTAGES / 1_000;
+    let part_ms = (RUN_US - FAULT_FREE_US) / OUTAGES / 1_000;
     for server in 1..=servers {
-        let mut dice = Dice::new(run.seed * 100 + u64::from(server));
+        let mut rng = Rng::new(run.seed * 100 + u64::from(server));
         for nth in 0..OUTAGES {
-            let down_ms = dice.between(DOWN_MS.0, DOWN_MS.1);
-            let from_ms = CALM_US / 1_000 + nth * part_ms + dice.below(part_ms - down_ms);
+            let down_ms = rng.between(DOWN_MS.0, DOWN_MS.1);
+            let from_ms = FAULT_FREE_US / 1_000 + nth * part_ms + rng.below(part_ms - down_ms);
             for (at_ms, verb) in [(from_ms, "crash"), (from_ms + down_ms, "restart")] {
                 let words = format!("{verb} s{server}");
                 run.script.push(Action::new(Trigger::At(at_ms * 1_000), &words, ""));

@@ -79,11 +79,11 @@ fn probe(run: &SavedRun) -> Outcome {
 
 /// See the advice of the experiment.
 fn advise(rows: &mut [Row]) {
-    let calm = |row: &Row| row.spreads[0].is_some_and(|vain| vain.high <= 1);
+    let fault_free = |row: &Row| row.spreads[0].is_some_and(|vain| vain.high <= 1);
     let outage = |row: &Row| row.spreads[1].map(|outage| outage.median);
-    let best = rows.iter().filter(|row| calm(row)).filter_map(outage).min();
+    let best = rows.iter().filter(|row| fault_free(row)).filter_map(outage).min();
     for row in rows {
         let is_short = outage(row).zip(best).is_some_and(|(outage, best)| 2 * outage <= 3 * best);
-        row.is_advised = calm(row) && is_short;
+        row.is_advised = fault_free(row) && is_short;
     }
 }

@@ -63,7 +63,7 @@ fn told(run: &SavedRun) -> String {
         let stop = lab.travel(Travel::NextMeaningful, 500).stop;
         is_over = stop == Stop::Quiet || run.until_us < lab.position().at_us;
         if is_over {
-            while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Breach {}
+            while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
         }
         for line in told_after(lab.as_mut(), seen) {
             let told =
@@ -83,7 +83,7 @@ fn told(run: &SavedRun) -> String {
         }
     }
     writeln!(text, "\nRoutine lines: {:08x}", routine.finalize()).unwrap();
-    text + &script_and_breach(lab.as_mut())
+    text + &script_and_violation(lab.as_mut())
 }
 
 /// The story lines after this step, up to the playhead.
@@ -99,7 +99,7 @@ fn told_after(lab: &mut dyn Simulation, step: u64) -> Vec<StoryLine> {
     }
 }
 
-fn script_and_breach(lab: &mut dyn Simulation) -> String {
+fn script_and_violation(lab: &mut dyn Simulation) -> String {
     let frame = lab.frame(Window::default());
     let mut text = String::from("\nScript\n");
     for action in &frame.plan {
@@ -115,10 +115,10 @@ fn script_and_breach(lab: &mut dyn Simulation) -> String {
             }
         }
     }
-    if let Some(breach) = &frame.breach {
-        writeln!(text, "\n{}: {}", breach.promise, breach.words).unwrap();
+    if let Some(violation) = &frame.violation {
+        writeln!(text, "\n{}: {}", violation.invariant, violation.words).unwrap();
         text.extend(
-            breach
+            violation
                 .broken_assumption
                 .iter()
                 .map(|broken_assumption| format!("{broken_assumption}\n")),

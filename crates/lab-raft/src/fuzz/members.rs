@@ -7,47 +7,47 @@ use raft::{Change, Configuration, Counting, Effective, Index, Raft};
 use sim::World;
 use sim::delay::Delay;
 use sim::saved::{SavedRun, Setting};
-use verify::Dice;
+use verify::Rng;
 
 use crate::config::ClusterConfig;
 use crate::system::{Cluster, server, servers};
 
 /// Draws the features of later sections and of the dissertation, each in about half of these runs.
-pub(crate) fn draw_more(dice: &mut Dice, run: &mut SavedRun) {
+pub(crate) fn draw_more(rng: &mut Rng, run: &mut SavedRun) {
     let settings = &mut run.config;
     let mut set = |key: &str, value: &str| {
         settings.retain(|setting| setting.key != key);
         settings.push(Setting { key: key.to_owned(), value: value.to_owned() });
     };
-    if dice.permille(600) {
-        set("spare", dice.one(["1", "1", "2"]));
+    if rng.permille(600) {
+        set("spare", rng.one(["1", "1", "2"]));
         // With 4 voters, a majority after an addition and one after a removal can be disjoint.
-        if dice.permille(300) {
+        if rng.permille(300) {
             set("servers", "4");
         }
-        set("membership", dice.one(["thesis", "thesis", "etcd"]));
+        set("membership", rng.one(["thesis", "thesis", "etcd"]));
     }
-    if dice.permille(500) {
-        set("snapshot-count", &dice.doubled(1, 5).to_string());
-    } else if dice.permille(400) {
+    if rng.permille(500) {
+        set("snapshot-count", &rng.doubled(1, 5).to_string());
+    } else if rng.permille(400) {
         // Many writes, compaction right after commitment, and delays longer than a leader waits
         // before it resends.
-        let us = dice.between(30_000, 90_000);
+        let us = rng.between(30_000, 90_000);
         run.network.delay = Delay::Uniform { min_us: us, max_us: us + us / 4 };
         for (key, value) in [
             ("servers", "3"),
-            ("timers", dice.one(["paper", "etcd"])),
-            ("snapshot-count", dice.one(["1", "2", "3"])),
-            ("batch", dice.one(["2", "4", "8"])),
+            ("timers", rng.one(["paper", "etcd"])),
+            ("snapshot-count", rng.one(["1", "2", "3"])),
+            ("batch", rng.one(["2", "4", "8"])),
             ("clients", "3"),
-            ("think", dice.one(["1ms", "2ms", "4ms"])),
+            ("think", rng.one(["1ms", "2ms", "4ms"])),
             ("timeout", "20ms"),
         ] {
             set(key, value);
         }
     }
     let how = ["log", "log", "log", "read-index", "read-index", "lease", "lease", "local"];
-    let reads = dice.one(how);
+    let reads = rng.one(how);
     set("reads", reads);
     if matches!(reads, "read-index" | "lease") {
         set("noop", "on");
@@ -57,13 +57,13 @@ pub(crate) fn draw_more(dice: &mut Dice, run: &mut SavedRun) {
         // One clock runs a tenth too fast and another a tenth too slow.
         set("clock-drift", "223");
         // With long timeouts, clocks drift apart by more than elections and writes take.
-        if dice.permille(700) {
+        if rng.permille(700) {
             set("timers", "etcd");
         }
     }
     // With more possible faults, the settings that stabilise a cluster are drawn more often.
     for key in ["pre-vote", "check-quorum"] {
-        if dice.permille(400) {
+        if rng.permille(400) {
             set(key, "on");
         }
     }
@@ -115,21 +115,21 @@ pub(crate) fn decides(all: &[Configuration], servers: NodeSet) -> bool {
 }
 
 /// Draws an order to a leader: a change of membership or a leadership transfer.
-pub(crate) fn order(world: &World<Cluster>, dice: &mut Dice, to: Option<NodeId>) -> Option<String> {
+pub(crate) fn order(world: &World<Cluster>, rng: &mut Rng, to: Option<NodeId>) -> Option<String> {
     let leading = servers(world).filter(|(_, server)| server.raft().leads());
     let leading: Vec<NodeId> = leading.map(|(node, _)| node).collect();
-    let leader = to.or_else(|| dice.pick(&leading))?;
+    let leader = to.or_else(|| rng.pick(&leading))?;
     let (_, now) = server(world, leader)?.raft().membership().latest();
     let all: NodeSet = (0..world.config().servers).map(NodeId).collect();
     let name = |node| world.name(node);
-    if !world.config().may_change() || (to.is_none() && dice.permille(200)) {
-        let to = one(dice, all)?;
+    if !world.config().may_change() || (to.is_none() && rng.permille(200)) {
+        let to = one(rng, all)?;
         return Some(format!("transfer {} to {}", name(to), name(leader)));
     }
     // An order to a named server changes one member; joint changes go to any leader.
     let kinds = if to.is_some() { 7 } else { 9 };
-    let drawn = dice.below(kinds);
-    let (change, words) = draw_change(dice, drawn, (now, all), &name)?;
+    let drawn = rng.below(kinds);
+    let (change, words) = draw_change(rng, drawn, (now, all), &name)?;
     let left = with_disks(world);
     let next = now.after(change).ok()?;
     decides(&[next, next.left()], left)
@@ -140,7 +140,7 @@ pub(crate) fn order(world: &World<Cluster>, dice: &mut Dice, to: Option<NodeId>)
 /// configurations can be disjoint (erratum to thesis 4.1).
 pub(crate) fn rival_orders(
     world: &World<Cluster>,
-    dice: &mut Dice,
+    rng: &mut Rng,
     [first, second]: [NodeId; 2],
 ) -> Option<(NodeId, [String; 2])> {
     if !world.config().may_change() {
@@ -149,7 +149,7 @@ pub(crate) fn rival_orders(
     let all: NodeSet = (0..world.config().servers).map(NodeId).collect();
     let latest = |node| Some(server(world, node)?.raft().membership().latest().1);
     let (of_first, of_second) = (latest(first)?, latest(second)?);
-    let friend = one(dice, all.without(of_first.all_voters()))?;
+    let friend = one(rng, all.without(of_first.all_voters()))?;
     let changes = [(of_first, Change::Add(friend)), (of_second, Change::Remove(first))];
     let left = with_disks(world);
     let is_borne = |(now, change): &(Configuration, Change)| {
@@ -170,7 +170,7 @@ fn with_disks(world: &World<Cluster>) -> NodeSet {
 }
 
 fn draw_change(
-    dice: &mut Dice,
+    rng: &mut Rng,
     kind: u64,
     (now, all): (Configuration, NodeSet),
     name: &dyn Fn(NodeId) -> String,
@@ -178,25 +178,25 @@ fn draw_change(
     let outside = all.without(now.all_voters());
     Some(match kind {
         0 | 1 if !now.learners().is_empty() => {
-            let node = one(dice, now.learners())?;
+            let node = one(rng, now.learners())?;
             (Change::Promote(node), format!("promote {}", name(node)))
         }
         0 | 1 => {
-            let node = one(dice, outside)?;
+            let node = one(rng, outside)?;
             (Change::AddLearner(node), format!("learn {}", name(node)))
         }
         2 | 3 => {
-            let node = one(dice, outside)?;
+            let node = one(rng, outside)?;
             (Change::Add(node), format!("add {}", name(node)))
         }
         4..=6 => {
-            let node = one(dice, now.members())?;
+            let node = one(rng, now.members())?;
             (Change::Remove(node), format!("remove {}", name(node)))
         }
         _ => {
-            let voters: NodeSet = all.iter().filter(|_| dice.permille(600)).collect();
+            let voters: NodeSet = all.iter().filter(|_| rng.permille(600)).collect();
             let rest = all.without(voters);
-            let learners: NodeSet = rest.iter().filter(|_| dice.permille(300)).collect();
+            let learners: NodeSet = rest.iter().filter(|_| rng.permille(300)).collect();
             let list = |set: NodeSet| set.iter().map(name).collect::<Vec<_>>().join(",");
             let words = format!("joint {} {}", list(voters), list(learners));
             (Change::Replace { voters, learners }, words)
@@ -204,6 +204,6 @@ fn draw_change(
     })
 }
 
-fn one(dice: &mut Dice, of: NodeSet) -> Option<NodeId> {
-    dice.pick(&of.iter().collect::<Vec<NodeId>>())
+fn one(rng: &mut Rng, of: NodeSet) -> Option<NodeId> {
+    rng.pick(&of.iter().collect::<Vec<NodeId>>())
 }

@@ -15,8 +15,8 @@ use sim::{Event, World};
 use verify::{ChangeSet, Monitor, Property};
 
 use super::{LEADERSHIP, LOG, OUTPUT, ServerLog, touched_server};
+use crate::acked_writes;
 use crate::system::Cluster;
-use crate::told;
 
 /// The writes that clients were told are done, and the last leader.
 #[derive(Clone, Debug, Default)]
@@ -81,14 +81,14 @@ impl Monitor<Cluster> for AcknowledgedWrites {
 
     fn observe(&mut self, world: &World<Cluster>, events: &[Event<kv::Node>]) -> Option<String> {
         let lost = if let Some((node, raft)) = touched_server(world, events) {
-            if let Some((request, len)) = told::answer(events, raft.log().len()) {
+            if let Some((request, len)) = acked_writes::answer(events, raft.log().len()) {
                 let mut log = raft.log().history();
                 log.truncate(len);
                 self.answered(Acknowledged { request, term: raft.term(), log });
             }
             raft.leads().then(|| self.leads(raft.term(), node, raft.log().history())).flatten()
         } else {
-            told::heard(events).and_then(|(client, serial)| self.heard(client, serial))
+            acked_writes::heard(events).and_then(|(client, serial)| self.heard(client, serial))
         };
         let request = Rc::clone(&lost?.request);
         let (term, leader, _) = self.leader.as_ref()?;

@@ -86,11 +86,11 @@ mod tests {
             (2, &[1, 1, 2], &[1, 2, 2], Some(2)),
             (3, &[1, 1, 2], &[1, 3], None),
         ];
-        for (later, before, after, breach) in cases {
+        for (later, before, after, violation) in cases {
             let mut seen = LeaderAppendOnly::default();
             assert_eq!(seen.log_led(NodeId(0), Term(2), &log(before)), None);
             let changed = seen.log_led(NodeId(0), Term(later), &log(after));
-            assert_eq!(changed, breach, "{before:?} became {after:?} in term {later}");
+            assert_eq!(changed, violation, "{before:?} became {after:?} in term {later}");
         }
     }
 

@@ -148,7 +148,7 @@ mod tests {
     /// leads term 4 and commits e2 with an entry of its own. S3 still believes that it leads term
     /// 3, which is later than e2's term, without e2. This is correct.
     #[test]
-    fn a_stale_leader_without_an_older_entry_that_is_committed_later_is_no_breach() {
+    fn a_stale_leader_without_an_older_entry_that_is_committed_later_is_no_violation() {
         let mut seen = LeaderCompleteness::default();
         assert_eq!(seen.leads(Term(2), NodeId(0), &log(&[])), None);
         assert_eq!(seen.leads(Term(3), NodeId(2), &log(&[])), None);

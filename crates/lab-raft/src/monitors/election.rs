@@ -65,11 +65,11 @@ mod tests {
     #[test]
     fn a_second_leader_of_a_term_is_seen_even_after_the_first_has_gone() {
         let mut seen = ElectionSafety::default();
-        for (term, node, breach) in
+        for (term, node, violation) in
             [(1, 0, None), (1, 0, None), (2, 1, None), (4, 0, None), (2, 1, None), (2, 2, Some(1))]
         {
             let first = seen.leads(Term(term), NodeId(node));
-            assert_eq!(first, breach.map(NodeId), "{node} leads {term}");
+            assert_eq!(first, violation.map(NodeId), "{node} leads {term}");
         }
     }
 }

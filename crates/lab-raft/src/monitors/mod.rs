@@ -105,11 +105,14 @@ mod tests {
 
     #[test]
     fn every_promise_has_a_name_of_its_own() {
-        let promises: Vec<_> =
+        let invariants: Vec<_> =
             all(&ClusterConfig::new(3, 1)).iter().map(|monitor| monitor.property()).collect();
-        for (i, promise) in promises.iter().enumerate() {
-            assert!(promises[i + 1..].iter().all(|other| other.name != promise.name));
-            assert!(!promise.words.ends_with('.') && !promise.source.is_empty(), "{promise:?}");
+        for (i, invariant) in invariants.iter().enumerate() {
+            assert!(invariants[i + 1..].iter().all(|other| other.name != invariant.name));
+            assert!(
+                !invariant.words.ends_with('.') && !invariant.source.is_empty(),
+                "{invariant:?}"
+            );
         }
     }
 }

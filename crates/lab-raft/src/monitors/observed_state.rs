@@ -9,8 +9,8 @@ use sim::{Event, World, touched};
 use verify::ChangeSet;
 
 use super::ServerLog;
+use crate::acked_writes::Told;
 use crate::system::{Cluster, server};
-use crate::told::Told;
 
 /// The state of each server after its last step; none for one that is down.
 #[derive(Clone, Debug, Default)]

@@ -95,7 +95,7 @@ mod tests {
     #[test]
     fn a_second_candidate_with_the_vote_of_a_server_is_seen() {
         let mut seen = OneVote::default();
-        for (voter, term, candidate, breach) in [
+        for (voter, term, candidate, violation) in [
             (0, 1, 1, None),
             (0, 1, 1, None),
             (2, 1, 2, None),
@@ -105,7 +105,7 @@ mod tests {
         ] {
             let [voter, candidate] = [voter, candidate].map(NodeId);
             let first = seen.voted(Given { voter, term: Term(term), candidate });
-            assert_eq!(first, breach.map(NodeId), "{voter:?} votes for {candidate:?} in {term}");
+            assert_eq!(first, violation.map(NodeId), "{voter:?} votes for {candidate:?} in {term}");
         }
     }
 }

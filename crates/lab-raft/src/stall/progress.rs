@@ -4,7 +4,7 @@
 
 use kv::Note;
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
-use raft::{Counting, Effective, Note as Said, Position, Role, Term, VoteRefusal};
+use raft::{Counting, Effective, Note as NoteText, Position, Role, Term, VoteRefusal};
 
 type Raft = raft::Raft<kv::Request>;
 use sim::{Event, World};
@@ -73,16 +73,16 @@ impl ProgressTracker {
                 continue;
             }
             match *note {
-                Said::Won { .. } => (self.won, self.asked) = (Some(world.now()), None),
-                Said::Matched { follower, .. } if core.contains(follower) => {
+                NoteText::Won { .. } => (self.won, self.asked) = (Some(world.now()), None),
+                NoteText::Matched { follower, .. } if core.contains(follower) => {
                     self.matched = Some(world.now());
                 }
-                Said::Appended { noop: false, .. } => {
+                NoteText::Appended { noop: false, .. } => {
                     self.asked = self.asked.or(Some(world.now()));
                 }
-                Said::Campaigned { .. } | Said::PreCampaigned { .. } => self.campaigns += 1,
+                NoteText::Campaigned { .. } | NoteText::PreCampaigned { .. } => self.campaigns += 1,
                 // Several servers may learn of the same election, which counts once.
-                Said::AdoptedTerm { term, from } => {
+                NoteText::AdoptedTerm { term, from } => {
                     if self.learned < Some(term) {
                         self.learned = Some(term);
                         if !core.contains(from) {
@@ -93,18 +93,21 @@ impl ProgressTracker {
                         self.removed.see(term, self.spent.alone_us);
                     }
                 }
-                Said::RefusedVote { candidate, why, .. } if core.contains(candidate) => match why {
-                    VoteRefusal::VotedFor(other) => {
-                        self.taken += 1;
-                        let overruled = other == *node && was_overruled(world, *node, candidate);
-                        self.overruled += u64::from(overruled);
+                NoteText::RefusedVote { candidate, why, .. } if core.contains(candidate) => {
+                    match why {
+                        VoteRefusal::VotedFor(other) => {
+                            self.taken += 1;
+                            let overruled =
+                                other == *node && was_overruled(world, *node, candidate);
+                            self.overruled += u64::from(overruled);
+                        }
+                        VoteRefusal::LogBehind { .. } => self.behind += 1,
+                        VoteRefusal::HearsLeader => self.hears += 1,
+                        VoteRefusal::Learner => self.unaware += 1,
+                        VoteRefusal::OldTerm => {}
                     }
-                    VoteRefusal::LogBehind { .. } => self.behind += 1,
-                    VoteRefusal::HearsLeader => self.hears += 1,
-                    VoteRefusal::Learner => self.unaware += 1,
-                    VoteRefusal::OldTerm => {}
-                },
-                Said::IgnoredCandidate { candidate, .. } if core.contains(candidate) => {
+                }
+                NoteText::IgnoredCandidate { candidate, .. } if core.contains(candidate) => {
                     self.hears += 1;
                 }
                 _ => {}

@@ -10,7 +10,7 @@ use synod_lab_raft::ENTRY;
 use crate::by_hand::broken;
 
 const FLAW: &str = "lease-without-drift";
-const PROMISE: &str = "Fresh reads";
+const INVARIANT: &str = "Fresh reads";
 
 /// The allowed clock drift exceeds that of this run, so with the rule a lease is short enough.
 const SETTINGS: &[(&str, &str)] = &[
@@ -62,12 +62,12 @@ fn run() -> SavedRun {
 #[test]
 fn a_lease_by_a_slow_clock_reads_something_old_and_all_that_is_done_is_needed() {
     let known = ENTRY.flaws.iter().find(|known| known.name == FLAW).unwrap();
-    assert_eq!(known.breaks, [PROMISE]);
-    assert_eq!(broken(&run()).as_deref(), Some(PROMISE));
+    assert_eq!(known.breaks, [INVARIANT]);
+    assert_eq!(broken(&run()).as_deref(), Some(INVARIANT));
     for (left_out, (_, words)) in DONE.iter().enumerate() {
         let mut less = run();
         less.interventions.remove(left_out);
-        assert_ne!(broken(&less).as_deref(), Some(PROMISE), "without {words}");
+        assert_ne!(broken(&less).as_deref(), Some(INVARIANT), "without {words}");
     }
     let mut honest = run();
     honest.config.retain(|setting| setting.key != "flaw");
@@ -81,7 +81,7 @@ fn what_a_sweep_leaves_of_its_run_is_at_most_a_fifth_more() {
     let (_, part) = document.split_once(&format!("\n## {FLAW}\n")).unwrap();
     let text = part.lines().find(|line| line.starts_with("#s=")).unwrap();
     let short = link::decode(text).unwrap();
-    assert_eq!(broken(&short).as_deref(), Some(PROMISE));
+    assert_eq!(broken(&short).as_deref(), Some(INVARIANT));
     let left = short.interventions.len();
     assert!(5 * left <= 6 * DONE.len(), "{left} interventions, and {} by hand", DONE.len());
 }

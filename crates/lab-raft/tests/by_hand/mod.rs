@@ -31,15 +31,15 @@ const QUICK: [&str; 2] = ["vote-not-durable", "half-quorum"];
 /// A script as a run with a stopped clock, and the invariant that it breaks.
 struct Hand {
     flaw: &'static str,
-    promise: &'static str,
+    invariant: &'static str,
     run: SavedRun,
 }
 
 /// All scripts. Two scripts of the same flaw break different invariants.
 fn hands() -> Vec<Hand> {
-    let found = BY_HAND.iter().chain(SLOW).map(|(flaw, promise, steps)| {
+    let found = BY_HAND.iter().chain(SLOW).map(|(flaw, invariant, steps)| {
         let (run, _) = (MODEL_CHECKER.usual)(Some(flaw));
-        Hand { flaw, promise, run: said(run, steps) }
+        Hand { flaw, invariant, run: said(run, steps) }
     });
     let others = SCRIPTS.iter().map(|script| {
         let flaw = [("flaw", script.flaw)];
@@ -49,7 +49,7 @@ fn hands() -> Vec<Hand> {
             value: (*value).to_owned(),
         };
         let run = SavedRun { config: settings.map(setting).collect(), ..SavedRun::new("raft") };
-        Hand { flaw: script.flaw, promise: script.promise, run: said(run, script.steps) }
+        Hand { flaw: script.flaw, invariant: script.invariant, run: said(run, script.steps) }
     });
     found.chain(others).collect()
 }
@@ -71,19 +71,19 @@ fn broken(run: &SavedRun) -> Option<String> {
     while stop == Stop::Budget {
         stop = bench.travel(Travel::To(60_000_000), 100_000).stop;
     }
-    bench.frame(lab::Window::default()).breach.map(|breach| breach.promise)
+    bench.frame(lab::Window::default()).violation.map(|violation| violation.invariant)
 }
 
 #[test]
 fn every_script_breaks_its_promise_and_needs_each_of_its_steps() {
-    for Hand { flaw, promise, run } in hands() {
+    for Hand { flaw, invariant, run } in hands() {
         let known = ENTRY.flaws.iter().find(|known| known.name == flaw).unwrap();
-        assert!(known.breaks.contains(&promise), "{flaw}: {promise}");
-        assert_eq!(broken(&run).as_deref(), Some(promise), "{flaw}");
+        assert!(known.breaks.contains(&invariant), "{flaw}: {invariant}");
+        assert_eq!(broken(&run).as_deref(), Some(invariant), "{flaw}");
         for left_out in 0..run.interventions.len() {
             let mut less = run.clone();
             let step = less.interventions.remove(left_out);
-            assert_ne!(broken(&less).as_deref(), Some(promise), "{flaw} without {}", step.words);
+            assert_ne!(broken(&less).as_deref(), Some(invariant), "{flaw} without {}", step.words);
         }
         let mut honest = run;
         honest.config.retain(|setting| setting.key != "flaw");
@@ -98,9 +98,9 @@ fn what_shrinking_leaves_of_a_long_run_is_at_most_a_fifth_longer_than_by_hand() 
         let line = SHORT_RUNS.lines().find(|line| line.split('\t').next() == Some(flaw));
         let short = link::decode(line.unwrap().split('\t').nth(1).unwrap()).unwrap();
         assert_eq!(short.clock, ClockMode::Stopped, "{flaw}");
-        let promise = broken(&short).unwrap();
-        let hand = hands.iter().find(|hand| hand.flaw == *flaw && hand.promise == promise);
-        let by_hand = hand.unwrap_or_else(|| panic!("{flaw}: {promise}")).run.interventions.len();
+        let invariant = broken(&short).unwrap();
+        let hand = hands.iter().find(|hand| hand.flaw == *flaw && hand.invariant == invariant);
+        let by_hand = hand.unwrap_or_else(|| panic!("{flaw}: {invariant}")).run.interventions.len();
         let steps = short.interventions.len();
         assert!(5 * steps <= 6 * by_hand, "{flaw}: {steps} steps, and {by_hand} by hand");
     }
@@ -116,9 +116,9 @@ fn a_long_run_becomes_the_short_one_that_is_known() {
         if !test_tier::is_long() && !is_update && !QUICK.contains(&flaw) {
             continue;
         }
-        let (promise, long) = long_run(flaw);
+        let (invariant, long) = long_run(flaw);
         let short = (MODEL_CHECKER.shrink)(&long).unwrap();
-        assert_eq!(short.promise, promise, "{flaw}");
+        assert_eq!(short.invariant, invariant, "{flaw}");
         let text = format!("#{}", link::encode(&short.run));
         if is_update {
             written.push(format!("{flaw}\t{text}\n"));

@@ -4,7 +4,7 @@
 /// A cluster with a rule switched off, and steps after which it breaks an invariant.
 pub(crate) struct Script {
     pub(crate) flaw: &'static str,
-    pub(crate) promise: &'static str,
+    pub(crate) invariant: &'static str,
     /// Settings besides the flaw.
     pub(crate) settings: &'static [(&'static str, &'static str)],
     pub(crate) steps: &'static [&'static str],
@@ -13,7 +13,7 @@ pub(crate) struct Script {
 pub(crate) const SCRIPTS: &[Script] = &[
     Script {
         flaw: "old-term-commit",
-        promise: "Leader Completeness",
+        invariant: "Leader Completeness",
         settings: &[("servers", "3"), ("clients", "0"), ("batch", "1")],
         steps: &[
             // Figure 8, with no-ops as entries: s1 leads term 1 and sends its entry to nobody.
@@ -54,7 +54,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     },
     Script {
         flaw: "longer-log-only",
-        promise: "Leader Completeness",
+        invariant: "Leader Completeness",
         settings: &[("servers", "3"), ("clients", "0")],
         steps: &[
             // s1 leads term 1 and sends its entry to nobody.
@@ -85,7 +85,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     },
     Script {
         flaw: "votes-counted-twice",
-        promise: "Leader Completeness",
+        invariant: "Leader Completeness",
         settings: &[("clients", "0")],
         steps: &[
             // s1 leads term 1 by the vote of s2, which arrives twice.
@@ -116,7 +116,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     },
     Script {
         flaw: "repeat-applied",
-        promise: "Exactly once",
+        invariant: "Exactly once",
         settings: &[
             ("servers", "1"),
             ("clients", "1"),
@@ -142,7 +142,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     },
     Script {
         flaw: "change-without-own-commit",
-        promise: "Leader Completeness",
+        invariant: "Leader Completeness",
         settings: &[("servers", "2"), ("spare", "1"), ("clients", "0"), ("noop", "off")],
         steps: &[
             // s1 leads two servers in term 1 and adds s3. Only s3 hears it; s1 loses the entry.
@@ -178,7 +178,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     },
     Script {
         flaw: "union-majority",
-        promise: "Durable before committed",
+        invariant: "Durable before committed",
         settings: &[("servers", "1"), ("spare", "2"), ("clients", "0")],
         steps: &[
             // s1 is the only member, and commits its no-op first, since a change waits for that.
@@ -199,7 +199,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     },
     Script {
         flaw: "read-without-own-commit",
-        promise: "Fresh reads",
+        invariant: "Fresh reads",
         settings: &[("servers", "1"), ("clients", "1"), ("think", "off"), ("reads", "read-index")],
         steps: &[
             "timeout s1 election",
@@ -221,7 +221,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     },
     Script {
         flaw: "suffix-dropped",
-        promise: "Durable before committed",
+        invariant: "Durable before committed",
         settings: &[
             ("servers", "3"),
             ("clients", "0"),
@@ -253,7 +253,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
     },
     Script {
         flaw: "sessions-not-saved",
-        promise: "State Machine Safety",
+        invariant: "State Machine Safety",
         settings: &[
             ("servers", "1"),
             ("clients", "1"),

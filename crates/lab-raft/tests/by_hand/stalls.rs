@@ -70,7 +70,7 @@ fn what_is_done_by_hand_keeps_a_majority_from_getting_anything_done_and_all_of_i
         let known = ENTRY.flaws.iter().find(|known| known.name == flaw).unwrap();
         assert_eq!(known.breaks, [PROGRESS], "{flaw}");
         let (short, found) = (FUZZER.shrink)(&run, PROGRESS);
-        assert_eq!(found.map(|found| found.promise), Some(PROGRESS), "{flaw}");
+        assert_eq!(found.map(|found| found.invariant), Some(PROGRESS), "{flaw}");
         assert_eq!(short.interventions, run.interventions, "{flaw}: some can be left out");
         let mut honest = run;
         honest.config.retain(|setting| setting.key != "flaw");

@@ -41,18 +41,18 @@ impl Watched {
     }
 
     fn check(&self) {
-        assert!(self.run.breaches().is_empty(), "{:?}", self.run.breaches());
+        assert!(self.run.violations().is_empty(), "{:?}", self.run.violations());
     }
 }
 
 /// Plays to the next pause point. False if it does not come.
-pub(crate) fn next_beat(lab: &mut RunController<Cluster>) -> bool {
+pub(crate) fn next_pause_point(lab: &mut RunController<Cluster>) -> bool {
     loop {
-        match lab.travel(Travel::NextBeat, 1_000).stop {
-            Stop::Beat => return true,
+        match lab.travel(Travel::NextPausePoint, 1_000).stop {
+            Stop::PausePoint => return true,
             // A violation and what the script says about it are one stop.
-            Stop::Breach if lab.frame(Window::default()).beat.is_some() => return true,
-            Stop::Budget | Stop::Breach => {}
+            Stop::Violation if lab.frame(Window::default()).pause_point.is_some() => return true,
+            Stop::Budget | Stop::Violation => {}
             Stop::Reached | Stop::Quiet | Stop::InVain => return false,
         }
     }

@@ -9,13 +9,13 @@ use verify::RandomFaults;
 
 use crate::extensions::random_faults::{RandomFaultRuns, busy};
 
-fn changing(dice: &mut RandomFaults, flaw: Option<Flaw>) -> ClusterConfig {
-    let effective = [Effective::Appended, Effective::Applied][pick(dice, 2)];
-    let count = [None, None, Some(1 + dice.below(6))][pick(dice, 3)];
-    let (pre_vote, check_quorum) = (dice.below(3) == 0, dice.below(2) == 0);
-    let spare = 1 + pick(dice, 3);
+fn changing(rng: &mut RandomFaults, flaw: Option<Flaw>) -> ClusterConfig {
+    let effective = [Effective::Appended, Effective::Applied][pick(rng, 2)];
+    let count = [None, None, Some(1 + rng.below(6))][pick(rng, 3)];
+    let (pre_vote, check_quorum) = (rng.below(3) == 0, rng.below(2) == 0);
+    let spare = 1 + pick(rng, 3);
     let all = u8::try_from(3 + spare).expect("it is small");
-    busy(all, dice).with_spare(u8::try_from(spare).expect("it is small")).with_raft(|raft| {
+    busy(all, rng).with_spare(u8::try_from(spare).expect("it is small")).with_raft(|raft| {
         raft.flaw = flaw;
         raft.effective = effective;
         raft.snapshot_count = count;
@@ -24,19 +24,19 @@ fn changing(dice: &mut RandomFaults, flaw: Option<Flaw>) -> ClusterConfig {
     })
 }
 
-fn pick(dice: &mut RandomFaults, below: u64) -> usize {
-    usize::try_from(dice.below(below)).expect("it is small")
+fn pick(rng: &mut RandomFaults, below: u64) -> usize {
+    usize::try_from(rng.below(below)).expect("it is small")
 }
 
 /// Orders a random membership change now and then, valid or not.
-fn changes_their_mind(world: &World<Cluster>, dice: &mut RandomFaults) -> Option<String> {
+fn changes_their_mind(world: &World<Cluster>, rng: &mut RandomFaults) -> Option<String> {
     let servers = world.config().servers;
     let mut name = || {
-        let node = u8::try_from(dice.below(u64::from(servers))).expect("it is small");
+        let node = u8::try_from(rng.below(u64::from(servers))).expect("it is small");
         world.name(NodeId(node))
     };
     let (one, two, three) = (name(), name(), name());
-    Some(match dice.below(10) {
+    Some(match rng.below(10) {
         0 | 1 => format!("member add {one}"),
         2 => format!("member learn {one}"),
         3 => format!("member promote {one}"),
@@ -51,7 +51,7 @@ fn changes_their_mind(world: &World<Cluster>, dice: &mut RandomFaults) -> Option
 #[test]
 fn clusters_whose_members_change_keep_every_promise() {
     let random_faults =
-        RandomFaultRuns { config: &|dice| changing(dice, None), person: changes_their_mind };
+        RandomFaultRuns { config: &|rng| changing(rng, None), person: changes_their_mind };
     random_faults.is_borne(
         1_000,
         &[
@@ -72,22 +72,22 @@ fn clusters_whose_members_change_keep_every_promise() {
 fn a_union_majority_elects_two_leaders_or_loses_what_is_committed() {
     let flaw = Some(Flaw::UnionMajority);
     let random_faults =
-        RandomFaultRuns { config: &|dice| changing(dice, flaw), person: changes_their_mind };
-    let promises = [
+        RandomFaultRuns { config: &|rng| changing(rng, flaw), person: changes_their_mind };
+    let invariants = [
         "Election Safety",
         "Durable before committed",
         "Leader Completeness",
         "Committed stays committed",
     ];
-    assert!(random_faults.first_to_break(400, &promises).is_some());
+    assert!(random_faults.first_to_break(400, &invariants).is_some());
 }
 
 #[test]
 fn a_pre_vote_that_is_counted_elects_two_leaders() {
     let flaw = Some(Flaw::PreVoteCounted);
     let config =
-        |dice: &mut RandomFaults| changing(dice, flaw).with_raft(|raft| raft.pre_vote = true);
+        |rng: &mut RandomFaults| changing(rng, flaw).with_raft(|raft| raft.pre_vote = true);
     let random_faults = RandomFaultRuns { config: &config, person: changes_their_mind };
-    let promises = ["Election Safety", "Leader Completeness"];
-    assert!(random_faults.first_to_break(1_000, &promises).is_some());
+    let invariants = ["Election Safety", "Leader Completeness"];
+    assert!(random_faults.first_to_break(1_000, &invariants).is_some());
 }

@@ -50,30 +50,30 @@ impl RandomFaultRuns<'_> {
     }
 
     /// The first seed whose run breaks one of these invariants before any other.
-    pub(crate) fn first_to_break(&self, seeds: u64, promises: &[&str]) -> Option<u64> {
+    pub(crate) fn first_to_break(&self, seeds: u64, invariants: &[&str]) -> Option<u64> {
         (0..seeds).find(|seed| {
             let broken = self.fault_phase(*seed, &[]).broken;
-            broken.first().is_some_and(|first| promises.contains(&first.as_str()))
+            broken.first().is_some_and(|first| invariants.contains(&first.as_str()))
         })
     }
 
     fn fault_phase(&self, seed: u64, goals: &[(&str, CoverageGoal)]) -> Past {
-        let mut dice = RandomFaults::new(seed ^ 0xd1ce, 1);
-        let config = (self.config)(&mut dice);
+        let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
+        let config = (self.config)(&mut rng);
         let plan = Plan::read(&SavedRun::new("raft"), &config).expect("nothing is planned");
         let servers = config.servers;
-        let world = World::new(config, network(&mut dice, seed));
+        let world = World::new(config, network(&mut rng, seed));
         let (run, seen) = (Run::new(world, &plan), vec![0; goals.len()]);
         let mut sky = Sky { at: Micros(0), run, plan, goals, seen };
         let mut random_faults = RandomFaults::new(seed, servers);
         let mut works = true;
         for _ in 0..3 {
-            let end = Micros(sky.at.0 + 200_000 + dice.below(1_500_000));
-            while sky.at < end && sky.run.breaches().is_empty() {
+            let end = Micros(sky.at.0 + 200_000 + rng.below(1_500_000));
+            while sky.at < end && sky.run.violations().is_empty() {
                 sky.play(random_faults.pause(sky.at));
                 let fault = random_faults.fault(sky.run.world());
                 fault.into_iter().for_each(|fault| sky.force(Choice::Fault(Box::new(fault))));
-                sky.say(self.person, &mut dice);
+                sky.say(self.person, &mut rng);
             }
             sky.heal();
             works &= sky.works();
@@ -82,7 +82,8 @@ impl RandomFaultRuns<'_> {
         // one with the knowledge that the others need: see `raft::Effective::Applied`.
         let raft = &sky.run.world().config().store.raft;
         works |= raft.effective == raft::Effective::Applied;
-        let broken = sky.run.breaches().iter().map(|breach| breach.promise.name.to_owned());
+        let broken =
+            sky.run.violations().iter().map(|violation| violation.invariant.name.to_owned());
         Past { broken: broken.collect(), seen: sky.seen, works }
     }
 }
@@ -102,7 +103,7 @@ impl Sky<'_> {
     }
 
     fn step(&mut self, until: Micros, events: &mut Vec<Event<kv::Node>>) -> bool {
-        let open = self.run.breaches().is_empty();
+        let open = self.run.violations().is_empty();
         let made = open && self.run.step(&self.plan, until, events).is_some();
         self.look(events);
         made
@@ -119,15 +120,15 @@ impl Sky<'_> {
 
     fn force(&mut self, choice: Choice<kv::Node>) {
         let mut events = Vec::new();
-        if self.run.breaches().is_empty() && self.run.world().check(&choice).is_ok() {
+        if self.run.violations().is_empty() && self.run.world().check(&choice).is_ok() {
             let step = Step { at: self.at, choice };
             self.run.force(&self.plan, step, &mut events).expect("it was checked");
             self.look(&events);
         }
     }
 
-    fn say(&mut self, person: Person, dice: &mut RandomFaults) {
-        let words = person(self.run.world(), dice);
+    fn say(&mut self, person: Person, rng: &mut RandomFaults) {
+        let words = person(self.run.world(), rng);
         let choice = words.and_then(|words| Cluster::choice(self.run.world(), &words).ok());
         choice.into_iter().for_each(|choice| self.force(choice));
     }
@@ -151,8 +152,8 @@ impl Sky<'_> {
 
     /// Plays on until an entry is committed that was appended after this call.
     fn works(&mut self) -> bool {
-        let patience = 20 * self.run.world().config().store.raft.election.max.0;
-        let until = Micros(self.at.0 + patience);
+        let deadline = 20 * self.run.world().config().store.raft.election.max.0;
+        let until = Micros(self.at.0 + deadline);
         let mut fresh = Vec::new();
         let mut events = Vec::new();
         while self.step(until, &mut events) {
@@ -170,27 +171,27 @@ impl Sky<'_> {
                 }
             }
         }
-        !self.run.breaches().is_empty()
+        !self.run.violations().is_empty()
     }
 }
 
-fn network(dice: &mut RandomFaults, seed: u64) -> Setup {
-    let min_us = dice.below(8_000);
-    let delay = match dice.below(2) {
-        0 => Delay::Uniform { min_us, max_us: min_us + dice.below(20_000) },
-        _ => Delay::Exponential { min_us, mean_us: dice.below(20_000) },
+fn network(rng: &mut RandomFaults, seed: u64) -> Setup {
+    let min_us = rng.below(8_000);
+    let delay = match rng.below(2) {
+        0 => Delay::Uniform { min_us, max_us: min_us + rng.below(20_000) },
+        _ => Delay::Exponential { min_us, mean_us: rng.below(20_000) },
     };
-    let loss_permille = u16::try_from(dice.below(3) * dice.below(60)).expect("it is small");
-    let fsync = Delay::Uniform { min_us: 0, max_us: dice.below(10_000) };
+    let loss_permille = u16::try_from(rng.below(3) * rng.below(60)).expect("it is small");
+    let fsync = Delay::Uniform { min_us: 0, max_us: rng.below(10_000) };
     Setup { network: Network { delay, loss_permille }, fsync, seed }
 }
 
 /// This many servers, and two clients with sessions that ask every few milliseconds. No-ops, batch
 /// size and flow control are random.
-pub(crate) fn busy(servers: u8, dice: &mut RandomFaults) -> ClusterConfig {
-    let think = 5 + dice.below(40);
-    let (noop, batch) = (dice.below(4) > 0, 1 + dice.below(4));
-    let inflight = [None, None, Some(1), Some(3)][usize::try_from(dice.below(4)).expect("small")];
+pub(crate) fn busy(servers: u8, rng: &mut RandomFaults) -> ClusterConfig {
+    let think = 5 + rng.below(40);
+    let (noop, batch) = (rng.below(4) > 0, 1 + rng.below(4));
+    let inflight = [None, None, Some(1), Some(3)][usize::try_from(rng.below(4)).expect("small")];
     ClusterConfig::new(servers, 2)
         .with_raft(|raft| {
             raft.noop = noop;

@@ -7,10 +7,10 @@ use verify::RandomFaults;
 
 use crate::extensions::random_faults::{RandomFaultRuns, busy, nobody};
 
-fn reading(dice: &mut RandomFaults, how: How, flaw: Option<Flaw>) -> ClusterConfig {
-    let servers = u8::try_from(3 + dice.below(3)).expect("it is small");
+fn reading(rng: &mut RandomFaults, how: How, flaw: Option<Flaw>) -> ClusterConfig {
+    let servers = u8::try_from(3 + rng.below(3)).expect("it is small");
     let lease = how == How::Lease;
-    busy(servers, dice)
+    busy(servers, rng)
         .with_raft(|raft| {
             raft.flaw = flaw;
             raft.noop = true;
@@ -23,7 +23,7 @@ fn reading(dice: &mut RandomFaults, how: How, flaw: Option<Flaw>) -> ClusterConf
 
 #[test]
 fn reads_by_read_index_are_fresh() {
-    let config = |dice: &mut RandomFaults| reading(dice, How::ReadIndex, None);
+    let config = |rng: &mut RandomFaults| reading(rng, How::ReadIndex, None);
     let read =
         |note: &Note| matches!(note, Note::Server(ServerNote::Read { how: How::ReadIndex, .. }));
     RandomFaultRuns { config: &config, person: nobody }.is_borne(400, &[("read", read)]);
@@ -31,7 +31,7 @@ fn reads_by_read_index_are_fresh() {
 
 #[test]
 fn reads_by_lease_are_fresh_while_clocks_run_alike() {
-    let config = |dice: &mut RandomFaults| reading(dice, How::Lease, None);
+    let config = |rng: &mut RandomFaults| reading(rng, How::Lease, None);
     let leased =
         |note: &Note| matches!(note, Note::Server(ServerNote::Read { how: How::Lease, .. }));
     let asked =
@@ -44,7 +44,7 @@ fn reads_by_lease_are_fresh_while_clocks_run_alike() {
 #[test]
 fn a_new_leader_that_reads_before_it_has_committed_anything_reads_what_is_old() {
     let flaw = Some(Flaw::ReadWithoutOwnCommit);
-    let config = |dice: &mut RandomFaults| reading(dice, How::ReadIndex, flaw);
+    let config = |rng: &mut RandomFaults| reading(rng, How::ReadIndex, flaw);
     let random_faults = RandomFaultRuns { config: &config, person: nobody };
     assert!(random_faults.first_to_break(1_000, &["Fresh reads"]).is_some());
 }

@@ -7,15 +7,15 @@ use verify::RandomFaults;
 
 use crate::extensions::random_faults::{RandomFaultRuns, busy, nobody};
 
-fn compacting(dice: &mut RandomFaults, flaw: Option<Flaw>) -> ClusterConfig {
-    let servers = u8::try_from(3 + dice.below(3)).expect("it is small");
-    let count = 1 + dice.below(6);
-    busy(servers, dice).with_raft(|raft| (raft.snapshot_count, raft.flaw) = (Some(count), flaw))
+fn compacting(rng: &mut RandomFaults, flaw: Option<Flaw>) -> ClusterConfig {
+    let servers = u8::try_from(3 + rng.below(3)).expect("it is small");
+    let count = 1 + rng.below(6);
+    busy(servers, rng).with_raft(|raft| (raft.snapshot_count, raft.flaw) = (Some(count), flaw))
 }
 
 #[test]
 fn clusters_that_compact_their_logs_keep_every_promise() {
-    let random_faults = RandomFaultRuns { config: &|dice| compacting(dice, None), person: nobody };
+    let random_faults = RandomFaultRuns { config: &|rng| compacting(rng, None), person: nobody };
     random_faults.is_borne(
         300,
         &[
@@ -35,6 +35,6 @@ fn clusters_that_compact_their_logs_keep_every_promise() {
 #[test]
 fn a_snapshot_without_sessions_lets_servers_apply_different_things() {
     let flaw = Some(Flaw::SessionsNotSaved);
-    let random_faults = RandomFaultRuns { config: &|dice| compacting(dice, flaw), person: nobody };
+    let random_faults = RandomFaultRuns { config: &|rng| compacting(rng, flaw), person: nobody };
     assert!(random_faults.first_to_break(300, &["State Machine Safety"]).is_some());
 }

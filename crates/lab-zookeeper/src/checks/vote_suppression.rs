@@ -42,7 +42,7 @@ impl VoteSuppression {
     pub(super) fn attend(&mut self, world: &World<Cluster>, core: NodeSet, events: &[Event<Node>]) {
         let now = world.now();
         // Ten times the longest message delay between healthy servers.
-        let calm = ZooKeeper.election_timeout(world.config()).min;
+        let fault_free = ZooKeeper.election_timeout(world.config()).min;
         if let Some(speaker) = events.iter().find_map(|event| speaker(core, event)) {
             for (node, server) in servers(world).filter(|(node, _)| core.contains(*node)) {
                 let silence = self.0.entry(node);
@@ -54,7 +54,7 @@ impl VoteSuppression {
                     Role::Looking(election) if !election.finalizing => Some(election.wait),
                     Role::Looking(_) | Role::Following(_) | Role::Leading(_) => None,
                 };
-                silence.hear(now, wait.map(|wait| Micros(wait.0 + calm.0)));
+                silence.hear(now, wait.map(|wait| Micros(wait.0 + fault_free.0)));
             }
             return;
         }
@@ -63,7 +63,7 @@ impl VoteSuppression {
                 && timer.name() == "notify"
                 && let Some(silence) = self.0.get_mut(*node)
             {
-                silence.broken |= silence.told.0 + calm.0 < now.0;
+                silence.broken |= silence.told.0 + fault_free.0 < now.0;
             }
         }
     }

@@ -125,12 +125,12 @@ pub(super) mod tests {
     #[test]
     fn a_write_that_comes_before_one_that_was_answered_is_seen() {
         let seen = Zxid(0);
-        for (second, breach) in [(7, false), (4, true)] {
+        for (second, violation) in [(7, false), (4, true)] {
             let mut monitor = LinearizableWrites::default();
             monitor.take(ONE, &set(1), seen);
             monitor.take(ONE, &was_set(1, 5), seen);
             monitor.take(OTHER, &set(1), seen);
-            assert_eq!(monitor.take(OTHER, &was_set(1, second), seen).is_some(), breach);
+            assert_eq!(monitor.take(OTHER, &was_set(1, second), seen).is_some(), violation);
         }
         let mut together = LinearizableWrites::default();
         together.take(ONE, &set(1), seen);
@@ -145,12 +145,12 @@ pub(super) mod tests {
         let done = answered(1, Ok(Answer::Done));
         let both = answered(1, Ok(Answer::Multi(Rc::from([Ok(Answer::Done)]))));
         for (op, outcome) in [(delete(), &done), (Op::Multi(Rc::from([delete()])), &both)] {
-            for (seen, breach) in [(6, false), (4, true)] {
+            for (seen, violation) in [(6, false), (4, true)] {
                 let mut later = LinearizableWrites::default();
                 later.take(OTHER, &set(1), Zxid(0));
                 later.take(OTHER, &was_set(1, 5), Zxid(5));
                 later.take(ONE, &asked(1, op.clone()), Zxid(3));
-                assert_eq!(later.take(ONE, outcome, Zxid(seen)).is_some(), breach, "{op:?}");
+                assert_eq!(later.take(ONE, outcome, Zxid(seen)).is_some(), violation, "{op:?}");
             }
             let mut first = LinearizableWrites::default();
             first.take(ONE, &asked(1, op.clone()), Zxid(0));

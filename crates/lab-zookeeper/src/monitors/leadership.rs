@@ -125,10 +125,10 @@ mod tests {
     #[test]
     fn a_second_leader_of_an_epoch_is_seen_even_after_the_first_has_gone() {
         let mut seen = OneLeader::default();
-        for (epoch, node, breach) in
+        for (epoch, node, violation) in
             [(1, 0, None), (1, 0, None), (2, 1, None), (4, 0, None), (2, 1, None), (2, 2, Some(1))]
         {
-            assert_eq!(seen.leads(Epoch(epoch), NodeId(node)), breach.map(NodeId));
+            assert_eq!(seen.leads(Epoch(epoch), NodeId(node)), violation.map(NodeId));
         }
     }
 }

@@ -14,12 +14,12 @@ mod history;
 mod image;
 mod integrity;
 mod leadership;
+mod lost_wakeup;
 mod order;
 mod recipe;
 mod sequence;
 mod timely;
 mod trees;
-mod vain;
 mod watches;
 
 use lab::kit::{Cluster, Node};
@@ -49,7 +49,7 @@ pub fn all() -> Vec<Box<dyn Monitor<Cluster>>> {
         Box::new(image::SingleSystemImage),
         Box::new(recipe::OwnSession),
         Box::new(recipe::StopsInDoubt),
-        Box::new(vain::NoVainWait::default()),
+        Box::new(lost_wakeup::NoVainWait::default()),
         Box::new(watches::WatchBeforeData::default()),
         Box::new(clients::LinearizableWrites::default()),
         Box::new(timely::LiveQuorum::default()),
@@ -91,10 +91,13 @@ mod tests {
 
     #[test]
     fn every_promise_has_a_name_of_its_own() {
-        let promises: Vec<_> = all().iter().map(|monitor| monitor.property()).collect();
-        for (i, promise) in promises.iter().enumerate() {
-            assert!(promises[i + 1..].iter().all(|other| other.name != promise.name));
-            assert!(!promise.words.ends_with('.') && !promise.source.is_empty(), "{promise:?}");
+        let invariants: Vec<_> = all().iter().map(|monitor| monitor.property()).collect();
+        for (i, invariant) in invariants.iter().enumerate() {
+            assert!(invariants[i + 1..].iter().all(|other| other.name != invariant.name));
+            assert!(
+                !invariant.words.ends_with('.') && !invariant.source.is_empty(),
+                "{invariant:?}"
+            );
         }
     }
 }

@@ -188,7 +188,7 @@ mod tests {
 
     #[test]
     fn a_gap_or_a_step_back_is_seen() {
-        for (zxids, breach) in [
+        for (zxids, violation) in [
             (&[(1, 1), (1, 2), (3, 1)][..], false),
             (&[(1, 1), (1, 3)], true),
             (&[(2, 1), (1, 2)], true),
@@ -196,7 +196,7 @@ mod tests {
             (&[(1, 1), (2, 5)], false),
         ] {
             let mut order = PrimaryOrder::default();
-            assert_eq!(order.take(&log(zxids), 9).is_some(), breach, "{zxids:?}");
+            assert_eq!(order.take(&log(zxids), 9).is_some(), violation, "{zxids:?}");
         }
         let mut order = PrimaryOrder::default();
         assert_eq!(order.take(&log(&[(1, 1)]), 1), None);

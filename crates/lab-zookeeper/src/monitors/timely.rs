@@ -35,7 +35,7 @@ struct Word {
     /// The half tick in which the message arrived.
     at: u64,
     /// The learner counts as alive for this many half ticks after that.
-    patience: u64,
+    timeout: u64,
     /// True once the learner has the leader's history. Before that, only its first message counts,
     /// and for longer.
     in_step: bool,
@@ -43,17 +43,17 @@ struct Word {
 
 impl LiveQuorum {
     /// The first message of a learner arrives at its leader.
-    fn connects(&mut self, learner: Learner, at: u64, patience: u64) {
-        let word = Word { at, patience, in_step: false };
+    fn connects(&mut self, learner: Learner, at: u64, timeout: u64) {
+        let word = Word { at, timeout, in_step: false };
         Rc::make_mut(&mut self.heard).insert(learner, word);
     }
 
     /// A later message of a learner arrives.
-    fn hears(&mut self, learner: Learner, at: u64, patience: u64) {
+    fn hears(&mut self, learner: Learner, at: u64, timeout: u64) {
         if let Some(word) = Rc::make_mut(&mut self.heard).get_mut(&learner)
             && word.in_step
         {
-            (word.at, word.patience) = (at, patience);
+            (word.at, word.timeout) = (at, timeout);
         }
     }
 
@@ -68,7 +68,7 @@ impl LiveQuorum {
 
     /// True if the learner counts as alive for its leader in this half tick.
     fn lives(&self, learner: Learner, now: u64) -> bool {
-        self.heard.get(&learner).is_some_and(|word| now <= word.at + word.patience)
+        self.heard.get(&learner).is_some_and(|word| now <= word.at + word.timeout)
     }
 
     /// Forgets everything that a server heard as leader.

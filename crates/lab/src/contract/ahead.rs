@@ -2,7 +2,7 @@
 
 /// The position of the next beat of the script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NextBeat {
+pub enum NextPausePoint {
     /// The run pauses at this time, in microseconds: at the beat, or at a violation before it.
     At(u64),
     /// It is further away than the search went.

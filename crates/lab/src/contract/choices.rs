@@ -24,7 +24,7 @@ pub struct Inspection {
     /// The facts about it. For a server, data on disk and data only in memory are separate groups.
     pub groups: Vec<FactGroup>,
     /// The actions on it.
-    pub offers: Vec<Offer>,
+    pub offers: Vec<MenuAction>,
     /// For a client: how a person gives it commands.
     pub asks: Option<Asks>,
 }
@@ -60,7 +60,7 @@ pub struct Fact {
 
 /// An action that is offered, or the reason why it is not possible.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Offer {
+pub struct MenuAction {
     /// The kind of button: `crash`, `cut`, `slow`, `pause`, `power`, `timeout`, `drop`, …
     pub verb: String,
     /// The text on the button: `Crash s1`, `Restart s1`.
@@ -79,11 +79,11 @@ pub struct Offer {
 
 /// Offers that belong together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct OfferGroup {
+pub struct MenuGroup {
     /// `Machine`, `Network`, `Clock`.
     pub title: String,
     /// In the order of the console.
-    pub offers: Vec<Offer>,
+    pub offers: Vec<MenuAction>,
 }
 
 /// One setting of a run.

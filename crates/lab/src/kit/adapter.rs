@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use protocol::{Clock, Effects, Input, NodeId, Now, Process, Span, WriteId};
 
-use super::{Config, Disk, Message, Node, Roster, Settings, Timer, Value, Which};
+use super::{Config, Disk, Message, Node, Roster, Settings, SystemRef, Timer, Value};
 
 /// The typed part of a system: how its nodes are built.
 pub trait Protocol: 'static {
@@ -131,7 +131,7 @@ fn typed<T: Protocol>(input: Input<Node>) -> Input<T::Node> {
 /// Passes on the effects of a node.
 struct Out<'a, T> {
     effects: &'a mut dyn Effects<Node>,
-    of: Which,
+    of: SystemRef,
     system: PhantomData<T>,
 }
 

@@ -13,16 +13,16 @@ use verify::{ActionError, ChangeSet, Monitor, Subject};
 
 use super::value::Encoded;
 use super::{
-    CommandLine, Condition, Deed, Disk, Memo, Message, Node, Note, Roster, Rounds, Settings, Timer,
-    Which, listed, script,
+    CommandLine, Condition, Disk, Memo, Message, Node, Note, Roster, RoundEvent, Rounds, Settings,
+    SystemRef, Timer, listed, script,
 };
 use crate::contract::{
-    Fact, FactGroup, MarkKind, Narration, OfferGroup, SettingForm, TreeLook, TreeView,
+    Fact, FactGroup, MarkKind, MenuGroup, Narration, SettingForm, TreeLook, TreeView,
 };
 use crate::metrics::RequestEvent;
 use crate::status::{Epoch, Status};
 use crate::system_entry::Flaw;
-use crate::system_view::{MessageView, NodeView, Said, SystemView, Texts};
+use crate::system_view::{MessageView, NodeView, NoteText, SystemView, Texts};
 use crate::tree;
 
 /// A cluster of any described system.
@@ -37,7 +37,7 @@ pub struct Config {
     /// The nodes and their names.
     pub roster: Roster,
     nodes: Rc<dyn Any>,
-    pub(super) which: Which,
+    pub(super) which: SystemRef,
 }
 
 /// The past, as far as the pictures need it.
@@ -51,7 +51,7 @@ pub struct Seen {
 
 impl Config {
     /// A run with the usual settings, but with these nodes.
-    pub fn of(which: Which, roster: Roster, nodes: impl Any) -> Self {
+    pub fn of(which: SystemRef, roster: Roster, nodes: impl Any) -> Self {
         let settings = Settings::read(which.spec().settings, &[]);
         let settings = settings.expect("the usual settings are good");
         Self { settings, roster, nodes: Rc::new(nodes), which }
@@ -109,11 +109,11 @@ impl System for Cluster {
 }
 
 impl Subject for Cluster {
-    type Which = Which;
+    type SystemRef = SystemRef;
     type Condition = Condition;
     type ObservedState = Seen;
 
-    fn read(which: Which, run: &SavedRun) -> Result<Config, String> {
+    fn read(which: SystemRef, run: &SavedRun) -> Result<Config, String> {
         let mut settings = Settings::read(which.spec().settings, &run.config)?;
         let (roster, nodes) = which.build_nodes(&mut settings)?;
         Ok(Config { settings, roster, nodes, which })
@@ -148,8 +148,8 @@ impl Subject for Cluster {
         world.config().which.watch(&mut seen.own, world, events);
         for event in events {
             let Event::Note { node, note } = event else { continue };
-            if let Some(deed) = note.of.deed(note) {
-                seen.rounds.keep(Deed { node: *node, ..deed });
+            if let Some(round_event) = note.of.round_event(note) {
+                seen.rounds.keep(RoundEvent { node: *node, ..round_event });
             }
         }
         if events.is_empty() { ChangeSet::NONE } else { ChangeSet::ALL }
@@ -234,7 +234,7 @@ impl SystemView for Cluster {
         nodes.filter_map(|node| log.committed(node)).max()
     }
 
-    fn patience(config: &Config) -> Option<Micros> {
+    fn election_timeout(config: &Config) -> Option<Micros> {
         config.which.peer_timeout(config)
     }
 
@@ -254,7 +254,7 @@ impl SystemView for Cluster {
         config.which.leader(config).is_some_and(|part| part.elects_leader(note))
     }
 
-    fn say(world: &World<Self>, node: NodeId, note: &Note) -> Said {
+    fn say(world: &World<Self>, node: NodeId, note: &Note) -> NoteText {
         let config = world.config();
         let mut data = note.of.note(config, note);
         note.of.add_context(world, node, note, &mut data.more);
@@ -291,7 +291,7 @@ impl SystemView for Cluster {
         listed(&data, &|node| world.name(node))
     }
 
-    fn offers(world: &World<Self>, node: NodeId) -> Vec<OfferGroup> {
+    fn offers(world: &World<Self>, node: NodeId) -> Vec<MenuGroup> {
         world.config().which.offers(world, node)
     }
 }
@@ -299,7 +299,7 @@ impl SystemView for Cluster {
 impl Judged for Cluster {
     const MODEL: Model = Model::Kv;
 
-    fn promises_linearizability(_: &Config) -> bool {
+    fn guarantees_linearizability(_: &Config) -> bool {
         false
     }
 

@@ -17,7 +17,7 @@ use crate::status::Status;
 use crate::system_view::Texts;
 
 /// One of the described systems.
-pub type Which = &'static dyn Description;
+pub type SystemRef = &'static dyn Description;
 
 /// The constants of a system.
 #[derive(Clone, Copy, Debug)]

@@ -3,11 +3,11 @@
 use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::saved::{SavedRun, Setting};
 use sim::{Choice, Event, World};
-use verify::Dice;
+use verify::Rng;
 use verify::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, Fuzzed, StallCause};
 
 use super::settings::setting;
-use super::{Cluster, Config, Memo, Node, Note, Which, roles};
+use super::{Cluster, Config, Memo, Node, Note, SystemRef, roles};
 use crate::contract::MarkKind;
 
 /// The constants of a system's fuzz runs.
@@ -58,35 +58,35 @@ pub trait Fuzzing {
     }
 
     /// Draws the settings of a run.
-    fn draw(&self, dice: &mut Dice, _: FaultProfile) -> Vec<Setting> {
+    fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         let draw = |(key, values): &(&str, &[&str])| {
-            setting((key, dice.pick(values).expect("it has a value")))
+            setting((key, rng.pick(values).expect("it has a value")))
         };
         self.fuzz_spec().settings.iter().map(draw).collect()
     }
     /// See [`Fuzzed::draw_more`].
-    fn draw_more(&self, _: &mut Dice, _: &mut SavedRun) {}
+    fn draw_more(&self, _: &mut Rng, _: &mut SavedRun) {}
 
     /// The command that makes this server try to lead.
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String;
     /// See [`Fuzzed::order`].
-    fn order(&self, _: &World<Cluster>, _: &mut Dice, _: Option<NodeId>) -> Option<String> {
+    fn order(&self, _: &World<Cluster>, _: &mut Rng, _: Option<NodeId>) -> Option<String> {
         None
     }
     /// The command for a client request, to this server if one is named.
     fn fuzz_request(
         &self,
         world: &World<Cluster>,
-        dice: &mut Dice,
+        rng: &mut Rng,
         server: Option<NodeId>,
     ) -> Option<String> {
         let clients: Vec<NodeId> = world.config().roster.clients().collect();
-        let client = world.name(dice.pick(&clients)?);
+        let client = world.name(rng.pick(&clients)?);
         let to = server.map_or(String::new(), |server| format!(" to {}", world.name(server)));
-        Some(format!("{client} {}{to}", dice.pick(self.fuzz_spec().requests)?))
+        Some(format!("{client} {}{to}", rng.pick(self.fuzz_spec().requests)?))
     }
     /// The fault with this index in [`FuzzSpec::faults`]: see [`Fuzzed::own_fault`].
-    fn fault(&self, _: &World<Cluster>, _: &mut Dice, _index: usize) -> Option<FaultWithRepair> {
+    fn fault(&self, _: &World<Cluster>, _: &mut Rng, _index: usize) -> Option<FaultWithRepair> {
         None
     }
     /// Whether this note is about something decisive, such as an election.
@@ -120,7 +120,7 @@ pub trait Fuzzing {
     }
 }
 
-fn part(which: Which) -> &'static dyn Fuzzing {
+fn part(which: SystemRef) -> &'static dyn Fuzzing {
     which.fuzzing().expect("only a system with this part lists a fuzzer in its entry")
 }
 
@@ -135,11 +135,11 @@ impl Fuzzed for Cluster {
         part(config.which).fuzz_spec().faults_max
     }
 
-    fn varies(which: Which, _: &str) -> bool {
+    fn varies(which: SystemRef, _: &str) -> bool {
         part(which).fuzz_spec().varies
     }
 
-    fn lab(which: Which) -> &'static str {
+    fn lab(which: SystemRef) -> &'static str {
         which.spec().name
     }
 
@@ -151,12 +151,12 @@ impl Fuzzed for Cluster {
         part(config.which).fuzz_spec().stalls
     }
 
-    fn draw(which: Which, dice: &mut Dice, profile: FaultProfile) -> Vec<Setting> {
-        part(which).draw(dice, profile)
+    fn draw(which: SystemRef, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting> {
+        part(which).draw(rng, profile)
     }
 
-    fn draw_more(which: Which, dice: &mut Dice, run: &mut SavedRun) {
-        part(which).draw_more(dice, run);
+    fn draw_more(which: SystemRef, rng: &mut Rng, run: &mut SavedRun) {
+        part(which).draw_more(rng, run);
     }
 
     fn kinds(config: &Config) -> &'static [&'static str] {
@@ -171,7 +171,7 @@ impl Fuzzed for Cluster {
         part(config.which).election_timeout(config)
     }
 
-    fn patience(config: &Config) -> Micros {
+    fn progress_bound(config: &Config) -> Micros {
         part(config.which).recovery_limit(config)
     }
 
@@ -187,24 +187,24 @@ impl Fuzzed for Cluster {
         Box::new(has_quorum)
     }
 
-    fn order(world: &World<Self>, dice: &mut Dice, server: Option<NodeId>) -> Option<String> {
-        part(world.config().which).order(world, dice, server)
+    fn order(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
+        part(world.config().which).order(world, rng, server)
     }
 
     fn own_faults(config: &Config) -> &'static [&'static str] {
         part(config.which).fuzz_spec().faults
     }
 
-    fn own_fault(world: &World<Self>, dice: &mut Dice, index: usize) -> Option<FaultWithRepair> {
-        part(world.config().which).fault(world, dice, index)
+    fn own_fault(world: &World<Self>, rng: &mut Rng, index: usize) -> Option<FaultWithRepair> {
+        part(world.config().which).fault(world, rng, index)
     }
 
     fn campaign(world: &World<Self>, server: NodeId) -> String {
         part(world.config().which).campaign(world, server)
     }
 
-    fn request(world: &World<Self>, dice: &mut Dice, server: Option<NodeId>) -> Option<String> {
-        part(world.config().which).fuzz_request(world, dice, server)
+    fn request(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
+        part(world.config().which).fuzz_request(world, rng, server)
     }
 
     fn is_decisive(event: &Event<Node>) -> bool {

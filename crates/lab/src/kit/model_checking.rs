@@ -5,7 +5,7 @@ use sim::{Choice, World};
 use verify::search::{Bounds, Disks, Searched, Timeouts};
 
 use super::settings::setting;
-use super::{Cluster, Config, Node, Timer, Which, script};
+use super::{Cluster, Config, Node, SystemRef, Timer, script};
 
 /// The part of a system that can be model checked.
 pub trait ModelChecking {
@@ -70,7 +70,7 @@ impl Searched for Cluster {
         config.which.model_checking()?.needs_clock(config)
     }
 
-    fn usual(which: Which, flaw: Option<&str>) -> (Vec<Setting>, Bounds) {
+    fn usual(which: SystemRef, flaw: Option<&str>) -> (Vec<Setting>, Bounds) {
         let searches = which.model_checking().map(ModelChecking::searches).unwrap_or_default();
         let known = searches.iter().find(|search| Some(search.flaw) == flaw);
         let search = known.or(searches.first()).unwrap_or(&Search::PLAIN);

@@ -8,13 +8,13 @@ use std::hint::black_box;
 use sim::saved::SavedRun;
 use verify::{fuzz, search};
 
-use super::{Cluster, Which};
+use super::{Cluster, SystemRef};
 use crate::{RunController, Simulation};
 
 /// Refers to each entry point of the engine. It only has to be compiled; nothing calls it.
 #[doc(hidden)]
 #[inline(never)]
-pub fn precompile(which: Which, run: &SavedRun) -> Option<Box<dyn Simulation>> {
+pub fn precompile(which: SystemRef, run: &SavedRun) -> Option<Box<dyn Simulation>> {
     black_box([
         fuzz::run::<Cluster> as *const (),
         fuzz::shrink::<Cluster> as *const (),

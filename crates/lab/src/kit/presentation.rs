@@ -5,9 +5,9 @@ use scene::{Panel, Window};
 use sim::{Event, World};
 
 use super::{
-    Cluster, Config, Data, Deed, Fields, Memo, Message, Node, Note, NoteData, Seen, script,
+    Cluster, Config, Data, Fields, Memo, Message, Node, Note, NoteData, RoundEvent, Seen, script,
 };
-use crate::contract::{FactGroup, MarkKind, Narration, OfferGroup};
+use crate::contract::{FactGroup, MarkKind, MenuGroup, Narration};
 use crate::status::{Epoch, Role};
 use crate::system_view::{MessageView, NodeView};
 
@@ -30,7 +30,7 @@ pub trait Presentation {
     /// [`MarkKind::Role`], so that the timeline and the metrics read the status again.
     fn mark(&self, note: &Note) -> Option<MarkKind>;
     /// The event of a round in a note, if the panels show it.
-    fn deed(&self, _: &Note) -> Option<Deed> {
+    fn round_event(&self, _: &Note) -> Option<RoundEvent> {
         None
     }
 
@@ -61,8 +61,8 @@ pub trait Presentation {
         roster.servers().find(stands_out).unwrap_or(NodeId(0))
     }
     /// Actions on a node that only this system has: by default the buttons of its command line.
-    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<OfferGroup> {
+    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         let title = world.config().which.spec().title.to_owned();
-        vec![OfferGroup { title, offers: script::offers(world, node) }]
+        vec![MenuGroup { title, offers: script::offers(world, node) }]
     }
 }

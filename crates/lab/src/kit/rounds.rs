@@ -10,15 +10,15 @@ use super::Roster;
 
 /// What the nodes did in the last rounds, in the order in which it happened.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Rounds(Vec<Deed>);
+pub struct Rounds(Vec<RoundEvent>);
 
 /// What a node did in a round.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Deed {
+pub struct RoundEvent {
     /// The round, which also gives its colour.
     pub round: u64,
     /// Its meaning.
-    pub kind: DeedKind,
+    pub kind: RoundEventKind,
     /// It in a few words: `promised`.
     pub text: String,
     pub(super) replaces: bool,
@@ -27,7 +27,7 @@ pub struct Deed {
 
 /// The meaning of a deed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DeedKind {
+pub enum RoundEventKind {
     /// The node began the round. The text is the name of the round.
     Begins,
     /// It proposed this.
@@ -40,9 +40,9 @@ pub enum DeedKind {
     Refuses,
 }
 
-impl Deed {
+impl RoundEvent {
     /// A deed in this round.
-    pub const fn new(round: u64, kind: DeedKind, text: String) -> Self {
+    pub const fn new(round: u64, kind: RoundEventKind, text: String) -> Self {
         Self { round, kind, text, replaces: false, node: NodeId(0) }
     }
 
@@ -58,29 +58,29 @@ impl Rounds {
     const MAX: usize = 4;
 
     /// Keeps a deed, and drops the lowest round if there are too many.
-    pub(super) fn keep(&mut self, deed: Deed) {
-        if self.0.contains(&deed) {
+    pub(super) fn keep(&mut self, round_event: RoundEvent) {
+        if self.0.contains(&round_event) {
             return;
         }
-        if deed.replaces {
-            let place = |it: &Deed| (it.round, it.kind, it.node);
-            self.0.retain(|it| place(it) != place(&deed));
+        if round_event.replaces {
+            let place = |it: &RoundEvent| (it.round, it.kind, it.node);
+            self.0.retain(|it| place(it) != place(&round_event));
         }
-        self.0.push(deed);
+        self.0.push(round_event);
         let rounds = self.numbers();
         if Self::MAX < rounds.len() {
             let lowest = rounds.first().copied();
-            self.0.retain(|deed| Some(deed.round) != lowest);
+            self.0.retain(|round_event| Some(round_event.round) != lowest);
         }
     }
 
     /// The rounds that the table has, in the order of its rows.
     pub fn numbers(&self) -> BTreeSet<u64> {
-        self.0.iter().map(|deed| deed.round).collect()
+        self.0.iter().map(|round_event| round_event.round).collect()
     }
 
-    fn of(&self, round: u64) -> impl Iterator<Item = &Deed> {
-        self.0.iter().filter(move |deed| deed.round == round)
+    fn of(&self, round: u64) -> impl Iterator<Item = &RoundEvent> {
+        self.0.iter().filter(move |round_event| round_event.round == round)
     }
 
     /// The table: a row a round, a column for each of these nodes.
@@ -102,11 +102,14 @@ impl Rounds {
     fn is_duel(&self, nodes: NodeSet) -> bool {
         let last: Vec<u64> = self.numbers().into_iter().rev().take(3).collect();
         let beginner = |round: u64| {
-            self.of(round).find(|deed| deed.kind == DeedKind::Begins).map(|deed| deed.node)
+            self.of(round)
+                .find(|round_event| round_event.kind == RoundEventKind::Begins)
+                .map(|round_event| round_event.node)
         };
         let accepted = |round: u64| {
-            let who = self.of(round).filter(|deed| deed.kind == DeedKind::Accepts);
-            who.map(|deed| deed.node).collect::<NodeSet>().count()
+            let who =
+                self.of(round).filter(|round_event| round_event.kind == RoundEventKind::Accepts);
+            who.map(|round_event| round_event.node).collect::<NodeSet>().count()
         };
         last.len() == 3
             && last.iter().all(|round| accepted(*round) < majority(nodes.count()))
@@ -114,21 +117,30 @@ impl Rounds {
     }
 
     fn row(&self, round: u64, roster: &Roster, nodes: NodeSet) -> GridRow {
-        let is = |kinds: &'static [DeedKind]| move |deed: &&Deed| kinds.contains(&deed.kind);
-        let text = |deeds: Vec<&Deed>| {
-            deeds.iter().map(|deed| deed.text.as_str()).collect::<Vec<_>>().join("; ")
+        let is = |kinds: &'static [RoundEventKind]| {
+            move |round_event: &&RoundEvent| kinds.contains(&round_event.kind)
         };
-        let begins: Vec<&Deed> = self.of(round).filter(is(&[DeedKind::Begins])).collect();
-        let number = begins.first().map_or("", |deed| &deed.text);
-        let who = roster.names(begins.iter().map(|deed| deed.node));
-        let proposed = text(self.of(round).filter(is(&[DeedKind::Proposes])).collect());
+        let text = |round_events: Vec<&RoundEvent>| {
+            round_events
+                .iter()
+                .map(|round_event| round_event.text.as_str())
+                .collect::<Vec<_>>()
+                .join("; ")
+        };
+        let begins: Vec<&RoundEvent> =
+            self.of(round).filter(is(&[RoundEventKind::Begins])).collect();
+        let number = begins.first().map_or("", |round_event| &round_event.text);
+        let who = roster.names(begins.iter().map(|round_event| round_event.node));
+        let proposed = text(self.of(round).filter(is(&[RoundEventKind::Proposes])).collect());
         let cell = |node| {
-            let answers = [DeedKind::Prepares, DeedKind::Accepts, DeedKind::Refuses];
-            let own = self.of(round).filter(|deed| deed.node == node);
-            let own: Vec<&Deed> = own.filter(|deed| answers.contains(&deed.kind)).collect();
-            let did = |kind| own.iter().any(|deed| deed.kind == kind);
-            let tone = if did(DeedKind::Refuses) { Tone::Bad } else { Tone::Term(round) };
-            GridCell { is_solid: did(DeedKind::Accepts), tone, text: text(own) }
+            let answers =
+                [RoundEventKind::Prepares, RoundEventKind::Accepts, RoundEventKind::Refuses];
+            let own = self.of(round).filter(|round_event| round_event.node == node);
+            let own: Vec<&RoundEvent> =
+                own.filter(|round_event| answers.contains(&round_event.kind)).collect();
+            let did = |kind| own.iter().any(|round_event| round_event.kind == kind);
+            let tone = if did(RoundEventKind::Refuses) { Tone::Bad } else { Tone::Term(round) };
+            GridCell { is_solid: did(RoundEventKind::Accepts), tone, text: text(own) }
         };
         let first = GridCell { text: proposed, tone: Tone::Term(round), is_solid: false };
         GridRow {
@@ -147,10 +159,12 @@ impl Rounds {
         need: u64,
     ) -> QuorumPanel {
         let round = self.numbers().last().copied().unwrap_or_default();
-        let part = |(name, agrees): (&str, DeedKind)| {
-            let did =
-                |node, kind| self.of(round).any(|deed| (deed.node, deed.kind) == (node, kind));
-            let mark = |node| match (did(node, agrees), did(node, DeedKind::Refuses)) {
+        let part = |(name, agrees): (&str, RoundEventKind)| {
+            let did = |node, kind| {
+                self.of(round)
+                    .any(|round_event| (round_event.node, round_event.kind) == (node, kind))
+            };
+            let mark = |node| match (did(node, agrees), did(node, RoundEventKind::Refuses)) {
                 (true, _) => VoteMark::Has,
                 (false, true) => VoteMark::Refused,
                 (false, false) => VoteMark::Asked,
@@ -160,7 +174,7 @@ impl Rounds {
             QuorumPart { name: name.to_owned(), need, have, members }
         };
         let (title, about) = ("Who decides".to_owned(), about.to_owned());
-        let phases = phases.into_iter().zip([DeedKind::Prepares, DeedKind::Accepts]);
+        let phases = phases.into_iter().zip([RoundEventKind::Prepares, RoundEventKind::Accepts]);
         QuorumPanel { title, about, parts: phases.map(part).collect(), others: Vec::new() }
     }
 }
@@ -175,16 +189,19 @@ mod tests {
     fn a_table_has_the_highest_rounds_and_what_each_node_did() {
         let mut rounds = Rounds::default();
         let mut keep = |round, node, kind, text: &str| {
-            rounds.keep(Deed { node: NodeId(node), ..Deed::new(round, kind, text.to_owned()) });
+            rounds.keep(RoundEvent {
+                node: NodeId(node),
+                ..RoundEvent::new(round, kind, text.to_owned())
+            });
         };
         for round in [3, 1, 2, 7, 5, 1, 6] {
-            keep(round, 0, DeedKind::Begins, "a round");
+            keep(round, 0, RoundEventKind::Begins, "a round");
         }
         for (node, kind, text) in [
-            (0, DeedKind::Proposes, "x"),
-            (1, DeedKind::Prepares, "promised"),
-            (1, DeedKind::Accepts, "accepted"),
-            (1, DeedKind::Accepts, "accepted"),
+            (0, RoundEventKind::Proposes, "x"),
+            (1, RoundEventKind::Prepares, "promised"),
+            (1, RoundEventKind::Accepts, "accepted"),
+            (1, RoundEventKind::Accepts, "accepted"),
         ] {
             keep(7, node, kind, text);
         }
@@ -205,22 +222,27 @@ mod tests {
     }
 
     #[test]
-    fn a_duel_is_named_until_enough_nodes_accept_and_the_last_deed_replaces_those_before() {
+    fn a_duel_is_named_until_enough_nodes_accept_and_the_last_round_event_replaces_those_before() {
         let mut rounds = Rounds::default();
-        let mut keep = |node, deed: Deed| rounds.keep(Deed { node: NodeId(node), ..deed });
+        let mut keep = |node, round_event: RoundEvent| {
+            rounds.keep(RoundEvent { node: NodeId(node), ..round_event })
+        };
         for (round, node) in [(1, 0), (2, 1), (3, 0)] {
-            keep(node, Deed::new(round, DeedKind::Begins, round.to_string()));
+            keep(node, RoundEvent::new(round, RoundEventKind::Begins, round.to_string()));
         }
         for slot in ["slot 1", "slot 2"] {
-            keep(0, Deed::new(3, DeedKind::Accepts, slot.to_owned()).last_of_its_kind());
+            keep(
+                0,
+                RoundEvent::new(3, RoundEventKind::Accepts, slot.to_owned()).last_of_its_kind(),
+            );
         }
         let roster = Roster::new(vec![NodeGroup::servers(3)]);
         let nodes: NodeSet = [0, 1, 2].map(NodeId).into_iter().collect();
         let table = rounds.table("Rounds", &roster, nodes);
         assert_eq!(table.title, "Rounds: a duel");
         assert_eq!(table.rows[2].cells[1].text, "slot 2");
-        let accepts = Deed::new(3, DeedKind::Accepts, "slot 2".to_owned());
-        rounds.keep(Deed { node: NodeId(1), ..accepts });
+        let accepts = RoundEvent::new(3, RoundEventKind::Accepts, "slot 2".to_owned());
+        rounds.keep(RoundEvent { node: NodeId(1), ..accepts });
         assert_eq!(rounds.table("Rounds", &roster, nodes).title, "Rounds");
     }
 }

@@ -8,7 +8,7 @@ use sim::{Bridge, Choice, Event, Fault, World, fault_words};
 use verify::ActionError;
 
 use super::{Cluster, CommandLine, Config, Node, Roster, Timer, roles};
-use crate::contract::Offer;
+use crate::contract::MenuAction;
 use crate::system_view::SystemView;
 
 /// Tells whether a condition holds after a step with these events.
@@ -201,7 +201,7 @@ pub fn offer(
     words: String,
     label: String,
     help: &str,
-) -> Offer {
+) -> MenuAction {
     let refused = match choice(world, &words) {
         Ok(choice) => world.check(&choice).err().map(|refused| refused.to_string()),
         Err(ActionError::Waits(why) | ActionError::Absent(why) | ActionError::Never(why)) => {
@@ -209,11 +209,11 @@ pub fn offer(
         }
     };
     let (verb, help) = (verb.to_owned(), help.to_owned());
-    Offer { verb, label, words, help, disabled: refused, active: false, steps: Vec::new() }
+    MenuAction { verb, label, words, help, disabled: refused, active: false, steps: Vec::new() }
 }
 
 /// The orders that this node takes, as buttons.
-pub(super) fn offers(world: &World<Cluster>, node: NodeId) -> Vec<Offer> {
+pub(super) fn offers(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
     let (name, config) = (world.name(node), world.config());
     let Some(part) = config.which.command_line() else { return Vec::new() };
     let takes = |order: &str| part.parse(config, node, order).is_ok();

@@ -9,7 +9,7 @@ use serde::Serialize;
 use sim::World;
 use verify::Named;
 
-use super::{Cluster, Data, Datum, Message, Note, Seen, Which};
+use super::{Cluster, Data, Datum, Message, Note, Seen, SystemRef};
 use crate::contract::FactGroup;
 use crate::trace::{Json, Traced, json};
 
@@ -27,7 +27,7 @@ pub struct AsFacts<T>(PhantomData<T>);
 
 impl<T: Named<Subject = Cluster>> Named for AsFacts<T> {
     type Subject = Cluster;
-    const WHICH: Which = T::WHICH;
+    const WHICH: SystemRef = T::WHICH;
 }
 
 impl<T: Named<Subject = Cluster>> Traced for AsFacts<T> {

@@ -10,13 +10,13 @@ use std::rc::Rc;
 use protocol::{Canonical, Digest, Effects, Input, NodeId, Now, Process};
 use sim::Event;
 
-use super::{Protocol, Which};
+use super::{Protocol, SystemRef};
 
 /// A value of a system, shared by its copies.
 pub struct Value<V: ?Sized> {
     value: Rc<V>,
     /// Its system.
-    pub(super) of: Which,
+    pub(super) of: SystemRef,
 }
 
 /// A server or a client.
@@ -133,13 +133,13 @@ impl<V: Eq + Hash + Canonical + 'static> Encoded for V {
 }
 
 impl Value<dyn Plain> {
-    pub(super) fn plain(of: Which, value: impl Plain + 'static) -> Self {
+    pub(super) fn plain(of: SystemRef, value: impl Plain + 'static) -> Self {
         Self { value: Rc::new(value), of }
     }
 }
 
 impl Value<dyn Hashed> {
-    pub(super) fn hashed(of: Which, value: impl Hashed + 'static) -> Self {
+    pub(super) fn hashed(of: SystemRef, value: impl Hashed + 'static) -> Self {
         Self { value: Rc::new(value), of }
     }
 
@@ -154,7 +154,7 @@ impl Value<dyn Hashed> {
 }
 
 impl Value<dyn Encoded> {
-    pub(super) fn encoded(of: Which, value: impl Encoded + 'static) -> Self {
+    pub(super) fn encoded(of: SystemRef, value: impl Encoded + 'static) -> Self {
         Self { value: Rc::new(value), of }
     }
 }
@@ -203,7 +203,10 @@ impl Disk {
     }
 
     /// The content, to change it.
-    pub(super) fn change<T: Hashed + Clone + Default + 'static>(&mut self, of: Which) -> &mut T {
+    pub(super) fn change<T: Hashed + Clone + Default + 'static>(
+        &mut self,
+        of: SystemRef,
+    ) -> &mut T {
         self.0.get_or_insert_with(|| Value::hashed(of, T::default())).change()
     }
 }

@@ -75,7 +75,7 @@ pub(crate) struct Operated {
     pub(crate) prefix: &'static str,
     pub(crate) has_leader: bool,
     /// How long a server waits for its leader at least, before it wants another one.
-    pub(crate) patience: Option<Micros>,
+    pub(crate) election_timeout: Option<Micros>,
     pub(crate) counters: &'static [Counter],
 }
 
@@ -151,7 +151,8 @@ impl Recorder {
             values: self.lately.iter().map(|values| values[place]).collect(),
             limit,
         };
-        let half_patience = of.patience.map(|patience| patience.0 / 2);
+        let half_election_timeout =
+            of.election_timeout.map(|election_timeout| election_timeout.0 / 2);
         let mut signals = Vec::new();
         if of.has_leader {
             let (leads, changes) = ("server_has_leader", "server_leader_changes_seen_total");
@@ -173,7 +174,7 @@ impl Recorder {
             signal(pending, "Pending requests", Unit::Number, None, &|it| it.pending().into()),
             signal(failed, "Failed requests", Unit::Total, None, &|it| it.failed().into()),
             time(0, Some(FSYNC_US_MAX)),
-            time(1, half_patience),
+            time(1, half_election_timeout),
             time(2, None),
             signal("network_messages_sent_total", "Messages sent", Unit::Total, None, &|it| {
                 it.messages()[0].into()

@@ -6,12 +6,12 @@ use sim::{Bridge, Fault, KindLoss, Place};
 
 use super::fault_context::FaultContext;
 use super::sentences::{ahead, fast, takes};
-use crate::contract::{Offer, OfferGroup, Selection};
+use crate::contract::{MenuAction, MenuGroup, Selection};
 
 const SECOND: i64 = 1_000_000;
 
-fn group(title: &str, offers: Vec<Offer>) -> OfferGroup {
-    OfferGroup { title: title.to_owned(), offers }
+fn group(title: &str, offers: Vec<MenuAction>) -> MenuGroup {
+    MenuGroup { title: title.to_owned(), offers }
 }
 
 /// Writes thousandths as a percentage.
@@ -20,7 +20,7 @@ fn percent(permille: u16) -> String {
 }
 
 impl dyn FaultContext {
-    pub(super) fn all_groups(&self, what: Option<&Selection>) -> Vec<OfferGroup> {
+    pub(super) fn all_groups(&self, what: Option<&Selection>) -> Vec<MenuGroup> {
         let groups = match what {
             None => self.cluster_groups(),
             Some(Selection::Actor(id)) => self.node_groups(NodeId(*id)),
@@ -34,7 +34,7 @@ impl dyn FaultContext {
         self.roster().servers().collect()
     }
 
-    fn node_groups(&self, node: NodeId) -> Vec<OfferGroup> {
+    fn node_groups(&self, node: NodeId) -> Vec<MenuGroup> {
         if self.machine(node).is_none() {
             return Vec::new();
         }
@@ -51,7 +51,7 @@ impl dyn FaultContext {
         groups
     }
 
-    fn cluster_groups(&self) -> Vec<OfferGroup> {
+    fn cluster_groups(&self) -> Vec<MenuGroup> {
         vec![
             group("Split", self.split_offers()),
             group("Messages", self.message_offers()),
@@ -59,7 +59,7 @@ impl dyn FaultContext {
         ]
     }
 
-    fn node_network_offers(&self, node: NodeId, [cut, slow]: [Offer; 2]) -> Vec<Offer> {
+    fn node_network_offers(&self, node: NodeId, [cut, slow]: [MenuAction; 2]) -> Vec<MenuAction> {
         let mut offers = vec![cut, slow];
         offers.push(self.flap_offer(Place::Node(node)));
         offers.push(self.clog_offer(Place::Node(node)));
@@ -69,7 +69,7 @@ impl dyn FaultContext {
         offers
     }
 
-    fn disk_offers(&self, node: NodeId) -> Vec<Offer> {
+    fn disk_offers(&self, node: NodeId) -> Vec<MenuAction> {
         if !self.roster().has_disk(node) {
             return Vec::new();
         }
@@ -85,7 +85,7 @@ impl dyn FaultContext {
         offers
     }
 
-    fn clock_offers(&self, node: NodeId) -> Vec<Offer> {
+    fn clock_offers(&self, node: NodeId) -> Vec<MenuAction> {
         let name = self.name(node);
         let clocks = self.machine(node).map(|machine| machine.clocks).unwrap_or_default();
         let skew = if clocks.skew_us == 0 {
@@ -115,7 +115,7 @@ impl dyn FaultContext {
         vec![skew, jump, drift, self.cpu_offer(node)]
     }
 
-    fn cpu_offer(&self, node: NodeId) -> Offer {
+    fn cpu_offer(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
         if self.active_faults().cpus.contains(node) {
             let help = "It handles each input at once";
@@ -132,7 +132,7 @@ impl dyn FaultContext {
         self.in_steps(offer, [10, 100, 1_000].map(|factor| (takes(factor), cpu(factor))))
     }
 
-    fn bridge_offer(&self, over: NodeId) -> Offer {
+    fn bridge_offer(&self, over: NodeId) -> MenuAction {
         if self.active_faults().bridge.is_some() {
             let help = "Both sides hear each other again";
             return self.heals("bridge", "End the bridge".to_owned(), Fault::EndBridge, help);
@@ -142,7 +142,7 @@ impl dyn FaultContext {
         self.offer("bridge", format!("Bridge over {}", self.name(over)), bridge, help)
     }
 
-    fn ring_offer(&self) -> Offer {
+    fn ring_offer(&self) -> MenuAction {
         if !self.active_faults().ring.is_empty() {
             let help = "All hear all again";
             return self.heals("ring", "End the ring".to_owned(), Fault::EndRing, help);
@@ -152,7 +152,7 @@ impl dyn FaultContext {
     }
 
     /// One offer for each kind of message.
-    fn kind_offers(&self, from: Option<NodeId>) -> Vec<Offer> {
+    fn kind_offers(&self, from: Option<NodeId>) -> Vec<MenuAction> {
         let offer = |kind: &&'static str| {
             let lose = |permille| {
                 Fault::Lose(KindLoss { kind: (*kind).to_owned(), from, to: None, permille })
@@ -181,7 +181,7 @@ impl dyn FaultContext {
         all
     }
 
-    fn split_offers(&self) -> Vec<Offer> {
+    fn split_offers(&self) -> Vec<MenuAction> {
         let voters: Vec<NodeId> = self.roster().voters().collect();
         let focus = self.focus();
         let name = self.name(focus);
@@ -216,7 +216,7 @@ impl dyn FaultContext {
         offers
     }
 
-    fn message_offers(&self) -> Vec<Offer> {
+    fn message_offers(&self) -> Vec<MenuAction> {
         let (network, at_first) = self.networks();
         let (usual_loss, usual_delay) = self.usual();
         let loss = if network.loss_permille == at_first.loss_permille {
@@ -243,7 +243,7 @@ impl dyn FaultContext {
         vec![loss, delay, self.twice_offer()]
     }
 
-    fn twice_offer(&self) -> Offer {
+    fn twice_offer(&self) -> MenuAction {
         let twice = |n, ms: u64| Fault::Duplicates(n, Delay::Constant { us: ms * 1_000 });
         if self.active_faults().duplicates.is_some() {
             let help = "Each message arrives once";

@@ -1,9 +1,9 @@
 //! Changes a run by hand: interventions, undo, branches.
 
 use protocol::Micros;
-use sim::saved::{Intervention, typed};
+use sim::saved::{Intervention, normalize};
 
-use super::{End, Line, RunController};
+use super::{End, RunController, SavedBranch};
 use crate::contract::Refused;
 use crate::system_view::SystemView;
 
@@ -12,7 +12,7 @@ impl<S: SystemView> RunController<S> {
 
     /// Makes an intervention at the playhead. In the past this starts a new branch.
     pub(super) fn choose(&mut self, words: &str) -> Result<(), Refused> {
-        let words = typed::action(words);
+        let words = normalize::action(words);
         let choice = S::choice(self.world(), &words).map_err(|why| Refused(why.why()))?;
         S::check_typed(self.world().config(), &words).map_err(Refused)?;
         self.world().check_at(self.at, &choice).map_err(|refused| Refused(refused.to_string()))?;
@@ -20,16 +20,16 @@ impl<S: SystemView> RunController<S> {
             return Err(Refused("A run holds no more interventions than these".to_owned()));
         }
         let words = self.words_of(&choice);
-        let (done, beats) = (self.run.interventions_done(), self.run.beats().len());
+        let (done, pause_points) = (self.run.interventions_done(), self.run.pause_points().len());
         self.forget_idling();
         self.leave_future(done, &words);
         let here = self.here();
         self.plan.interventions.push(Intervention { at_us: here.at_us, nth: here.nth, words });
-        self.landmarks.push(Some(here.digest));
+        self.recorded_digests.push(Some(here.digest));
         self.redo.clear();
         self.settle();
-        while self.run.beats().len() < beats && self.run.idle(&self.plan, self.at) {}
-        self.keep_beats();
+        while self.run.pause_points().len() < pause_points && self.run.idle(&self.plan, self.at) {}
+        self.keep_pause_points();
         Ok(())
     }
 
@@ -65,7 +65,7 @@ impl<S: SystemView> RunController<S> {
             self.keep_line(format!("before {reason}"), self.at);
         }
         self.plan.interventions.truncate(done);
-        self.landmarks.truncate(done);
+        self.recorded_digests.truncate(done);
         self.cut_after(steps, self.at);
     }
 
@@ -74,10 +74,10 @@ impl<S: SystemView> RunController<S> {
         if self.lines.len() == Self::LINES_MAX {
             self.lines.remove(0);
         }
-        self.lines.push(Line {
+        self.lines.push(SavedBranch {
             number: self.lines_opened,
             interventions: self.plan.interventions.clone(),
-            landmarks: self.landmarks.clone(),
+            recorded_digests: self.recorded_digests.clone(),
             from,
             tip: self.tip,
             label,
@@ -87,7 +87,7 @@ impl<S: SystemView> RunController<S> {
     pub(super) fn undo(&mut self) -> Result<(), Refused> {
         let last = self.plan.interventions.pop();
         let last = last.ok_or_else(|| Refused("There is nothing to undo".to_owned()))?;
-        self.landmarks.pop();
+        self.recorded_digests.pop();
         self.return_to(&last);
         self.idle();
         self.redo.push(last);
@@ -99,7 +99,7 @@ impl<S: SystemView> RunController<S> {
         let again = again.ok_or_else(|| Refused("There is nothing to do again".to_owned()))?;
         self.return_to(&again);
         self.plan.interventions.push(again);
-        self.landmarks.push(None);
+        self.recorded_digests.push(None);
         self.settle();
         Ok(())
     }
@@ -134,12 +134,12 @@ impl<S: SystemView> RunController<S> {
         self.rewind(before.min(self.trail.len()));
         self.cut_after(self.steps(), fork);
         self.plan.interventions = line.interventions;
-        self.landmarks = line.landmarks;
+        self.recorded_digests = line.recorded_digests;
         self.redo.clear();
         self.at = self.world().now();
-        let told = std::mem::replace(&mut self.breach_told, u64::MAX);
+        let told = std::mem::replace(&mut self.violation_told, u64::MAX);
         self.play(line.tip, u32::MAX, End::Time);
-        self.breach_told = told.max(self.steps());
+        self.violation_told = told.max(self.steps());
         // Stand where the two part, so that the difference can be watched.
         self.go_to_time(fork, u32::MAX);
         Ok(())

@@ -6,20 +6,20 @@ use sim::saved::SavedRun;
 
 use super::{End, RunController};
 use crate::contract::{
-    Change, Followed, Frame, Inspection, Narration, NextBeat, Offer, OfferGroup, OpensAt, Outlook,
-    Position, Progress, Recorded, Refused, Selection, SettingForm, Simulation, Story, Timeline,
-    Travel, TreeLook, TreeView,
+    Change, Followed, Frame, Inspection, MenuAction, MenuGroup, Narration, NextPausePoint, OpensAt,
+    Outlook, Position, Progress, Recorded, Refused, Selection, SettingForm, Simulation, Story,
+    Timeline, Travel, TreeLook, TreeView,
 };
 use crate::metrics::{Histogram, Series};
 use crate::system_view::SystemView;
 
 impl<S: SystemView> Simulation for RunController<S> {
     fn advance(&mut self, until_us: u64, steps_max: u32) -> Progress {
-        self.play(Micros(until_us), steps_max, End::Beat)
+        self.play(Micros(until_us), steps_max, End::PausePoint)
     }
 
     fn listen(&mut self) {
-        self.start_telling();
+        self.start_narration();
     }
 
     fn follow(&mut self, until_us: u64, steps_max: u32) -> Followed {
@@ -42,8 +42,8 @@ impl<S: SystemView> Simulation for RunController<S> {
         self.go(travel, steps_max)
     }
 
-    fn next_beat(&self, steps_max: u32) -> NextBeat {
-        self.look_for_beat(steps_max)
+    fn next_pause_point(&self, steps_max: u32) -> NextPausePoint {
+        self.look_for_pause_point(steps_max)
     }
 
     fn intervene(&mut self, words: &str) -> Result<(), Refused> {
@@ -87,15 +87,15 @@ impl<S: SystemView> Simulation for RunController<S> {
         self.look_at(what)
     }
 
-    fn offers(&self, what: Option<&Selection>) -> Vec<Offer> {
+    fn offers(&self, what: Option<&Selection>) -> Vec<MenuAction> {
         self.fault_context().all_offers(what)
     }
 
-    fn console(&self, what: Option<&Selection>) -> Vec<OfferGroup> {
+    fn console(&self, what: Option<&Selection>) -> Vec<MenuGroup> {
         self.fault_context().all_groups(what)
     }
 
-    fn inbox(&self) -> Vec<OfferGroup> {
+    fn inbox(&self) -> Vec<MenuGroup> {
         self.all_that_can_happen()
     }
 
@@ -114,7 +114,7 @@ impl<S: SystemView> Simulation for RunController<S> {
         };
         SavedRun {
             interventions: self.plan.interventions.clone(),
-            digests: self.landmarks(),
+            digests: self.recorded_digests(),
             moment,
             ..self.saved.clone()
         }

@@ -6,7 +6,7 @@ use sim::saved::Network;
 use sim::{ActiveFaults, Choice, Fault, Host, Machine, PacketId, PacketState, fault_words};
 
 use super::RunController;
-use crate::contract::OfferGroup;
+use crate::contract::MenuGroup;
 use crate::kit::Roster;
 use crate::system_view::SystemView;
 
@@ -35,7 +35,7 @@ pub(super) trait FaultContext {
     /// See [`Texts::slow_disk`](crate::Texts::slow_disk).
     fn slow_disk(&self) -> &'static str;
     /// Actions that only this system has.
-    fn own_offers(&self, node: NodeId) -> Vec<OfferGroup>;
+    fn own_offers(&self, node: NodeId) -> Vec<MenuGroup>;
 }
 
 impl dyn FaultContext {
@@ -121,7 +121,7 @@ impl<S: SystemView> FaultContext for RunController<S> {
         S::texts(self.world().config()).slow_disk
     }
 
-    fn own_offers(&self, node: NodeId) -> Vec<OfferGroup> {
+    fn own_offers(&self, node: NodeId) -> Vec<MenuGroup> {
         S::offers(self.world(), node)
     }
 }

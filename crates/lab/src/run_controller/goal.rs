@@ -12,7 +12,7 @@ pub(super) enum End {
     /// Nothing: playback runs to its time limit.
     Time,
     /// The next beat.
-    Beat,
+    PausePoint,
     /// The next step that reaches this goal. The step at the playhead does not count, so that
     /// asking again finds the next one.
     Goal(Goal),
@@ -23,7 +23,7 @@ impl End {
     pub(super) const fn in_time(self) -> Stop {
         match self {
             Self::Goal(_) => Stop::InVain,
-            Self::Time | Self::Beat => Stop::Reached,
+            Self::Time | Self::PausePoint => Stop::Reached,
         }
     }
 }
@@ -40,9 +40,9 @@ impl<S: SystemView> RunController<S> {
             }
             Goal::Commit => marked(MarkKind::Commit),
             Goal::Answer => marked(MarkKind::Answer),
-            Goal::Breach => {
+            Goal::Violation => {
                 let step = self.steps();
-                self.run.breaches().iter().any(|breach| breach.step == step)
+                self.run.violations().iter().any(|violation| violation.step == step)
             }
             Goal::Planned(number) => matches!(
                 self.run.actions().get(number),

@@ -4,16 +4,16 @@ use protocol::NodeId;
 use sim::Choice;
 
 use super::RunController;
-use crate::contract::{Offer, OfferGroup};
+use crate::contract::{MenuAction, MenuGroup};
 use crate::system_view::SystemView;
 
 impl<S: SystemView> RunController<S> {
     /// The nodes at which events can happen, with these events.
-    pub(super) fn all_that_can_happen(&self) -> Vec<OfferGroup> {
-        let mut groups: Vec<OfferGroup> = Vec::new();
+    pub(super) fn all_that_can_happen(&self) -> Vec<MenuGroup> {
+        let mut groups: Vec<MenuGroup> = Vec::new();
         for (node, _) in self.world().hosts() {
             let title = self.world().name(node);
-            groups.push(OfferGroup { title, offers: Vec::new() });
+            groups.push(MenuGroup { title, offers: Vec::new() });
         }
         for choice in self.world().enabled() {
             let Some((node, offer)) = self.happening(&choice) else { continue };
@@ -26,7 +26,7 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// An event that can happen, and its node.
-    fn happening(&self, choice: &Choice<S::Node>) -> Option<(NodeId, Offer)> {
+    fn happening(&self, choice: &Choice<S::Node>) -> Option<(NodeId, MenuAction)> {
         let world = self.world();
         let (node, verb, label, help, steps) = match choice {
             Choice::Deliver(id) => {
@@ -54,7 +54,7 @@ impl<S: SystemView> RunController<S> {
             Choice::Start(node) => (*node, "start", "Start".to_owned(), "It begins", Vec::new()),
             Choice::Command(..) | Choice::Fault(_) => return None,
         };
-        let offer = Offer {
+        let offer = MenuAction {
             verb: verb.to_owned(),
             label,
             words: S::words(world, choice),

@@ -30,7 +30,7 @@ pub(super) fn chosen_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
 
 pub(super) const fn code(mark: MarkKind) -> u8 {
     match mark {
-        MarkKind::Breach => 1,
+        MarkKind::Violation => 1,
         MarkKind::Fault => 2,
         MarkKind::Role => 3,
         MarkKind::Commit => 4,
@@ -42,7 +42,7 @@ pub(super) const fn code(mark: MarkKind) -> u8 {
 
 pub(super) const fn decode(code: u8) -> Option<MarkKind> {
     match code {
-        1 => Some(MarkKind::Breach),
+        1 => Some(MarkKind::Violation),
         2 => Some(MarkKind::Fault),
         3 => Some(MarkKind::Role),
         4 => Some(MarkKind::Commit),

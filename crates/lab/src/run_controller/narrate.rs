@@ -35,7 +35,7 @@ impl<S: SystemView> RunController<S> {
             let caption = anew.what_came().unwrap_or_else(|| anew.sentence(&step.choice));
             let words = told.interventions[now - 1].words.clone();
             let caption = caption.chars().take(Self::CAPTION_MAX).collect();
-            script.push(Action { trigger, words, caption, beat: true, ask: String::new() });
+            script.push(Action { trigger, words, caption, pause_point: true, ask: String::new() });
         }
         if ACTIONS_MAX < script.len() {
             return Err(Refused("A story holds no more actions than these".to_owned()));
@@ -48,7 +48,7 @@ impl<S: SystemView> RunController<S> {
         let world = self.world();
         let noted = self.event_log.noted(self.steps());
         let said = noted.map(|(node, note)| (node, S::say(world, node, note)));
-        let mut most: Option<(protocol::NodeId, crate::system_view::Said)> = None;
+        let mut most: Option<(protocol::NodeId, crate::system_view::NoteText)> = None;
         for (node, said) in said {
             if most.as_ref().is_none_or(|(_, other)| other.weight < said.weight) {
                 most = Some((node, said));

@@ -5,10 +5,10 @@ use sim::delay::Delay;
 use sim::{Fault, PacketId, PacketState, Place, Rhythm, fault_words};
 
 use super::fault_context::FaultContext;
-use crate::contract::{Offer, Selection};
+use crate::contract::{MenuAction, Selection};
 
 impl dyn FaultContext {
-    pub(super) fn all_offers(&self, what: Option<&Selection>) -> Vec<Offer> {
+    pub(super) fn all_offers(&self, what: Option<&Selection>) -> Vec<MenuAction> {
         match what {
             None => self.node_offers(self.focus()),
             Some(Selection::Actor(id)) => self.node_offers(NodeId(*id)),
@@ -20,11 +20,11 @@ impl dyn FaultContext {
         }
     }
 
-    fn node_offers(&self, node: NodeId) -> Vec<Offer> {
+    fn node_offers(&self, node: NodeId) -> Vec<MenuAction> {
         if self.machine(node).is_none() {
             return Vec::new();
         }
-        let mut offers: Vec<Offer> = self.verbs(node).into();
+        let mut offers: Vec<MenuAction> = self.verbs(node).into();
         offers.push(self.pause_offer(node));
         if self.depends_on_wall_clock() {
             let label = format!("Clock {} +10\u{a0}s", self.name(node));
@@ -44,14 +44,14 @@ impl dyn FaultContext {
     }
 
     /// Power loss, only for nodes with a disk: to any other, a crash does the same.
-    pub(super) fn power_offer(&self, node: NodeId) -> Option<Offer> {
+    pub(super) fn power_offer(&self, node: NodeId) -> Option<MenuAction> {
         let help = "Its memory is lost, and what its disk had not yet made durable";
         let label = format!("Power off {}", self.name(node));
         let has_disk = self.roster().has_disk(node);
         has_disk.then(|| self.offer("power", label, Fault::PowerLoss(node), help))
     }
 
-    pub(super) fn pause_offer(&self, node: NodeId) -> Offer {
+    pub(super) fn pause_offer(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
         if self.machine(node).is_some_and(|machine| machine.paused) {
             let help = "It goes on; what came meanwhile comes now";
@@ -63,7 +63,7 @@ impl dyn FaultContext {
     }
 
     /// The three main actions: crash, cut and slow. Each is a toggle.
-    pub(super) fn verbs(&self, node: NodeId) -> [Offer; 3] {
+    pub(super) fn verbs(&self, node: NodeId) -> [MenuAction; 3] {
         let name = self.name(node);
         let crash =
             if self.machine(node).is_some_and(|machine| machine.is_up || !machine.has_booted) {
@@ -86,7 +86,7 @@ impl dyn FaultContext {
         [crash, self.cut_offer(node), slow]
     }
 
-    pub(super) fn cut_offer(&self, node: NodeId) -> Offer {
+    pub(super) fn cut_offer(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
         if self.active_faults().touches(node) {
             let help = "Messages pass again";
@@ -97,7 +97,7 @@ impl dyn FaultContext {
         }
     }
 
-    pub(super) fn disk_offer(&self, node: NodeId) -> Offer {
+    pub(super) fn disk_offer(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
         let slow = Delay::Constant { us: 100_000 };
         if self.active_faults().disks.contains(node) {
@@ -115,7 +115,7 @@ impl dyn FaultContext {
     }
 
     /// A server that does nothing while its disk writes, as operators of etcd know it.
-    pub(super) fn stall_offer(&self, node: NodeId) -> Offer {
+    pub(super) fn stall_offer(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
         let stall = |ms: u64| Fault::Stall(node, Some(Delay::Constant { us: ms * 1_000 }));
         if self.active_faults().stalls.contains(node) {
@@ -134,7 +134,7 @@ impl dyn FaultContext {
         }
     }
 
-    pub(super) fn link_offers(&self, a: NodeId, b: NodeId) -> Vec<Offer> {
+    pub(super) fn link_offers(&self, a: NodeId, b: NodeId) -> Vec<MenuAction> {
         let name = |node| self.name(node);
         let (from, to) = (name(a), name(b));
         let cuts = &self.active_faults().cuts;
@@ -165,7 +165,7 @@ impl dyn FaultContext {
         [both, to_b, to_a].into_iter().chain(others).collect()
     }
 
-    pub(super) fn flap_offer(&self, place: Place) -> Offer {
+    pub(super) fn flap_offer(&self, place: Place) -> MenuAction {
         let all = &self.active_faults().flaps;
         if all.iter().any(|(other, ..)| other.is(place)) {
             let heal = match place {
@@ -184,7 +184,7 @@ impl dyn FaultContext {
         self.in_steps(self.offer("flap", "Flap".to_owned(), flap(200, 800), help), steps)
     }
 
-    pub(super) fn clog_offer(&self, place: Place) -> Offer {
+    pub(super) fn clog_offer(&self, place: Place) -> MenuAction {
         if self.active_faults().clogs.iter().any(|clog| clog.is(place)) {
             let help = "What waited arrives at once, in its order";
             self.heals("clog", "Unclog".to_owned(), Fault::Unclog(place), help)
@@ -194,7 +194,7 @@ impl dyn FaultContext {
         }
     }
 
-    fn link_delay_offer(&self, a: NodeId, b: NodeId) -> Offer {
+    fn link_delay_offer(&self, a: NodeId, b: NodeId) -> MenuAction {
         if self.active_faults().delay(a, b).is_some() {
             let help = "Messages travel as long as elsewhere";
             return self.heals("slow", "Usual delay".to_owned(), Fault::UsualDelay(a, b), help);
@@ -205,7 +205,7 @@ impl dyn FaultContext {
         self.in_steps(offer, [30, 100, 500].map(|ms| (format!("{ms} ms"), slow(ms))))
     }
 
-    pub(super) fn packet_offers(&self, id: PacketId) -> Vec<Offer> {
+    pub(super) fn packet_offers(&self, id: PacketId) -> Vec<MenuAction> {
         let state = self.packet(id).map(|(_, state)| state);
         let hold = match state {
             Some(PacketState::Held(_)) => {
@@ -230,7 +230,7 @@ impl dyn FaultContext {
         ]
     }
 
-    fn replay_offer(&self, id: PacketId) -> Offer {
+    fn replay_offer(&self, id: PacketId) -> MenuAction {
         let replay = |ms| Fault::Replay(id, Micros::from_millis(ms));
         let help = "A copy of it arrives much later";
         let offer = self.offer("replay", "Replay later".to_owned(), replay(2_000), help);
@@ -238,7 +238,7 @@ impl dyn FaultContext {
     }
 
     /// Offers a swap with the next message to arrive on the same link, or else the one before.
-    fn swap_offer(&self, id: PacketId) -> Offer {
+    fn swap_offer(&self, id: PacketId) -> MenuAction {
         let own = self.packet(id).map_or(Micros(0), |(due, _)| due);
         let all = self.under_way().into_iter();
         let link = all.filter(|other| (other.from(), other.to()) == (id.from(), id.to()));
@@ -255,16 +255,16 @@ impl dyn FaultContext {
         let help = "Each arrives when the other would have";
         let offer = self.offer("swap", label, Fault::Swap(id, other.unwrap_or(id)), help);
         let alone = other.is_none().then(|| "No other message is on its way there".to_owned());
-        Offer { disabled: alone.or(offer.disabled), ..offer }
+        MenuAction { disabled: alone.or(offer.disabled), ..offer }
     }
 
-    pub(super) fn heals(&self, verb: &str, label: String, fault: Fault, help: &str) -> Offer {
-        Offer { active: true, ..self.offer(verb, label, fault, help) }
+    pub(super) fn heals(&self, verb: &str, label: String, fault: Fault, help: &str) -> MenuAction {
+        MenuAction { active: true, ..self.offer(verb, label, fault, help) }
     }
 
-    pub(super) fn offer(&self, verb: &str, label: String, fault: Fault, help: &str) -> Offer {
+    pub(super) fn offer(&self, verb: &str, label: String, fault: Fault, help: &str) -> MenuAction {
         let words = fault_words::show(&fault, &|node| self.name(node));
-        Offer {
+        MenuAction {
             verb: verb.to_owned(),
             label,
             words,
@@ -278,13 +278,13 @@ impl dyn FaultContext {
     /// Adds the other strengths of the fault that can be chosen now.
     pub(super) fn in_steps<const N: usize>(
         &self,
-        offer: Offer,
+        offer: MenuAction,
         steps: [(String, Fault); N],
-    ) -> Offer {
+    ) -> MenuAction {
         let words = |fault| fault_words::show(&fault, &|node| self.name(node));
         let can = |fault: &Fault| self.refusal(fault.clone()).is_none();
         let steps = steps.into_iter().filter(|(_, fault)| can(fault));
         let steps = steps.map(|(label, fault)| (label, words(fault))).collect();
-        Offer { steps, ..offer }
+        MenuAction { steps, ..offer }
     }
 }

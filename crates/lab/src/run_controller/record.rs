@@ -22,7 +22,7 @@ enum Late {
 struct Outcome<'a> {
     actions: &'a [ActionState],
     skipped: &'a [SkippedIntervention],
-    breaches: &'a [Violation],
+    violations: &'a [Violation],
     tip: Micros,
 }
 
@@ -73,7 +73,7 @@ impl<S: SystemView> RunController<S> {
         Outcome {
             actions: self.run.actions(),
             skipped: self.run.skipped(),
-            breaches: self.run.breaches(),
+            violations: self.run.violations(),
             tip: self.tip,
         }
     }
@@ -106,13 +106,12 @@ impl Outcome<'_> {
         if ACTIONS_MAX < script.len() {
             return Err(Refused(format!("A scenario holds no more than {ACTIONS_MAX} actions")));
         }
-        let broken = self.breaches.first();
+        let broken = self.violations.first();
         Ok(SavedRun {
             until_us: self.tip.0,
-            expect: Some(
-                broken
-                    .map_or(Expect::Holds, |breach| Expect::Breaks(breach.promise.name.to_owned())),
-            ),
+            expect: Some(broken.map_or(Expect::Holds, |violation| {
+                Expect::Breaks(violation.invariant.name.to_owned())
+            })),
             script: script.into_iter().map(|(_, action)| action).collect(),
             interventions: Vec::new(),
             digests: Vec::new(),

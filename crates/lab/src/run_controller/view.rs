@@ -9,10 +9,10 @@ use verify::{ActionState, Property, SkippedIntervention, Violation};
 
 use super::event_log::EventKind;
 use super::marks::decode;
-use super::{Epoch, Line, RunController};
+use super::{Epoch, RunController, SavedBranch};
 use crate::contract::{
-    Band, Branch, Breached, Frame, InvariantState, InvariantStatus, Mark, Narration, Plan,
-    PlanState, Skipped, Timeline,
+    Band, Branch, Frame, InvariantState, InvariantStatus, Mark, Narration, Plan, PlanState,
+    Skipped, Timeline, ViolationReport,
 };
 use crate::metrics::{Metrics, Operated};
 use crate::status::Role;
@@ -23,7 +23,7 @@ const CAPTION_US: u64 = 400_000;
 
 impl<S: SystemView> RunController<S> {
     pub(super) fn picture(&mut self, window: Window) -> Frame {
-        let violation = self.run.unexpected().or(self.run.breaches().first());
+        let violation = self.run.unexpected().or(self.run.violations().first());
         Frame {
             scene: self.scene(window),
             position: self.where_it_is(),
@@ -32,11 +32,11 @@ impl<S: SystemView> RunController<S> {
             flaw: S::flaw(self.world().config()),
             faults: self.fault_context().fault_lines(),
             plan: plan_lines(&self.saved.script, self.run.actions()),
-            beat: self.beat_here(),
+            pause_point: self.pause_point_here(),
             skipped: skipped_lines(self.run.skipped(), &self.plan.interventions),
             metrics: self.metrics(),
-            breach: violation.map(breached),
-            announced: self.run.unexpected().or(self.run.breaches().last()).map(breached),
+            violation: violation.map(violated),
+            announced: self.run.unexpected().or(self.run.violations().last()).map(violated),
             drift: self.drift.clone(),
             can_undo: !self.plan.interventions.is_empty(),
             can_redo: !self.redo.is_empty(),
@@ -47,7 +47,7 @@ impl<S: SystemView> RunController<S> {
         let shared = S::texts(self.world().config()).assumptions;
         let statuses = self.run.monitors().map(|monitor| {
             let assumptions = monitor.assumption().into_iter().chain(shared.iter().copied());
-            invariant(monitor.property(), assumptions.collect(), self.run.breaches())
+            invariant(monitor.property(), assumptions.collect(), self.run.violations())
         });
         statuses.collect()
     }
@@ -69,7 +69,7 @@ impl<S: SystemView> RunController<S> {
         Operated {
             prefix: S::metrics_prefix(config),
             has_leader: S::has_leader(config),
-            patience: S::patience(config),
+            election_timeout: S::election_timeout(config),
             counters: S::texts(config).counters,
         }
     }
@@ -288,7 +288,7 @@ fn invariant(
     violations: &[Violation],
 ) -> InvariantStatus {
     // An unexpected violation is the last one recorded for its property.
-    let last = violations.iter().rfind(|violation| violation.promise == property);
+    let last = violations.iter().rfind(|violation| violation.invariant == property);
     InvariantStatus {
         name: property.name.to_owned(),
         words: property.words.to_owned(),
@@ -299,9 +299,9 @@ fn invariant(
     }
 }
 
-fn breached(violation: &verify::Violation) -> Breached {
-    Breached {
-        promise: violation.promise.name.to_owned(),
+fn violated(violation: &verify::Violation) -> ViolationReport {
+    ViolationReport {
+        invariant: violation.invariant.name.to_owned(),
         words: violation.words.clone(),
         broken_assumption: violation.broken_assumption.clone(),
         at_us: violation.at.0,
@@ -317,7 +317,7 @@ fn plan_lines(script: &[Action], states: &[ActionState]) -> Vec<Plan> {
         },
         words: action.words.clone(),
         caption: action.caption.clone(),
-        beat: action.is_beat(),
+        pause_point: action.is_pause_point(),
         ask: action.ask.clone(),
         state: match state {
             ActionState::Ahead => PlanState::Ahead,
@@ -351,7 +351,7 @@ fn bands(epochs: &[Epoch], tip: Micros) -> Vec<Band> {
     epochs.iter().zip(ends).map(band).collect()
 }
 
-fn branch(line: &Line) -> Branch {
+fn branch(line: &SavedBranch) -> Branch {
     Branch {
         number: line.number,
         from_us: line.from.0,

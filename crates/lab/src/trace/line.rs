@@ -105,14 +105,16 @@ pub(super) struct Summary<'a> {
     pub(super) at_us: u64,
     pub(super) steps: u64,
     pub(super) digest: String,
-    pub(super) breaches: Vec<BreachLine>,
+    #[serde(rename = "breaches")]
+    pub(super) violations: Vec<ViolationLine>,
     pub(super) link: Option<&'a str>,
 }
 
 /// A violation of an invariant.
 #[derive(Serialize)]
-pub(super) struct BreachLine {
-    pub(super) promise: &'static str,
+pub(super) struct ViolationLine {
+    #[serde(rename = "promise")]
+    pub(super) invariant: &'static str,
     pub(super) words: String,
     pub(super) at_us: u64,
     pub(super) n: u64,

@@ -13,9 +13,9 @@ use synod_multipaxos::{
 };
 
 /// Pseudo-random numbers (Steele and others, `SplitMix64`).
-pub(crate) struct Dice(pub u64);
+pub(crate) struct Rng(pub u64);
 
-impl Dice {
+impl Rng {
     pub(crate) fn below(&mut self, many: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -69,7 +69,7 @@ pub(crate) struct Net {
     pub config: Rc<Config>,
     pub weather: Weather,
     machines: Vec<Machine>,
-    dice: Dice,
+    rng: Rng,
     now_us: u64,
     /// The messages under way, in the order in which they were sent.
     pub flying: Vec<Packet>,
@@ -142,7 +142,7 @@ impl Net {
             config: Rc::new(config),
             weather: Weather { travel, loss_percent: 0, repeat_percent: 0, cut },
             machines: (0..nodes).map(|_| Machine::default()).collect(),
-            dice: Dice(7),
+            rng: Rng(7),
             now_us: 0,
             flying: Vec::new(),
             sent: Vec::new(),
@@ -154,7 +154,7 @@ impl Net {
     }
 
     pub(crate) fn seed(&mut self, seed: u64) {
-        self.dice = Dice(seed);
+        self.rng = Rng(seed);
     }
 
     pub(crate) fn nodes(&self) -> Vec<NodeId> {
@@ -249,7 +249,7 @@ impl Net {
             Effect::Output(output) => self.outputs.push((node, output)),
             Effect::Note(note) => self.notes.push((node, note)),
             Effect::SetTimer { timer, after, .. } => {
-                let due = self.now_us + self.dice.draw(after);
+                let due = self.now_us + self.rng.draw(after);
                 self.machine(node).timers.insert(timer, due);
             }
             Effect::CancelTimer(timer) => {
@@ -259,7 +259,7 @@ impl Net {
     }
 
     fn fly(&mut self, from: NodeId, to: NodeId, message: Message) {
-        let due_us = self.now_us + self.dice.draw(self.weather.travel);
+        let due_us = self.now_us + self.rng.draw(self.weather.travel);
         let packet = Packet { from, to, message, due_us };
         self.sent.push(packet.clone());
         self.flying.push(packet);
@@ -359,11 +359,11 @@ impl Net {
         let is_cut = servers.contains(packet.from)
             && servers.contains(packet.to)
             && cut.contains(packet.from) != cut.contains(packet.to);
-        if is_cut || self.dice.below(100) < loss_percent {
+        if is_cut || self.rng.below(100) < loss_percent {
             return;
         }
-        if self.dice.below(100) < repeat_percent {
-            let due_us = self.now_us + self.dice.below(100_000);
+        if self.rng.below(100) < repeat_percent {
+            let due_us = self.now_us + self.rng.below(100_000);
             self.flying.push(Packet { due_us, ..packet.clone() });
         }
         self.deliver(packet);

@@ -7,66 +7,66 @@ use store::{Client, ClientCommand, How, Operation, Phase, Workload};
 use synod_multipaxos::{Command, Config, Flaw, LeaseTerms, Node, Role, Slot};
 
 use crate::checks::{chosen, requests, violation};
-use crate::net::{Dice, Net, cluster, get, put, word};
+use crate::net::{Net, Rng, cluster, get, put, word};
 
-fn config(dice: &mut Dice) -> Config {
-    let config = cluster(dice.pick(&[3, 3, 5]));
-    let reads = dice.pick(&[How::Log, How::Lease]);
-    let sessions = dice.below(3) == 0;
+fn config(rng: &mut Rng) -> Config {
+    let config = cluster(rng.pick(&[3, 3, 5]));
+    let reads = rng.pick(&[How::Log, How::Lease]);
+    let sessions = rng.below(3) == 0;
     let timeout = Micros::from_millis(300);
     let workload = Workload { reads, sessions, timeout, ..(*config.workload).clone() };
     // A long lease lets many ballots begin in vain.
-    let length = Micros::from_millis(dice.pick(&[120, 400]));
+    let length = Micros::from_millis(rng.pick(&[120, 400]));
     let lease = LeaseTerms { length, drift_permille: 0 };
     Config {
         workload: Rc::new(workload),
-        window: dice.pick(&[1, 3, 5]),
-        checkpoint_every: dice.pick(&[None, Some(2), Some(5)]),
+        window: rng.pick(&[1, 3, 5]),
+        checkpoint_every: rng.pick(&[None, Some(2), Some(5)]),
         lease: (reads == How::Lease).then_some(lease),
         ..config
     }
 }
 
-fn operation(dice: &mut Dice) -> Operation {
-    let (key, value) = (dice.pick(&["x", "y"]), dice.pick(&["1", "2", "3"]));
-    match dice.below(6) {
+fn operation(rng: &mut Rng) -> Operation {
+    let (key, value) = (rng.pick(&["x", "y"]), rng.pick(&["1", "2", "3"]));
+    match rng.below(6) {
         0 | 1 => get(key),
         2 | 3 => put(key, value),
         4 => Operation::Append { key: word(key), value: word(value) },
         _ => Operation::CompareAndSet {
             key: word(key),
-            expected: word(dice.pick(&["1", "2", "3"])),
+            expected: word(rng.pick(&["1", "2", "3"])),
             value: word(value),
         },
     }
 }
 
 /// Some of these servers, at least one.
-fn some(dice: &mut Dice, servers: NodeSet) -> NodeSet {
-    let some: NodeSet = servers.iter().filter(|_| dice.below(2) == 0).collect();
+fn some(rng: &mut Rng, servers: NodeSet) -> NodeSet {
+    let some: NodeSet = servers.iter().filter(|_| rng.below(2) == 0).collect();
     if some.is_empty() { servers } else { some }
 }
 
 /// A server that leads, or any.
-fn leader(net: &Net, dice: &mut Dice) -> NodeId {
+fn leader(net: &Net, rng: &mut Rng) -> NodeId {
     let servers: Vec<NodeId> = net.config.servers.iter().collect();
     let leads = |server: &NodeId| {
         let server = net.node(*server).and_then(Node::server);
         server.is_some_and(|server| matches!(server.role(), Role::Leading(_)))
     };
     let leader = servers.iter().copied().find(leads);
-    leader.unwrap_or_else(|| dice.pick(&servers))
+    leader.unwrap_or_else(|| rng.pick(&servers))
 }
 
-fn fault_phase(net: &mut Net, dice: &mut Dice) {
+fn fault_phase(net: &mut Net, rng: &mut Rng) {
     net.weather.travel = Span { min: Micros::from_millis(1), max: Micros::from_millis(20) };
-    net.weather.loss_percent = dice.pick(&[0, 5, 20]);
-    net.weather.repeat_percent = dice.pick(&[0, 5]);
+    net.weather.loss_percent = rng.pick(&[0, 5, 20]);
+    net.weather.repeat_percent = rng.pick(&[0, 5]);
     let servers: Vec<NodeId> = net.config.servers.iter().collect();
     let clients: Vec<NodeId> = net.nodes()[servers.len()..].to_vec();
     for _ in 0..80 {
-        let server = dice.pick(&servers);
-        match dice.below(30) {
+        let server = rng.pick(&servers);
+        match rng.below(30) {
             0 | 1 => net.lose_power(server),
             2..5 if net.node(server).is_none() => net.boot(server),
             5 => net.stall(server),
@@ -74,26 +74,26 @@ fn fault_phase(net: &mut Net, dice: &mut Dice) {
             8 => net.weather.cut = [server].into_iter().collect(),
             // Another server tries to lead, and the leader does not hear of it.
             9 => {
-                net.weather.cut = [leader(net, dice)].into_iter().collect();
+                net.weather.cut = [leader(net, rng)].into_iter().collect();
                 net.step(server, Input::Command(Command::Ballot));
             }
             10 | 11 => net.weather.cut = NodeSet::default(),
             12 => {
-                for server in [server, dice.pick(&servers)] {
+                for server in [server, rng.pick(&servers)] {
                     net.step(server, Input::Command(Command::Ballot));
                 }
             }
             13 => {
-                let (leader, members) = (leader(net, dice), some(dice, net.config.servers));
+                let (leader, members) = (leader(net, rng), some(rng, net.config.servers));
                 net.step(leader, Input::Command(Command::Members(members)));
             }
             _ => {
-                let server = Some(server).filter(|_| dice.below(2) == 0);
-                let command = ClientCommand { operation: operation(dice), server };
-                net.step(dice.pick(&clients), Input::Command(Command::Client(command)));
+                let server = Some(server).filter(|_| rng.below(2) == 0);
+                let command = ClientCommand { operation: operation(rng), server };
+                net.step(rng.pick(&clients), Input::Command(Command::Client(command)));
             }
         }
-        net.run(Micros(dice.below(30_000)));
+        net.run(Micros(rng.below(30_000)));
     }
 }
 
@@ -132,10 +132,10 @@ fn recover(net: &mut Net) -> Slot {
 }
 
 fn play(seed: u64, flaw: Option<Flaw>) -> (Net, Slot) {
-    let mut dice = Dice(seed);
-    let mut net = Net::new(Config { flaw, ..config(&mut dice) });
+    let mut rng = Rng(seed);
+    let mut net = Net::new(Config { flaw, ..config(&mut rng) });
     net.seed(seed);
-    fault_phase(&mut net, &mut dice);
+    fault_phase(&mut net, &mut rng);
     let last = recover(&mut net);
     (net, last)
 }

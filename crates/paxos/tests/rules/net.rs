@@ -13,9 +13,9 @@ use synod_paxos::{
 };
 
 /// Pseudo-random numbers (Steele and others, `SplitMix64`).
-pub(crate) struct Dice(pub u64);
+pub(crate) struct Rng(pub u64);
 
-impl Dice {
+impl Rng {
     pub(crate) fn below(&mut self, many: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -54,7 +54,7 @@ pub(crate) struct Packet {
 pub(crate) struct Net {
     pub config: Rc<Config>,
     machines: Vec<Machine>,
-    dice: Dice,
+    rng: Rng,
     now_us: u64,
     /// The messages under way, in the order in which they were sent.
     pub flying: Vec<Packet>,
@@ -114,7 +114,7 @@ impl Net {
         let mut net = Self {
             config: Rc::new(config),
             machines: (0..servers + 2).map(|_| Machine::default()).collect(),
-            dice: Dice(7),
+            rng: Rng(7),
             now_us: 0,
             flying: Vec::new(),
             sent: Vec::new(),
@@ -218,7 +218,7 @@ impl Net {
     }
 
     fn draw(&mut self, span: Span) -> u64 {
-        span.min.0 + self.dice.below(span.max.0 - span.min.0 + 1)
+        span.min.0 + self.rng.below(span.max.0 - span.min.0 + 1)
     }
 
     fn fly(&mut self, from: NodeId, to: NodeId, message: Message) {

@@ -9,36 +9,36 @@ use synod_paxos::{
     Value,
 };
 
-use crate::net::{Dice, Net, separate, value};
+use crate::net::{Net, Rng, separate, value};
 
-fn config(dice: &mut Dice) -> Config {
+fn config(rng: &mut Rng) -> Config {
     let together = |servers| Config::paper((0..servers).map(NodeId));
-    let config = match dice.below(4) {
+    let config = match rng.below(4) {
         0 => together(3),
         1 => together(5),
-        2 => together(dice.pick(&[1, 2, 4])),
+        2 => together(rng.pick(&[1, 2, 4])),
         _ => separate(),
     };
-    let learning = dice.pick(&[Learning::AllToAll, Learning::Distinguished, Learning::Asking]);
+    let learning = rng.pick(&[Learning::AllToAll, Learning::Distinguished, Learning::Asking]);
     let ask = Some(Span { min: Micros::from_millis(300), max: Micros::from_millis(900) });
     Config { learning, ask, backoff: Some(Micros::from_millis(50)), ..config }
 }
 
-fn fault_phase(net: &mut Net, dice: &mut Dice) {
-    let (nodes, loss_percent) = (net.nodes(), dice.pick(&[0, 10, 30]));
+fn fault_phase(net: &mut Net, rng: &mut Rng) {
+    let (nodes, loss_percent) = (net.nodes(), rng.pick(&[0, 10, 30]));
     // Proposals that only some acceptors accept make the difficult cases.
-    let accept_loss_percent = dice.pick(&[0, 30, 60, 80]);
+    let accept_loss_percent = rng.pick(&[0, 30, 60, 80]);
     let proposers: Vec<NodeId> = net.config.proposers.iter().collect();
     for _ in 0..250 {
-        let node = dice.pick(&nodes);
-        match dice.below(50) {
+        let node = rng.pick(&nodes);
+        match rng.below(50) {
             0 => net.lose_power(node),
             1 => net.stall(node),
             2 | 3 => net.sync(node),
             4 | 5 if net.node(node).is_none() => net.boot(node),
             6..10 => {
-                let value = value(dice.pick(&["u", "v", "w"]));
-                let proposer = Some(dice.pick(&proposers));
+                let value = value(rng.pick(&["u", "v", "w"]));
+                let proposer = Some(rng.pick(&proposers));
                 net.step(node, Input::Command(Command::Propose { value, proposer }));
             }
             10 | 11 => net.step(node, Input::Command(Command::Ballot)),
@@ -49,8 +49,8 @@ fn fault_phase(net: &mut Net, dice: &mut Dice) {
             _ if net.flying.is_empty() => {}
             action => {
                 // Late messages are rare, so that ballots get somewhere.
-                let recent = if dice.below(4) == 0 { usize::MAX } else { 8 };
-                let at = net.flying.len() - 1 - dice.index(net.flying.len().min(recent));
+                let recent = if rng.below(4) == 0 { usize::MAX } else { 8 };
+                let at = net.flying.len() - 1 - rng.index(net.flying.len().min(recent));
                 let packet = net.flying[at];
                 let repeats = action < 17;
                 if !repeats {
@@ -58,7 +58,7 @@ fn fault_phase(net: &mut Net, dice: &mut Dice) {
                 }
                 let is_accept = matches!(packet.message, Message::Accept(_));
                 let percent = if is_accept { accept_loss_percent } else { loss_percent };
-                if percent <= dice.below(100) {
+                if percent <= rng.below(100) {
                     net.deliver(packet);
                 }
             }
@@ -139,9 +139,9 @@ fn recover(net: &mut Net) {
 fn p9_whatever_happens_one_proposed_value_is_chosen() {
     let mut decided = 0;
     for seed in 0..10_000 {
-        let mut dice = Dice(seed);
-        let mut net = Net::new(config(&mut dice));
-        fault_phase(&mut net, &mut dice);
+        let mut rng = Rng(seed);
+        let mut net = Net::new(config(&mut rng));
+        fault_phase(&mut net, &mut rng);
         decided += net.learned().len();
         recover(&mut net);
         assert_eq!(violation(&net), None, "seed {seed}");
@@ -163,9 +163,9 @@ fn the_same_runs_find_each_flaw() {
         Flaw::BallotsMixed,
     ] {
         let finds = |seed: &u64| {
-            let mut dice = Dice(*seed);
-            let mut net = Net::new(Config { flaw: Some(flaw), ..config(&mut dice) });
-            fault_phase(&mut net, &mut dice);
+            let mut rng = Rng(*seed);
+            let mut net = Net::new(Config { flaw: Some(flaw), ..config(&mut rng) });
+            fault_phase(&mut net, &mut rng);
             recover(&mut net);
             violation(&net).is_some()
         };

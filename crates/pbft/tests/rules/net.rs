@@ -15,9 +15,9 @@ pub(crate) type Output = synod_pbft::Output<Register>;
 pub(crate) type Command = synod_pbft::Command<Register>;
 
 /// Pseudo-random numbers (Steele and others, `SplitMix64`).
-pub(crate) struct Dice(pub u64);
+pub(crate) struct Rng(pub u64);
 
-impl Dice {
+impl Rng {
     pub(crate) fn below(&mut self, many: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -49,7 +49,7 @@ pub(crate) struct Packet {
 pub(crate) struct Net {
     pub config: Rc<Config>,
     machines: Vec<Machine>,
-    dice: Dice,
+    rng: Rng,
     now_us: u64,
     /// The messages under way, by the time of their arrival and the order of their sending.
     flying: BTreeMap<(u64, u64), Packet>,
@@ -74,7 +74,7 @@ impl Net {
         let mut net = Self {
             config: Rc::new(config),
             machines: (0..nodes).map(|_| Machine::default()).collect(),
-            dice: Dice(seed),
+            rng: Rng(seed),
             now_us: 0,
             flying: BTreeMap::new(),
             sent: 0,
@@ -161,12 +161,12 @@ impl Net {
     }
 
     fn draw(&mut self, span: Span) -> u64 {
-        span.min.0 + self.dice.below(span.max.0 - span.min.0 + 1)
+        span.min.0 + self.rng.below(span.max.0 - span.min.0 + 1)
     }
 
     pub(crate) fn send(&mut self, packet: Packet) {
         let arrival = self.now_us + self.draw(self.travel);
-        let is_lost = self.dice.below(100) < self.loss_percent || (self.loses)(&packet);
+        let is_lost = self.rng.below(100) < self.loss_percent || (self.loses)(&packet);
         self.sent += 1;
         if !is_lost {
             self.flying.insert((arrival, self.sent), packet);

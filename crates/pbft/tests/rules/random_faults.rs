@@ -5,30 +5,30 @@ use protocol::{Micros, NodeId, NodeSet, Span};
 use synod_pbft::{Config, Flaw, Lie};
 
 use crate::lies::lies;
-use crate::net::{Command, Dice, Net};
+use crate::net::{Command, Net, Rng};
 use crate::properties::violation;
 use crate::register::Operation::{Add, Swap};
 
-fn config(dice: &mut Dice) -> Config {
-    let replicas = dice.pick(&[4, 4, 4, 5, 7]);
-    let checkpoint_interval = dice.pick(&[1, 2, 5]);
-    let window = checkpoint_interval * dice.pick(&[1, 2]);
+fn config(rng: &mut Rng) -> Config {
+    let replicas = rng.pick(&[4, 4, 4, 5, 7]);
+    let checkpoint_interval = rng.pick(&[1, 2, 5]);
+    let window = checkpoint_interval * rng.pick(&[1, 2]);
     Config { checkpoint_interval, window, ..Config::paper(replicas, 3) }
 }
 
-fn act(net: &mut Net, dice: &mut Dice, liars: &[u8]) {
+fn act(net: &mut Net, rng: &mut Rng, liars: &[u8]) {
     let replicas: Vec<NodeId> = net.config.replicas().iter().collect();
-    let replica = dice.pick(&replicas);
-    match dice.below(20) {
+    let replica = rng.pick(&replicas);
+    match rng.below(20) {
         0..9 => {
-            let value = dice.below(100);
-            let client = dice.pick(&[0, 1, 2]);
-            net.ask(client, dice.pick(&[Add(value), Swap(value)]));
+            let value = rng.below(100);
+            let client = rng.pick(&[0, 1, 2]);
+            net.ask(client, rng.pick(&[Add(value), Swap(value)]));
         }
         9..12 if !liars.is_empty() => {
             let accomplices: NodeSet = liars.iter().copied().map(NodeId).collect();
-            let liar = dice.pick(liars);
-            net.lie(liar, dice.pick(&lies(accomplices)));
+            let liar = rng.pick(liars);
+            net.lie(liar, rng.pick(&lies(accomplices)));
         }
         12 => net.order(replica.0, Command::ChangeView),
         13 if !liars.contains(&replica.0) => net.lose_power(replica),
@@ -37,13 +37,13 @@ fn act(net: &mut Net, dice: &mut Dice, liars: &[u8]) {
         17 => net.loses = Box::new(|_| false),
         _ => {}
     }
-    net.run(dice.pick(&[1, 5, 20, 100]));
+    net.run(rng.pick(&[1, 5, 20, 100]));
 }
 
-fn fault_phase(net: &mut Net, dice: &mut Dice, liars: &[u8]) {
+fn fault_phase(net: &mut Net, rng: &mut Rng, liars: &[u8]) {
     net.travel = Span { min: Micros::from_millis(1), max: Micros::from_millis(20) };
-    net.loss_percent = dice.pick(&[0, 0, 5, 20]);
-    (0..60).for_each(|_| act(net, dice, liars));
+    net.loss_percent = rng.pick(&[0, 0, 5, 20]);
+    (0..60).for_each(|_| act(net, rng, liars));
 }
 
 /// Lets the network heal and everybody run. Liars go on lying.
@@ -58,9 +58,9 @@ fn recover(net: &mut Net) {
 }
 
 /// As many replicas as may lie.
-fn liars(net: &Net, dice: &mut Dice) -> Vec<u8> {
+fn liars(net: &Net, rng: &mut Rng) -> Vec<u8> {
     let mut replicas: Vec<u8> = (0..net.config.replicas).collect();
-    let first = dice.pick(&replicas);
+    let first = rng.pick(&replicas);
     replicas.rotate_left(usize::from(first));
     replicas.into_iter().take(liars_max(net)).collect()
 }
@@ -73,10 +73,10 @@ fn liars_max(net: &Net) -> usize {
 fn f_liars_break_nothing_and_every_request_is_answered() {
     let mut answered = 0;
     for seed in 0..500 {
-        let mut dice = Dice(seed);
-        let mut net = Net::with_seed(config(&mut dice), seed);
-        let liars = liars(&net, &mut dice);
-        fault_phase(&mut net, &mut dice, &liars);
+        let mut rng = Rng(seed);
+        let mut net = Net::with_seed(config(&mut rng), seed);
+        let liars = liars(&net, &mut rng);
+        fault_phase(&mut net, &mut rng, &liars);
         recover(&mut net);
         let is_open = |net: &Net| (0..3).any(|client| net.client(client).open().is_some());
         for _ in 0..600 {
@@ -96,11 +96,11 @@ fn f_liars_break_nothing_and_every_request_is_answered() {
 fn the_same_runs_find_flaws() {
     for flaw in [Flaw::PrimaryPrepares, Flaw::OutOfOrder, Flaw::FirstReply, Flaw::NoWatermarks] {
         let finds = |seed: &u64| {
-            let mut dice = Dice(*seed);
-            let config = Config { flaw: Some(flaw), ..config(&mut dice) };
+            let mut rng = Rng(*seed);
+            let config = Config { flaw: Some(flaw), ..config(&mut rng) };
             let mut net = Net::with_seed(config, *seed);
-            let liars = liars(&net, &mut dice);
-            fault_phase(&mut net, &mut dice, &liars);
+            let liars = liars(&net, &mut rng);
+            fault_phase(&mut net, &mut rng, &liars);
             violation(&net).is_some()
         };
         assert!((0..500).any(|seed| finds(&seed)), "{flaw:?}");
@@ -110,12 +110,12 @@ fn the_same_runs_find_flaws() {
 #[test]
 fn one_liar_more_breaks_agreement_in_some_run() {
     let breaks = |seed: &u64| {
-        let mut dice = Dice(*seed);
-        let mut net = Net::with_seed(config(&mut dice), *seed);
+        let mut rng = Rng(*seed);
+        let mut net = Net::with_seed(config(&mut rng), *seed);
         let liars: Vec<u8> = (0..net.config.replicas).take(liars_max(&net) + 1).collect();
         let accomplices = liars.iter().copied().map(NodeId).collect();
         liars.iter().for_each(|liar| net.lie(*liar, Lie::TwoStories(accomplices)));
-        fault_phase(&mut net, &mut dice, &[]);
+        fault_phase(&mut net, &mut rng, &[]);
         violation(&net).is_some()
     };
     assert!((0..100).any(|seed| breaks(&seed)));

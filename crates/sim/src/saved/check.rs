@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use super::{Action, Expect, Intervention, Landmark, SavedRun, Setting, Trigger};
+use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Trigger};
 use crate::delay::{BadDelay, Delay};
 
 /// The longest title, in characters.
@@ -21,7 +21,7 @@ pub const SETTINGS_MAX: usize = 64;
 /// The most planned actions, and the most interventions.
 pub const ACTIONS_MAX: usize = 1_000;
 /// The most digests.
-pub const LANDMARKS_MAX: usize = 8;
+pub const RECORDED_DIGESTS_MAX: usize = 8;
 /// The latest moment of a run: 24 hours.
 pub const TIME_US_MAX: u64 = 86_400_000_000;
 
@@ -82,9 +82,9 @@ pub enum Place {
     /// An intervention.
     Intervention(usize),
     /// The digests as a whole.
-    Landmarks,
+    RecordedDigests,
     /// A digest.
-    Landmark(usize),
+    RecordedDigest(usize),
     /// The shared moment.
     Moment,
 }
@@ -144,13 +144,13 @@ pub fn validate(run: &SavedRun) -> Result<(), BadRun> {
         check_action(index, action)?;
     }
     check_interventions(&run.interventions)?;
-    check_landmarks(&run.digests, run.interventions.len())?;
+    check_recorded_digests(&run.digests, run.interventions.len())?;
     run.moment.map_or(Ok(()), |moment| check_time(Place::Moment, moment.at_us))
 }
 
 /// Words with a single space between them. Spaces within quotes are kept.
 pub fn tidy_words(words: &str) -> String {
-    super::typed::split_outside_quotes(words).join(" ")
+    super::normalize::split_outside_quotes(words).join(" ")
 }
 
 /// Text as one line, with a single space between words, without controls and without characters
@@ -178,10 +178,10 @@ fn check_lesson(run: &SavedRun) -> Result<(), BadRun> {
         check_text(place, question, TEXT_MAX)?;
     }
     check_text(Place::Source, &run.source, TEXT_MAX)?;
-    let Some(Expect::Breaks(promise)) = &run.expect else { return Ok(()) };
-    (!promise.is_empty()).then_some(()).ok_or(Place::Expect.breaks(Fault::Empty))?;
-    check_length(Place::Expect, promise, TITLE_MAX)?;
-    check_words(Place::Expect, promise)
+    let Some(Expect::Breaks(invariant)) = &run.expect else { return Ok(()) };
+    (!invariant.is_empty()).then_some(()).ok_or(Place::Expect.breaks(Fault::Empty))?;
+    check_length(Place::Expect, invariant, TITLE_MAX)?;
+    check_words(Place::Expect, invariant)
 }
 
 fn check_settings(settings: &[Setting]) -> Result<(), BadRun> {
@@ -231,11 +231,14 @@ fn check_interventions(interventions: &[Intervention]) -> Result<(), BadRun> {
     Ok(())
 }
 
-fn check_landmarks(landmarks: &[Landmark], interventions: usize) -> Result<(), BadRun> {
-    check_count(Place::Landmarks, landmarks.len(), LANDMARKS_MAX)?;
+fn check_recorded_digests(
+    recorded_digests: &[RecordedDigest],
+    interventions: usize,
+) -> Result<(), BadRun> {
+    check_count(Place::RecordedDigests, recorded_digests.len(), RECORDED_DIGESTS_MAX)?;
     let mut last = None;
-    for (index, landmark) in landmarks.iter().enumerate() {
-        let (place, before) = (Place::Landmark(index), landmark.before);
+    for (index, recorded_digest) in recorded_digests.iter().enumerate() {
+        let (place, before) = (Place::RecordedDigest(index), recorded_digest.before);
         (last < Some(before)).then_some(()).ok_or(place.breaks(Fault::OutOfOrder))?;
         last = Some(before);
         (usize::from(before) < interventions)
@@ -333,8 +336,8 @@ impl fmt::Display for Place {
             Self::Ask(index) => write!(f, "question of action {}", index + 1),
             Self::Interventions => f.write_str("interventions"),
             Self::Intervention(index) => write!(f, "intervention {}", index + 1),
-            Self::Landmarks => f.write_str("landmarks"),
-            Self::Landmark(index) => write!(f, "landmark {}", index + 1),
+            Self::RecordedDigests => f.write_str("landmarks"),
+            Self::RecordedDigest(index) => write!(f, "landmark {}", index + 1),
             Self::Moment => f.write_str("moment"),
         }
     }

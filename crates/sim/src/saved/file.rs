@@ -1,7 +1,7 @@
 //! A run as a file: TOML to read, edit and compare. `docs/scenario.md` shows one.
 
-mod mend;
 mod read;
+mod repair;
 mod write;
 
 pub use self::read::{BadFile, FILE_MAX, line_of, read, read_second};

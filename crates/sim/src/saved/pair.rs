@@ -6,7 +6,7 @@
 
 use std::borrow::Cow;
 
-use super::{SavedRun, file, is_link, link, typed};
+use super::{SavedRun, file, is_link, link, normalize};
 
 /// What stands before the second run of a link.
 const WITH: &str = "&with=";
@@ -42,7 +42,7 @@ pub fn second(text: &str) -> Option<Result<SavedRun, String>> {
     } else {
         file::read_second(text).transpose()?.map_err(|why| why.to_string())
     };
-    Some(run.map(|run| typed::run(&run)))
+    Some(run.map(|run| normalize::run(&run)))
 }
 
 /// A link without its second run.
@@ -74,7 +74,7 @@ mod tests {
         let mut first = SavedRun::new("raft");
         "Two systems".clone_into(&mut first.title);
         first.script = vec![Action::new(Trigger::At(5), "crash leader", "[a caption]")];
-        first.script[0].beat = true;
+        first.script[0].pause_point = true;
         let mut second = SavedRun::new("multipaxos");
         second.questions = vec!["[Which one?]".to_owned()];
         second.config = vec![Setting { key: "servers".to_owned(), value: "5".to_owned() }];

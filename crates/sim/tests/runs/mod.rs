@@ -3,9 +3,9 @@
 use synod_sim::saved::{Action, Expect, SavedRun, Trigger};
 
 /// Numbers that look random and are the same each time (xorshift64*).
-pub(super) struct Dice(pub(super) u64);
+pub(super) struct Rng(pub(super) u64);
 
-impl Dice {
+impl Rng {
     pub(super) fn next(&mut self) -> u64 {
         self.0 ^= self.0 >> 12;
         self.0 ^= self.0 << 25;
@@ -60,7 +60,7 @@ pub(super) fn lesson(count: usize) -> SavedRun {
     run.questions = vec!["Who leads?".to_owned(), "Since when?".to_owned()];
     "Raft 5.4.2, figure 8".clone_into(&mut run.source);
     run.expect = Some(Expect::Breaks("State Machine Safety".to_owned()));
-    run.script.iter_mut().step_by(3).for_each(|action| action.beat = true);
+    run.script.iter_mut().step_by(3).for_each(|action| action.pause_point = true);
     let ask = "What becomes of it?".to_owned();
     run.script.insert(0, Action { ask, ..Action::new(Trigger::At(0), "", "") });
     run

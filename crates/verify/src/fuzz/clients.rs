@@ -8,7 +8,7 @@ use crate::linear::{Bound, Record, Verdict, check};
 /// Returns a violation if the system guarantees linearizability and the history is not
 /// linearizable. A history that cannot be decided counts as a violation too.
 pub(super) fn judge<S: Fuzzed>(world: &World<S>, record: &Record) -> Option<Found> {
-    if S::promises_linearizability(world.config()) {
+    if S::guarantees_linearizability(world.config()) {
         judge_history(record, Bound::USUAL)
     } else {
         None
@@ -33,7 +33,7 @@ fn judge_history(record: &Record, bound: Bound) -> Option<Found> {
         }
     };
     let moment = record.moment(place);
-    Some(Found { promise: LINEARIZABILITY, words, at: moment.at, step: moment.step, stall: None })
+    Some(Found { invariant: LINEARIZABILITY, words, at: moment.at, step: moment.step, stall: None })
 }
 
 #[cfg(test)]
@@ -70,7 +70,8 @@ mod tests {
         };
         assert_eq!(judge_history(&record(&said(Value::from(1))), Bound::USUAL), None);
         let words = "No order of what clients did explains read gave null".to_owned();
-        let found = Found { promise: LINEARIZABILITY, words, at: Micros(40), step: 4, stall: None };
+        let found =
+            Found { invariant: LINEARIZABILITY, words, at: Micros(40), step: 4, stall: None };
         assert_eq!(judge_history(&record(&said(Value::Null)), Bound::USUAL), Some(found));
     }
 
@@ -83,7 +84,7 @@ mod tests {
             [(31, began(Operation::Read)), (31, Heard::Ended(Ending::Ok(Some(Value::from(99)))))];
         let said: Vec<(u8, Heard)> = many.chain(ends).chain(never).collect();
         let found = judge_history(&record(&said), Bound(1_000)).expect("there are too many orders");
-        assert_eq!((found.promise, found.step), (LINEARIZABILITY, 61));
+        assert_eq!((found.invariant, found.step), (LINEARIZABILITY, 61));
         assert!(found.words.starts_with("Too many orders"), "{}", found.words);
     }
 }

@@ -8,7 +8,7 @@ use sim::{ActiveFaults, Fault, KindLoss, Link, PacketId, PacketState, Place, Wor
 
 use super::Fuzzed;
 use super::injector::machines;
-use crate::dice::Dice;
+use crate::rng::Rng;
 
 /// The servers whose disks are not lost.
 pub(super) fn left<S: Fuzzed>(world: &World<S>) -> NodeSet {
@@ -19,13 +19,13 @@ pub(super) fn left<S: Fuzzed>(world: &World<S>) -> NodeSet {
 
 /// Draws servers with intact disks that can decide, of which none can be left out: a majority of
 /// the voters.
-pub(super) fn draw<S: Fuzzed>(world: &World<S>, dice: &mut Dice) -> NodeSet {
+pub(super) fn draw<S: Fuzzed>(world: &World<S>, rng: &mut Rng) -> NodeSet {
     let decides = S::deciding(world);
     let mut left: Vec<NodeId> = left(world).iter().collect();
     let mut drawn = Vec::new();
     let mut core = NodeSet::default();
     while !decides(core) {
-        let Some(server) = dice.pick(&left) else { return core };
+        let Some(server) = rng.pick(&left) else { return core };
         left.retain(|other| *other != server);
         drawn.push(server);
         core.insert(server);
@@ -43,7 +43,7 @@ pub(super) fn draw<S: Fuzzed>(world: &World<S>, dice: &mut Dice) -> NodeSet {
 /// get this delay. All else stays broken, with two exceptions, since these faults cannot be limited
 /// to some links: a loss of all messages continues as losses of each kind, and random duplicates
 /// end.
-pub(super) fn mend<S: Fuzzed>(world: &World<S>, core: NodeSet, calm: Delay) -> Vec<String> {
+pub(super) fn mend<S: Fuzzed>(world: &World<S>, core: NodeSet, fault_free: Delay) -> Vec<String> {
     let nodes = || (0..S::nodes(world.config())).map(NodeId);
     let servers = S::servers(world.config());
     let is_well = |node: &NodeId| core.contains(*node) || servers <= node.0;
@@ -58,7 +58,7 @@ pub(super) fn mend<S: Fuzzed>(world: &World<S>, core: NodeSet, calm: Delay) -> V
     faults.extend(border.all_losses(kinds, world.setup().network.loss_permille));
     faults.extend(world.active_faults().duplicates.map(|(_, delay)| Fault::Duplicates(0, delay)));
     let heard = border.pairs().filter(|(a, _)| core.contains(*a));
-    faults.extend(heard.map(|link| Fault::Delay(Some(link), calm)));
+    faults.extend(heard.map(|link| Fault::Delay(Some(link), fault_free)));
     let held = world.packets().filter(|(id, packet)| {
         matches!(packet.state, PacketState::Held(_)) && is_well(&id.from()) && is_well(&id.to())
     });

@@ -14,29 +14,29 @@ use super::injector::{Aim, FaultInjector, FaultWithRepair, after, choice, mend};
 use super::kind::Kind;
 use super::wait::{self, Demand, Wait};
 use super::{Found, Fuzzed, Outcome, PROGRESS};
-use crate::dice::Dice;
 use crate::linear::Record;
 use crate::plan::Plan;
+use crate::rng::Rng;
 use crate::run::Run;
 
 /// A run with this many steps counts as endless. A correct one needs a hundredth of it.
 const STEPS_MAX: u64 = 200_000;
 /// The message delay once everything is repaired.
-const CALM: &str = "uniform 500us 5ms";
+const FAULT_FREE: &str = "uniform 500us 5ms";
 /// The rates that a run draws from for each of a system's own faults: the chance in a thousand,
 /// each time a fault is due.
 const OWN_PERMILLE: [u64; 4] = [0, 0, 50, 300];
 
 /// Plays the run of a seed; with a flaw, if one is named. The settings that are drawn are valid.
-pub fn run<S: Fuzzed>(which: S::Which, seed: u64, flaw: Option<&str>) -> Outcome {
-    let mut dice = Dice::new(seed ^ 0x5_3eed);
-    let (saved, rates) = begin::<S>(which, seed, flaw, &mut dice);
+pub fn run<S: Fuzzed>(which: S::SystemRef, seed: u64, flaw: Option<&str>) -> Outcome {
+    let mut rng = Rng::new(seed ^ 0x5_3eed);
+    let (saved, rates) = begin::<S>(which, seed, flaw, &mut rng);
     let config = S::read(which, &saved).expect("the settings of a sweep are valid");
     let plan = Plan::read(&saved, &config).expect("nothing is planned");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let usual = saved.network.delay.to_string();
     let (record, counts) = (Record::new::<S>(&config), Counts::of::<S>(&config));
-    let own_permille = S::own_faults(&config).iter().map(|_| dice.one(OWN_PERMILLE)).collect();
+    let own_permille = S::own_faults(&config).iter().map(|_| rng.one(OWN_PERMILLE)).collect();
     let mut driver = Driver::<S> {
         run: Run::new(World::new(config, setup), &plan),
         plan,
@@ -44,7 +44,7 @@ pub fn run<S: Fuzzed>(which: S::Which, seed: u64, flaw: Option<&str>) -> Outcome
         rates,
         own_permille,
         usual,
-        dice,
+        rng,
         later: Vec::new(),
         events: Vec::new(),
         tracker: S::CoverageTracker::default(),
@@ -54,8 +54,8 @@ pub fn run<S: Fuzzed>(which: S::Which, seed: u64, flaw: Option<&str>) -> Outcome
     let found = driver.play();
     let Driver { run, saved, counts, .. } = driver;
     let (steps, lasted, digest) = (run.world().steps(), run.world().now(), run.world().digest());
-    let expected = run.breaches().iter().filter(|violation| violation.is_expected());
-    let expected = expected.map(|violation| violation.promise.name).collect();
+    let expected = run.violations().iter().filter(|violation| violation.is_expected());
+    let expected = expected.map(|violation| violation.invariant.name).collect();
     let run = SavedRun { until_us: saved.until_us.max(lasted.0), ..saved };
     Outcome { seed, run, steps, lasted, digest, expected, found, counts }
 }
@@ -68,7 +68,7 @@ struct Driver<S: Fuzzed> {
     /// The rate of each of [`Fuzzed::own_faults`] in this run.
     own_permille: Vec<u64>,
     usual: String,
-    dice: Dice,
+    rng: Rng,
     later: Vec<(Micros, String)>,
     events: Vec<Event<S::Node>>,
     tracker: S::CoverageTracker,
@@ -113,7 +113,7 @@ impl<S: Fuzzed> Driver<S> {
             } else if due < strike {
                 self.catch_up(due);
             } else {
-                if let Some(kind) = self.dice.pick(&self.rates.kinds) {
+                if let Some(kind) = self.rng.pick(&self.rates.kinds) {
                     self.strike(due, kind, Aim::default());
                 }
                 self.strike_more(due);
@@ -128,14 +128,14 @@ impl<S: Fuzzed> Driver<S> {
         let slow_clocks = (self.rates.slow_clocks_permille, Kind::SlowClock);
         let rivals = (self.rates.rivals_permille, Kind::Rivals);
         for (permille, kind) in [orders, slow_clocks, rivals] {
-            if permille > 0 && self.dice.permille(permille) {
+            if permille > 0 && self.rng.permille(permille) {
                 self.strike(at, kind, Aim::default());
             }
         }
         for index in 0..self.own_permille.len() {
             if self.has_room()
-                && self.dice.permille(self.own_permille[index])
-                && let Some(fault) = S::own_fault(self.run.world(), &mut self.dice, index)
+                && self.rng.permille(self.own_permille[index])
+                && let Some(fault) = S::own_fault(self.run.world(), &mut self.rng, index)
                 && self.inject(at, fault)
             {
                 self.counts.own_faults[index].1 += 1;
@@ -144,7 +144,7 @@ impl<S: Fuzzed> Driver<S> {
     }
 
     fn next_strike(&mut self, at: Micros) -> Micros {
-        after::<S>(at, 1 + self.dice.below(2 * self.rates.pace_us))
+        after::<S>(at, 1 + self.rng.below(2 * self.rates.pace_us))
     }
 
     fn look(&mut self) {
@@ -161,7 +161,7 @@ impl<S: Fuzzed> Driver<S> {
             let mut sprung = None;
             for event in &self.events {
                 if let Some(aim) = aim::<S>(triggered.on, event, self.run.world())
-                    && self.dice.permille(triggered.permille)
+                    && self.rng.permille(triggered.permille)
                 {
                     sprung = Some(aim);
                     break;
@@ -183,8 +183,8 @@ impl<S: Fuzzed> Driver<S> {
         if !self.has_room() {
             return;
         }
-        let (world, dice) = (self.run.world(), &mut self.dice);
-        let mut injector = FaultInjector { world, dice, rates: &self.rates, usual: &self.usual };
+        let (world, rng) = (self.run.world(), &mut self.rng);
+        let mut injector = FaultInjector { world, rng, rates: &self.rates, usual: &self.usual };
         if let Some(fault) = injector.inject(kind, aim)
             && self.inject(at, fault)
         {
@@ -238,11 +238,11 @@ impl<S: Fuzzed> Driver<S> {
     fn recovers(&mut self) -> Option<Found> {
         let election = S::election(self.run.world().config());
         let most_us =
-            self.dice.between(election.min.0 / 100, wait::max_healthy_delay::<S>(self.config()).0);
-        let calm = Delay::Uniform { min_us: most_us / 10, max_us: most_us };
-        let core = core::draw(self.run.world(), &mut self.dice);
-        let mut words = core::mend(self.run.world(), core, calm);
-        if self.dice.permille(150) {
+            self.rng.between(election.min.0 / 100, wait::max_healthy_delay::<S>(self.config()).0);
+        let fault_free = Delay::Uniform { min_us: most_us / 10, max_us: most_us };
+        let core = core::draw(self.run.world(), &mut self.rng);
+        let mut words = core::mend(self.run.world(), core, fault_free);
+        if self.rng.permille(150) {
             words.extend(core::deafen(self.run.world(), core));
         }
         self.do_all(&words);
@@ -251,7 +251,7 @@ impl<S: Fuzzed> Driver<S> {
 
     /// Phase 3: repairs everything, and checks that new work completes in time.
     fn goes_on(&mut self) -> Option<Found> {
-        self.do_all(&mend(self.run.world(), CALM));
+        self.do_all(&mend(self.run.world(), FAULT_FREE));
         let left = core::left(self.run.world());
         self.settle(left).or_else(|| self.wait(Demand::All))
     }
@@ -304,7 +304,7 @@ impl<S: Fuzzed> Driver<S> {
         for part in 1..=20 {
             let at = after::<S>(begin, length_us * (part - 1) / 20);
             let asked = self.asked(demand, wait.core());
-            if let Some(words) = S::request(self.run.world(), &mut self.dice, asked) {
+            if let Some(words) = S::request(self.run.world(), &mut self.rng, asked) {
                 self.act(at.max(self.run.world().now()), &words);
                 wait.look(self.run.world(), &self.events);
             }
@@ -336,22 +336,22 @@ impl<S: Fuzzed> Driver<S> {
         let leading: Vec<NodeId> = leaders.iter().filter(of_core).collect();
         let all: Vec<NodeId> = core.iter().collect();
         match demand {
-            Demand::Core => self.dice.pick(&leading).or_else(|| self.dice.pick(&all)),
+            Demand::Core => self.rng.pick(&leading).or_else(|| self.rng.pick(&all)),
             Demand::All => None,
         }
     }
 
     /// The first unexpected violation.
     fn broken(&self) -> Option<Found> {
-        let breach = self.run.unexpected()?;
-        let (promise, words) = (breach.promise.name, breach.words.clone());
-        Some(Found { promise, words, at: breach.at, step: breach.step, stall: None })
+        let violation = self.run.unexpected()?;
+        let (invariant, words) = (violation.invariant.name, violation.words.clone());
+        Some(Found { invariant, words, at: violation.at, step: violation.step, stall: None })
     }
 
     fn endless(&self) -> Found {
         let (at, step) = (self.run.world().now(), self.run.world().steps());
         let words = "There is no end of steps".to_owned();
-        Found { promise: PROGRESS, words, at, step, stall: None }
+        Found { invariant: PROGRESS, words, at, step, stall: None }
     }
 }
 

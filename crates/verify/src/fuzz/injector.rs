@@ -6,7 +6,7 @@ use sim::{Choice, PacketId, World};
 use super::Fuzzed;
 use super::fault_profile::FaultRates;
 use super::kind::Kind;
-use crate::dice::Dice;
+use crate::rng::Rng;
 
 pub(super) mod machines;
 mod messages;
@@ -31,7 +31,7 @@ pub(super) struct Aim {
 /// Finds commands that are possible in a world.
 pub(super) struct FaultInjector<'a, S: Fuzzed> {
     pub(super) world: &'a World<S>,
-    pub(super) dice: &'a mut Dice,
+    pub(super) rng: &'a mut Rng,
     pub(super) rates: &'a FaultRates,
     /// The normal message delay between any two nodes, as in a command.
     pub(super) usual: &'a str,
@@ -86,7 +86,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
             Kind::LeaderChange => self.leader_change(),
             Kind::LateAnswer => self.late_answer(aim.node),
             Kind::Requests => self.requests(),
-            Kind::Order => S::order(self.world, self.dice, None).map(FaultWithRepair::now),
+            Kind::Order => S::order(self.world, self.rng, None).map(FaultWithRepair::now),
             Kind::Rivals => self.rivals(),
             Kind::SlowClock => self.slow_clock(),
         }
@@ -100,7 +100,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 
     #[expect(clippy::unnecessary_wraps, reason = "what calls it ends with it")]
     fn for_a_while(&mut self, now: String, later: String) -> Option<FaultWithRepair> {
-        let repair = 1 + self.dice.below(2 * self.rates.repair_us);
+        let repair = 1 + self.rng.below(2 * self.rates.repair_us);
         Some(FaultWithRepair { now: vec![now], later: vec![(repair, later)] })
     }
 
@@ -113,37 +113,37 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     /// requests. Figure 8 of the Raft paper consists of such steps.
     fn leader_change(&mut self) -> Option<FaultWithRepair> {
         let leader = self.actor()?;
-        let (name, beat_us) = (self.world.name(leader), self.rates.beat_us);
+        let (name, pause_point_us) = (self.world.name(leader), self.rates.pause_point_us);
         let electors = self.electors(leader);
-        let audience: NodeSet = electors.iter().filter(|_| self.dice.permille(500)).collect();
+        let audience: NodeSet = electors.iter().filter(|_| self.rng.permille(500)).collect();
         let audience = [leader].into_iter().chain(audience.iter()).collect();
-        let cut_us = self.dice.between(beat_us, 8 * beat_us);
+        let cut_us = self.rng.between(pause_point_us, 8 * pause_point_us);
         let mut fault = FaultWithRepair::default();
         for (node, host) in self.world.hosts() {
-            if !host.is_up() && (node == leader || self.dice.permille(800)) {
+            if !host.is_up() && (node == leader || self.rng.permille(800)) {
                 fault.now.push(format!("restart {}", self.world.name(node)));
             }
         }
         fault.now.push(format!("partition {}", self.names(electors)));
         fault.now.push(S::campaign(self.world, leader));
         fault.later.push((cut_us, format!("partition {}", self.names(audience))));
-        if self.dice.permille(300) {
-            let long_us = beat_us * self.dice.between(2, 16);
+        if self.rng.permille(300) {
+            let long_us = pause_point_us * self.rng.between(2, 16);
             fault.later.push((cut_us + long_us, format!("fsync {name} normal")));
             fault.later.push((cut_us, format!("fsync {name} constant {long_us}us")));
         }
-        let ask_us = self.dice.between(beat_us, cut_us + beat_us);
-        if self.rates.orders_permille > 0 && self.dice.permille(500) {
-            let order_us = self.dice.between(beat_us, cut_us + beat_us);
-            let order = S::order(self.world, self.dice, Some(leader));
+        let ask_us = self.rng.between(pause_point_us, cut_us + pause_point_us);
+        if self.rates.orders_permille > 0 && self.rng.permille(500) {
+            let order_us = self.rng.between(pause_point_us, cut_us + pause_point_us);
+            let order = S::order(self.world, self.rng, Some(leader));
             fault.later.extend(order.map(|order| (order_us, order)));
         }
-        for _ in 0..self.dice.below(4) {
-            fault.later.push((ask_us, S::request(self.world, self.dice, Some(leader))?));
+        for _ in 0..self.rng.below(4) {
+            fault.later.push((ask_us, S::request(self.world, self.rng, Some(leader))?));
         }
-        if self.dice.permille(400) {
-            let verb = self.dice.one(["crash", "power", "power"]);
-            let end_us = cut_us.max(ask_us) + self.dice.below(4 * beat_us);
+        if self.rng.permille(400) {
+            let verb = self.rng.one(["crash", "power", "power"]);
+            let end_us = cut_us.max(ask_us) + self.rng.below(4 * pause_point_us);
             fault.later.push((end_us, format!("{verb} {name}")));
         }
         Some(fault)
@@ -154,19 +154,19 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     /// flight.
     fn late_answer(&mut self, aim: Option<NodeId>) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
-        let leader = aim.or_else(|| self.dice.pick(&leaders))?;
+        let leader = aim.or_else(|| self.rng.pick(&leaders))?;
         let follower = self.other(leader)?;
         let mut few: NodeSet = [leader, follower].into_iter().collect();
         self.add_clients(&mut few, 900);
         let [name, few] = [self.world.name(leader), self.names(few)];
         let link = format!("{name} {}", self.world.name(follower));
-        let [first, second] = [0, 1].map(|_| S::request(self.world, self.dice, Some(leader)));
-        let beat_us = self.rates.beat_us;
-        let slow = format!("fsync {name} constant {}us", 60 * beat_us);
+        let [first, second] = [0, 1].map(|_| S::request(self.world, self.rng, Some(leader)));
+        let pause_point_us = self.rates.pause_point_us;
+        let slow = format!("fsync {name} constant {}us", 60 * pause_point_us);
         let mut fault =
             FaultWithRepair { now: vec![format!("partition {few}"), slow, first?], later: vec![] };
         let mut at_us = 0;
-        for (beats, words) in [
+        for (pause_points, words) in [
             (3, format!("clog {link}")),
             (2, format!("power {name}")),
             (1, format!("fsync {name} normal")),
@@ -178,7 +178,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
             (2, format!("unclog {link}")),
             (8, "heal partition".to_owned()),
         ] {
-            at_us += 1 + self.dice.below(beats * beat_us);
+            at_us += 1 + self.rng.below(pause_points * pause_point_us);
             fault.later.push((at_us, words));
         }
         Some(fault)
@@ -190,7 +190,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     fn rivals(&mut self) -> Option<FaultWithRepair> {
         let servers = S::servers(self.world.config());
         let [one, two, ally] = [self.server()?, self.server()?, self.server()?];
-        let (friend, orders) = S::rival_orders(self.world, self.dice, [one, two])?;
+        let (friend, orders) = S::rival_orders(self.world, self.rng, [one, two])?;
         if [one, friend].contains(&two) || [one, friend].contains(&ally) {
             return None;
         }
@@ -202,8 +202,8 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         let [order, other] = orders;
         let mut fault = FaultWithRepair::now(S::campaign(self.world, one));
         fault.now.insert(0, "heal partition".to_owned());
-        let (mut at_us, beat_us) = (0, self.rates.beat_us);
-        for (beats, words) in [
+        let (mut at_us, pause_point_us) = (0, self.rates.pause_point_us);
+        for (pause_points, words) in [
             (8, format!("partition {first}")),
             (1, order),
             (4, format!("partition {others}")),
@@ -214,7 +214,8 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
             (1, S::campaign(self.world, one)),
             (8, "heal partition".to_owned()),
         ] {
-            at_us += beats * beat_us / 2 + self.dice.below(beats * beat_us);
+            at_us +=
+                pause_points * pause_point_us / 2 + self.rng.below(pause_points * pause_point_us);
             fault.later.push((at_us, words));
         }
         Some(fault)
@@ -224,26 +225,26 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     fn requests(&mut self) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
         let mut fault = FaultWithRepair::default();
-        for _ in 0..self.dice.between(1, 4) {
-            let server = match self.dice.below(4) {
+        for _ in 0..self.rng.between(1, 4) {
+            let server = match self.rng.below(4) {
                 0 => None,
-                _ => self.dice.pick(&leaders).or_else(|| self.server()),
+                _ => self.rng.pick(&leaders).or_else(|| self.server()),
             };
-            fault.now.push(S::request(self.world, self.dice, server)?);
+            fault.now.push(S::request(self.world, self.rng, server)?);
         }
         Some(fault)
     }
 
     fn server(&mut self) -> Option<NodeId> {
         let servers = S::servers(self.world.config());
-        u8::try_from(self.dice.below(u64::from(servers))).ok().map(NodeId)
+        u8::try_from(self.rng.below(u64::from(servers))).ok().map(NodeId)
     }
 
     /// One of the few servers that are made to start elections.
     fn actor(&mut self) -> Option<NodeId> {
         let servers = S::servers(self.world.config());
         let actors = self.rates.actors.min(servers);
-        u8::try_from(self.dice.below(u64::from(actors))).ok().map(NodeId)
+        u8::try_from(self.rng.below(u64::from(actors))).ok().map(NodeId)
     }
 
     fn other(&mut self, than: NodeId) -> Option<NodeId> {
@@ -256,11 +257,11 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 }
 
 /// The commands that repair all active faults of a fuzz run, except lost disks.
-pub(super) fn mend<S: Fuzzed>(world: &World<S>, calm: &str) -> Vec<String> {
+pub(super) fn mend<S: Fuzzed>(world: &World<S>, fault_free: &str) -> Vec<String> {
     let (mut words, active_faults) = (machines::mend(world, &|_| true), world.active_faults());
     words.push("heal all".to_owned());
     words.push("loss 0".to_owned());
-    words.push(format!("delay all {calm}"));
+    words.push(format!("delay all {fault_free}"));
     for ((a, b), _) in active_faults.delays.iter() {
         words.push(format!("delay {} {} normal", world.name(a), world.name(b)));
     }

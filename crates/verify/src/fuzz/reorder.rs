@@ -8,7 +8,7 @@ use sim::saved::{Intervention, SavedRun};
 
 use super::shrink::{Judge, Short};
 use super::vary::{FEWEST_SERVERS, SEEDS, hurry, leave_one_out, plain};
-use crate::dice::Dice;
+use crate::rng::Rng;
 
 /// How many seeds are tried for each number of servers, until the whole run violates the property
 /// with one.
@@ -26,42 +26,42 @@ pub(super) fn is_wordy(run: &SavedRun) -> bool {
 }
 
 /// Looks for a run with fewer interventions.
-pub(super) fn reorder(short: &Short, dice: &mut Dice, judge: &Judge<'_>) -> Short {
-    let whole = whole(short, dice, judge);
+pub(super) fn reorder(short: &Short, rng: &mut Rng, judge: &Judge<'_>) -> Short {
+    let whole = whole(short, rng, judge);
     let mut best = short.clone();
     let mut tries = 0;
     while tries < TRIES_IN_VAIN && !best.run.interventions.is_empty() {
         tries += 1;
-        let of_whole = dice.permille(500);
+        let of_whole = rng.permille(500);
         let mut other = if of_whole { whole.run.clone() } else { best.run.clone() };
-        let one_cut = dice.permille(300) && one_cut(&mut other, dice);
-        let one_clock = dice.permille(400) && one_clock(&mut other, dice);
+        let one_cut = rng.permille(300) && one_cut(&mut other, rng);
+        let one_clock = rng.permille(400) && one_clock(&mut other, rng);
         if of_whole {
-            leave_words_out(&mut other.interventions, dice);
+            leave_words_out(&mut other.interventions, rng);
         } else if !one_cut && !one_clock {
-            leave_one_out(&mut other.interventions, dice);
+            leave_one_out(&mut other.interventions, rng);
         }
         if other.interventions.is_empty() {
             continue;
         }
-        if dice.permille(300) {
-            other_settings(&mut other, dice, judge);
+        if rng.permille(300) {
+            other_settings(&mut other, rng, judge);
         }
-        if dice.permille(700) {
-            other.seed = dice.below(SEEDS);
+        if rng.permille(700) {
+            other.seed = rng.below(SEEDS);
         }
-        match dice.below(4) {
+        match rng.below(4) {
             0 => {
-                let moved_permille = dice.one([0, 400]);
-                hurry(&mut other.interventions, dice, moved_permille);
+                let moved_permille = rng.one([0, 400]);
+                hurry(&mut other.interventions, rng, moved_permille);
             }
-            1 => sooner(&mut other.interventions, dice),
+            1 => sooner(&mut other.interventions, rng),
             _ => {}
         }
         let last_us = other.interventions.last().map_or(0, |last| last.at_us);
-        other.until_us = last_us + dice.one([REST_US / 15, REST_US / 3, REST_US]);
-        if dice.permille(600) {
-            ask_often(&mut other, dice);
+        other.until_us = last_us + rng.one([REST_US / 15, REST_US / 3, REST_US]);
+        if rng.permille(600) {
+            ask_often(&mut other, rng);
         }
         let steps_max = 2 * best.found.step + 1_000;
         let Some(found) = judge.judge(&other, steps_max) else { continue };
@@ -78,13 +78,13 @@ pub(super) fn reorder(short: &Short, dice: &mut Dice, judge: &Judge<'_>) -> Shor
 
 /// The whole run with few servers, one cut in place of many, and a repeated client request. Returns
 /// the run unchanged if that violates nothing.
-fn whole(short: &Short, dice: &mut Dice, judge: &Judge<'_>) -> Short {
+fn whole(short: &Short, rng: &mut Rng, judge: &Judge<'_>) -> Short {
     for servers in FEWEST_SERVERS..=FEWEST_SERVERS + 1 {
         for _ in 0..WHOLE_SEEDS {
-            let seed = dice.below(SEEDS);
-            let Some(mut other) = plain(&short.run, servers, seed, dice) else { break };
-            one_cut(&mut other, dice);
-            ask_often(&mut other, dice);
+            let seed = rng.below(SEEDS);
+            let Some(mut other) = plain(&short.run, servers, seed, rng) else { break };
+            one_cut(&mut other, rng);
+            ask_often(&mut other, rng);
             let steps_max = 2 * short.found.step + 1_000;
             if let Some(found) = judge.judge(&other, steps_max) {
                 return Short::new(other, found);
@@ -96,37 +96,37 @@ fn whole(short: &Short, dice: &mut Dice, judge: &Judge<'_>) -> Short {
 
 /// Replaces the cuts between single nodes by one fault that separates a server from all others.
 /// Clients still reach both sides, as before.
-fn one_cut(run: &mut SavedRun, dice: &mut Dice) -> bool {
+fn one_cut(run: &mut SavedRun, rng: &mut Rng) -> bool {
     let servers = servers(run);
     if servers.is_empty() || count(run, is_cut) < 2 {
         return false;
     }
-    let (one, others) = apart(servers, dice);
+    let (one, others) = apart(servers, rng);
     one_for_all(run, is_cut, &format!("bridge {one} | {} over c1", others.join(" ")));
     true
 }
 
 /// Replaces several clock drifts by a drift of one server, since only the differences matter.
-fn one_clock(run: &mut SavedRun, dice: &mut Dice) -> bool {
+fn one_clock(run: &mut SavedRun, rng: &mut Rng) -> bool {
     let drifts = run.interventions.iter().filter(|one| is_drift(&one.words));
     let speeds: Vec<i64> =
         drifts.filter_map(|one| one.words.rsplit(' ').next()?.parse().ok()).collect();
     let servers = servers(run);
-    let Some(speed) = dice.pick(&speeds).filter(|_| 1 < speeds.len() && !servers.is_empty()) else {
+    let Some(speed) = rng.pick(&speeds).filter(|_| 1 < speeds.len() && !servers.is_empty()) else {
         return false;
     };
-    let speed = if dice.permille(500) { -speed } else { speed };
-    let (one, _) = apart(servers, dice);
+    let speed = if rng.permille(500) { -speed } else { speed };
+    let (one, _) = apart(servers, rng);
     one_for_all(run, is_drift, &format!("drift {one} {speed}"));
     true
 }
 
 /// Repeats a client request many times, so that it need not come at the right moment.
-fn ask_often(run: &mut SavedRun, dice: &mut Dice) {
+fn ask_often(run: &mut SavedRun, rng: &mut Rng) {
     let asks = run.interventions.iter().filter(|one| is_asked(&one.words));
     let asks: Vec<&Intervention> = asks.collect();
-    let Some(one) = dice.pick(&asks).cloned() else { return };
-    let apart_us = dice.doubled(5_000, 5);
+    let Some(one) = rng.pick(&asks).cloned() else { return };
+    let apart_us = rng.doubled(5_000, 5);
     let others = run.interventions.iter().filter(|one| !is_asked(&one.words));
     let first_us = others.map(|one| one.at_us).min().unwrap_or(0);
     let begin_us = one.at_us.saturating_sub(ASKED * apart_us / 4).max(first_us);
@@ -137,12 +137,12 @@ fn ask_often(run: &mut SavedRun, dice: &mut Dice) {
 }
 
 /// Draws some settings again, as for a fuzz run. The number of servers stays.
-fn other_settings(run: &mut SavedRun, dice: &mut Dice, judge: &Judge<'_>) {
-    let kept_permille = dice.one([100, 300, 600]);
-    for drawn in judge.settings(dice) {
+fn other_settings(run: &mut SavedRun, rng: &mut Rng, judge: &Judge<'_>) {
+    let kept_permille = rng.one([100, 300, 600]);
+    for drawn in judge.settings(rng) {
         let there = run.config.iter_mut().find(|there| there.key == drawn.key);
         if let Some(there) = there.filter(|there| there.key != "servers")
-            && !dice.permille(kept_permille)
+            && !rng.permille(kept_permille)
         {
             *there = drawn;
         }
@@ -150,19 +150,19 @@ fn other_settings(run: &mut SavedRun, dice: &mut Dice, judge: &Judge<'_>) {
 }
 
 /// Moves all interventions to earlier times, since a long run takes long to play.
-fn sooner(all: &mut [Intervention], dice: &mut Dice) {
+fn sooner(all: &mut [Intervention], rng: &mut Rng) {
     let first_us = all.first().map_or(0, |first| first.at_us);
-    let sooner_us = dice.below(first_us + 1);
+    let sooner_us = rng.below(first_us + 1);
     all.iter_mut().for_each(|one| (one.at_us, one.nth) = (one.at_us - sooner_us, 0));
 }
 
 /// Removes all interventions with some of the commands.
-fn leave_words_out(all: &mut Vec<Intervention>, dice: &mut Dice) {
-    let permille = dice.one([0, 200, 400, 500, 600]);
+fn leave_words_out(all: &mut Vec<Intervention>, rng: &mut Rng) {
+    let permille = rng.one([0, 200, 400, 500, 600]);
     let mut out: Vec<String> = all.iter().map(|one| one.words.clone()).collect();
     out.sort_unstable();
     out.dedup();
-    out.retain(|_| dice.permille(permille));
+    out.retain(|_| rng.permille(permille));
     all.retain(|one| !out.contains(&one.words));
 }
 
@@ -179,9 +179,9 @@ fn one_for_all(run: &mut SavedRun, is_such: fn(&str) -> bool, words: &str) {
 }
 
 /// A random one of these names, and the others.
-fn apart(names: Vec<String>, dice: &mut Dice) -> (String, Vec<String>) {
+fn apart(names: Vec<String>, rng: &mut Rng) -> (String, Vec<String>) {
     let mut names = names;
-    let at = usize::try_from(dice.below(names.len() as u64)).expect("it is below a length");
+    let at = usize::try_from(rng.below(names.len() as u64)).expect("it is below a length");
     (names.remove(at), names)
 }
 
@@ -250,8 +250,8 @@ mod tests {
         let asked = run.interventions.iter().filter(|one| is_asked(&one.words));
         let mut asked = asked.filter(|one| (begin..begin + 10_000).contains(&one.at_us));
         let at = Micros(asked.next()?.at_us);
-        let (promise, words, step) = ("Kindness", String::new(), run.interventions.len() as u64);
-        run.seed.is_multiple_of(3).then_some(Found { promise, words, at, step, stall: None })
+        let (invariant, words, step) = ("Kindness", String::new(), run.interventions.len() as u64);
+        run.seed.is_multiple_of(3).then_some(Found { invariant, words, at, step, stall: None })
     }
 
     #[test]
@@ -261,7 +261,7 @@ mod tests {
             let found = judge.judge(&long(), u64::MAX).expect("it breaks");
             let short = Short::new(long(), found).ddmin(&judge);
             assert_eq!(short.run.interventions.len(), 5, "nothing can be left out");
-            reorder(&short, &mut Dice::new(7), &judge).run
+            reorder(&short, &mut Rng::new(7), &judge).run
         };
         let run = short();
         let mut words: Vec<&str> = run.interventions.iter().map(|one| &*one.words).collect();
@@ -273,11 +273,11 @@ mod tests {
 
     #[test]
     fn one_word_stands_where_the_first_of_many_stood() {
-        let mut dice = Dice::new(7);
+        let mut rng = Rng::new(7);
         let mut run = long();
-        assert!(is_wordy(&run) && one_cut(&mut run, &mut dice));
-        assert!(!one_cut(&mut run, &mut dice), "there is one only");
-        assert!(is_wordy(&run) && one_clock(&mut run, &mut dice));
+        assert!(is_wordy(&run) && one_cut(&mut run, &mut rng));
+        assert!(!one_cut(&mut run, &mut rng), "there is one only");
+        assert!(is_wordy(&run) && one_clock(&mut run, &mut rng));
         assert!(!is_wordy(&run));
         let begin = ["bridge s", "drift s", "c1 get x"];
         assert_eq!(run.interventions.len(), begin.len());
@@ -291,7 +291,7 @@ mod tests {
     #[test]
     fn only_clients_are_asked_often_and_in_order() {
         let mut run = long();
-        ask_often(&mut run, &mut Dice::new(7));
+        ask_often(&mut run, &mut Rng::new(7));
         assert!(run.interventions.is_sorted_by_key(|one| one.at_us));
         assert_eq!(count(&run, is_asked), 31);
         assert_eq!(run.interventions.len(), 5 + 30);

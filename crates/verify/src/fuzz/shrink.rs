@@ -10,31 +10,32 @@ use super::vary::{Moments, vary};
 use super::wait::{Demand, Wait, length};
 use super::{FaultProfile, Found, Fuzzed, PROGRESS, clients};
 use crate::ddmin::ddmin;
-use crate::dice::Dice;
 use crate::linear::Record;
 use crate::plan::Plan;
+use crate::rng::Rng;
 use crate::run::Run;
 
 /// Removes every intervention that the violation does not need. Returns the run and its violation.
 /// A run that does not violate this property is returned unchanged, without a violation.
 pub fn shrink<S: Fuzzed>(
-    which: S::Which,
+    which: S::SystemRef,
     run: &SavedRun,
-    promise: &str,
+    invariant: &str,
 ) -> (SavedRun, Option<Found>) {
-    let play =
-        move |run: &SavedRun, promise: &str, steps_max| play::<S>(which, run, promise, steps_max);
-    let draw = move |dice: &mut Dice| S::draw(which, dice, FaultProfile::Swarm);
-    let mut judge = Judge::new(promise, &play, &draw);
+    let play = move |run: &SavedRun, invariant: &str, steps_max| {
+        play::<S>(which, run, invariant, steps_max)
+    };
+    let draw = move |rng: &mut Rng| S::draw(which, rng, FaultProfile::Swarm);
+    let mut judge = Judge::new(invariant, &play, &draw);
     let Some(found) = judge.judge(run, u64::MAX) else { return (run.clone(), None) };
     // A stall must keep its cause, since another cause would be another finding. It need not keep
     // its phase: a stall that nothing excuses is a violation whether a majority or everything is
     // repaired.
     judge.stall = found.stall;
     let mut short = Short::new(run.clone(), found).ddmin(&judge);
-    if S::varies(which, promise) {
+    if S::varies(which, invariant) {
         // A stall shows at the end of a run, so the times must stay.
-        let moments = if promise == PROGRESS { Moments::Kept } else { Moments::Free };
+        let moments = if invariant == PROGRESS { Moments::Kept } else { Moments::Free };
         loop {
             let before = short.size();
             short = vary(&short, &judge, moments);
@@ -102,11 +103,11 @@ impl Short {
 type Play = dyn Fn(&SavedRun, &str, u64) -> Option<Found>;
 
 /// Draws the settings of a run.
-type Draw = dyn Fn(&mut Dice) -> Vec<Setting>;
+type Draw = dyn Fn(&mut Rng) -> Vec<Setting>;
 
 /// Decides whether a run violates a property.
 pub(super) struct Judge<'a> {
-    promise: &'a str,
+    invariant: &'a str,
     /// The cause that a stall must have, if it must have one. Another cause would be another
     /// finding.
     stall: Option<usize>,
@@ -116,29 +117,29 @@ pub(super) struct Judge<'a> {
 
 impl<'a> Judge<'a> {
     /// A judge that plays runs and draws settings with these functions.
-    pub(super) const fn new(promise: &'a str, play: &'a Play, draw: &'a Draw) -> Self {
-        Self { promise, stall: None, play, draw }
+    pub(super) const fn new(invariant: &'a str, play: &'a Play, draw: &'a Draw) -> Self {
+        Self { invariant, stall: None, play, draw }
     }
 
     /// Random settings, as for a fuzz run.
-    pub(super) fn settings(&self, dice: &mut Dice) -> Vec<Setting> {
-        (self.draw)(dice)
+    pub(super) fn settings(&self, rng: &mut Rng) -> Vec<Setting> {
+        (self.draw)(rng)
     }
 
     /// The violation, if there is one within so many steps and this property is violated first.
     pub(super) fn judge(&self, run: &SavedRun, steps_max: u64) -> Option<Found> {
-        let found = (self.play)(run, self.promise, steps_max)?;
+        let found = (self.play)(run, self.invariant, steps_max)?;
         let is_same = self.stall.is_none() || self.stall == found.stall;
-        (found.promise == self.promise && is_same).then_some(found)
+        (found.invariant == self.invariant && is_same).then_some(found)
     }
 }
 
 /// Plays a run to its first violation of any property. Stalls are looked for only if `promise` is
 /// [`PROGRESS`].
 fn play<S: Fuzzed>(
-    which: S::Which,
+    which: S::SystemRef,
     saved: &SavedRun,
-    promise: &str,
+    invariant: &str,
     steps_max: u64,
 ) -> Option<Found> {
     let config = S::read(which, saved).ok()?;
@@ -148,7 +149,7 @@ fn play<S: Fuzzed>(
     let record = Record::new::<S>(run.world().config());
     let mut watch = Watch::<S> { record, waits: Vec::new(), events: Vec::new(), steps_max };
     // The waits for new work that end with the run, the longer one first.
-    if promise == PROGRESS {
+    if invariant == PROGRESS {
         for demand in [Demand::All, Demand::Core] {
             let Some(begin_us) =
                 saved.until_us.checked_sub(length::<S>(run.world().config(), demand).0)
@@ -194,13 +195,13 @@ impl<S: Fuzzed> Watch<S> {
 
     /// The first violation of any property.
     fn found(&self, run: &Run<S>) -> Option<Found> {
-        if let Some(breach) = run.unexpected() {
-            let words = breach.words.clone();
+        if let Some(violation) = run.unexpected() {
+            let words = violation.words.clone();
             return Some(Found {
-                promise: breach.promise.name,
+                invariant: violation.invariant.name,
                 words,
-                at: breach.at,
-                step: breach.step,
+                at: violation.at,
+                step: violation.step,
                 stall: None,
             });
         }

@@ -11,7 +11,7 @@ use sim::saved::{Intervention, Network, SavedRun};
 
 use super::reorder::{is_wordy, reorder};
 use super::shrink::{Judge, Short};
-use crate::dice::Dice;
+use crate::rng::Rng;
 use crate::search::parts;
 
 /// How often it begins again with the whole run, since a shortened run may allow no further step.
@@ -47,18 +47,18 @@ pub(super) enum Moments {
 
 /// Looks for a run with fewer interventions.
 pub(super) fn vary(short: &Short, judge: &Judge<'_>, moments: Moments) -> Short {
-    let mut dice = Dice::new(short.run.seed ^ 0x0ca5_7e12);
+    let mut rng = Rng::new(short.run.seed ^ 0x0ca5_7e12);
     let mut best = short.clone();
     let starts = if moments == Moments::Kept { 1 } else { STARTS };
     for _ in 0..starts {
-        let other = shorten(short.clone(), &mut dice, judge, moments);
+        let other = shorten(short.clone(), &mut rng, judge, moments);
         if other.size() < best.size() {
             best = other;
         }
     }
     let few = if moments == Moments::Kept { 0 } else { FEW };
     if few < best.run.interventions.len() {
-        let plain = plainer(&best, &mut dice, judge, moments);
+        let plain = plainer(&best, &mut rng, judge, moments);
         if plain.size() < best.size() {
             best = plain;
         }
@@ -67,23 +67,23 @@ pub(super) fn vary(short: &Short, judge: &Judge<'_>, moments: Moments) -> Short 
     if moments == Moments::Kept || !(many || is_wordy(&best.run)) {
         return best;
     }
-    let other = reorder(&best, &mut dice, judge);
+    let other = reorder(&best, &mut rng, judge);
     if other.size() < best.size() { other } else { best }
 }
 
 /// Tries fewer servers, and a fast network without loss, where many interventions are not needed
 /// any more. Interventions on removed servers go to the remaining ones, and those that are then
 /// double can be removed.
-fn plainer(short: &Short, dice: &mut Dice, judge: &Judge<'_>, moments: Moments) -> Short {
+fn plainer(short: &Short, rng: &mut Rng, judge: &Judge<'_>, moments: Moments) -> Short {
     let mut best = short.clone();
     for servers in FEWEST_SERVERS..=FEWEST_SERVERS + 1 {
         for seeds in 0..PLAIN_SEEDS {
-            let seed = if seeds == 0 { short.run.seed } else { dice.below(SEEDS) };
-            let Some(plain) = plain(&short.run, servers, seed, dice) else { break };
+            let seed = if seeds == 0 { short.run.seed } else { rng.below(SEEDS) };
+            let Some(plain) = plain(&short.run, servers, seed, rng) else { break };
             let steps_max = 2 * short.found.step + 1_000;
             let Some(found) = judge.judge(&plain, steps_max) else { continue };
             let other = Short::new(plain, found).ddmin(judge);
-            let other = shorten(other, dice, judge, moments);
+            let other = shorten(other, rng, judge, moments);
             if other.size() < best.size() {
                 best = other;
             }
@@ -94,7 +94,7 @@ fn plainer(short: &Short, dice: &mut Dice, judge: &Judge<'_>, moments: Moments) 
 }
 
 /// This run with so many servers on a plain network; none if it has fewer.
-pub(super) fn plain(run: &SavedRun, servers: u64, seed: u64, dice: &mut Dice) -> Option<SavedRun> {
+pub(super) fn plain(run: &SavedRun, servers: u64, seed: u64, rng: &mut Rng) -> Option<SavedRun> {
     let mut config = run.config.clone();
     let count = config.iter_mut().find(|setting| setting.key == "servers")?;
     let before = count.value.parse::<u64>().ok()?;
@@ -104,7 +104,7 @@ pub(super) fn plain(run: &SavedRun, servers: u64, seed: u64, dice: &mut Dice) ->
     count.value = servers.to_string();
     let mut interventions = run.interventions.clone();
     for gone in servers + 1..=before {
-        let (gone, stays) = (format!("s{gone}"), format!("s{}", 1 + dice.below(servers)));
+        let (gone, stays) = (format!("s{gone}"), format!("s{}", 1 + rng.below(servers)));
         for one in &mut interventions {
             let named = parts(&one.words).map(|part| if part == gone { &stays } else { part });
             one.words = named.collect();
@@ -116,13 +116,13 @@ pub(super) fn plain(run: &SavedRun, servers: u64, seed: u64, dice: &mut Dice) ->
 
 /// Tries random parts of the run. It continues with one that violates the property with fewer
 /// interventions, or with as many in fewer steps, which makes further tries faster.
-fn shorten(short: Short, dice: &mut Dice, judge: &Judge<'_>, moments: Moments) -> Short {
+fn shorten(short: Short, rng: &mut Rng, judge: &Judge<'_>, moments: Moments) -> Short {
     let mut short = short;
     let mut tries = 0;
     let tries_max = if moments == Moments::Kept { LONG_TRIES_IN_VAIN } else { TRIES_IN_VAIN };
     while !short.run.interventions.is_empty() && tries < tries_max {
         tries += 1;
-        let other = draw(&short.run, dice, moments);
+        let other = draw(&short.run, rng, moments);
         let steps_max = 2 * short.found.step + 1_000;
         let Some(found) = judge.judge(&other, steps_max) else { continue };
         let other = Short::new(other, found).ddmin(judge);
@@ -137,18 +137,18 @@ fn shorten(short: Short, dice: &mut Dice, judge: &Judge<'_>, moments: Moments) -
 }
 
 /// A random part of a run, perhaps with another seed, and perhaps at other times.
-fn draw(run: &SavedRun, dice: &mut Dice, moments: Moments) -> SavedRun {
+fn draw(run: &SavedRun, rng: &mut Rng, moments: Moments) -> SavedRun {
     let many = MANY < run.interventions.len();
     let last_us = |all: &[Intervention]| all.last().map_or(0, |last| last.at_us);
     let rest_us = run.until_us.saturating_sub(last_us(&run.interventions));
-    let mut interventions = part(&run.interventions, dice);
-    let seed = if dice.permille(700) { dice.below(SEEDS) } else { run.seed };
+    let mut interventions = part(&run.interventions, rng);
+    let seed = if rng.permille(700) { rng.below(SEEDS) } else { run.seed };
     if moments == Moments::Kept {
         return SavedRun { interventions, seed, ..run.clone() };
     }
-    if many || dice.permille(750) {
-        let moved_permille = dice.one([0, 400]);
-        hurry(&mut interventions, dice, moved_permille);
+    if many || rng.permille(750) {
+        let moved_permille = rng.one([0, 400]);
+        hurry(&mut interventions, rng, moved_permille);
     }
     // With another seed the violation may take longer.
     let until_us = last_us(&interventions) + rest_us + rest_us / 2 + 100_000;
@@ -156,39 +156,39 @@ fn draw(run: &SavedRun, dice: &mut Dice, moments: Moments) -> SavedRun {
 }
 
 /// A random part of these, and never all.
-fn part(all: &[Intervention], dice: &mut Dice) -> Vec<Intervention> {
+fn part(all: &[Intervention], rng: &mut Rng) -> Vec<Intervention> {
     let mut part = all.to_vec();
     if all.len() <= FEW {
         // Two may be removable only together.
-        let out = if dice.below(6) == 0 { all.len().min(2) } else { 1 };
-        (0..out).for_each(|_| leave_one_out(&mut part, dice));
+        let out = if rng.below(6) == 0 { all.len().min(2) } else { 1 };
+        (0..out).for_each(|_| leave_one_out(&mut part, rng));
         return part;
     }
     // Keep only the last ones.
-    if dice.permille(333) {
-        let kept = usize::try_from(dice.doubled(2, 7)).expect("it is small");
+    if rng.permille(333) {
+        let kept = usize::try_from(rng.doubled(2, 7)).expect("it is small");
         part.drain(..part.len().saturating_sub(kept));
     }
     // Remove those that contain certain words.
-    if dice.permille(333) {
-        let permille = dice.one([100, 300, 500]);
+    if rng.permille(333) {
+        let permille = rng.one([100, 300, 500]);
         let mut out = words(all);
-        out.retain(|_| dice.permille(permille));
+        out.retain(|_| rng.permille(permille));
         part.retain(|one| one.words.split(' ').all(|word| !out.contains(&word)));
     }
     // Remove any of them.
-    if dice.permille(333) {
-        let permille = dice.one([50, 100, 200, 300, 500, 700, 900]);
-        part.retain(|_| !dice.permille(permille));
+    if rng.permille(333) {
+        let permille = rng.one([50, 100, 200, 300, 500, 700, 900]);
+        part.retain(|_| !rng.permille(permille));
     }
     if part.len() == all.len() {
-        leave_one_out(&mut part, dice);
+        leave_one_out(&mut part, rng);
     }
     part
 }
 
-pub(super) fn leave_one_out(all: &mut Vec<Intervention>, dice: &mut Dice) {
-    let at = usize::try_from(dice.below(all.len() as u64)).expect("it is below a length");
+pub(super) fn leave_one_out(all: &mut Vec<Intervention>, rng: &mut Rng) {
+    let at = usize::try_from(rng.below(all.len() as u64)).expect("it is below a length");
     all.remove(at);
 }
 
@@ -202,16 +202,16 @@ fn words(all: &[Intervention]) -> Vec<&str> {
 
 /// Limits the time between two neighbours. With a chance of `moved_permille` in a thousand, an
 /// intervention gets a random distance instead.
-pub(super) fn hurry(all: &mut [Intervention], dice: &mut Dice, moved_permille: u64) {
-    let most_us = dice.doubled(1_000, 11);
+pub(super) fn hurry(all: &mut [Intervention], rng: &mut Rng, moved_permille: u64) {
+    let most_us = rng.doubled(1_000, 11);
     let (mut before_us, mut at_us) = (0, 0);
     for one in all {
         let apart_us = one.at_us - before_us;
         before_us = one.at_us;
         let most_us = if at_us == 0 { most_us.max(BEGIN_US) } else { most_us };
-        at_us += if dice.permille(moved_permille) {
-            let most_us = dice.doubled(2_000, 11);
-            dice.below(most_us)
+        at_us += if rng.permille(moved_permille) {
+            let most_us = rng.doubled(2_000, 11);
+            rng.below(most_us)
         } else {
             apart_us.min(most_us)
         };
@@ -228,7 +228,7 @@ mod tests {
 
     fn broken(run: &SavedRun, at_us: u64) -> Found {
         let step = run.interventions.len() as u64;
-        Found { promise: "Kindness", words: String::new(), at: Micros(at_us), step, stall: None }
+        Found { invariant: "Kindness", words: String::new(), at: Micros(at_us), step, stall: None }
     }
 
     /// Violates the property with one seed of three, if `b` happens within 10 ms after `a`; and
@@ -280,24 +280,24 @@ mod tests {
         let mut run = SavedRun { config: vec![setting], ..long() };
         let words = |nth: usize| format!("cut s{} s{}", 1 + nth % 5, 1 + (nth + 1) % 5);
         run.interventions.iter_mut().enumerate().for_each(|(nth, one)| one.words = words(nth));
-        let mut dice = Dice::new(7);
-        let plain = |run: &SavedRun, servers, dice: &mut Dice| plain(run, servers, 9, dice);
-        let fewer = plain(&run, 3, &mut dice).unwrap();
+        let mut rng = Rng::new(7);
+        let plain = |run: &SavedRun, servers, rng: &mut Rng| plain(run, servers, 9, rng);
+        let fewer = plain(&run, 3, &mut rng).unwrap();
         assert_eq!((fewer.config[0].value.as_str(), fewer.seed), ("3", 9));
         assert_eq!(fewer.network.loss_permille, 0);
         let all: Vec<String> = fewer.interventions.into_iter().map(|one| one.words).collect();
         assert!(all.iter().all(|words| !words.contains("s4") && !words.contains("s5")), "{all:?}");
         assert_eq!((all.len(), all[0].as_str()), (run.interventions.len(), "cut s1 s2"));
-        assert_eq!(plain(&run, 6, &mut dice), None);
+        assert_eq!(plain(&run, 6, &mut rng), None);
     }
 
     #[test]
     fn parts_are_never_all_and_keep_their_order() {
         let all = long().interventions;
-        let mut dice = Dice::new(7);
+        let mut rng = Rng::new(7);
         for count in [1, 2, 3, 4, 5, 42] {
             for _ in 0..200 {
-                let part = part(&all[..count], &mut dice);
+                let part = part(&all[..count], &mut rng);
                 assert!(part.len() < count);
                 assert!(part.is_sorted_by_key(|one| one.at_us));
             }

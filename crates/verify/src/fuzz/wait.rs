@@ -22,7 +22,7 @@ pub(super) enum Demand {
     /// A majority, whatever happens to the others. The limit is ten of the longest election
     /// timeouts.
     Core,
-    /// All servers, except those whose disks are lost. The limit is [`Fuzzed::patience`].
+    /// All servers, except those whose disks are lost. The limit is [`Fuzzed::progress_bound`].
     All,
 }
 
@@ -90,7 +90,7 @@ impl<S: Fuzzed> Wait<S> {
             Demand::All => "Everything is mended",
         };
         let words = format!("{who}, and nothing new gets done: {words} ({source})");
-        Found { promise: PROGRESS, words, at: self.end, step: world.steps(), stall: Some(stall) }
+        Found { invariant: PROGRESS, words, at: self.end, step: world.steps(), stall: Some(stall) }
     }
 }
 
@@ -98,7 +98,7 @@ impl<S: Fuzzed> Wait<S> {
 pub(super) fn length<S: Fuzzed>(config: &S::Config, demand: Demand) -> Micros {
     match demand {
         Demand::Core => Micros(10 * S::election(config).max.0),
-        Demand::All => S::patience(config),
+        Demand::All => S::progress_bound(config),
     }
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use super::history::{Ending, History, Key, Operation, Process, Value};
 use super::model::Model;
-use crate::dice::Dice;
+use crate::rng::Rng;
 
 /// The parameters of a random history.
 #[derive(Clone, Copy, Debug)]
@@ -42,7 +42,7 @@ struct Task {
 }
 
 struct Drawing<'a> {
-    dice: &'a mut Dice,
+    rng: &'a mut Rng,
     shape: Shape,
     history: History,
     store: BTreeMap<u64, Value>,
@@ -51,11 +51,11 @@ struct Drawing<'a> {
 }
 
 /// Draws a history.
-pub fn draw(dice: &mut Dice, shape: Shape) -> History {
+pub fn draw(rng: &mut Rng, shape: Shape) -> History {
     let worker = |number| Worker { process: Process(number), task: None };
     let workers = (0..shape.at_once).map(worker).collect();
     let history = History::new(shape.model);
-    let mut drawing = Drawing { dice, shape, history, store: BTreeMap::new(), workers, begun: 0 };
+    let mut drawing = Drawing { rng, shape, history, store: BTreeMap::new(), workers, begun: 0 };
     // The number of turns is limited, since a lock that is never released lets all others wait for
     // ever.
     for _ in 0..shape.calls * 16 {
@@ -66,7 +66,7 @@ pub fn draw(dice: &mut Dice, shape: Shape) -> History {
 
 impl Drawing<'_> {
     fn go_on(&mut self) {
-        let nth = self.dice.below(self.shape.at_once);
+        let nth = self.rng.below(self.shape.at_once);
         let mut worker = self.workers.remove(usize::try_from(nth).expect("few work at once"));
         match worker.task.take() {
             None if self.begun < self.shape.calls => worker.task = Some(self.begin(worker.process)),
@@ -78,7 +78,7 @@ impl Drawing<'_> {
 
     fn begin(&mut self, process: Process) -> Task {
         self.begun += 1;
-        let key = self.dice.below(self.shape.keys);
+        let key = self.rng.below(self.shape.keys);
         let operation = self.operation();
         let name = Key(Value::Text(format!("k{key}")));
         self.history.begin(process, name, operation.clone()).expect("the process is free");
@@ -86,7 +86,7 @@ impl Drawing<'_> {
     }
 
     fn work(&mut self, worker: &mut Worker, mut task: Task) {
-        let is_lost = self.dice.permille(self.shape.info_permille);
+        let is_lost = self.rng.permille(self.shape.info_permille);
         let came = if is_lost { Some(Ending::Info) } else { task.came.take() };
         let Some(ending) = came else {
             task.came = self.take_effect(&task);
@@ -101,7 +101,7 @@ impl Drawing<'_> {
 
     /// Lets an operation take effect. Returns none if it waits for a lock.
     fn take_effect(&mut self, task: &Task) -> Option<Ending> {
-        let is_false = self.dice.permille(self.shape.false_permille);
+        let is_false = self.rng.permille(self.shape.false_permille);
         let any = self.value();
         let value = self.store.entry(task.key).or_insert(Value::Null);
         match &task.operation {
@@ -124,7 +124,7 @@ impl Drawing<'_> {
 
     fn operation(&mut self) -> Operation {
         let (value, other) = (self.value(), self.value());
-        match (self.shape.model, self.dice.below(10)) {
+        match (self.shape.model, self.rng.below(10)) {
             (Model::Mutex, 0..5) => Operation::Acquire,
             (Model::Mutex, _) => Operation::Release,
             (Model::Register | Model::Kv, 0..4) => Operation::Read,
@@ -137,7 +137,7 @@ impl Drawing<'_> {
     }
 
     fn value(&mut self) -> Value {
-        let number = self.dice.below(self.shape.values);
+        let number = self.rng.below(self.shape.values);
         let letter = u8::try_from(number).ok().and_then(|number| number.checked_add(b'a'));
         Value::Text(char::from(letter.unwrap_or(b'z')).to_string())
     }

@@ -14,7 +14,7 @@ pub trait Judged: System {
     const MODEL: Model;
 
     /// True if the system guarantees linearizability with these settings.
-    fn promises_linearizability(config: &Self::Config) -> bool;
+    fn guarantees_linearizability(config: &Self::Config) -> bool;
     /// How many clients there are.
     fn clients(config: &Self::Config) -> u64;
     /// The number of the client on this node, counted from 0; none for a node of another kind.

@@ -24,7 +24,7 @@ pub struct Bounds {
     /// time.
     pub workload: Vec<String>,
     /// The only property to check; none for all of them.
-    pub promise: Option<String>,
+    pub invariant: Option<String>,
 }
 
 /// When disks finish writing.
@@ -82,7 +82,7 @@ impl Default for Bounds {
             timeouts: Timeouts::Any(1),
             disks: Disks::Any,
             workload: Vec::new(),
-            promise: None,
+            invariant: None,
         }
     }
 }

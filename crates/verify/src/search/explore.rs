@@ -4,8 +4,8 @@
 use sim::saved::SavedRun;
 
 use super::bounds::{BadBounds, Bounds};
-use super::moment::{Broken, Moment};
 use super::sketches::Sketches;
+use super::state::{Broken, Moment};
 use super::tree::{Nth, StateId, Tree};
 use super::visited::VisitedSet;
 use super::worlds::Worlds;
@@ -27,7 +27,7 @@ pub(super) trait Space {
 }
 
 /// Begins a search: over sketches if they can stand for the worlds of this run.
-pub fn begin<S: Searched>(which: S::Which, run: &SavedRun, bounds: &Bounds) -> Begun {
+pub fn begin<S: Searched>(which: S::SystemRef, run: &SavedRun, bounds: &Bounds) -> Begun {
     let worlds = worlds::<S>(which, run, bounds)?;
     let space: Box<dyn Space> =
         if Sketches::fit(&worlds) { Box::new(Sketches::new(worlds)) } else { Box::new(worlds) };
@@ -36,7 +36,7 @@ pub fn begin<S: Searched>(which: S::Which, run: &SavedRun, bounds: &Bounds) -> B
 
 /// Begins a search that makes every step in a whole world.
 pub(super) fn begin_in_worlds<S: Searched>(
-    which: S::Which,
+    which: S::SystemRef,
     run: &SavedRun,
     bounds: &Bounds,
 ) -> Begun {
@@ -44,7 +44,7 @@ pub(super) fn begin_in_worlds<S: Searched>(
 }
 
 fn worlds<S: Searched>(
-    which: S::Which,
+    which: S::SystemRef,
     run: &SavedRun,
     bounds: &Bounds,
 ) -> Result<Worlds<S>, BadBounds> {
@@ -119,10 +119,10 @@ impl Explorer {
         }
     }
 
-    fn report(&mut self, from: StateId, last: Nth, Broken { promise, words }: Broken) {
+    fn report(&mut self, from: StateId, last: Nth, Broken { invariant, words }: Broken) {
         let mut steps = self.tree.steps_to(from);
         steps.push(last);
-        self.found = Some(Counterexample { promise, words, run: self.space.run(&steps) });
+        self.found = Some(Counterexample { invariant, words, run: self.space.run(&steps) });
         self.end = Some(End::Found);
     }
 

@@ -5,7 +5,7 @@ use sim::{Choice, Fault, Host, World};
 
 use super::Searched;
 use super::bounds::{BadBounds, Bounds, Disks};
-use super::moment::{Moment, Spent};
+use super::state::{Moment, Spent};
 use crate::plan::ActionError;
 
 /// A choice, and what is spent of the bounds after it.

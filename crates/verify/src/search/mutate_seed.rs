@@ -13,11 +13,11 @@ use sim::saved::Setting;
 use sim::{Choice, Event, Fault};
 
 use super::bounds::{Bounds, Timeouts};
-use super::moment::Moment;
 use super::shrink::{Aim, Short};
+use super::state::Moment;
 use super::steps::{self, RecordedStep};
 use super::{Searched, moves, roles};
-use crate::Dice;
+use crate::Rng;
 use crate::fuzz::FaultProfile;
 
 /// The number of attempts, if each takes as many steps as the square of the length of the run.
@@ -41,20 +41,20 @@ pub(super) fn mutate_seed<S: Searched>(
 ) -> Option<Short<S>> {
     let mut best = Varied::of(short.clone());
     let mut now = Varied::of(short.clone());
-    let mut dice = Dice::new(seed);
+    let mut rng = Rng::new(seed);
     let mut left = steps_max(short);
     while left > 0 {
-        if dice.permille(1) {
+        if rng.permille(1) {
             now = Varied::of(best.short.clone());
         }
-        let Some(other) = now.variant(aim, &mut dice, &mut left) else { continue };
+        let Some(other) = now.variant(aim, &mut rng, &mut left) else { continue };
         let (count, shortest) = (other.deeds.len(), best.short.deeds.len());
         if count < shortest {
             left = steps_max(&other);
             best = Varied::of(other.clone());
         }
         // A longer run is accepted now and then, since it may lead to shorter ones.
-        let may_be_longer = count <= shortest + DETOUR_MAX && dice.permille(DETOUR_PERMILLE);
+        let may_be_longer = count <= shortest + DETOUR_MAX && rng.permille(DETOUR_PERMILLE);
         if (count <= now.short.deeds.len().max(shortest) || may_be_longer)
             && other.settings.len() <= short.settings.len() + SETTINGS_MAX
         {
@@ -98,7 +98,7 @@ impl<S: Searched> Varied<S> {
 
     /// Makes one attempt to find another run that violates the same property and from which no
     /// single step can be removed.
-    fn variant(&self, aim: &Aim<S>, dice: &mut Dice, left: &mut u64) -> Option<Short<S>> {
+    fn variant(&self, aim: &Aim<S>, rng: &mut Rng, left: &mut u64) -> Option<Short<S>> {
         let Short { settings, begun, deeds, .. } = &self.short;
         let mut draft = Draft {
             settings: settings.clone(),
@@ -107,17 +107,17 @@ impl<S: Searched> Varied<S> {
             is_changed: false,
         };
         // Removes a few steps in half of the attempts, so that other steps must replace them.
-        if dice.permille(500) {
-            let at = below(dice, draft.deeds.len())?;
-            let end = at + 1 + below(dice, 3)?.min(below(dice, 3)?);
+        if rng.permille(500) {
+            let at = below(rng, draft.deeds.len())?;
+            let end = at + 1 + below(rng, 3)?.min(below(rng, 3)?);
             draft.deeds.drain(at..end.min(draft.deeds.len()));
             draft.is_changed = true;
         }
         // Mostly one change, and more of them less often.
-        let changes = 1 + dice.below(3).min(dice.below(3));
+        let changes = 1 + rng.below(3).min(rng.below(3));
         for _ in 0..changes {
             *left = left.saturating_sub(draft.deeds.len() as u64);
-            self.change(&mut draft, aim, dice)?;
+            self.change(&mut draft, aim, rng)?;
             draft.is_changed = true;
         }
         *left = left.saturating_sub(draft.deeds.len() as u64);
@@ -156,34 +156,34 @@ impl<S: Searched> Varied<S> {
     }
 
     /// Makes one random change. Returns none if it is not possible.
-    fn change(&self, draft: &mut Draft<S>, aim: &Aim<S>, dice: &mut Dice) -> Option<()> {
+    fn change(&self, draft: &mut Draft<S>, aim: &Aim<S>, rng: &mut Rng) -> Option<()> {
         let count = draft.deeds.len();
-        let at = below(dice, count)?;
-        let few = at..(at + 1 + below(dice, 5)?).min(count);
-        match dice.below(20) {
+        let at = below(rng, count)?;
+        let few = at..(at + 1 + below(rng, 5)?).min(count);
+        match rng.below(20) {
             0..6 => {
-                let new = self.something(draft, at, dice)?;
+                let new = self.something(draft, at, rng)?;
                 draft.deeds.splice(at..at, new);
             }
             6..9 => {
-                let new = Self::told(draft, dice)?;
+                let new = Self::told(draft, rng)?;
                 draft.deeds.insert(at, new);
             }
             9 => {
-                draft.deeds.splice(at..at, Self::restarted(draft, dice)?);
+                draft.deeds.splice(at..at, Self::restarted(draft, rng)?);
             }
             10..13 => {
                 let deed = draft.deeds.remove(at);
-                draft.deeds.insert(below(dice, count)?, deed);
+                draft.deeds.insert(below(rng, count)?, deed);
             }
             13..15 => {
                 let copied = draft.deeds[few].to_vec();
-                let to = below(dice, count)?;
+                let to = below(rng, count)?;
                 draft.deeds.splice(to..to, copied);
             }
-            15 | 16 => Self::other_roles(draft, at..count, dice)?,
-            17 => Self::other_roles(draft, few, dice)?,
-            _ => Self::other_settings(draft, aim, dice)?,
+            15 | 16 => Self::other_roles(draft, at..count, rng)?,
+            17 => Self::other_roles(draft, few, rng)?,
+            _ => Self::other_settings(draft, aim, rng)?,
         }
         Some(())
     }
@@ -193,7 +193,7 @@ impl<S: Searched> Varied<S> {
         &self,
         draft: &Draft<S>,
         at: usize,
-        dice: &mut Dice,
+        rng: &mut Rng,
     ) -> Option<Vec<RecordedStep<S>>> {
         let known = self.moments.get(at).filter(|_| !draft.is_changed);
         let mut moment = known.unwrap_or(&draft.begun).clone();
@@ -202,9 +202,9 @@ impl<S: Searched> Varied<S> {
         }
         let mut events = Vec::new();
         let mut new = Vec::new();
-        for _ in 0..=dice.below(3) {
+        for _ in 0..=rng.below(3) {
             let all = moves::all(&moment, &anything());
-            let nth = below(dice, all.len())?;
+            let nth = below(rng, all.len())?;
             let choice = all.into_iter().nth(nth)?.choice;
             new.push(RecordedStep::of(&moment.world, Micros(0), &choice));
             if moment.make(&choice, &mut events).is_some() {
@@ -215,21 +215,21 @@ impl<S: Searched> Varied<S> {
     }
 
     /// A random client request, or a random order to a server.
-    fn told(draft: &Draft<S>, dice: &mut Dice) -> Option<RecordedStep<S>> {
+    fn told(draft: &Draft<S>, rng: &mut Rng) -> Option<RecordedStep<S>> {
         let world = &draft.begun.world;
-        let server = Some(any_server(draft, dice)?);
-        let words = match dice.permille(700) {
-            true => S::request(world, dice, server),
-            false => S::order(world, dice, server),
+        let server = Some(any_server(draft, rng)?);
+        let words = match rng.permille(700) {
+            true => S::request(world, rng, server),
+            false => S::order(world, rng, server),
         };
         let choice = S::choice(world, &words?).ok()?;
         Some(RecordedStep { at: Micros(0), choice, message: None })
     }
 
     /// A random server crashes and restarts.
-    fn restarted(draft: &Draft<S>, dice: &mut Dice) -> Option<[RecordedStep<S>; 2]> {
-        let node = any_server(draft, dice)?;
-        let ends = if dice.permille(500) { Fault::Crash(node) } else { Fault::PowerLoss(node) };
+    fn restarted(draft: &Draft<S>, rng: &mut Rng) -> Option<[RecordedStep<S>; 2]> {
+        let node = any_server(draft, rng)?;
+        let ends = if rng.permille(500) { Fault::Crash(node) } else { Fault::PowerLoss(node) };
         let fault = |fault| Choice::Fault(Box::new(fault));
         let deed =
             |fault: Choice<S::Node>| RecordedStep { at: Micros(0), choice: fault, message: None };
@@ -237,10 +237,10 @@ impl<S: Searched> Varied<S> {
     }
 
     /// Two servers exchange their roles in these steps, or one takes both roles.
-    fn other_roles(draft: &mut Draft<S>, range: Range<usize>, dice: &mut Dice) -> Option<()> {
+    fn other_roles(draft: &mut Draft<S>, range: Range<usize>, rng: &mut Rng) -> Option<()> {
         let names = roles::servers(&draft.begun);
-        let (one, other) = (&names[below(dice, names.len())?], &names[below(dice, names.len())?]);
-        let both = dice.permille(300);
+        let (one, other) = (&names[below(rng, names.len())?], &names[below(rng, names.len())?]);
+        let both = rng.permille(300);
         let rename = |name: &str| match name {
             name if name == one => other.clone(),
             name if name == other && !both => one.clone(),
@@ -254,10 +254,10 @@ impl<S: Searched> Varied<S> {
 
     /// Removes a setting, reduces a number in one, takes one from the original run, or draws one as
     /// for a fuzz run.
-    fn other_settings(draft: &mut Draft<S>, aim: &Aim<S>, dice: &mut Dice) -> Option<()> {
+    fn other_settings(draft: &mut Draft<S>, aim: &Aim<S>, rng: &mut Rng) -> Option<()> {
         let mut settings = draft.settings.clone();
-        let at = below(dice, settings.len())?;
-        let other = match dice.below(4) {
+        let at = below(rng, settings.len())?;
+        let other = match rng.below(4) {
             0 => {
                 settings.remove(at);
                 None
@@ -265,21 +265,21 @@ impl<S: Searched> Varied<S> {
             1 => {
                 let Setting { key, value } = settings[at].clone();
                 let number = value.parse::<u64>().ok().filter(|number| 0 < *number)?;
-                let less = if dice.permille(500) { number - 1 } else { dice.below(number) };
+                let less = if rng.permille(500) { number - 1 } else { rng.below(number) };
                 Some(Setting { key, value: less.to_string() })
             }
-            2 => aim.base.config.get(below(dice, aim.base.config.len())?).cloned(),
+            2 => aim.base.config.get(below(rng, aim.base.config.len())?).cloned(),
             _ => {
-                let profile = dice.one([FaultProfile::Swarm, FaultProfile::Hard]);
-                let mut drawn = S::draw(aim.which, dice, profile);
-                Some(drawn.swap_remove(below(dice, drawn.len())?))
+                let profile = rng.one([FaultProfile::Swarm, FaultProfile::Hard]);
+                let mut drawn = S::draw(aim.which, rng, profile);
+                Some(drawn.swap_remove(below(rng, drawn.len())?))
             }
         };
         if let Some(other) = other {
             settings.retain(|setting| setting.key != other.key);
             settings.push(other);
         }
-        Self::give(draft, settings, aim, dice)
+        Self::give(draft, settings, aim, rng)
     }
 
     /// Begins with these settings instead. If there are fewer servers, some take the roles of
@@ -288,7 +288,7 @@ impl<S: Searched> Varied<S> {
         draft: &mut Draft<S>,
         settings: Vec<Setting>,
         aim: &Aim<S>,
-        dice: &mut Dice,
+        rng: &mut Rng,
     ) -> Option<()> {
         let begun = aim.begin(&settings)?;
         let [before, after] = [&draft.begun, &begun].map(roles::servers);
@@ -297,17 +297,17 @@ impl<S: Searched> Varied<S> {
         }
         let mut roles = Vec::new();
         for (nth, name) in before.iter().enumerate() {
-            let stays = before.len() <= after.len() || dice.permille(500);
-            let other = &after[below(dice, after.len())?];
+            let stays = before.len() <= after.len() || rng.permille(500);
+            let other = &after[below(rng, after.len())?];
             roles.push((name, after.get(nth).filter(|_| stays).unwrap_or(other)));
         }
         let rename = |name: &str| roles::taken(&roles, name);
         draft.deeds = roles::renamed([&draft.begun, &begun], &draft.deeds, &rename);
         (draft.settings, draft.begun) = (settings, begun);
         // Instead of a server that never knew something, one may forget it in a crash.
-        if after.len() < before.len() && dice.permille(500) {
-            let at = below(dice, draft.deeds.len())?;
-            draft.deeds.splice(at..at, Self::restarted(draft, dice)?);
+        if after.len() < before.len() && rng.permille(500) {
+            let at = below(rng, draft.deeds.len())?;
+            draft.deeds.splice(at..at, Self::restarted(draft, rng)?);
         }
         Some(())
     }
@@ -343,15 +343,15 @@ fn singly<S: Searched>(
     short.deeds.len() < before
 }
 
-fn any_server<S: Searched>(draft: &Draft<S>, dice: &mut Dice) -> Option<NodeId> {
+fn any_server<S: Searched>(draft: &Draft<S>, rng: &mut Rng) -> Option<NodeId> {
     let servers = u64::from(S::servers(draft.begun.world.config()));
-    u8::try_from(dice.below(servers.max(1))).ok().map(NodeId)
+    u8::try_from(rng.below(servers.max(1))).ok().map(NodeId)
 }
 
 /// A random number below `count`; none if that is 0.
-fn below(dice: &mut Dice, count: usize) -> Option<usize> {
+fn below(rng: &mut Rng, count: usize) -> Option<usize> {
     let count = u64::try_from(count).ok().filter(|count| 0 < *count)?;
-    usize::try_from(dice.below(count)).ok()
+    usize::try_from(rng.below(count)).ok()
 }
 
 /// Bounds that allow every timer and every fault of a search.

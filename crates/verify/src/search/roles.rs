@@ -3,7 +3,7 @@
 use protocol::NodeId;
 
 use super::Searched;
-use super::moment::Moment;
+use super::state::Moment;
 use super::steps::RecordedStep;
 
 /// The names of all servers.

@@ -6,8 +6,8 @@ use sim::saved::Setting;
 use sim::{Choice, Fault};
 
 use super::bounds::{Bounds, Timeouts};
-use super::moment::Moment;
 use super::shrink::{Aim, Short};
+use super::state::Moment;
 use super::steps::RecordedStep;
 use super::{End, Searched, explore, roles};
 
@@ -30,7 +30,7 @@ pub(super) fn shortest<S: Searched>(
         let bounds = Bounds {
             depth: u32::try_from(steps).ok()?,
             states: STATES_MAX.min(*left),
-            promise: Some(short.broken.promise.to_owned()),
+            invariant: Some(short.broken.invariant.to_owned()),
             ..bounds(short, &begun, turn)
         };
         let Ok(mut search) = explore::begin::<S>(aim.which, &aim.run(&settings), &bounds) else {

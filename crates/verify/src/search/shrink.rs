@@ -8,12 +8,12 @@ use protocol::Micros;
 use sim::saved::{SavedRun, Setting};
 
 use super::bounds::Bounds;
-use super::moment::{Broken, Moment};
 use super::mutate_seed::mutate_seed;
 use super::shortest::shortest;
+use super::state::{Broken, Moment};
 use super::steps::{self, Broke, RecordedStep};
 use super::{Searched, roles, untimed};
-use crate::Dice;
+use crate::Rng;
 use crate::ddmin::{ddmin, ddmin_together};
 use crate::fuzz;
 
@@ -33,7 +33,7 @@ const STATES_MAX: u64 = 150_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shrunk {
     /// The name of the violated property.
-    pub promise: &'static str,
+    pub invariant: &'static str,
     /// A description of the violation.
     pub words: String,
     /// The run.
@@ -43,12 +43,12 @@ pub struct Shrunk {
 }
 
 /// Shrinks a run. Returns none if it violates no property.
-pub fn shrink<S: Searched>(which: S::Which, run: &SavedRun) -> Option<Shrunk> {
+pub fn shrink<S: Searched>(which: S::SystemRef, run: &SavedRun) -> Option<Shrunk> {
     let (deeds, broken) = untimed::deeds::<S>(which, run)?;
     let steps_before = deeds.len() as u64;
     let base = still(run);
     let servers = usize::from(S::servers(&S::read(which, &base).ok()?));
-    let aim = Aim::<S> { which, base, servers, promise: broken.promise };
+    let aim = Aim::<S> { which, base, servers, invariant: broken.invariant };
     let short = aim.short(&at_once(&deeds)).or_else(|| {
         // The shorter run may no longer need time to pass, though the whole run did.
         let timed = aim.short(&deeds)?;
@@ -57,14 +57,14 @@ pub fn shrink<S: Searched>(which: S::Which, run: &SavedRun) -> Option<Shrunk> {
         Some(untimed.and_then(|short| aim.simplest(short)).unwrap_or(timed))
     });
     let short = short.and_then(|short| aim.nearby(short));
-    let Some(Short { settings, begun, deeds, broken: Broken { promise, words } }) = short else {
-        let (run, found) = fuzz::shrink::<S>(which, run, broken.promise);
+    let Some(Short { settings, begun, deeds, broken: Broken { invariant, words } }) = short else {
+        let (run, found) = fuzz::shrink::<S>(which, run, broken.invariant);
         let words = found.map_or(broken.words, |found| found.words);
-        return Some(Shrunk { promise: broken.promise, words, run, steps_before });
+        return Some(Shrunk { invariant: broken.invariant, words, run, steps_before });
     };
     let base = SavedRun { config: settings, ..aim.base };
     let run = steps::saved::<S>(&base, begun.world.config(), steps::told(&begun, &deeds));
-    Some(Shrunk { promise, words, run, steps_before })
+    Some(Shrunk { invariant, words, run, steps_before })
 }
 
 /// Resets network, disk and seed to those of a new run. They have no effect while time stands
@@ -81,12 +81,12 @@ fn at_once<S: Searched>(deeds: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
 
 /// The goal of shrinking: a shorter run that violates the same property.
 pub(super) struct Aim<S: Searched> {
-    pub(super) which: S::Which,
+    pub(super) which: S::SystemRef,
     /// The original run, reduced to its settings.
     pub(super) base: SavedRun,
     /// How many servers it has.
     pub(super) servers: usize,
-    promise: &'static str,
+    invariant: &'static str,
 }
 
 /// A run that is being shrunk.
@@ -204,10 +204,10 @@ impl<S: Searched> Aim<S> {
         let choices = after.len() as u64;
         let ways = u32::try_from(before.len()).ok().and_then(|count| choices.checked_pow(count));
         let all = ways.filter(|ways| *ways <= ROLES_MAX);
-        let mut dice = Dice::new(0);
+        let mut rng = Rng::new(0);
         let mut found: Vec<Vec<RecordedStep<S>>> = Vec::new();
         for nth in 0..all.unwrap_or(ROLES_MAX) {
-            let mut way = if all.is_some() { nth } else { dice.next() };
+            let mut way = if all.is_some() { nth } else { rng.next() };
             let roles = before.iter().map(|name| {
                 let role = usize::try_from(way % choices).expect("there are few servers");
                 way /= choices;
@@ -257,7 +257,7 @@ impl<S: Searched> Aim<S> {
     /// Makes those of these steps that are possible. Returns them if the first violation is of this
     /// property.
     pub(super) fn breaks(&self, begun: &Moment<S>, deeds: &[RecordedStep<S>]) -> Option<Broke<S>> {
-        steps::breaks(begun, deeds, self.promise)
+        steps::breaks(begun, deeds, self.invariant)
     }
 
     /// The original run with these settings instead.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use protocol::{Digest, NodeId};
 
 use super::bounds::{Bounds, Disks};
-use super::moment::{Parts, Spent};
+use super::state::{Parts, Spent};
 
 /// What a search needs of a machine.
 #[derive(Debug, PartialEq, Eq)]

@@ -16,9 +16,9 @@ use sim::{Choice, Event, FixedHasher, PacketId, World};
 
 use super::bounds::Bounds;
 use super::explore::Space;
-use super::moment::{Broken, Moment};
-use super::recall::{MACHINES_MAX, Recall, Table};
 use super::sketch::{Command, Effect, Machine, Message, Outcome, Sketch, Step, mix};
+use super::state::{Broken, Moment};
+use super::step_cache::{MACHINES_MAX, Recall, Table};
 use super::tree::{Nth, StateId, Tree};
 use super::way::Way;
 use super::worlds::{Made, Worlds};

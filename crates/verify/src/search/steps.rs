@@ -6,7 +6,7 @@ use sim::saved::{ClockMode, Intervention, SavedRun};
 use sim::{Choice, Event, Fault, MessageOf, PacketId, World};
 
 use super::Searched;
-use super::moment::{Broken, Moment};
+use super::state::{Broken, Moment};
 
 /// A step, and the content of the message that it names, if it names one.
 #[derive(Clone, Debug)]
@@ -58,15 +58,15 @@ impl<S: Searched> RecordedStep<S> {
 pub(super) fn breaks<S: Searched>(
     begun: &Moment<S>,
     deeds: &[RecordedStep<S>],
-    promise: &str,
+    invariant: &str,
 ) -> Option<Broke<S>> {
     let mut alike = Alike { which: Which::Last, had_choice: false };
-    let with_last = play(&mut begun.clone(), deeds, &mut alike, promise);
+    let with_last = play(&mut begun.clone(), deeds, &mut alike, invariant);
     if with_last.is_some() || !alike.had_choice {
         return with_last;
     }
     alike.which = Which::First;
-    play(&mut begun.clone(), deeds, &mut alike, promise)
+    play(&mut begun.clone(), deeds, &mut alike, invariant)
 }
 
 /// Makes those of these steps that are possible.
@@ -79,7 +79,7 @@ fn play<S: Searched>(
     moment: &mut Moment<S>,
     deeds: &[RecordedStep<S>],
     alike: &mut Alike,
-    promise: &str,
+    invariant: &str,
 ) -> Option<Broke<S>> {
     let mut events: Vec<Event<S::Node>> = Vec::new();
     let mut done = Vec::new();
@@ -87,7 +87,7 @@ fn play<S: Searched>(
         let Some(choice) = deed.choice(&moment.world, alike) else { continue };
         done.push(RecordedStep::of(&moment.world, deed.at, &choice));
         if let Some(broken) = moment.make_at(deed.at, &choice, &mut events) {
-            return (broken.promise == promise).then_some((done, broken));
+            return (broken.invariant == invariant).then_some((done, broken));
         }
     }
     None

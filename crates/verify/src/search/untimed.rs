@@ -6,7 +6,7 @@ use sim::saved::SavedRun;
 use sim::{Choice, Event, Fault, MessageOf, PacketId, Setup, World};
 
 use super::Searched;
-use super::moment::Broken;
+use super::state::Broken;
 use super::steps::{RecordedStep, packet};
 use crate::plan::Plan;
 use crate::run::Run;
@@ -16,7 +16,7 @@ const STEPS_MAX: usize = 200_000;
 
 /// The steps of a run up to its first violation, and that violation; none if there is none.
 pub(super) fn deeds<S: Searched>(
-    which: S::Which,
+    which: S::SystemRef,
     saved: &SavedRun,
 ) -> Option<(Vec<RecordedStep<S>>, Broken)> {
     let config = S::read(which, saved).ok()?;
@@ -30,8 +30,8 @@ pub(super) fn deeds<S: Searched>(
         let step = run.step(&plan, until, &mut events)?;
         heard.hear(run.world(), &step.choice, &events);
     }
-    let breach = run.unexpected()?;
-    let broken = Broken { promise: breach.promise.name, words: breach.words.clone() };
+    let violation = run.unexpected()?;
+    let broken = Broken { invariant: violation.invariant.name, words: violation.words.clone() };
     Some((heard.deeds, broken))
 }
 

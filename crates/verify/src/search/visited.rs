@@ -54,15 +54,15 @@ impl VisitedSet {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Dice;
+    use crate::Rng;
 
     #[test]
     fn a_key_is_new_once() {
         let (mut seen, mut tree) = (VisitedSet::new(), std::collections::BTreeSet::new());
-        let mut dice = Dice::new(5);
+        let mut rng = Rng::new(5);
         for _ in 0..50_000 {
             // Many keys share their low bits, so that they collide in the table.
-            let key = dice.below(20_000) << 40 | dice.below(3);
+            let key = rng.below(20_000) << 40 | rng.below(3);
             assert_eq!(seen.insert(key), tree.insert(key.max(1)), "{key:x}");
         }
         assert_eq!(seen.taken, tree.len());

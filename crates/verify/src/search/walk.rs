@@ -4,11 +4,11 @@ use protocol::Micros;
 use sim::saved::SavedRun;
 
 use super::bounds::{BadBounds, Bounds};
-use super::moment::{Broken, Moment};
 use super::moves;
+use super::state::{Broken, Moment};
 use super::steps::{self, RecordedStep};
 use super::{Counterexample, Searched};
-use crate::Dice;
+use crate::Rng;
 
 /// The parameters of random walks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,19 +23,19 @@ pub struct Walk {
 
 /// Walks at random, and stops at the first violation.
 pub fn walk<S: Searched>(
-    which: S::Which,
+    which: S::SystemRef,
     run: &SavedRun,
     bounds: &Bounds,
     walk: Walk,
 ) -> Result<Option<Counterexample>, BadBounds> {
     let begun = Moment::<S>::begin(which, run, bounds)?;
-    let mut dice = Dice::new(walk.seed);
+    let mut rng = Rng::new(walk.seed);
     for _ in 0..walk.walks {
-        if let Some((deeds, broken)) = go(&begun, bounds, walk.steps, &mut dice) {
+        if let Some((deeds, broken)) = go(&begun, bounds, walk.steps, &mut rng) {
             let way = steps::told(&begun, &deeds).map(|(_, words)| words);
             let run = steps::after::<S>(run, begun.world.config(), way);
-            let Broken { promise, words } = broken;
-            return Ok(Some(Counterexample { promise, words, run }));
+            let Broken { invariant, words } = broken;
+            return Ok(Some(Counterexample { invariant, words, run }));
         }
     }
     Ok(None)
@@ -45,12 +45,12 @@ fn go<S: Searched>(
     begun: &Moment<S>,
     bounds: &Bounds,
     steps: u32,
-    dice: &mut Dice,
+    rng: &mut Rng,
 ) -> Option<(Vec<RecordedStep<S>>, Broken)> {
     let (mut moment, mut events, mut deeds) = (begun.clone(), Vec::new(), Vec::new());
     for _ in 0..steps {
         let moves = moves::all(&moment, bounds);
-        let nth = usize::try_from(dice.below(moves.len().max(1) as u64)).ok()?;
+        let nth = usize::try_from(rng.below(moves.len().max(1) as u64)).ok()?;
         let next = moves.get(nth)?;
         deeds.push(RecordedStep::of(&moment.world, Micros(0), &next.choice));
         if let Err(broken) = moment.take(next, &mut events) {

@@ -7,8 +7,8 @@ use sim::{Choice, Event, Reads};
 
 use super::bounds::Bounds;
 use super::explore::Space;
-use super::moment::{Broken, Moment, Parts};
 use super::moves::{self, Move};
+use super::state::{Broken, Moment, Parts};
 use super::tree::{Nth, StateId, Tree};
 use super::way::Way;
 use super::{Searched, steps};

@@ -1,6 +1,6 @@
 //! The checker agrees with brute-force checkers on every small history, and on many random ones.
 
-use synod_verify::Dice;
+use synod_verify::Rng;
 use synod_verify::linear::{
     Bound, Ending, History, Key, Model, Operation, Process, Shape, Value, Verdict, check, draw,
 };
@@ -119,11 +119,11 @@ fn every_history_of_four_operations_is_judged_as_every_set_judges_it() {
 
 #[test]
 fn drawn_histories_of_a_register_are_judged_as_every_set_judges_them() {
-    let mut dice = Dice::new(4);
+    let mut rng = Rng::new(4);
     let mut count = Count::default();
     while count.all < test_tier::pick(50_000, 1_000_000) {
-        let shape = small(&mut dice, Model::Register, 1);
-        let history = draw(&mut dice, shape);
+        let shape = small(&mut rng, Model::Register, 1);
+        let history = draw(&mut rng, shape);
         let is_explained = every_set::is_explained(&history);
         let verdict = check(&history, Bound::USUAL);
         assert_eq!(verdict == Verdict::Linearizable, is_explained, "{history:?}");
@@ -134,13 +134,13 @@ fn drawn_histories_of_a_register_are_judged_as_every_set_judges_them() {
 
 #[test]
 fn drawn_histories_of_every_model_and_several_keys_are_judged_as_every_order_judges_them() {
-    let mut dice = Dice::new(5);
+    let mut rng = Rng::new(5);
     for model in Model::ALL {
         let mut count = Count::default();
         while count.all < 20_000 {
-            let keys = dice.between(1, 3);
-            let shape = small(&mut dice, model, keys);
-            let history = draw(&mut dice, shape);
+            let keys = rng.between(1, 3);
+            let shape = small(&mut rng, model, keys);
+            let history = draw(&mut rng, shape);
             let expected = match every_order::first_impossible(&history) {
                 Some(id) => Verdict::NotLinearizable(id),
                 None => Verdict::Linearizable,
@@ -154,14 +154,14 @@ fn drawn_histories_of_every_model_and_several_keys_are_judged_as_every_order_jud
     }
 }
 
-fn small(dice: &mut Dice, model: Model, keys: u64) -> Shape {
+fn small(rng: &mut Rng, model: Model, keys: u64) -> Shape {
     Shape {
         model,
-        calls: dice.between(1, 8),
+        calls: rng.between(1, 8),
         keys,
-        at_once: dice.between(1, 6),
-        values: dice.between(1, 3),
-        info_permille: dice.one([0, 50, 200, 600]),
-        false_permille: dice.one([0, 200, 500, 1_000]),
+        at_once: rng.between(1, 6),
+        values: rng.between(1, 3),
+        info_permille: rng.one([0, 50, 200, 600]),
+        false_permille: rng.one([0, 200, 500, 1_000]),
     }
 }

@@ -1,25 +1,25 @@
 //! Long histories on several keys are decided, however many operations run at once.
 //! `cargo xtask bench` measures how long that takes.
 
-use synod_verify::Dice;
+use synod_verify::Rng;
 use synod_verify::linear::{Bound, Model, Shape, Verdict, check, draw};
 
 #[test]
 fn a_thousand_histories_of_a_hundred_operations_on_ten_keys_are_decided() {
-    let mut dice = Dice::new(10);
+    let mut rng = Rng::new(10);
     let mut wrong = 0;
     for nth in 0..1_000_u64 {
         let false_permille = if nth.is_multiple_of(2) { 0 } else { 20 };
         let shape = Shape {
-            model: dice.one(Model::ALL),
+            model: rng.one(Model::ALL),
             calls: 100,
             keys: 10,
-            at_once: dice.one([3, 10, 30, 100]),
+            at_once: rng.one([3, 10, 30, 100]),
             values: 5,
-            info_permille: dice.one([0, 20, 100]),
+            info_permille: rng.one([0, 20, 100]),
             false_permille,
         };
-        match check(&draw(&mut dice, shape), Bound(100_000)) {
+        match check(&draw(&mut rng, shape), Bound(100_000)) {
             Verdict::Linearizable => {}
             Verdict::NotLinearizable(_) if 0 < false_permille => wrong += 1,
             verdict @ (Verdict::NotLinearizable(_) | Verdict::Unknown) => {
@@ -34,7 +34,7 @@ fn a_thousand_histories_of_a_hundred_operations_on_ten_keys_are_decided() {
 /// possible orders; but few of them are needed.
 #[test]
 fn long_histories_on_one_key_with_many_unknown_ends_are_decided() {
-    let mut dice = Dice::new(11);
+    let mut rng = Rng::new(11);
     for (model, values) in [(Model::Register, 26), (Model::Kv, 26), (Model::Mutex, 1)] {
         for info_permille in [0, 1, 20] {
             let shape = Shape {
@@ -46,7 +46,7 @@ fn long_histories_on_one_key_with_many_unknown_ends_are_decided() {
                 info_permille,
                 false_permille: 0,
             };
-            let verdict = check(&draw(&mut dice, shape), Bound(100_000));
+            let verdict = check(&draw(&mut rng, shape), Bound(100_000));
             assert_eq!(verdict, Verdict::Linearizable, "{model} {info_permille}");
         }
     }
@@ -54,7 +54,7 @@ fn long_histories_on_one_key_with_many_unknown_ends_are_decided() {
 
 #[test]
 fn what_needs_more_than_the_bound_is_unknown() {
-    let mut dice = Dice::new(12);
+    let mut rng = Rng::new(12);
     let shape = Shape {
         model: Model::Register,
         calls: 100,
@@ -64,7 +64,7 @@ fn what_needs_more_than_the_bound_is_unknown() {
         info_permille: 0,
         false_permille: 0,
     };
-    let history = draw(&mut dice, shape);
+    let history = draw(&mut rng, shape);
     assert_eq!(check(&history, Bound(20)), Verdict::Unknown);
     assert_eq!(check(&history, Bound::USUAL), Verdict::Linearizable);
 }

@@ -7,9 +7,9 @@ use synod_zab::{Config, Zxid};
 use crate::net::{Net, Op, node};
 
 /// Pseudo-random numbers (Steele and others, `SplitMix64`).
-struct Dice(u64);
+struct Rng(u64);
 
-impl Dice {
+impl Rng {
     fn below(&mut self, many: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -19,33 +19,33 @@ impl Dice {
 }
 
 fn random_faults(seed: u64, servers: u8, config: &dyn Fn(Config) -> Config) -> Net {
-    let mut dice = Dice(seed);
+    let mut rng = Rng(seed);
     let mut net = Net::new(config(Config::usual((0..servers).map(NodeId))));
     let mut op = 0;
     for _ in 0..60 {
-        let at = u8::try_from(dice.below(u64::from(servers))).expect("few servers");
-        match dice.below(9) {
+        let at = u8::try_from(rng.below(u64::from(servers))).expect("few servers");
+        match rng.below(9) {
             0 if net.runs(at) => net.crash(node(at)),
             1 if net.runs(at) => net.lose_power(node(at)),
             2 => net.isolate(at),
             3 => net.heal(),
             4 if net.runs(at) => net.stall(at),
-            5 if net.runs(at) && net.serves(at) => net.save_snapshot(at, dice.below(3)),
+            5 if net.runs(at) && net.serves(at) => net.save_snapshot(at, rng.below(3)),
             _ => {}
         }
         for at in 0..servers {
-            if !net.runs(at) && dice.below(3) == 0 {
+            if !net.runs(at) && rng.below(3) == 0 {
                 net.boot(node(at));
             }
-            if net.runs(at) && dice.below(3) == 0 {
+            if net.runs(at) && rng.below(3) == 0 {
                 net.sync(at);
             }
-            if net.runs(at) && net.serves(at) && dice.below(2) == 0 {
+            if net.runs(at) && net.serves(at) && rng.below(2) == 0 {
                 op += 1;
                 net.propose(at, op);
             }
         }
-        net.run_ms(dice.below(4_000));
+        net.run_ms(rng.below(4_000));
     }
     net.heal();
     for at in 0..servers {

@@ -11,9 +11,9 @@ use super::config;
 use super::net::Net;
 
 /// Pseudo-random numbers (Steele and others, `SplitMix64`).
-struct Dice(u64);
+struct Rng(u64);
 
-impl Dice {
+impl Rng {
     fn below(&mut self, many: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = (self.0 ^ (self.0 >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -29,7 +29,7 @@ impl Dice {
 const CLIENTS: u8 = 4;
 
 fn random_faults(seed: u64) -> Net {
-    let mut dice = Dice(seed);
+    let mut rng = Rng(seed);
     let mut config = config(3, CLIENTS);
     let service = synod_zookeeper::Service { snapshot_count: Some(7), ..(*config.service).clone() };
     config.service = std::rc::Rc::new(service);
@@ -38,27 +38,27 @@ fn random_faults(seed: u64) -> Net {
     net.tell(0, "elect /election");
     net.tell(1, "elect /election");
     for round in 0..60 {
-        let server = dice.node(3);
-        match dice.below(10) {
+        let server = rng.node(3);
+        match rng.below(10) {
             0 if net.runs(server) => net.crash(server),
             1 if net.runs(server) => net.lose_power(server),
             2 => net.isolate(server),
             3 | 4 => net.heal(),
-            5 => net.break_stream(dice.node(3), 3 + dice.node(CLIENTS)),
-            6 => net.isolate(3 + dice.node(CLIENTS)),
+            5 => net.break_stream(rng.node(3), 3 + rng.node(CLIENTS)),
+            6 => net.isolate(3 + rng.node(CLIENTS)),
             7 if net.runs(server) => net.stall(server),
             _ => {}
         }
         for at in 0..3 {
-            if !net.runs(at) && dice.below(3) == 0 {
+            if !net.runs(at) && rng.below(3) == 0 {
                 net.boot(at);
             }
-            if dice.below(3) == 0 {
+            if rng.below(3) == 0 {
                 net.sync(at);
             }
         }
-        let client = 2 + dice.node(2);
-        let text = match dice.below(7) {
+        let client = 2 + rng.node(2);
+        let text = match rng.below(7) {
             0 => "create -s /n-".to_owned(),
             1 => "create -e /e".to_owned(),
             2 => "create /a".to_owned(),
@@ -68,7 +68,7 @@ fn random_faults(seed: u64) -> Net {
             _ => "create -s -e /n-".to_owned(),
         };
         net.tell(client, &text);
-        net.run_ms(dice.below(1_500));
+        net.run_ms(rng.below(1_500));
     }
     net.heal();
     for at in 0..3 {

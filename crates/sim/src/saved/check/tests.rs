@@ -11,13 +11,16 @@ fn run() -> SavedRun {
             trigger: Trigger::When("leader elected".to_owned()),
             words: "crash leader".to_owned(),
             caption: "It crashes.".to_owned(),
-            beat: true,
+            pause_point: true,
             ask: String::new(),
         }],
         questions: vec!["Who wins?".to_owned()],
         expect: Some(Expect::Breaks("Election Safety".to_owned())),
         interventions: vec![at(1), at(2)],
-        digests: vec![Landmark { before: 0, digest: 7 }, Landmark { before: 1, digest: 8 }],
+        digests: vec![
+            RecordedDigest { before: 0, digest: 7 },
+            RecordedDigest { before: 1, digest: 8 },
+        ],
         moment: Some(Moment { at_us: 3, nth: 0, digest: 9 }),
         ..SavedRun::new("raft")
     }
@@ -115,7 +118,7 @@ fn what_a_teacher_adds_is_held_to_its_rules() {
     );
     assert_eq!(breaks(|run| run.source.clone_from(&text)), (Place::Source, long));
     let breaks_that =
-        |promise: &str| breaks(|run| run.expect = Some(Expect::Breaks(promise.into())));
+        |invariant: &str| breaks(|run| run.expect = Some(Expect::Breaks(invariant.into())));
     assert_eq!(breaks_that(""), (Place::Expect, Fault::Empty));
     assert_eq!(breaks_that("a  b"), (Place::Expect, Fault::Spaces));
     assert_eq!(breaks_that(&text[..81]), (Place::Expect, Fault::TooLong { length: 81, max: 80 }));
@@ -142,14 +145,17 @@ fn interventions_and_digests_are_held_to_their_rules() {
         breaks(|run| run.interventions = vec![run.interventions[0].clone(); 1_001]),
         (Place::Interventions, Fault::TooMany { count: 1_001, max: 1_000 })
     );
-    assert_eq!(breaks(|run| run.digests[1].before = 0), (Place::Landmark(1), Fault::OutOfOrder));
+    assert_eq!(
+        breaks(|run| run.digests[1].before = 0),
+        (Place::RecordedDigest(1), Fault::OutOfOrder)
+    );
     assert_eq!(
         breaks(|run| run.digests[1].before = 2),
-        (Place::Landmark(1), Fault::NoIntervention)
+        (Place::RecordedDigest(1), Fault::NoIntervention)
     );
     assert_eq!(
         breaks(|run| run.digests = vec![run.digests[0]; 9]),
-        (Place::Landmarks, Fault::TooMany { count: 9, max: 8 })
+        (Place::RecordedDigests, Fault::TooMany { count: 9, max: 8 })
     );
     assert_eq!(
         breaks(|run| run.moment = Some(Moment { at_us: u64::MAX, nth: 0, digest: 0 })),

@@ -13,9 +13,9 @@ use self::fields::Fields;
 use crate::delay::BadDelay;
 use crate::saved::check::{ACTIONS_MAX, BadRun, Place, tidy_text, tidy_words, validate};
 use crate::saved::duration::BadDuration;
-use crate::saved::file::mend::mend;
+use crate::saved::file::repair::repair;
 use crate::saved::{
-    Action, ClockMode, Expect, Intervention, Landmark, Moment, SavedRun, Setting, Trigger,
+    Action, ClockMode, Expect, Intervention, Moment, RecordedDigest, SavedRun, Setting, Trigger,
 };
 
 /// The longest file that is read, in bytes.
@@ -114,7 +114,7 @@ fn read_both(text: &str) -> Result<(SavedRun, Option<SavedRun>), BadFile> {
     if FILE_MAX < text.len() {
         return Err(BadFile::TooLong(text.len()));
     }
-    let text = &*mend(text);
+    let text = &*repair(text);
     let document = DeTable::parse(text).map_err(|error| not_toml(text, &error))?;
     if document.get_ref().is_empty() {
         return Err(BadFile::Empty);
@@ -134,7 +134,7 @@ fn read_valid(root: &Fields<'_>, names: &[&str]) -> Result<SavedRun, BadFile> {
 /// The line of a place that the lab refuses, such as `value of setting 2`. It is 1 if the file has
 /// no such place, or is not TOML.
 pub fn line_of(text: &str, place: &str) -> usize {
-    let text = &*mend(text);
+    let text = &*repair(text);
     let Ok(document) = DeTable::parse(text) else { return 1 };
     let root = Fields::new(text, 0, document.get_ref());
     let numbered = [Place::SettingKey, Place::SettingValue, Place::Condition, Place::Action];
@@ -192,7 +192,8 @@ fn read_run(root: &Fields<'_>, names: &[&str]) -> Result<SavedRun, BadFile> {
     run.script = root.tables("action")?.iter().map(read_action).collect::<Result<_, _>>()?;
     let interventions = root.tables("intervention")?;
     run.interventions = interventions.iter().map(read_intervention).collect::<Result<_, _>>()?;
-    run.digests = root.tables("landmark")?.iter().map(read_landmark).collect::<Result<_, _>>()?;
+    run.digests =
+        root.tables("landmark")?.iter().map(read_recorded_digest).collect::<Result<_, _>>()?;
     run.moment = root.table("moment")?.as_ref().map(read_moment).transpose()?;
     Ok(run)
 }
@@ -217,8 +218,8 @@ fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, BadFile> {
     let Some(words) = root.string("expect")?.map(tidy_words) else { return Ok(None) };
     let expect = match words.split_once(' ') {
         None if words.eq_ignore_ascii_case("holds") => Some(Expect::Holds),
-        Some((breaks, promise)) if breaks.eq_ignore_ascii_case("breaks") => {
-            Some(Expect::Breaks(promise.to_owned()))
+        Some((breaks, invariant)) if breaks.eq_ignore_ascii_case("breaks") => {
+            Some(Expect::Breaks(invariant.to_owned()))
         }
         None | Some(_) => None,
     };
@@ -264,7 +265,7 @@ fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
         trigger,
         words: action.string("do")?.map(tidy_words).unwrap_or_default(),
         caption: action.string("say")?.map(tidy_text).unwrap_or_default(),
-        beat: action.truth("beat")?.unwrap_or(false),
+        pause_point: action.truth("beat")?.unwrap_or(false),
         ask: action.string("ask")?.map(tidy_text).unwrap_or_default(),
     })
 }
@@ -279,11 +280,13 @@ fn read_intervention(intervention: &Fields<'_>) -> Result<Intervention, BadFile>
     })
 }
 
-fn read_landmark(landmark: &Fields<'_>) -> Result<Landmark, BadFile> {
-    landmark.allow(&["before", "digest"])?;
-    Ok(Landmark {
-        before: landmark.small("before")?.ok_or_else(|| landmark.missing("before"))?,
-        digest: landmark.digest("digest")?,
+fn read_recorded_digest(recorded_digest: &Fields<'_>) -> Result<RecordedDigest, BadFile> {
+    recorded_digest.allow(&["before", "digest"])?;
+    Ok(RecordedDigest {
+        before: recorded_digest
+            .small("before")?
+            .ok_or_else(|| recorded_digest.missing("before"))?,
+        digest: recorded_digest.digest("digest")?,
     })
 }
 
@@ -321,8 +324,8 @@ impl Fields<'_> {
             Place::Ask(index) => self.line_within("action", index, "ask"),
             Place::Interventions => self.line("intervention"),
             Place::Intervention(index) => self.line_within("intervention", index, "do"),
-            Place::Landmarks => self.line("landmark"),
-            Place::Landmark(index) => self.line_within("landmark", index, "before"),
+            Place::RecordedDigests => self.line("landmark"),
+            Place::RecordedDigest(index) => self.line_within("landmark", index, "before"),
             Place::Moment => self.line("moment"),
         }
     }

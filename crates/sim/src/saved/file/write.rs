@@ -27,9 +27,9 @@ fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
         writeln!(text, "\n[[intervention]]\nat = \"{}\"", show_us(intervention.at_us))?;
         writeln!(text, "nth = {}\ndo = {}", intervention.nth, Quoted(&intervention.words))?;
     }
-    for landmark in &run.digests {
-        writeln!(text, "\n[[landmark]]\nbefore = {}", landmark.before)?;
-        writeln!(text, "digest = \"{:04x}\"", landmark.digest)?;
+    for recorded_digest in &run.digests {
+        writeln!(text, "\n[[landmark]]\nbefore = {}", recorded_digest.before)?;
+        writeln!(text, "digest = \"{:04x}\"", recorded_digest.digest)?;
     }
     if let Some(moment) = run.moment {
         writeln!(text, "\n[moment]\nat = \"{}\"", show_us(moment.at_us))?;
@@ -71,8 +71,8 @@ fn write_lesson(run: &SavedRun, text: &mut String) -> fmt::Result {
     match &run.expect {
         None => Ok(()),
         Some(Expect::Holds) => writeln!(text, "expect = \"holds\""),
-        Some(Expect::Breaks(promise)) => {
-            writeln!(text, "expect = {}", Quoted(&format!("breaks {promise}")))
+        Some(Expect::Breaks(invariant)) => {
+            writeln!(text, "expect = {}", Quoted(&format!("breaks {invariant}")))
         }
     }
 }
@@ -92,7 +92,7 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
     if !action.ask.is_empty() {
         writeln!(text, "ask = {}", Quoted(&action.ask))?;
     }
-    if action.beat {
+    if action.pause_point {
         writeln!(text, "beat = true")?;
     }
     Ok(())

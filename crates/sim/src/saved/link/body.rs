@@ -15,12 +15,12 @@ use super::lesson::Lesson;
 use super::{BadLink, Form};
 use crate::delay::Delay;
 use crate::saved::check::{
-    ACTIONS_MAX, LANDMARKS_MAX, SETTINGS_MAX, tidy_text, tidy_words, validate,
+    ACTIONS_MAX, RECORDED_DIGESTS_MAX, SETTINGS_MAX, tidy_text, tidy_words, validate,
 };
+use crate::saved::dictionary::{BadWords, pack, unpack};
 use crate::saved::pack::{fold_us, unfold_us};
-use crate::saved::words::{BadWords, pack, unpack};
 use crate::saved::{
-    Action, ClockMode, Intervention, Landmark, Moment, Network, SavedRun, Setting, Trigger,
+    Action, ClockMode, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting, Trigger,
 };
 
 /// The bytes of a run, and the form of link that they need.
@@ -72,7 +72,7 @@ struct Body<'a> {
     /// The time since the one before, the step within that instant, the words.
     #[serde(borrow)]
     interventions: AtMost<(u64, u32, Words<'a>), ACTIONS_MAX>,
-    digests: AtMost<(u16, u16), LANDMARKS_MAX>,
+    digests: AtMost<(u16, u16), RECORDED_DIGESTS_MAX>,
     moment: Option<(u64, u32, u16)>,
 }
 
@@ -96,7 +96,8 @@ enum FoldedDelay {
 impl<'a> Body<'a> {
     fn of(run: &'a SavedRun) -> Self {
         let setting = |setting: &Setting| (Words::of(&setting.key), Words::of(&setting.value));
-        let landmark = |landmark: &Landmark| (landmark.before, landmark.digest);
+        let recorded_digest =
+            |recorded_digest: &RecordedDigest| (recorded_digest.before, recorded_digest.digest);
         Self {
             lab: Words::of(&run.lab),
             title: &run.title,
@@ -111,7 +112,7 @@ impl<'a> Body<'a> {
             script: fold_script(&run.script),
             captions: fold_captions(&run.script),
             interventions: fold_interventions(&run.interventions),
-            digests: AtMost(run.digests.iter().map(landmark).collect()),
+            digests: AtMost(run.digests.iter().map(recorded_digest).collect()),
             moment: run.moment.map(|moment| (fold_us(moment.at_us), moment.nth, moment.digest)),
         }
     }
@@ -122,7 +123,7 @@ impl<'a> Body<'a> {
         };
         let moment =
             |(at, nth, digest)| Ok::<_, BadLink>(Moment { at_us: unfold(at)?, nth, digest });
-        let landmark = |(before, digest)| Landmark { before, digest };
+        let recorded_digest = |(before, digest)| RecordedDigest { before, digest };
         let mut script = unfold_script(self.script.0)?;
         say(&mut script, self.captions.0)?;
         let clock = if self.is_stopped { ClockMode::Stopped } else { ClockMode::Runs };
@@ -144,7 +145,7 @@ impl<'a> Body<'a> {
             until_us: unfold(self.until)?,
             script,
             interventions: unfold_interventions(self.interventions.0)?,
-            digests: self.digests.0.into_iter().map(landmark).collect(),
+            digests: self.digests.0.into_iter().map(recorded_digest).collect(),
             moment: self.moment.map(moment).transpose()?,
         })
     }

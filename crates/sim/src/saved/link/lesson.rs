@@ -18,7 +18,7 @@ pub(super) struct Lesson<'a> {
     #[serde(borrow)]
     expect: Expected<'a>,
     /// The indexes of the actions that are pause points.
-    beats: AtMost<u16, ACTIONS_MAX>,
+    pause_points: AtMost<u16, ACTIONS_MAX>,
     /// The index and the question of each action that asks.
     #[serde(borrow)]
     asks: AtMost<(u16, &'a str), ACTIONS_MAX>,
@@ -37,7 +37,8 @@ impl<'a> Lesson<'a> {
     /// Too many questions are kept here. The link is then refused when it is read.
     pub(super) fn of(run: &'a SavedRun) -> Option<Self> {
         let actions = || (0..=u16::MAX).zip(&run.script);
-        let beats = actions().filter(|(_, action)| action.beat).map(|(index, _)| index);
+        let pause_points =
+            actions().filter(|(_, action)| action.pause_point).map(|(index, _)| index);
         let asks = actions().filter(|(_, action)| !action.ask.is_empty());
         let lesson = Self {
             questions: AtMost(run.questions.iter().map(String::as_str).collect()),
@@ -45,15 +46,15 @@ impl<'a> Lesson<'a> {
             expect: match &run.expect {
                 None => Expected::Unsaid,
                 Some(Expect::Holds) => Expected::Holds,
-                Some(Expect::Breaks(promise)) => Expected::Breaks(promise),
+                Some(Expect::Breaks(invariant)) => Expected::Breaks(invariant),
             },
-            beats: AtMost(beats.collect()),
+            pause_points: AtMost(pause_points.collect()),
             asks: AtMost(asks.map(|(index, action)| (index, action.ask.as_str())).collect()),
         };
         let is_empty = lesson.questions.0.is_empty()
             && lesson.source.is_empty()
             && matches!(lesson.expect, Expected::Unsaid)
-            && lesson.beats.0.is_empty()
+            && lesson.pause_points.0.is_empty()
             && lesson.asks.0.is_empty();
         (!is_empty).then_some(lesson)
     }
@@ -65,11 +66,11 @@ impl<'a> Lesson<'a> {
         run.expect = match self.expect {
             Expected::Unsaid => None,
             Expected::Holds => Some(Expect::Holds),
-            Expected::Breaks(promise) => Some(Expect::Breaks(tidy_words(promise))),
+            Expected::Breaks(invariant) => Some(Expect::Breaks(tidy_words(invariant))),
         };
-        for index in self.beats.0 {
+        for index in self.pause_points.0 {
             let action = action(run, index)?;
-            if std::mem::replace(&mut action.beat, true) {
+            if std::mem::replace(&mut action.pause_point, true) {
                 return Err(BadLink::Malformed);
             }
         }

@@ -159,7 +159,8 @@ fn a_body_that_is_no_run_is_malformed() {
 /// A run with every addition for teaching.
 fn lesson() -> SavedRun {
     let ask = Action { ask: "Who wins?".to_owned(), ..Action::new(Trigger::At(5), "", "") };
-    let crash = Action { beat: true, ..Action::new(Trigger::At(6), "crash s1", "It crashes.") };
+    let crash =
+        Action { pause_point: true, ..Action::new(Trigger::At(6), "crash s1", "It crashes.") };
     SavedRun {
         questions: vec!["Why two?".to_owned(), "Why three?".to_owned()],
         source: "Raft 5.2".to_owned(),
@@ -274,7 +275,7 @@ fn text_is_tidied_on_the_way_in() {
         trigger: Trigger::When("leader  elected".to_owned()),
         words: " crash   leader ".to_owned(),
         caption: "It\tcrashes.".to_owned(),
-        beat: true,
+        pause_point: true,
         ask: String::new(),
     }];
     run.source = " Raft\t5.4 ".to_owned();

@@ -12,7 +12,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     pub(super) fn comeback(&mut self, aim: Option<NodeId>) -> Option<FaultWithRepair> {
         let node = aim.or_else(|| self.actor())?;
         let mut fault = self.pair(&["power", "restart"], node)?;
-        let again = fault.later[0].0 + self.dice.below(4 * self.rates.beat_us);
+        let again = fault.later[0].0 + self.rng.below(4 * self.rates.pause_point_us);
         fault.later.push((again, S::campaign(self.world, node)));
         Some(fault)
     }
@@ -28,26 +28,26 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     pub(super) fn client_crash(&mut self) -> Option<FaultWithRepair> {
         let config = self.world.config();
         let (first, nodes) = (S::servers(config), S::nodes(config));
-        let nth = self.dice.below(u64::from(nodes - first).max(1));
+        let nth = self.rng.below(u64::from(nodes - first).max(1));
         let client = NodeId(first + u8::try_from(nth).ok()?);
         (client.0 < nodes).then(|| self.pair(&["crash", "restart"], client))?
     }
 
     pub(super) fn fsync(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let scale_us = self.dice.doubled(10_000, 6);
-        let longer = delay(self.dice, scale_us);
+        let scale_us = self.rng.doubled(10_000, 6);
+        let longer = delay(self.rng, scale_us);
         self.with("fsync", node, &longer.to_string())
     }
 
     /// Its processor is slow: it takes time for each input.
     pub(super) fn cpu(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let times = self.dice.between(1, 200);
+        let times = self.rng.between(1, 200);
         self.with("cpu", node, &times.to_string())
     }
 
     /// Its monotonic clock is too fast or too slow.
     pub(super) fn drift(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let (sign, ppm) = (self.dice.one(["", "-"]), self.dice.between(1, 100_000));
+        let (sign, ppm) = (self.rng.one(["", "-"]), self.rng.between(1, 100_000));
         self.with("drift", node, &format!("{sign}{ppm}"))
     }
 
@@ -55,7 +55,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     /// elect a new leader as soon as they may, while clients ask both.
     pub(super) fn slow_clock(&mut self) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
-        let (leader, heir) = (self.dice.pick(&leaders)?, self.server()?);
+        let (leader, heir) = (self.rng.pick(&leaders)?, self.server()?);
         let (servers, election) =
             (S::servers(self.world.config()), S::election(self.world.config()));
         let mut fault = FaultWithRepair::default();
@@ -79,8 +79,8 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
                 fault.later.push((at_us, S::campaign(self.world, heir)));
             }
             for asked in [heir, leader].into_iter().filter(|_| 35 < step) {
-                let at_us = at_us + self.dice.below(step_us);
-                fault.later.push((at_us, S::request(self.world, self.dice, Some(asked))?));
+                let at_us = at_us + self.rng.below(step_us);
+                fault.later.push((at_us, S::request(self.world, self.rng, Some(asked))?));
             }
         }
         Some(fault)
@@ -88,17 +88,17 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 
     /// Its wall clock is wrong, by at most half of the error that is allowed in total.
     pub(super) fn skew(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let (sign, ms) = (self.dice.one(["", "-"]), self.dice.between(1, 900_000));
+        let (sign, ms) = (self.rng.one(["", "-"]), self.rng.between(1, 900_000));
         self.with("skew", node, &format!("{sign}{ms}ms"))
     }
 
     pub(super) fn jump(&mut self, node: NodeId) -> FaultWithRepair {
-        let (sign, ms) = (self.dice.one(["", "-"]), self.dice.between(1, 900_000));
+        let (sign, ms) = (self.rng.one(["", "-"]), self.rng.between(1, 900_000));
         FaultWithRepair::now(format!("jump {} {sign}{ms}ms", self.world.name(node)))
     }
 
     pub(super) fn slow(&mut self, node: NodeId) -> Option<FaultWithRepair> {
-        let (name, times) = (self.world.name(node), self.dice.between(2, 60));
+        let (name, times) = (self.world.name(node), self.rng.between(2, 60));
         self.for_a_while(format!("slow {name} {times}"), format!("normal {name}"))
     }
 

@@ -38,15 +38,15 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 
     pub(super) fn loss(&mut self) -> Option<FaultWithRepair> {
         let usual = self.world.setup().network.loss_permille;
-        let permille = self.dice.between(20, 400);
+        let permille = self.rng.between(20, 400);
         self.for_a_while(format!("loss {permille}"), format!("loss {usual}"))
     }
 
     /// All or some messages of a kind are lost, of one node or of all.
     pub(super) fn lose_kind(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
-        let kind = self.dice.pick(<S as Fuzzed>::kinds(self.world.config()))?;
-        let permille = self.dice.one([200, 500, 1_000]);
-        let ends = match self.dice.below(3) {
+        let kind = self.rng.pick(<S as Fuzzed>::kinds(self.world.config()))?;
+        let permille = self.rng.one([200, 500, 1_000]);
+        let ends = match self.rng.below(3) {
             0 => String::new(),
             1 => format!(" from {}", self.world.name(node)),
             _ => format!(" to {}", self.world.name(node)),
@@ -55,33 +55,33 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     }
 
     pub(super) fn duplicates(&mut self) -> Option<FaultWithRepair> {
-        let permille = self.dice.between(20, 500);
-        let scale_us = self.dice.doubled(2 * self.rates.beat_us, 7);
-        let later = delay(self.dice, scale_us);
+        let permille = self.rng.between(20, 500);
+        let scale_us = self.rng.doubled(2 * self.rates.pause_point_us, 7);
+        let later = delay(self.rng, scale_us);
         self.for_a_while(format!("duplicate {permille} {later}"), "duplicate 0".to_owned())
     }
 
     pub(super) fn delay(&mut self) -> Option<FaultWithRepair> {
-        let (longer, usual) = (delay(self.dice, 60_000), self.usual);
+        let (longer, usual) = (delay(self.rng, 60_000), self.usual);
         self.for_a_while(format!("delay all {longer}"), format!("delay all {usual}"))
     }
 
     pub(super) fn link_delay(&mut self, node: protocol::NodeId) -> Option<FaultWithRepair> {
         let link = format!("{} {}", self.world.name(node), self.world.name(self.other(node)?));
-        let scale_us = self.dice.doubled(20_000, 6);
-        let longer = delay(self.dice, scale_us);
+        let scale_us = self.rng.doubled(20_000, 6);
+        let longer = delay(self.rng, scale_us);
         self.for_a_while(format!("delay {link} {longer}"), format!("delay {link} normal"))
     }
 
     /// A random time, from a fraction of a beat up to 256 beats.
     fn long_us(&mut self) -> u64 {
-        let most_us = self.dice.doubled(2 * self.rates.beat_us, 8);
-        1 + self.dice.below(most_us)
+        let most_us = self.rng.doubled(2 * self.rates.pause_point_us, 8);
+        1 + self.rng.below(most_us)
     }
 
     fn packet(&mut self) -> Option<PacketId> {
         let count = self.world.packets().count() as u64;
-        let nth = usize::try_from(self.dice.below(count.max(1))).ok()?;
+        let nth = usize::try_from(self.rng.below(count.max(1))).ok()?;
         self.world.packets().nth(nth).map(|(id, _)| id)
     }
 

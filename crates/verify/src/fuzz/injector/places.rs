@@ -10,10 +10,10 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     /// rest.
     pub(super) fn cut_off(&mut self, leader: Option<NodeId>) -> Option<FaultWithRepair> {
         let leaders: Vec<NodeId> = S::leaders(self.world).iter().collect();
-        let leader = leader.or_else(|| self.dice.pick(&leaders)).or_else(|| self.server())?;
+        let leader = leader.or_else(|| self.rng.pick(&leaders)).or_else(|| self.server())?;
         let servers = S::servers(self.world.config());
         let mut side: NodeSet = std::iter::once(leader).collect();
-        for _ in 0..self.dice.below(u64::from(servers - 1) / 2 + 1) {
+        for _ in 0..self.rng.below(u64::from(servers - 1) / 2 + 1) {
             side.insert(self.server()?);
         }
         self.add_clients(&mut side, 500);
@@ -23,7 +23,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     pub(super) fn partition(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let mut side: NodeSet = std::iter::once(node).collect();
         for other in (0..S::nodes(self.world.config())).map(NodeId) {
-            if self.dice.permille(500) {
+            if self.rng.permille(500) {
                 side.insert(other);
             }
         }
@@ -35,7 +35,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         let mut sides = [NodeSet::default(); 2];
         for server in (0..S::servers(self.world.config())).map(NodeId) {
             if server != over {
-                sides[usize::from(self.dice.permille(500))].insert(server);
+                sides[usize::from(self.rng.permille(500))].insert(server);
             }
         }
         let [one, other] = sides.map(|side| self.names(side));
@@ -51,7 +51,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         let mut left: Vec<NodeId> = (0..S::servers(self.world.config())).map(NodeId).collect();
         left.retain(|server| *server != first);
         let mut ring = vec![self.world.name(first)];
-        while let Some(next) = self.dice.pick(&left) {
+        while let Some(next) = self.rng.pick(&left) {
             left.retain(|server| *server != next);
             ring.push(self.world.name(next));
         }
@@ -67,7 +67,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 
     pub(super) fn flap(&mut self, node: NodeId) -> Option<FaultWithRepair> {
         let place = self.place(node)?;
-        let [off, on] = [0, 1].map(|_| 10 + self.dice.doubled(1, 9));
+        let [off, on] = [0, 1].map(|_| 10 + self.rng.doubled(1, 9));
         self.for_a_while(format!("flap {place} off {off}ms on {on}ms"), format!("heal {place}"))
     }
 
@@ -79,7 +79,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     /// A node, or one of its links.
     fn place(&mut self, node: NodeId) -> Option<String> {
         let name = self.world.name(node);
-        if self.dice.permille(500) {
+        if self.rng.permille(500) {
             return Some(name);
         }
         let other = self.other(node)?;
@@ -94,7 +94,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     pub(super) fn electors(&mut self, leader: NodeId) -> NodeSet {
         let servers = S::servers(self.world.config());
         let mut set: NodeSet = (0..servers).map(NodeId).collect();
-        for _ in 0..self.dice.below(u64::from(servers - 1) / 2 + 1) {
+        for _ in 0..self.rng.below(u64::from(servers - 1) / 2 + 1) {
             set.remove(self.server().unwrap_or(leader));
         }
         set.insert(leader);
@@ -105,7 +105,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     pub(super) fn add_clients(&mut self, set: &mut NodeSet, permille: u64) {
         let config = self.world.config();
         for client in (S::servers(config)..S::nodes(config)).map(NodeId) {
-            if self.dice.permille(permille) {
+            if self.rng.permille(permille) {
                 set.insert(client);
             }
         }

@@ -5,7 +5,7 @@ use crate::delay::Delay;
 use crate::saved::Network;
 use crate::saved::check::Fault;
 use crate::saved::file::write;
-use crate::saved::typed;
+use crate::saved::normalize;
 
 const SCENARIO: &str = r#"format = 1
 lab = "raft"
@@ -87,14 +87,14 @@ fn scenario() -> SavedRun {
         script: vec![
             Action::new(Trigger::At(2_000_000), "crash leader", "The leader crashes."),
             Action::new(Trigger::When("leader elected".to_owned()), "restart s1", ""),
-            Action { beat: true, ask: "What next?".to_owned(), ..asked },
+            Action { pause_point: true, ask: "What next?".to_owned(), ..asked },
         ],
         interventions: vec![Intervention {
             at_us: 2_500_000,
             nth: 0,
             words: "crash s1".to_owned(),
         }],
-        digests: vec![Landmark { before: 0, digest: 0xff }],
+        digests: vec![RecordedDigest { before: 0, digest: 0xff }],
         moment: Some(Moment { at_us: 3_000_000, nth: 4, digest: 0xbeef }),
         ..SavedRun::new("raft")
     }
@@ -157,7 +157,7 @@ fn a_file_is_read_whatever_programs_did_to_it() {
         quoted,
         curly,
     ] {
-        assert_eq!(read(&text).map(|run| typed::run(&run)), Ok(scenario()), "{text}");
+        assert_eq!(read(&text).map(|run| normalize::run(&run)), Ok(scenario()), "{text}");
     }
     let says = "lab = „raft“\ntitle = “He said “no””\n";
     assert_eq!(read(says).unwrap().title, "He said “no”");

@@ -4,7 +4,7 @@
 use super::{Data, Datum, Names};
 use crate::contract::{Fact, FactGroup};
 use crate::system_entry::Flaw;
-use crate::system_view::{MessageView, Said, Weight};
+use crate::system_view::{MessageView, NoteText, Weight};
 
 /// The fields of a note or a message as texts: name and value.
 pub type Fields = Vec<(&'static str, String)>;
@@ -73,7 +73,7 @@ impl Sentences {
     ///
     /// # Panics
     /// If it has none, or its line has another form.
-    pub fn say(self, note: &NoteData, flaw: Option<&Flaw>, names: Names<'_>) -> Said {
+    pub fn say(self, note: &NoteData, flaw: Option<&Flaw>, names: Names<'_>) -> NoteText {
         let parts =
             self.lines.lines().filter(|line| line.starts_with(note.code)).find_map(|line| {
                 let parts: Vec<&str> = line.split('\t').collect();
@@ -87,7 +87,7 @@ impl Sentences {
         });
         let weight = parse_weight(weight).expect("the catalog validates every table");
         let rule = instead.map_or_else(|| note.fill(rule, names), |flaw| flaw.instead.to_owned());
-        Said { text: note.fill(text, names), rule, weight }
+        NoteText { text: note.fill(text, names), rule, weight }
     }
 }
 

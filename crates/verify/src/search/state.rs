@@ -61,7 +61,7 @@ fn one_more(count: u8, most: u8) -> Option<u8> {
 /// A violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Broken {
-    pub(super) promise: &'static str,
+    pub(super) invariant: &'static str,
     pub(super) words: String,
 }
 
@@ -84,7 +84,7 @@ impl<S: Searched> Moment<S> {
     /// The state after every node has started and the run was played. Nothing of that counts as
     /// spent.
     pub(super) fn begin(
-        which: S::Which,
+        which: S::SystemRef,
         run: &SavedRun,
         bounds: &Bounds,
     ) -> Result<Self, BadBounds> {
@@ -94,7 +94,7 @@ impl<S: Searched> Moment<S> {
         let config = S::read(which, run).map_err(BadBounds::Settings)?;
         check_timers(&bounds.timeouts, S::timer_names(&config))?;
         let mut monitors = S::monitors(&config);
-        if let Some(name) = &bounds.promise {
+        if let Some(name) = &bounds.invariant {
             monitors.retain(|monitor| monitor.property().name == name);
             if monitors.is_empty() {
                 return Err(BadBounds::Property(name.clone()));
@@ -137,10 +137,10 @@ impl<S: Searched> Moment<S> {
                 return Err(BadBounds::Chance);
             }
             self.world.check(&choice).map_err(|why| refused(why.to_string()))?;
-            if let Some(Broken { promise, words }) =
+            if let Some(Broken { invariant, words }) =
                 self.make_at(Micros(step.at_us), &choice, events)
             {
-                return Err(refused(format!("already broken there: {promise}: {words}")));
+                return Err(refused(format!("already broken there: {invariant}: {words}")));
             }
         }
         Ok(())
@@ -189,7 +189,7 @@ impl<S: Searched> Moment<S> {
         let violations = self.monitors.iter_mut().filter_map(|monitor| {
             let words = monitor.observe(&self.world, events)?;
             let is_unexpected = broken_assumption(&**monitor, &self.world).is_none();
-            is_unexpected.then(|| Broken { promise: monitor.property().name, words })
+            is_unexpected.then(|| Broken { invariant: monitor.property().name, words })
         });
         let (broken, reads) = self.world.reads_of(|| violations.reduce(|first, _| first));
         broken.map_or(Ok(reads), Err)

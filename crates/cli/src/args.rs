@@ -11,16 +11,16 @@ use sim::saved::check::TIME_US_MAX;
 use sim::saved::duration::parse_us;
 
 use crate::Failure;
+use crate::check_history::{self, Asked};
 use crate::draw::{Drawing, theme};
 use crate::experiment::{self, ExperimentWords};
-use crate::judge::{self, Asked};
 use crate::metrics::MetricsFormat;
 use crate::replay::Replay;
 use crate::search::{self, SearchWords, Wish};
+use crate::search_help;
 use crate::serve::{self, Serve};
 use crate::source::is_dash;
 use crate::sweep::Sweep;
-use crate::timers;
 
 /// A command with its arguments.
 pub(crate) enum Command {
@@ -101,8 +101,8 @@ const TOPICS: [(&str, Topic, &str); 13] = [
     ("draw", Topic::Draw, DRAW),
     ("scenarios", Topic::Scenarios, SCENARIOS),
     ("sweep", Topic::Sweep, SWEEP),
-    ("history", Topic::History, judge::USAGE_HISTORY),
-    ("check-history", Topic::CheckHistory, judge::USAGE),
+    ("history", Topic::History, check_history::USAGE_HISTORY),
+    ("check-history", Topic::CheckHistory, check_history::USAGE),
     ("replay", Topic::Replay, REPLAY),
     ("search", Topic::Search, search::USAGE),
     ("shrink", Topic::Shrink, search::USAGE_SHRINK),
@@ -214,7 +214,7 @@ where the words or the recording are wrong.
 /// The help of a command, or of the whole program.
 pub(crate) fn help(topic: Option<Topic>) -> &'static str {
     if topic == Some(Topic::Search) {
-        return &timers::SEARCH;
+        return &search_help::SEARCH;
     }
     let of = |topic| TOPICS.iter().find(|(_, known, _)| *known == topic).map(|(.., text)| *text);
     topic.and_then(of).unwrap_or(ALL)

@@ -1,6 +1,6 @@
 //! Plays to the next pause point at a pace that an audience can follow.
 
-use lab::{NextBeat, Travel};
+use lab::{NextPausePoint, Travel};
 use yew::AttrValue;
 
 use super::{App, Notice};
@@ -16,44 +16,44 @@ const TWICE_MS: f64 = 600.0;
 impl App {
     /// Plays to the next pause point; a second call on the way jumps there. If the run never
     /// reaches it, the run plays on, and a second call pauses it.
-    pub(super) fn next_beat(&mut self) {
+    pub(super) fn next_pause_point(&mut self) {
         let stands_at_question = |at: usize| !self.pane.shown.frame.plan[at].ask.is_empty();
-        if self.pane.shown.frame.beat.is_some_and(stands_at_question)
+        if self.pane.shown.frame.pause_point.is_some_and(stands_at_question)
             && now_ms() - self.arrived_ms < TWICE_MS
         {
             return;
         }
         let played = self.player.playing;
-        match self.reach_beat() {
-            NextBeat::Never if played => self.pause(),
-            NextBeat::Never => {
+        match self.reach_pause_point() {
+            NextPausePoint::Never if played => self.pause(),
+            NextPausePoint::Never => {
                 self.play();
                 self.notice = Some(Notice::Said(AttrValue::Static(NEVER)));
             }
-            NextBeat::At(_) | NextBeat::Far | NextBeat::Last => {}
+            NextPausePoint::At(_) | NextPausePoint::Far | NextPausePoint::Last => {}
         }
     }
 
     /// Plays on after a question or an interruption, up to the next pause point if there is one.
     pub(super) fn reveal(&mut self) {
-        if matches!(self.reach_beat(), NextBeat::Never | NextBeat::Last) {
+        if matches!(self.reach_pause_point(), NextPausePoint::Never | NextPausePoint::Last) {
             self.play();
         }
     }
 
     /// Plays to the next pause point, if there is one. If already on the way, jumps there.
-    fn reach_beat(&mut self) -> NextBeat {
+    fn reach_pause_point(&mut self) -> NextPausePoint {
         if self.player.leave_way() {
-            self.go(Travel::NextBeat);
-            return NextBeat::Far;
+            self.go(Travel::NextPausePoint);
+            return NextPausePoint::Far;
         }
-        let next = self.pane.run.lab.next_beat(STEPS_MAX);
+        let next = self.pane.run.lab.next_pause_point(STEPS_MAX);
         match next {
-            NextBeat::At(_) | NextBeat::Far => {
+            NextPausePoint::At(_) | NextPausePoint::Far => {
                 self.play();
-                self.player.stop_at_beat();
+                self.player.stop_at_pause_point();
             }
-            NextBeat::Never | NextBeat::Last => {}
+            NextPausePoint::Never | NextPausePoint::Last => {}
         }
         next
     }

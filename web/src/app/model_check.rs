@@ -7,7 +7,7 @@ use super::run::{Origin, Run};
 use super::{App, Msg, Notice};
 use crate::dialogs::Sought;
 use crate::ports::document;
-use crate::ports::seek::Seeking;
+use crate::ports::model_check::Seeking;
 
 impl App {
     /// Starts a model check, and ends a running one.

@@ -7,11 +7,11 @@ use protocol::Micros;
 use verify::ActionState;
 
 use super::{End, RunController};
-use crate::contract::{NextBeat, Progress, Stop};
+use crate::contract::{NextPausePoint, Progress, Stop};
 use crate::system_view::SystemView;
 
 /// A beat that the run has reached.
-pub(super) struct Beat {
+pub(super) struct PausePoint {
     /// The number of steps before it.
     step: u64,
     /// When.
@@ -23,14 +23,14 @@ impl<S: SystemView> RunController<S> {
     const SEARCH_US: u64 = 10_000_000;
 
     /// Remembers the beats that were reached for the first time.
-    pub(super) fn keep_beats(&mut self) {
-        if self.run.beats().len() <= self.beats.len() {
+    pub(super) fn keep_pause_points(&mut self) {
+        if self.run.pause_points().len() <= self.pause_points.len() {
             return;
         }
         let step = self.steps();
-        for number in self.run.beats().iter().skip(self.beats.len()) {
+        for number in self.run.pause_points().iter().skip(self.pause_points.len()) {
             if let ActionState::Done(at) = self.run.actions()[*number] {
-                self.beats.push(Beat { step, at });
+                self.pause_points.push(PausePoint { step, at });
             }
         }
     }
@@ -38,69 +38,72 @@ impl<S: SystemView> RunController<S> {
     /// Runs the script actions due by now that make no step: captions and questions.
     pub(super) fn idle(&mut self) {
         while self.run.idle(&self.plan, self.at) {}
-        self.keep_beats();
+        self.keep_pause_points();
     }
 
     /// The action whose beat is at the playhead.
-    pub(super) fn beat_here(&self) -> Option<usize> {
-        let (number, beat) = (self.run.beats().last()?, &self.beats[self.run.beats().len() - 1]);
-        (beat.step == self.steps() && beat.at == self.at).then_some(*number)
+    pub(super) fn pause_point_here(&self) -> Option<usize> {
+        let (number, pause_point) = (
+            self.run.pause_points().last()?,
+            &self.pause_points[self.run.pause_points().len() - 1],
+        );
+        (pause_point.step == self.steps() && pause_point.at == self.at).then_some(*number)
     }
 
     /// Has the run asked a question since it had reached this many beats?
-    pub(super) fn has_asked(&self, beats: usize) -> bool {
-        let new = self.run.beats().iter().skip(beats);
+    pub(super) fn has_asked(&self, pause_points: usize) -> bool {
+        let new = self.run.pause_points().iter().skip(pause_points);
         new.into_iter().any(|number| !self.saved.script[*number].ask.is_empty())
     }
 
-    pub(super) fn next_beat(&mut self, steps_max: u32) -> Progress {
-        let reached = self.run.beats().len();
-        if reached < self.beats.len() {
-            return self.go_to_beat(reached);
+    pub(super) fn next_pause_point(&mut self, steps_max: u32) -> Progress {
+        let reached = self.run.pause_points().len();
+        if reached < self.pause_points.len() {
+            return self.go_to_pause_point(reached);
         }
         let end = self.end_of_search();
-        if self.at >= end || !self.has_beat_left() {
+        if self.at >= end || !self.has_pause_point_left() {
             return self.progress(Stop::Reached);
         }
-        self.play(end, steps_max, End::Beat)
+        self.play(end, steps_max, End::PausePoint)
     }
 
-    fn has_beat_left(&self) -> bool {
+    fn has_pause_point_left(&self) -> bool {
         let open =
             |state: &ActionState| matches!(state, ActionState::Ahead | ActionState::Waits(_));
         let mut rest = self.run.actions().iter().zip(&self.saved.script);
-        rest.any(|(state, action)| open(state) && action.is_beat())
+        rest.any(|(state, action)| open(state) && action.is_pause_point())
     }
 
-    /// Finds the place where [`Self::next_beat`] would stop, by playing a copy.
-    pub(super) fn look_for_beat(&self, steps_max: u32) -> NextBeat {
-        let reached = self.run.beats().len();
-        if let Some(beat) = self.beats.get(reached) {
-            return NextBeat::At(beat.at.0);
+    /// Finds the place where [`Self::next_pause_point`] would stop, by playing a copy.
+    pub(super) fn look_for_pause_point(&self, steps_max: u32) -> NextPausePoint {
+        let reached = self.run.pause_points().len();
+        if let Some(pause_point) = self.pause_points.get(reached) {
+            return NextPausePoint::At(pause_point.at.0);
         }
-        if !self.has_beat_left() {
-            return NextBeat::Last;
+        if !self.has_pause_point_left() {
+            return NextPausePoint::Last;
         }
         let (mut run, end, mut events) = (self.run.clone(), self.end_of_search(), Vec::new());
         for _ in 0..steps_max {
             events.clear();
             let Some(turn) = run.turn(&self.plan, end, &mut events) else {
-                return NextBeat::Never;
+                return NextPausePoint::Never;
             };
-            let news = run.breaches().last().is_some_and(|breach| {
-                breach.step == run.world().steps() && self.breach_told < breach.step
+            let news = run.violations().last().is_some_and(|violation| {
+                violation.step == run.world().steps() && self.violation_told < violation.step
             });
-            if news || reached < run.beats().len() {
-                return NextBeat::At(turn.at().0);
+            if news || reached < run.pause_points().len() {
+                return NextPausePoint::At(turn.at().0);
             }
         }
-        NextBeat::Far
+        NextPausePoint::Far
     }
 
-    pub(super) fn previous_beat(&mut self) -> Progress {
-        let before = self.run.beats().len() - usize::from(self.beat_here().is_some());
+    pub(super) fn previous_pause_point(&mut self) -> Progress {
+        let before = self.run.pause_points().len() - usize::from(self.pause_point_here().is_some());
         if let Some(number) = before.checked_sub(1) {
-            return self.go_to_beat(number);
+            return self.go_to_pause_point(number);
         }
         self.rewind(0);
         self.at = Micros(0);
@@ -109,13 +112,13 @@ impl<S: SystemView> RunController<S> {
     }
 
     /// Goes to a beat that was reached before.
-    fn go_to_beat(&mut self, number: usize) -> Progress {
-        let Beat { step, at } = self.beats[number];
+    fn go_to_pause_point(&mut self, number: usize) -> Progress {
+        let PausePoint { step, at } = self.pause_points[number];
         self.rewind(step);
-        while self.run.beats().len() <= number && self.turn(at).is_some() {}
+        while self.run.pause_points().len() <= number && self.turn(at).is_some() {}
         self.at = at;
         self.version += 1;
-        self.progress(Stop::Beat)
+        self.progress(Stop::PausePoint)
     }
 
     fn end_of_search(&self) -> Micros {

@@ -111,23 +111,23 @@ pub(crate) fn Seek(props: &SeekProps) -> Html {
         let parts = FIELDS.map(|(id, ..)| events::value_of(id));
         intent.emit(Intent::Search(format!("{lab}\t{}", parts.join("\t"))));
     };
-    let mut promises: Vec<&str> =
+    let mut invariants: Vec<&str> =
         props.invariants.iter().map(|invariant| invariant.name.as_str()).collect();
     // A rule may need other settings, which add further invariants.
     let searched = props.flaws.iter().filter(|flaw| flaw.searched);
-    for promise in searched.flat_map(|flaw| flaw.breaks) {
-        if !promises.contains(promise) {
-            promises.push(promise);
+    for invariant in searched.flat_map(|flaw| flaw.breaks) {
+        if !invariants.contains(invariant) {
+            invariants.push(invariant);
         }
     }
-    let promises = promises.into_iter().map(|name| (name, name.to_owned()));
+    let invariants = invariants.into_iter().map(|name| (name, name.to_owned()));
     let now = props.chosen();
     html! {
         <>
             <p>{ "Looks at every state that a small cluster can reach, whoever chooses what happens next, and watches the promises in each. The first run found is one of the shortest." }</p>
             <form class="settings" {onsubmit}>
                 { list(0, props.rules(), "None: the honest system", now) }
-                { list(1, choices(promises, ""), "Any", "") }
+                { list(1, choices(invariants, ""), "Any", "") }
                 { number(2) }{ number(3) }{ number(4) }{ number(5) }
                 <div class="button-row">
                     if let Some(sought) = &props.sought { { told(sought, &props.intent) } }

@@ -3,11 +3,11 @@
 
 /// `SplitMix64`, Steele, Lea, Flood 2014.
 #[derive(Clone, Debug)]
-pub struct Dice {
+pub struct Rng {
     state: u64,
 }
 
-impl Dice {
+impl Rng {
     /// The stream of this seed.
     pub const fn new(seed: u64) -> Self {
         Self { state: seed }
@@ -61,18 +61,18 @@ mod tests {
 
     #[test]
     fn the_stream_of_a_seed_is_the_published_one() {
-        let mut dice = Dice::new(1_234_567);
-        let stream = [dice.next(), dice.next()];
+        let mut rng = Rng::new(1_234_567);
+        let stream = [rng.next(), rng.next()];
         assert_eq!(stream, [6_457_827_717_110_365_317, 3_203_168_211_198_807_973]);
     }
 
     #[test]
     fn numbers_keep_to_their_bounds_and_reach_both() {
-        let mut dice = Dice::new(7);
-        let drawn: Vec<u64> = (0..200).map(|_| dice.between(3, 5)).collect();
+        let mut rng = Rng::new(7);
+        let drawn: Vec<u64> = (0..200).map(|_| rng.between(3, 5)).collect();
         assert!([3, 4, 5].iter().all(|wanted| drawn.contains(wanted)));
         assert!(drawn.iter().all(|number| (3..=5).contains(number)));
-        assert!((0..100).all(|_| !dice.permille(0) && dice.permille(1_000)));
-        assert_eq!(dice.pick::<u8>(&[]), None);
+        assert!((0..100).all(|_| !rng.permille(0) && rng.permille(1_000)));
+        assert_eq!(rng.pick::<u8>(&[]), None);
     }
 }

@@ -9,18 +9,18 @@ use verify::{ActionState, Run, Turn};
 
 use super::RunController;
 use crate::contract::{Followed, Narration, News, Outlook, Stop};
-use crate::system_view::{Said, SystemView, Weight};
+use crate::system_view::{NoteText, SystemView, Weight};
 
 /// What the audience knows.
 #[derive(Clone, Default)]
-pub(super) struct Telling {
+pub(super) struct Narrator {
     /// The script's captions that were shown, by the number of their action.
     captions: BTreeSet<usize>,
     /// What was said since the last turning point, without numbers.
     heard: BTreeSet<String>,
 }
 
-impl Telling {
+impl Narrator {
     /// Takes in one turn of a run, with its events.
     fn hear<S: SystemView>(
         &mut self,
@@ -83,7 +83,7 @@ impl<S: SystemView> RunController<S> {
     /// The most important sentence about the step at the playhead, the first one of equals.
     pub(super) fn narrate_step(&self) -> Narration {
         let said = self.event_log.noted(self.steps()).map(|(node, note)| {
-            let Said { text, rule, weight } = S::say(self.world(), node, note);
+            let NoteText { text, rule, weight } = S::say(self.world(), node, note);
             (
                 weight,
                 Narration {
@@ -119,16 +119,16 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    pub(super) fn start_telling(&mut self) {
-        self.telling = Telling::default();
-        self.telling.take_captions(&self.saved.script, self.run.actions());
+    pub(super) fn start_narration(&mut self) {
+        self.narrator = Narrator::default();
+        self.narrator.take_captions(&self.saved.script, self.run.actions());
     }
 
     /// Plays until this time, and stops after each sentence and at each beat.
     pub(super) fn play_and_tell(&mut self, until: Micros, steps_max: u32) -> Followed {
         let until = until.min(World::<S>::TIME_MAX);
         for _ in 0..steps_max {
-            let beats = self.run.beats().len();
+            let pause_points = self.run.pause_points().len();
             let Some(turn) = self.turn_or_text(until) else {
                 self.at = self.at.max(until);
                 self.tip = self.tip.max(self.at);
@@ -140,13 +140,13 @@ impl<S: SystemView> RunController<S> {
                 Turn::Step(_) => self.event_log.fresh_events(),
                 Turn::Text(_) => &[],
             };
-            let news = self.telling.hear(&self.saved.script, &self.run, &turn, events);
+            let news = self.narrator.hear(&self.saved.script, &self.run, &turn, events);
             self.version += u64::from(matches!(turn, Turn::Text(_)));
-            if let Some(stop) = self.new_breach() {
+            if let Some(stop) = self.new_violation() {
                 return self.followed(stop.stop, news);
             }
-            if beats < self.run.beats().len() {
-                return self.followed(Stop::Beat, news);
+            if pause_points < self.run.pause_points().len() {
+                return self.followed(Stop::PausePoint, news);
             }
             if news != News::None {
                 return self.followed(Stop::Reached, news);
@@ -161,8 +161,8 @@ impl<S: SystemView> RunController<S> {
 
     /// Finds the next sentence that is new, by playing a copy.
     pub(super) fn look_for_news(&self, steps_max: u32) -> Outlook {
-        let (mut run, mut telling, mut events) =
-            (self.run.clone(), self.telling.clone(), Vec::new());
+        let (mut run, mut narrator, mut events) =
+            (self.run.clone(), self.narrator.clone(), Vec::new());
         let hop_us = self.saved.network.delay.draw(u64::MAX / 2);
         let mut at_us = self.at.0;
         for _ in 0..steps_max {
@@ -171,9 +171,9 @@ impl<S: SystemView> RunController<S> {
                 return Outlook { at_us: u64::MAX, from_us: u64::MAX, news: News::None, hop_us };
             };
             at_us = at_us.max(turn.at().0);
-            let news = telling.hear(&self.saved.script, &run, &turn, &events);
-            let breaks = run.breaches().last().is_some_and(|breach| {
-                breach.step == run.world().steps() && self.breach_told < breach.step
+            let news = narrator.hear(&self.saved.script, &run, &turn, &events);
+            let breaks = run.violations().last().is_some_and(|violation| {
+                violation.step == run.world().steps() && self.violation_told < violation.step
             });
             if News::New <= news || breaks {
                 let arrives = matches!(&turn, Turn::Step(step) if matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)));
