@@ -46,6 +46,7 @@ impl<T> Deref for ByAddress<T> {
 /// The class that sets the colour `--tone`. Six colours repeat, so the number is shown as well.
 pub(crate) fn tone_class(tone: Tone) -> &'static str {
     match tone {
+        Tone::Value(value) => term_class(value + 1),
         Tone::Term(term) => term_class(term),
         Tone::Plain => "tone-plain",
         Tone::Good => "tone-good",

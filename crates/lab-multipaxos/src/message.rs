@@ -145,6 +145,12 @@ fn made(
     template: &str,
     fields: lab::kit::Fields,
 ) -> MessageText {
-    let view = MessageView { letter, kind, tone: tone(about), label: fill(template, &fields) };
+    let view = MessageView {
+        letter,
+        kind,
+        tone: tone(about),
+        label: fill(template, &fields),
+        tag: String::new(),
+    };
     MessageText { view, fields }
 }

@@ -64,6 +64,12 @@ pub(crate) fn text(message: &Message) -> MessageText {
         }
         Message::Chosen(it) => ('C', Granted, None, "{value} is chosen", vec![value(it)]),
     };
-    let view = MessageView { letter, kind, tone: tone(about), label: fill(template, &fields) };
+    let view = MessageView {
+        letter,
+        kind,
+        tone: tone(about),
+        label: fill(template, &fields),
+        tag: String::new(),
+    };
     MessageText { view, fields }
 }

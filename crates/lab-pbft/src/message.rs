@@ -100,5 +100,8 @@ pub(crate) fn text(message: &Message) -> MessageText {
         }
     };
     let tone = about.map_or(Tone::Plain, |view| Tone::Term(view.0));
-    MessageText { view: MessageView { letter, kind, tone, label: fill(label, &fields) }, fields }
+    MessageText {
+        view: MessageView { letter, kind, tone, label: fill(label, &fields), tag: String::new() },
+        fields,
+    }
 }

@@ -18,7 +18,7 @@ pub(crate) fn view(message: &kv::Message) -> MessageView {
             let (letter, kind, label) = of_raft(message);
             let term = message.term().0;
             let tone = if term == 0 { Tone::Plain } else { Tone::Term(term) };
-            return MessageView { letter, kind, tone, label };
+            return MessageView { letter, kind, tone, label, tag: String::new() };
         }
         kv::Message::Request(request) => ('C', Asks, format!("Request: {}", request.operation)),
         kv::Message::Read { key, how, .. } => ('C', Asks, format!("Read {key} {how}")),
@@ -32,7 +32,7 @@ pub(crate) fn view(message: &kv::Message) -> MessageView {
             ('C', kind, label.to_owned())
         }
     };
-    MessageView { letter, kind, tone: Tone::Plain, label }
+    MessageView { letter, kind, tone: Tone::Plain, label, tag: String::new() }
 }
 
 fn of_raft(message: &raft::Message<Request>) -> (char, PacketKind, String) {

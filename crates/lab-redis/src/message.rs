@@ -121,7 +121,13 @@ pub(crate) fn view(message: &Message) -> MessageView {
         Message::GetMaster => ("Get master address".into(), routine),
         Message::Master(_) => ("Master address".into(), answer),
     };
-    MessageView { letter: label.chars().next().unwrap_or('?'), kind, tone, label }
+    MessageView {
+        letter: label.chars().next().unwrap_or('?'),
+        kind,
+        tone,
+        label,
+        tag: String::new(),
+    }
 }
 
 /// A worker's scripts are named, not spelled out.

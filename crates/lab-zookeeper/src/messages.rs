@@ -22,7 +22,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
 }
 
 const fn looks(letter: char, kind: PacketKind, tone: Tone, label: String) -> MessageView {
-    MessageView { letter, kind, tone, label }
+    MessageView { letter, kind, tone, label, tag: String::new() }
 }
 
 fn zab_packet(message: &zookeeper::ZabMessage) -> MessageView {

@@ -1,7 +1,7 @@
 //! The typed side of the contract: how a system describes itself so that it can be drawn.
 
 use protocol::{Micros, NodeId};
-use scene::{Gauge, PacketKind, Panel, Scene, Shape, Tone, VoteMark, Window};
+use scene::{Gauge, PacketKind, Panel, Scene, Shape, StateLine, Tally, Tone, VoteMark, Window};
 use sim::{Choice, Event, MessageOf, NoteOf, OutputOf, TimerOf, World};
 use verify::Subject;
 
@@ -161,6 +161,10 @@ pub struct NodeView {
     pub votes: Vec<VoteMark>,
     /// See [`scene::Actor::in_quorum`].
     pub in_quorum: bool,
+    /// See [`scene::Actor::state`].
+    pub state: Vec<StateLine>,
+    /// See [`scene::Actor::tally`].
+    pub tally: Option<Tally>,
 }
 
 impl NodeView {
@@ -181,6 +185,8 @@ pub struct MessageView {
     pub tone: Tone,
     /// See [`scene::Packet::label`].
     pub label: String,
+    /// See [`scene::Packet::tag`].
+    pub tag: String,
 }
 
 /// A note in a sentence.

@@ -80,11 +80,49 @@ pub struct Actor {
     pub alert: String,
     /// A time limit, drawn as a draining bar in a tier.
     pub gauge: Option<Gauge>,
+    /// The state that decides its next step, in at most two short lines. It replaces the caption.
+    pub state: Vec<StateLine>,
+    /// The quorum that it is collecting.
+    pub tally: Option<Tally>,
 }
 
 impl Actor {
     /// [`Self::in_quorum`] in words.
     pub const IN_QUORUM: &str = "in a quorum that chose a value";
+}
+
+/// One line of state beside a node: `promised 2.2`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct StateLine {
+    /// At most 20 characters.
+    pub text: String,
+    /// The meaning of its colour.
+    pub tone: Tone,
+    /// Whether it is filled with its colour, as an accepted value is.
+    pub is_strong: bool,
+}
+
+impl StateLine {
+    /// A line without emphasis.
+    pub fn plain(text: impl Into<String>) -> Self {
+        Self { text: text.into(), tone: Tone::Plain, is_strong: false }
+    }
+
+    /// A line filled with a colour.
+    pub fn strong(text: impl Into<String>, tone: Tone) -> Self {
+        Self { text: text.into(), tone, is_strong: true }
+    }
+}
+
+/// Progress toward a quorum: `2 of 3 votes`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Tally {
+    /// The things counted, in the plural: `votes`.
+    pub label: &'static str,
+    /// The count so far.
+    pub have: usize,
+    /// The size of a quorum.
+    pub need: usize,
 }
 
 /// A time limit that runs out: a TTL, the validity of a lease.
@@ -133,6 +171,8 @@ pub enum Shape {
 pub enum Tone {
     /// Belongs to this term (epoch, view); the theme repeats six colours.
     Term(u64),
+    /// Belongs to one of several competing values, counted from 0.
+    Value(u64),
     /// Nothing in particular.
     #[default]
     Plain,
@@ -208,6 +248,9 @@ pub struct Packet {
     pub tone: Tone,
     /// Its content, in one short line.
     pub label: String,
+    /// The text drawn on it, at most 24 characters: `Accept(1.1, x)`. Empty for background traffic
+    /// such as heartbeats, which is drawn faint.
+    pub tag: String,
     /// Its fate, as far as it is decided.
     pub fate: Fate,
 }

@@ -21,8 +21,8 @@ pub use drawing::{Folding, TreeDrawing, TreeHandle, TreeLine, TreeOutline, TreeS
 pub use form::{
     Actor, ActorId, Cell, ConsolePanel, Dial, Fate, Gauge, GridCell, GridPanel, GridRow, Group,
     Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind, Panel, Progress, QuorumPanel,
-    QuorumPart, Scene, Shape, TablePanel, Tier, Tone, TreeChange, TreeNode, TreePanel, TreeShape,
-    TreeWatch, TreeWatcher, VoteMark, Window,
+    QuorumPart, Scene, Shape, StateLine, TablePanel, Tally, Tier, Tone, TreeChange, TreeNode,
+    TreePanel, TreeShape, TreeWatch, TreeWatcher, VoteMark, Window,
 };
 pub use geometry::{Point, Rect, within};
 pub use topology::Connection;

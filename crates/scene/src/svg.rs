@@ -120,6 +120,7 @@ impl Theme {
     pub fn fill(&self, tone: Tone) -> &'static str {
         match tone {
             Tone::Term(0) | Tone::Plain => self.panel,
+            Tone::Value(value) => self.fill(Tone::Term(value + 1)),
             Tone::Term(term) => self.terms[usize::try_from((term - 1) % 6).unwrap_or(0)],
             Tone::Good => self.good,
             Tone::Doubt => self.warn,
@@ -131,7 +132,7 @@ impl Theme {
     pub fn text_on(&self, tone: Tone) -> &'static str {
         match tone {
             Tone::Term(0) | Tone::Plain => self.ink,
-            Tone::Term(_) => self.on_term,
+            Tone::Term(_) | Tone::Value(_) => self.on_term,
             Tone::Good | Tone::Doubt | Tone::Bad => self.panel,
         }
     }
@@ -139,7 +140,7 @@ impl Theme {
     /// The colour of text of this tone on the background.
     pub fn text(&self, tone: Tone) -> &'static str {
         match tone {
-            Tone::Term(_) | Tone::Plain => self.soft,
+            Tone::Term(_) | Tone::Value(_) | Tone::Plain => self.soft,
             Tone::Good => self.good,
             Tone::Doubt => self.warn,
             Tone::Bad => self.bad,

@@ -347,6 +347,7 @@ mod tests {
             kind: PacketKind::Request,
             tone: Tone::Term(4),
             label: label.into(),
+            tag: String::new(),
             fate,
         }
     }

@@ -48,6 +48,7 @@ fn crowded(like: &Actor, servers: u8, packets: u32, at_us: u64) -> Scene {
             kind: if nth.is_multiple_of(2) { PacketKind::Request } else { PacketKind::Granted },
             tone: Tone::Term(u64::from(nth % 6)),
             label: String::new(),
+            tag: String::new(),
             fate: Fate::Flying,
         }
     };

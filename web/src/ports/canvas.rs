@@ -166,7 +166,7 @@ impl Canvas {
         self.disc(sprite, colour);
         context.set_fill_style_str(match sprite.tone {
             _ if !sprite.filled => &self.palette.ink,
-            Tone::Term(_) => &self.palette.on_tone,
+            Tone::Term(_) | Tone::Value(_) => &self.palette.on_tone,
             Tone::Plain | Tone::Good | Tone::Doubt | Tone::Bad => &self.palette.panel,
         });
         let mut buffer = [0; 4];
@@ -243,6 +243,7 @@ impl Palette {
 
     fn tone(&self, tone: Tone) -> &str {
         match tone {
+            Tone::Value(value) => self.tone(Tone::Term(value + 1)),
             Tone::Term(term) => {
                 let place = term.saturating_sub(1) % 6;
                 &self.terms[usize::try_from(place).expect("less than six")]

@@ -121,6 +121,8 @@ impl<S: SystemView> RunController<S> {
             caption: face.caption,
             dials: dials.collect(),
             votes: face.votes,
+            state: face.state,
+            tally: face.tally,
             in_quorum: face.in_quorum,
             is_leader: status.role == Role::Leader,
             epoch,
@@ -151,6 +153,7 @@ impl<S: SystemView> RunController<S> {
             kind: face.kind,
             tone: face.tone,
             label: face.label,
+            tag: face.tag,
             fate,
         }
     }

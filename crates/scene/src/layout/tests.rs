@@ -68,6 +68,7 @@ fn packet(id: &str, from: ActorId, to: ActorId, fate: Fate) -> Packet {
         kind: PacketKind::Request,
         tone: Tone::Term(1),
         label: "append".into(),
+        tag: String::new(),
         fate,
     }
 }

@@ -279,7 +279,9 @@ pub(super) fn message(
     let radius = layout.packet_radius;
     let colour = match packet.tone {
         Tone::Plain | Tone::Term(0) => theme.soft,
-        tone @ (Tone::Term(_) | Tone::Good | Tone::Doubt | Tone::Bad) => theme.fill(tone),
+        tone @ (Tone::Term(_) | Tone::Value(_) | Tone::Good | Tone::Doubt | Tone::Bad) => {
+            theme.fill(tone)
+        }
     };
     let title = escape(&format!("{} {}", packet.id, packet.label));
     let opacity = format!("{:.2}", pose.opacity);
@@ -316,7 +318,9 @@ pub(super) fn message(
 fn filled_text(tone: Tone, theme: &Theme) -> &'static str {
     match tone {
         Tone::Plain | Tone::Term(0) => theme.panel,
-        Tone::Term(_) | Tone::Good | Tone::Doubt | Tone::Bad => theme.text_on(tone),
+        Tone::Term(_) | Tone::Value(_) | Tone::Good | Tone::Doubt | Tone::Bad => {
+            theme.text_on(tone)
+        }
     }
 }
 

@@ -47,6 +47,7 @@ fn packet(ends: (u8, u8), at: u64, kind: PacketKind, fate: Fate) -> Packet {
         kind,
         tone: Tone::Term(4),
         label: "append 2@2".into(),
+        tag: String::new(),
         fate,
     }
 }

@@ -67,7 +67,9 @@ impl<'a> Painting<'a> {
             push(&mut out, format_args!("<path d=\"{path}\" {look}/>"));
             let colour = match watcher.tone {
                 Tone::Bad => self.theme.bad,
-                Tone::Term(_) | Tone::Plain | Tone::Good | Tone::Doubt => self.theme.ink,
+                Tone::Term(_) | Tone::Value(_) | Tone::Plain | Tone::Good | Tone::Doubt => {
+                    self.theme.ink
+                }
             };
             self.texts(&mut out, card, |face| match face {
                 Face::Role => colour,
@@ -142,7 +144,7 @@ impl<'a> Painting<'a> {
 
     fn outline(&self, tone: Tone, plain: &str, width: f64) -> String {
         let (colour, width) = match tone {
-            Tone::Term(_) | Tone::Plain => (plain, width),
+            Tone::Term(_) | Tone::Value(_) | Tone::Plain => (plain, width),
             Tone::Good | Tone::Doubt | Tone::Bad => (self.theme.text(tone), 2.2),
         };
         let width = number(width);

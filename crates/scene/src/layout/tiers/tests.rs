@@ -97,6 +97,7 @@ fn packet(from: u8, to: u8, fate: Fate) -> Packet {
         kind: PacketKind::Request,
         tone: Tone::Plain,
         label,
+        tag: String::new(),
         fate,
     }
 }
