@@ -7,7 +7,7 @@ use scene::{GridCell, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tone, 
 use sim::World;
 
 use crate::note::short;
-use crate::system::{Replica, liars, nodes, replicas};
+use crate::system::{Replica, byzantine, nodes, replicas};
 
 /// The number that is decided now: the first one that less than a quorum has executed, or the last one
 /// before if nobody has accepted a request for that.
@@ -48,10 +48,10 @@ fn table(world: &World<Cluster>) -> GridPanel {
     let row = |node| {
         let replica = replicas(world).find(|(known, _)| *known == node).map(|(_, replica)| replica);
         let tone = replica.map_or(Tone::Plain, |replica| Tone::Term(replica.view().0));
-        let is_liar = liars(world).any(|liar| liar == node);
+        let is_byzantine = byzantine(world).any(|adversary| adversary == node);
         let role = match replica {
             None => " is down",
-            _ if is_liar => " lies",
+            _ if is_byzantine => " lies",
             Some(replica) if replica.is_primary() && replica.is_active() => " is primary",
             Some(_) => "",
         };
@@ -136,7 +136,7 @@ fn quorums(world: &World<Cluster>) -> QuorumPanel {
         QuorumPart { name: name.to_owned(), need: config.quorum(), have, members }
     };
     let phases = [("Prepared", Phase::Prepared), ("Committed", Phase::Committed)];
-    let lying: Vec<_> = liars(world).map(|node| node.0).collect();
+    let faulty: Vec<_> = byzantine(world).map(|node| node.0).collect();
     QuorumPanel {
         title: "Who decides".to_owned(),
         about: format!(
@@ -144,9 +144,9 @@ fn quorums(world: &World<Cluster>) -> QuorumPanel {
             config.quorum(),
             config.replicas,
             2 * config.quorum() - u64::from(config.replicas),
-            config.liars_max(),
+            config.faults_max(),
         ),
         parts: phases.into_iter().map(part).collect(),
-        others: if lying.is_empty() { Vec::new() } else { vec![("Lie".to_owned(), lying)] },
+        others: if faulty.is_empty() { Vec::new() } else { vec![("Lie".to_owned(), faulty)] },
     }
 }

@@ -7,11 +7,11 @@ use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::World;
 use verify::Rng;
 
-use crate::lies;
+use crate::behaviours;
 use crate::system::{Pbft, nodes};
 
 /// Two clients, and a primary that tells two stories.
-const STORIES: Search = Search {
+const EQUIVOCATION: Search = Search {
     settings: &[("clients", "2"), ("think", "off")],
     timeouts: &[("lie", 1)],
     workload: &["s1 lie two-stories", "c1 put x 1", "c2 put x 2"],
@@ -19,38 +19,38 @@ const STORIES: Search = Search {
 };
 
 /// The replicas that may lie in a fuzz run. They stay the same, because what a replica told stays told.
-fn may_lie(world: &World<Cluster>) -> NodeSet {
+fn may_be_byzantine(world: &World<Cluster>) -> NodeSet {
     let config = nodes(world.config());
     let first = world.setup().seed;
-    (first..first + config.liars_max()).map(|nth| config.primary(View(nth))).collect()
+    (first..first + config.faults_max()).map(|nth| config.primary(View(nth))).collect()
 }
 
 const SEARCHES: &[Search] = &[
-    STORIES,
+    EQUIVOCATION,
     Search {
         flaw: "too-few-replicas",
         settings: &[("clients", "2"), ("think", "off"), ("replicas", "3")],
-        ..STORIES
+        ..EQUIVOCATION
     },
-    Search { flaw: "primary-prepares", ..STORIES },
+    Search { flaw: "primary-prepares", ..EQUIVOCATION },
     Search {
         flaw: "second-proposal",
         workload: &["s1 lie two-stories with s2 s3 s4", "c1 put x 1", "c2 put x 2"],
-        ..STORIES
+        ..EQUIVOCATION
     },
     Search {
         flaw: "first-reply",
         settings: &[("think", "off")],
         timeouts: &[],
         workload: &["s1 lie wrong-answer", "c1 get x"],
-        ..STORIES
+        ..EQUIVOCATION
     },
     Search {
         flaw: "no-watermarks",
         settings: &[("think", "off"), ("checkpoint", "1"), ("window", "1")],
         timeouts: &[],
         workload: &["s2 lie wrong-number", "c1 get x"],
-        ..STORIES
+        ..EQUIVOCATION
     },
 ];
 
@@ -114,13 +114,13 @@ impl Fuzzing for Pbft {
     }
 
     fn order(&self, world: &World<Cluster>, rng: &mut Rng, _: Option<NodeId>) -> Option<String> {
-        let liars: Vec<NodeId> = may_lie(world).iter().collect();
+        let byzantine: Vec<NodeId> = may_be_byzantine(world).iter().collect();
         let name = |node| world.name(node);
-        let liar = name(rng.pick(&liars)?);
-        let (order, ..) = rng.pick(lies::ORDERS)?;
-        let together: Vec<String> = liars.iter().copied().map(name).collect();
+        let adversary = name(rng.pick(&byzantine)?);
+        let (order, ..) = rng.pick(behaviours::ORDERS)?;
+        let together: Vec<String> = byzantine.iter().copied().map(name).collect();
         Some(format!(
-            "{liar} {}",
+            "{adversary} {}",
             order.replace("together", &format!("with {}", together.join(" ")))
         ))
     }
@@ -129,5 +129,5 @@ impl Fuzzing for Pbft {
 /// A quorum of the replicas that stay correct in a fuzz run.
 pub(crate) fn quorums(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
     let config = nodes(world.config());
-    vec![(config.replicas().without(may_lie(world)), config.quorum())]
+    vec![(config.replicas().without(may_be_byzantine(world)), config.quorum())]
 }

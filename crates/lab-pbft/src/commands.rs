@@ -4,7 +4,7 @@ use lab::kit::{self, CommandLine, Config};
 use protocol::NodeId;
 use verify::ActionError;
 
-use crate::lies;
+use crate::behaviours;
 use crate::service::{Store, operation};
 use crate::system::{Pbft, nodes};
 
@@ -22,7 +22,7 @@ impl CommandLine for Pbft {
     }
 
     fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        lies::ORDERS
+        behaviours::ORDERS
     }
 
     fn parse(
@@ -40,7 +40,9 @@ impl CommandLine for Pbft {
         match command.get() {
             Command::Request(operation) => operation.0.to_string(),
             Command::ChangeView => "change-view".to_owned(),
-            Command::Lie(lie) => format!("lie {}", lies::words(&config.roster, *lie)),
+            Command::Byzantine(behaviour) => {
+                format!("lie {}", behaviours::words(&config.roster, *behaviour))
+            }
             Command::Honest => "honest".to_owned(),
         }
     }
@@ -51,7 +53,9 @@ fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {
     match (own.is_replica(node), words) {
         (true, ["change-view"]) => Some(Command::ChangeView),
         (true, ["honest"]) => Some(Command::Honest),
-        (true, ["lie", lie @ ..]) => lies::read(&config.roster, own, node, lie).map(Command::Lie),
+        (true, ["lie", behaviour @ ..]) => {
+            behaviours::read(&config.roster, own, node, behaviour).map(Command::Byzantine)
+        }
         (true, _) => None,
         (false, words) => operation(words).map(Command::Request),
     }

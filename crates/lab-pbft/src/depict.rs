@@ -2,25 +2,25 @@
 
 use lab::kit::{Cluster, Config, Value};
 use lab::{Narration, NodeView};
-use pbft::{Client, Liar, Lie, Phase};
+use pbft::{Adversary, Behaviour, Client, Phase};
 use protocol::NodeId;
 use scene::Tone;
 use sim::World;
 
 use crate::certificates::{current, progress};
 use crate::service::{Store, answer};
-use crate::system::{Node, Replica, liars, nodes, replicas};
-use crate::{facts, lies};
+use crate::system::{Node, Replica, byzantine, nodes, replicas};
+use crate::{behaviours, facts};
 
 /// Appearance of a node, running or not.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let config = world.config();
     match world.process(node).map(Value::get) {
-        Some(Node::Replica(replica, liar)) => {
+        Some(Node::Replica(replica, adversary)) => {
             let view = of_replica(world, replica);
-            let Some(lie) = liar.lie() else { return view };
+            let Some(behaviour) = adversary.behaviour() else { return view };
             let role = format!("{} that lies", view.role);
-            let caption = faces(world, lie, liar);
+            let caption = faces(world, behaviour, adversary);
             NodeView { role, caption, ..view }
         }
         Some(Node::Client(client)) => of_client(config, client),
@@ -34,15 +34,15 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
 
 /// Its two faces: what it has told whom about the current number if it contradicts itself. Else its
 /// lie, and the last one that it told each node.
-fn faces(world: &World<Cluster>, lie: Lie, liar: &Liar<Store>) -> String {
+fn faces(world: &World<Cluster>, behaviour: Behaviour, adversary: &Adversary<Store>) -> String {
     let (config, number) = (world.config(), current(world));
-    let told = liar.told().filter(|((_, known), _)| *known == number).last();
-    let parts = if let Some((_, stories)) = told.filter(|(_, stories)| 1 < stories.len()) {
-        facts::stories_of(config, stories)
+    let sent = adversary.sent().filter(|((_, known), _)| *known == number).last();
+    let parts = if let Some((_, proposals)) = sent.filter(|(_, proposals)| 1 < proposals.len()) {
+        facts::digests_sent(config, proposals)
     } else {
-        let lies = facts::untruths(liar).into_iter();
-        let lies = lies.map(|it| facts::whom(config, &it.told, it.to));
-        std::iter::once(lies::short(lie)).chain(lies).collect()
+        let behaviours = facts::untruths(adversary).into_iter();
+        let behaviours = behaviours.map(|it| facts::whom(config, &it.sent, it.to));
+        std::iter::once(behaviours::short(behaviour)).chain(behaviours).collect()
     };
     parts.join(" · ")
 }
@@ -88,11 +88,12 @@ fn of_client(config: &Config, client: &Client<Store>) -> NodeView {
 }
 
 /// Says so if more replicas lie than PBFT bears.
-fn too_many_liars(world: &World<Cluster>) -> Option<String> {
+fn excess_faulty(world: &World<Cluster>) -> Option<String> {
     let config = nodes(world.config());
-    let (lie, bears) = (liars(world).count() as u64, (u64::from(config.replicas) - 1) / 3);
-    (bears < lie).then(|| {
-        let names = world.config().roster.names(liars(world));
+    let (behaviour, bears) =
+        (byzantine(world).count() as u64, (u64::from(config.replicas) - 1) / 3);
+    (bears < behaviour).then(|| {
+        let names = world.config().roster.names(byzantine(world));
         format!(
             "More liars than PBFT bears: {names}. {} replicas bear {bears} (OSDI 1999, 3).",
             config.replicas
@@ -105,8 +106,8 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let config = nodes(world.config());
     let running = replicas(world).count() as u64;
     let executed = replicas(world).map(|(_, replica)| replica.state().executed.0).max();
-    let (headline, section) = if let Some(liars) = too_many_liars(world) {
-        (liars, "3")
+    let (headline, section) = if let Some(byzantine) = excess_faulty(world) {
+        (byzantine, "3")
     } else if world.hosts().all(|(_, host)| host.boots == 0) {
         (format!("{} replicas are about to agree on an order.", config.replicas), "4")
     } else if running < config.quorum() {

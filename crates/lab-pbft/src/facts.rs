@@ -2,34 +2,37 @@
 
 use lab::FactGroup;
 use lab::kit::{Cluster, Config, Fields, facts};
-use pbft::{Client, Digest, Disk, Liar, Lie, Number, Phase};
+use pbft::{Adversary, Behaviour, Client, Digest, Disk, Number, Phase};
 use protocol::{NodeId, NodeSet, SortedMap};
 use sim::World;
 
 use crate::note::short;
 use crate::service::{Store, answer};
 use crate::system::{Message, Node, Replica, nodes};
-use crate::{lies, message, status};
+use crate::{behaviours, message, status};
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
 pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     let config = world.config();
     let mut groups = Vec::new();
-    let subtitle = match world.process(node).map(lab::kit::Value::get) {
-        None => "Down: its memory is gone",
-        Some(Node::Client(client)) => {
-            groups.push(facts("In memory: lost in a crash", of_client(config, client)));
-            "Client"
-        }
-        Some(Node::Replica(replica, liar)) => {
-            groups.extend(liar.lie().map(|lie| facts("Two faces", of_liar(config, lie, liar))));
-            groups.push(facts("Replica", of_replica(config, replica)));
-            let contents = replica.state().service.0.contents();
-            let value = |(key, value)| ("Has", format!("{key} = {value}"));
-            groups.push(facts("Store", contents.map(value).collect()));
-            if liar.lie().is_some() { "Replica that lies" } else { "Replica" }
-        }
-    };
+    let subtitle =
+        match world.process(node).map(lab::kit::Value::get) {
+            None => "Down: its memory is gone",
+            Some(Node::Client(client)) => {
+                groups.push(facts("In memory: lost in a crash", of_client(config, client)));
+                "Client"
+            }
+            Some(Node::Replica(replica, adversary)) => {
+                groups.extend(adversary.behaviour().map(|behaviour| {
+                    facts("Two faces", of_adversary(config, behaviour, adversary))
+                }));
+                groups.push(facts("Replica", of_replica(config, replica)));
+                let contents = replica.state().service.0.contents();
+                let value = |(key, value)| ("Has", format!("{key} = {value}"));
+                groups.push(facts("Store", contents.map(value).collect()));
+                if adversary.behaviour().is_some() { "Replica that lies" } else { "Replica" }
+            }
+        };
     if nodes(config).is_replica(node) {
         let disk: Disk<Store> = world.host(node).expect("every node has a machine").disk.get();
         groups.push(facts("On disk: survives a crash", of_disk(&disk)));
@@ -74,53 +77,53 @@ fn of_replica(config: &Config, replica: &Replica) -> Fields {
 }
 
 /// What it told whom: its votes for the last numbers, and its last lie to each node.
-fn of_liar(config: &Config, lie: Lie, liar: &Liar<Store>) -> Fields {
-    let mut fields = vec![("Its lie", lies::short(lie))];
-    let told: Vec<_> = liar.told().collect();
-    for ((view, number), stories) in told[told.len().saturating_sub(4)..].iter().rev() {
-        let stories = stories_of(config, stories).join("; ");
-        fields.push(("Told", format!("number {} in view {}: {stories}", number.0, view.0)));
+fn of_adversary(config: &Config, behaviour: Behaviour, adversary: &Adversary<Store>) -> Fields {
+    let mut fields = vec![("Its lie", behaviours::short(behaviour))];
+    let sent: Vec<_> = adversary.sent().collect();
+    for ((view, number), proposals) in sent[sent.len().saturating_sub(4)..].iter().rev() {
+        let proposals = digests_sent(config, proposals).join("; ");
+        fields.push(("Told", format!("number {} in view {}: {proposals}", number.0, view.0)));
     }
-    for Untruth { told, truth, to } in untruths(liar) {
+    for Untruth { sent, correct, to } in untruths(adversary) {
         let to = config.roster.names(to.iter());
-        fields.push(("Last lie", format!("{told} to {to}, instead of {truth}")));
+        fields.push(("Last lie", format!("{sent} to {to}, instead of {correct}")));
     }
     fields
 }
 
 /// Which digest it told whom: `02e6 → s2 s3`.
-pub(crate) fn stories_of(config: &Config, told: &SortedMap<Digest, NodeSet>) -> Vec<String> {
-    let mut told: Vec<(Digest, &NodeSet)> = told.iter().collect();
-    told.sort_by_key(|(_, nodes)| nodes.iter().next());
+pub(crate) fn digests_sent(config: &Config, sent: &SortedMap<Digest, NodeSet>) -> Vec<String> {
+    let mut sent: Vec<(Digest, &NodeSet)> = sent.iter().collect();
+    sent.sort_by_key(|(_, nodes)| nodes.iter().next());
     let story = |(digest, nodes): (Digest, &NodeSet)| whom(config, &short(digest), *nodes);
-    told.into_iter().map(story).collect()
+    sent.into_iter().map(story).collect()
 }
 
 /// `this → s2 s3`
-pub(crate) fn whom(config: &Config, told: &str, nodes: NodeSet) -> String {
+pub(crate) fn whom(config: &Config, sent: &str, nodes: NodeSet) -> String {
     let names: Vec<String> = nodes.iter().map(|node| config.roster.name(node)).collect();
-    format!("{told} → {}", names.join(" "))
+    format!("{sent} → {}", names.join(" "))
 }
 
 /// The last lie to some nodes.
 pub(crate) struct Untruth {
-    pub(crate) told: String,
-    truth: String,
+    pub(crate) sent: String,
+    correct: String,
     pub(crate) to: NodeSet,
 }
 
 /// The last lie to each node. Where several nodes were told the same, they stand together.
-pub(crate) fn untruths(liar: &Liar<Store>) -> Vec<Untruth> {
+pub(crate) fn untruths(adversary: &Adversary<Store>) -> Vec<Untruth> {
     let label = |message: &Option<Message>| {
         let label = message.as_ref().map(|message| message::text(message).view.label);
         label.map_or("nothing".to_owned(), |label| format!("“{label}”"))
     };
     let mut all: Vec<Untruth> = Vec::new();
-    for (node, lie) in liar.last_lies().iter() {
-        let (told, truth) = (label(&lie.told), label(&lie.truth));
-        match all.iter_mut().find(|known| (&known.told, &known.truth) == (&told, &truth)) {
+    for (node, behaviour) in adversary.last_deviations().iter() {
+        let (sent, correct) = (label(&behaviour.sent), label(&behaviour.correct));
+        match all.iter_mut().find(|known| (&known.sent, &known.correct) == (&sent, &correct)) {
             Some(known) => _ = known.to.insert(node),
-            None => all.push(Untruth { told, truth, to: [node].into_iter().collect() }),
+            None => all.push(Untruth { sent, correct, to: [node].into_iter().collect() }),
         }
     }
     all

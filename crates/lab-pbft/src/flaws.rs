@@ -127,7 +127,7 @@ pub(crate) fn kind(flaw: &Flaw) -> Kind {
         "lowest-view" => Kind::LowestView,
         "out-of-order" => Kind::OutOfOrder,
         "first-reply" => Kind::FirstReply,
-        "too-many-liars" => Kind::TooManyLiars,
+        "too-many-liars" => Kind::TooManyFaults,
         _ => Kind::NoWatermarks,
     }
 }

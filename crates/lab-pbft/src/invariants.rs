@@ -95,9 +95,9 @@ const fn rule(
 /// that causes this is no excuse: the fuzzer and the model checker must find it.
 fn too_many_faults(world: &World<Cluster>, past: &Past) -> Option<String> {
     let config = nodes(world.config());
-    let (replicas, f) = (config.replicas, config.liars_max());
-    (f < past.liars.count() && !config.breaks(Flaw::TooManyLiars)).then(|| {
-        let names = world.config().roster.names(past.liars.iter());
+    let (replicas, f) = (config.replicas, config.faults_max());
+    (f < past.byzantine.count() && !config.breaks(Flaw::TooManyFaults)).then(|| {
+        let names = world.config().roster.names(past.byzantine.iter());
         format!("More than f replicas are Byzantine: {names}. With {replicas} replicas, f is {f} (Castro and Liskov §3).")
     })
 }

@@ -1,6 +1,7 @@
 //! The PBFT lab: replicas that agree though some of them lie, their clients, their invariants, and the
 //! texts and pictures for them. It is described with [`lab::kit`].
 
+mod behaviours;
 mod certificates;
 mod checks;
 mod commands;
@@ -8,7 +9,6 @@ mod depict;
 mod facts;
 mod flaws;
 mod invariants;
-mod lies;
 mod message;
 mod note;
 mod past;

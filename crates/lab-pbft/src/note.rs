@@ -7,7 +7,7 @@ use protocol::{NodeId, NodeSet};
 
 use crate::service::answer;
 use crate::system::{Message, Note};
-use crate::{lies, message};
+use crate::{behaviours, message};
 
 /// A field of a note or a message.
 type Field = (&'static str, String);
@@ -150,12 +150,16 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             ("accepted-answer", vec![("answer", answer(*it)), by(*who)])
         }
         Note::StillWaits { .. } => ("still-waits", vec![]),
-        Note::BeganToLie { lie } => ("began-to-lie", vec![("lie", lies::short(*lie))]),
+        Note::BecameByzantine { behaviour } => {
+            ("began-to-lie", vec![("lie", behaviours::short(*behaviour))])
+        }
         Note::BecameHonest => ("became-honest", vec![]),
         Note::KeepsBack { time } => {
             ("keeps-back", vec![("time", sim::saved::duration::show_us(time.0))])
         }
-        Note::Lied { to, truth, told } => lied(node(*to), truth.as_deref(), told.as_deref()),
+        Note::Deviated { to, correct, sent } => {
+            deviated(node(*to), correct.as_deref(), sent.as_deref())
+        }
     }
 }
 
@@ -177,11 +181,15 @@ fn refused(node: Field, why: Refusal) -> (&'static str, Fields) {
     (code, [vec![node], fields].concat())
 }
 
-fn lied(node: Field, truth: Option<&Message>, told: Option<&Message>) -> (&'static str, Fields) {
+fn deviated(
+    node: Field,
+    correct: Option<&Message>,
+    sent: Option<&Message>,
+) -> (&'static str, Fields) {
     let label = |message: &Message| format!("“{}”", message::text(message).view.label);
-    let told_field = told.map(|told| ("told", label(told)));
-    let truth_field = truth.map(|truth| ("truth", label(truth)));
-    let code = match (truth, told) {
+    let told_field = sent.map(|sent| ("told", label(sent)));
+    let truth_field = correct.map(|correct| ("truth", label(correct)));
+    let code = match (correct, sent) {
         (Some(_), Some(_)) => "lied",
         (_, None) => "kept-silent",
         (None, Some(_)) => "made-up",
@@ -191,7 +199,10 @@ fn lied(node: Field, truth: Option<&Message>, told: Option<&Message>) -> (&'stat
 
 /// The kind of mark that a note gets on the timeline, if any.
 pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
-    if matches!(note, Note::WantsView { .. } | Note::BeganView { .. } | Note::BeganToLie { .. }) {
+    if matches!(
+        note,
+        Note::WantsView { .. } | Note::BeganView { .. } | Note::BecameByzantine { .. }
+    ) {
         Some(MarkKind::Role)
     } else if matches!(note, Note::Committed { .. }) {
         Some(MarkKind::Commit)

@@ -47,7 +47,7 @@ enum Content {
 pub(crate) struct Past {
     rule: Rule,
     /// The replicas that have lied.
-    pub(crate) liars: NodeSet,
+    pub(crate) byzantine: NodeSet,
     /// What the first replica had in each place, and which one that was.
     first: RedBlackTreeMap<Place, (Content, NodeId)>,
     /// The last request of each client, and the highest number that was answered before it.
@@ -75,7 +75,7 @@ impl Memory for Past {
             }
         }
         if self.rule == Rule::Logs
-            && let Some(node) = touched(events).filter(|node| !self.liars.contains(*node))
+            && let Some(node) = touched(events).filter(|node| !self.byzantine.contains(*node))
             && let Some(words) = overfull_log(world, node)
         {
             self.violate(Rule::Logs, words);
@@ -147,7 +147,7 @@ impl Past {
     /// A replica has voted, or sends a vote again.
     fn count(&mut self, roster: &Roster, vote: &Signed<Prepare>) {
         let (node, Proposal { view, number, digest }) = (vote.signer(), vote.0);
-        if !self.liars.contains(node) {
+        if !self.byzantine.contains(node) {
             let place = (Rule::Votes, number.0, view.0, node);
             self.compare(roster, place, node, Content::Digest(digest));
         }
@@ -157,11 +157,11 @@ impl Past {
     fn hear(&mut self, roster: &Roster, node: NodeId, note: &Note) {
         let common = |rule, number: Number, view| (rule, number.0, view, NodeId(0));
         let (place, has) = match note {
-            Note::BeganToLie { .. } => {
-                self.liars.insert(node);
+            Note::BecameByzantine { .. } => {
+                self.byzantine.insert(node);
                 return;
             }
-            _ if self.liars.contains(node) => return,
+            _ if self.byzantine.contains(node) => return,
             Note::Committed { proposal: it, .. } => {
                 (common(Rule::Agreement, it.number, 0), Content::Digest(it.digest))
             }
@@ -198,7 +198,9 @@ impl Past {
 
     fn see(&mut self, roster: &Roster, node: NodeId, output: &Output) {
         match output {
-            Output::Executed { number, request: it, is_first } if !self.liars.contains(node) => {
+            Output::Executed { number, request: it, is_first }
+                if !self.byzantine.contains(node) =>
+            {
                 let it = it.filter(|_| *is_first);
                 let place = (Rule::Order, number.0, 0, NodeId(0));
                 self.compare(roster, place, node, Content::Request(it));
@@ -234,15 +236,16 @@ impl Past {
 
     fn believe(&mut self, roster: &Roster, client: NodeId, timestamp: Timestamp, given: Result) {
         let known = |rule| self.first.get(&of_request(rule, client, timestamp));
-        let truth = known(Rule::Result).map(|(truth, _)| *truth);
+        let correct = known(Rule::Result).map(|(correct, _)| *correct);
         if let Some((Content::Number(number), _)) = known(Rule::Once) {
             self.answered = self.answered.max(*number);
         }
         let given = Content::Answer(given);
-        if truth != Some(given) {
-            let truth = truth.map_or("not known yet".to_owned(), |truth| truth.words(roster));
+        if correct != Some(given) {
+            let correct =
+                correct.map_or("not known yet".to_owned(), |correct| correct.words(roster));
             let (client, given) = (roster.name(client), given.words(roster));
-            let words = format!("{client} believes {given}, and the true answer is {truth}");
+            let words = format!("{client} believes {given}, and the true answer is {correct}");
             self.violate(Rule::Answers, words);
         }
     }

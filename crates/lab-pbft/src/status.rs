@@ -11,7 +11,7 @@ use crate::system::{Node, Replica, nodes};
 
 /// The epoch of a replica is its view.
 pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
-    let Some(Node::Replica(replica, liar)) = world.process(node).map(Value::get) else {
+    let Some(Node::Replica(replica, adversary)) = world.process(node).map(Value::get) else {
         let is_client = world.config().roster.is_client(node);
         return Status::new(if is_client { Role::Client } else { Role::Down });
     };
@@ -23,7 +23,7 @@ pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
     Status {
         epoch: Some(Epoch::new(replica.view().0)),
         voters: nodes(world.config()).replicas(),
-        is_byzantine: liar.lie().is_some(),
+        is_byzantine: adversary.behaviour().is_some(),
         ..Status::new(role)
     }
 }

@@ -53,12 +53,12 @@ pub(crate) fn replica(world: &World<Cluster>, node: NodeId) -> Option<&Replica> 
 }
 
 /// The replicas that lie now.
-pub(crate) fn liars(world: &World<Cluster>) -> impl Iterator<Item = NodeId> {
-    let lies = |node: &NodeId| {
-        let liar = world.process(*node).and_then(|node| node.get::<Node>().liar());
-        liar.is_some_and(|liar| liar.lie().is_some())
+pub(crate) fn byzantine(world: &World<Cluster>) -> impl Iterator<Item = NodeId> {
+    let behaviours = |node: &NodeId| {
+        let adversary = world.process(*node).and_then(|node| node.get::<Node>().adversary());
+        adversary.is_some_and(|adversary| adversary.behaviour().is_some())
     };
-    nodes(world.config()).replicas().iter().filter(lies)
+    nodes(world.config()).replicas().iter().filter(behaviours)
 }
 
 pub(crate) const SPEC: Spec = Spec {
@@ -104,11 +104,11 @@ impl Protocol for Pbft {
     const TIMERS: &'static [TimerSpec<Timer>] = &[
         TimerSpec::dial("view", Timer::View),
         TimerSpec::dial("status", Timer::Status),
-        TimerSpec::dial("lie", Timer::Lie),
+        TimerSpec::dial("lie", Timer::Byzantine),
         TimerSpec::dial("think", Timer::Think),
         TimerSpec::dial("answer", Timer::Answer),
-        TimerSpec::dial("copy-view", Timer::CopyView),
-        TimerSpec::dial("copy-status", Timer::CopyStatus),
+        TimerSpec::dial("copy-view", Timer::TwinView),
+        TimerSpec::dial("copy-status", Timer::TwinStatus),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Rc<pbft::Config>), String> {

@@ -11,11 +11,11 @@ impl Canonical for Timer {
         digest.word(match self {
             Self::View => 1,
             Self::Status => 2,
-            Self::Lie => 3,
+            Self::Byzantine => 3,
             Self::Think => 4,
             Self::Answer => 5,
-            Self::CopyView => 6,
-            Self::CopyStatus => 7,
+            Self::TwinView => 6,
+            Self::TwinStatus => 7,
         });
     }
 }
@@ -25,7 +25,7 @@ impl<S: Service> Canonical for Command<S> {
         match self {
             Self::Request(operation) => (1, operation).encode(digest),
             Self::ChangeView => digest.word(2),
-            Self::Lie(lie) => (3, lie).encode(digest),
+            Self::Byzantine(behaviour) => (3, behaviour).encode(digest),
             Self::Honest => digest.word(4),
         }
     }

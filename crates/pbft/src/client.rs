@@ -80,9 +80,13 @@ impl<S: Service> Client<S> {
             Input::Command(Command::Request(operation)) => self.request(operation, out),
             Input::Message { .. }
             | Input::Timer(
-                Timer::View | Timer::Status | Timer::Lie | Timer::CopyView | Timer::CopyStatus,
+                Timer::View
+                | Timer::Status
+                | Timer::Byzantine
+                | Timer::TwinView
+                | Timer::TwinStatus,
             )
-            | Input::Command(Command::ChangeView | Command::Lie(_) | Command::Honest)
+            | Input::Command(Command::ChangeView | Command::Byzantine(_) | Command::Honest)
             | Input::Synced(_)
             | Input::Closed { .. } => {}
         }

@@ -54,7 +54,7 @@ impl Config {
     }
 
     /// The number of replicas that may lie: f (3).
-    pub fn liars_max(&self) -> u64 {
+    pub fn faults_max(&self) -> u64 {
         let others = u64::from(self.replicas) - 1;
         if self.breaks(Flaw::TooFewReplicas) { others / 2 } else { others / 3 }
     }
@@ -64,15 +64,15 @@ impl Config {
     pub fn quorum(&self) -> u64 {
         let replicas = u64::from(self.replicas);
         if self.breaks(Flaw::TooFewReplicas) {
-            replicas - self.liars_max()
+            replicas - self.faults_max()
         } else {
-            u64::midpoint(replicas, self.liars_max()) + 1
+            u64::midpoint(replicas, self.faults_max()) + 1
         }
     }
 
     /// The size of a weak certificate: f + 1 replicas, so one that does not lie (4).
     pub fn weak_quorum(&self) -> u64 {
-        self.liars_max() + 1
+        self.faults_max() + 1
     }
 
     /// The number of prepares that a request needs beside its pre-prepare: 2f (4.2).
@@ -97,8 +97,8 @@ impl Config {
     }
 
     /// The first f + 1 replicas: if they lie together, that is one liar too many (3).
-    pub fn too_many_liars(&self) -> NodeSet {
-        self.replicas().iter().take_while(|node| u64::from(node.0) <= self.liars_max()).collect()
+    pub fn excess_faulty(&self) -> NodeSet {
+        self.replicas().iter().take_while(|node| u64::from(node.0) <= self.faults_max()).collect()
     }
 
     /// Is this node a replica?
@@ -151,14 +151,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn two_quorums_share_a_replica_that_does_not_lie() {
-        for (replicas, liars, quorum) in
+    fn two_quorums_share_a_correct_replica() {
+        for (replicas, byzantine, quorum) in
             [(4, 1, 3), (5, 1, 4), (6, 1, 4), (7, 2, 5), (8, 2, 6), (10, 3, 7), (13, 4, 9)]
         {
             let config = Config::paper(replicas, 1);
-            assert_eq!((config.liars_max(), config.quorum()), (liars, quorum), "of {replicas}");
-            assert!(u64::from(replicas) + liars < 2 * quorum, "they share f + 1");
-            assert!(quorum <= u64::from(replicas) - liars, "they need no liar");
+            assert_eq!(
+                (config.faults_max(), config.quorum()),
+                (byzantine, quorum),
+                "of {replicas}"
+            );
+            assert!(u64::from(replicas) + byzantine < 2 * quorum, "they share f + 1");
+            assert!(quorum <= u64::from(replicas) - byzantine, "they need no liar");
         }
     }
 

@@ -6,80 +6,83 @@ use std::rc::Rc;
 
 use protocol::{Effects, Micros, NodeId, NodeSet, Span};
 
+use crate::adversary::Adversary;
 use crate::authentication::Digest;
-use crate::liar::Liar;
 use crate::message::{Commit, Entry, Message, PrePrepare, Prepare, Proposal, Proposed};
 use crate::node::{Node, Timer};
 use crate::service::Service;
 
-impl<S: Service> Liar<S> {
+impl<S: Service> Adversary<S> {
     /// Waits for a second request, so that it can swap the two. The replica comes here once for each
     /// receiver, and again if one of them misses the proposal.
     pub(crate) fn propose(
         &mut self,
-        truth: &Proposed<S::Operation>,
+        correct: &Proposed<S::Operation>,
         accomplices: NodeSet,
         out: &mut impl Effects<Node<S>>,
     ) {
         let place = |one: &Proposed<_>| (one.proposal().view, one.proposal().number);
-        let last = self.untold.last().or(self.last_story.as_ref());
-        if last.is_some_and(|last| place(truth) <= place(last)) {
+        let last = self.withheld.last().or(self.last_equivocation.as_ref());
+        if last.is_some_and(|last| place(correct) <= place(last)) {
             return;
         }
-        if self.untold.is_empty() {
-            out.set_timer(Timer::Lie, Span::exactly(Micros(self.config.request_timeout.0 / 4)));
+        if self.withheld.is_empty() {
+            out.set_timer(
+                Timer::Byzantine,
+                Span::exactly(Micros(self.config.request_timeout.0 / 4)),
+            );
         }
-        self.untold.push(truth.clone());
-        if self.untold.len() == 2 {
-            self.tell_stories(accomplices, out);
+        self.withheld.push(correct.clone());
+        if self.withheld.len() == 2 {
+            self.equivocate(accomplices, out);
         }
     }
 
     /// Tells one half of the others the truth, and the other half the other request of the two. If
     /// only one has come, that is the request before.
-    pub(crate) fn tell_stories(&mut self, accomplices: NodeSet, out: &mut impl Effects<Node<S>>) {
-        let stories = mem::take(&mut self.untold);
-        let before = self.last_story.take().or_else(|| stories.first().cloned());
+    pub(crate) fn equivocate(&mut self, accomplices: NodeSet, out: &mut impl Effects<Node<S>>) {
+        let proposals = mem::take(&mut self.withheld);
+        let before = self.last_equivocation.take().or_else(|| proposals.first().cloned());
         let victims = self.others().without(accomplices);
         let half = usize::try_from(victims.count() / 2).expect("nodes are few");
         let deceived: NodeSet = victims.iter().skip(half).collect();
-        for (nth, truth) in stories.iter().enumerate() {
-            let other = if stories.len() == 2 { stories.get(1 - nth) } else { before.as_ref() };
+        for (nth, correct) in proposals.iter().enumerate() {
+            let other = if proposals.len() == 2 { proposals.get(1 - nth) } else { before.as_ref() };
             let other = other.and_then(|other| other.entry.as_ref());
             for to in self.others().iter() {
                 if !deceived.contains(to) {
-                    self.tell_story(to, truth, truth.entry.as_ref(), out);
+                    self.send_proposal(to, correct, correct.entry.as_ref(), out);
                 }
                 if deceived.contains(to) || accomplices.contains(to) {
-                    self.tell_story(to, truth, other, out);
+                    self.send_proposal(to, correct, other, out);
                 }
             }
         }
-        self.last_story = stories.last().cloned().or(before);
+        self.last_equivocation = proposals.last().cloned().or(before);
     }
 
     /// Proposes this entry instead of the true one, and votes for it.
-    fn tell_story(
+    fn send_proposal(
         &mut self,
         to: NodeId,
-        truth: &Proposed<S::Operation>,
+        correct: &Proposed<S::Operation>,
         entry: Option<&Rc<Entry<S::Operation>>>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let digest = entry.map_or(Digest::NULL, Digest::of);
-        let proposal = Proposal { digest, ..truth.proposal() };
+        let proposal = Proposal { digest, ..correct.proposal() };
         let pre_prepare = self.key.sign(PrePrepare(proposal));
-        let told = Message::PrePrepare(Proposed { pre_prepare, entry: entry.cloned() });
-        if proposal != truth.proposal() {
-            let truth = Message::PrePrepare(truth.clone());
-            self.lied(to, Some(truth), Some(told.clone()), out);
+        let sent = Message::PrePrepare(Proposed { pre_prepare, entry: entry.cloned() });
+        if proposal != correct.proposal() {
+            let correct = Message::PrePrepare(correct.clone());
+            self.deviated(to, Some(correct), Some(sent.clone()), out);
         }
-        self.tell(to, told, out);
+        self.transmit(to, sent, out);
         self.vote(to, proposal, out);
     }
 
     pub(crate) fn vote(&mut self, to: NodeId, proposal: Proposal, out: &mut impl Effects<Node<S>>) {
-        self.tell(to, Message::Prepare(self.key.sign(Prepare(proposal))), out);
-        self.tell(to, Message::Commit(self.key.sign(Commit(proposal))), out);
+        self.transmit(to, Message::Prepare(self.key.sign(Prepare(proposal))), out);
+        self.transmit(to, Message::Commit(self.key.sign(Commit(proposal))), out);
     }
 }

@@ -20,5 +20,5 @@ pub enum Flaw {
     NoWatermarks,
     /// The first f + 1 replicas lie: each tells two stories, and they vote for both. This is no rule
     /// for replicas but what the protocol assumes about them (3).
-    TooManyLiars,
+    TooManyFaults,
 }

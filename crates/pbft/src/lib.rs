@@ -3,7 +3,7 @@
 //! of that paper.
 //!
 //! A [`Replica`] is honest, and its files follow the paper: `ordering` (4.2), `execution` (4.2),
-//! `checkpoint` (4.3), `view_change` and `new_view` (4.4). A [`Liar`] stands between it and the
+//! `checkpoint` (4.3), `view_change` and `new_view` (4.4). A [`Adversary`] stands between it and the
 //! network, and changes what it tells. A [`Client`] accepts an answer that f + 1 replicas give.
 //!
 //! Invariant: a node signs only as itself, also if it lies.
@@ -20,18 +20,17 @@
 //! Left out: tentative execution, read-only requests, digests instead of replies (5.1), message
 //! authentication codes instead of signatures (5.2), batches of requests.
 
+mod adversary;
 mod authentication;
+mod behaviour;
 mod canonical;
 mod checkpoint;
 mod client;
 mod config;
-mod copies;
 mod encode;
 mod equivocation;
 mod execution;
 mod flaw;
-mod liar;
-mod lie;
 mod message;
 mod new_view;
 mod node;
@@ -45,15 +44,16 @@ mod service;
 mod slot;
 mod state;
 mod timers;
+mod twins;
 mod view_change;
 
+pub use adversary::{Adversary, Deviation};
 pub use authentication::{Digest, Signed};
+pub use behaviour::Behaviour;
 pub use client::Client;
 pub use config::Config;
 pub use encode::{Encode, Words};
 pub use flaw::Flaw;
-pub use liar::{LastLie, Liar};
-pub use lie::Lie;
 pub use message::{
     Checkpoint, Commit, Entry, Message, PrePrepare, Prepare, Proposal, Proposed, Reply, Request,
     Status,

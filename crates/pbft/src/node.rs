@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use protocol::{Effects, Input, NodeId, Now, Process, SortedMap};
 
+use crate::adversary::Adversary;
 use crate::authentication::Signed;
+use crate::behaviour::Behaviour;
 use crate::client::Client;
 use crate::config::Config;
-use crate::liar::Liar;
-use crate::lie::Lie;
 use crate::message::{Message, Proposed};
 use crate::new_view::NewView;
 use crate::note::Note;
@@ -23,7 +23,7 @@ use crate::state::State;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node<S: Service> {
     /// A replica, and what comes between it and the network when it lies.
-    Replica(Box<Replica<S>>, Box<Liar<S>>),
+    Replica(Box<Replica<S>>, Box<Adversary<S>>),
     /// A client.
     Client(Client<S>),
 }
@@ -36,15 +36,15 @@ pub enum Timer {
     /// A replica may have missed messages.
     Status,
     /// A replica that lies tells what it has kept back.
-    Lie,
+    Byzantine,
     /// A client sends a request of its own.
     Think,
     /// A client got no answer.
     Answer,
     /// [`Self::View`] of the second copy of a replica that lies.
-    CopyView,
+    TwinView,
     /// [`Self::Status`] of that copy.
-    CopyStatus,
+    TwinStatus,
 }
 
 /// An order that a person gives to a node.
@@ -55,7 +55,7 @@ pub enum Command<S: Service> {
     /// Orders a replica to want the next view.
     ChangeView,
     /// Orders a replica to lie like this, and no longer like before. A restart ends that too.
-    Lie(Lie),
+    Byzantine(Behaviour),
     /// Orders a replica to lie no more.
     Honest,
 }
@@ -121,14 +121,14 @@ impl<S: Service> Node<S> {
     /// Boots the node with this number from its disk.
     pub fn boot(config: Rc<Config>, id: NodeId, disk: &Disk<S>) -> Self {
         if config.is_replica(id) {
-            let liar = Liar::boot(Rc::clone(&config), id);
-            Self::Replica(Box::new(Replica::boot(config, id, disk)), Box::new(liar))
+            let adversary = Adversary::boot(Rc::clone(&config), id);
+            Self::Replica(Box::new(Replica::boot(config, id, disk)), Box::new(adversary))
         } else {
             Self::Client(Client::boot(config, id, disk.timestamp))
         }
     }
 
-    /// The replica, if this node is one. It is honest: see [`Self::liar`].
+    /// The replica, if this node is one. It is honest: see [`Self::adversary`].
     pub const fn replica(&self) -> Option<&Replica<S>> {
         match self {
             Self::Replica(replica, _) => Some(replica),
@@ -137,9 +137,9 @@ impl<S: Service> Node<S> {
     }
 
     /// The lies of the replica, if this node is one.
-    pub const fn liar(&self) -> Option<&Liar<S>> {
+    pub const fn adversary(&self) -> Option<&Adversary<S>> {
         match self {
-            Self::Replica(_, liar) => Some(liar),
+            Self::Replica(_, adversary) => Some(adversary),
             Self::Client(_) => None,
         }
     }
@@ -156,9 +156,9 @@ impl<S: Service> Node<S> {
     /// writes.
     pub fn view(&self, hasher: &mut impl Hasher) {
         match self {
-            Self::Replica(replica, liar) => {
+            Self::Replica(replica, adversary) => {
                 replica.hash_view(hasher);
-                liar.hash_view(hasher);
+                adversary.hash_view(hasher);
             }
             Self::Client(client) => client.hash_view(hasher),
         }
@@ -176,7 +176,7 @@ impl<S: Service> Process for Node<S> {
 
     fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
         match self {
-            Self::Replica(replica, liar) => liar.step(replica, now, input, out),
+            Self::Replica(replica, adversary) => adversary.step(replica, now, input, out),
             Self::Client(client) => client.step(input, out),
         }
     }

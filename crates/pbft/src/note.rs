@@ -4,7 +4,7 @@
 use protocol::{Micros, NodeId, NodeSet};
 
 use crate::authentication::Digest;
-use crate::lie::Lie;
+use crate::behaviour::Behaviour;
 use crate::message::{Message, Proposal};
 use crate::numbers::{Number, Timestamp, View};
 use crate::service::Service;
@@ -94,14 +94,14 @@ pub enum Note<S: Service> {
     StillWaits { timestamp: Timestamp },
 
     /// A replica began to lie.
-    BeganToLie { lie: Lie },
+    BecameByzantine { behaviour: Behaviour },
     /// A replica lies no more.
     BecameHonest,
     /// A slow replica keeps its messages back for this time.
     KeepsBack { time: Micros },
     /// A replica lied: this is what it should have told, and what it told. It kept silent if it told
     /// nothing, and made a message up if there was nothing to tell.
-    Lied { to: NodeId, truth: Option<Box<Message<S>>>, told: Option<Box<Message<S>>> },
+    Deviated { to: NodeId, correct: Option<Box<Message<S>>>, sent: Option<Box<Message<S>>> },
 }
 
 /// Why a replica dropped a message.

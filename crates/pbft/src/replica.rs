@@ -178,9 +178,13 @@ impl<S: Service> Replica<S> {
             }
             Input::Synced(write) => self.synced = write,
             Input::Timer(
-                Timer::Lie | Timer::Think | Timer::Answer | Timer::CopyView | Timer::CopyStatus,
+                Timer::Byzantine
+                | Timer::Think
+                | Timer::Answer
+                | Timer::TwinView
+                | Timer::TwinStatus,
             )
-            | Input::Command(Command::Request(_) | Command::Lie(_) | Command::Honest)
+            | Input::Command(Command::Request(_) | Command::Byzantine(_) | Command::Honest)
             | Input::Closed { .. } => {}
         }
         self.deliver_own(out);

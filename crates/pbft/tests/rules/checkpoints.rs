@@ -1,7 +1,7 @@
 //! BF-8: checkpoints, watermarks and state transfer.
 
 use protocol::{Input, NodeId};
-use synod_pbft::{Config, Lie, Number, Phase};
+use synod_pbft::{Behaviour, Config, Number, Phase};
 
 use crate::net::{Net, Note};
 use crate::register::Operation::Add;
@@ -27,7 +27,7 @@ fn bf8_a_checkpoint_that_three_replicas_have_moves_the_watermarks() {
 #[test]
 fn bf8_a_wrong_checkpoint_does_not_count() {
     let mut net = Net::new(config());
-    net.lie(2, Lie::WrongCheckpoint);
+    net.behaviour(2, Behaviour::WrongCheckpoint);
     net.loses = Box::new(|packet| packet.from == NodeId(3));
     net.answer(0, Add(1));
     net.answer(0, Add(1));
@@ -62,7 +62,7 @@ fn bf8_a_replica_that_missed_a_stable_checkpoint_gets_its_state() {
     assert_eq!(net.replica(3).state().executed, Number(0));
     net.loses = Box::new(|_| false);
     // One that sends a wrong state is refused.
-    net.lie(1, Lie::WrongCheckpoint);
+    net.behaviour(1, Behaviour::WrongCheckpoint);
     net.answer(0, Add(1));
     net.run(500);
     assert!(net.notes_of(3).any(|note| matches!(note, Note::TookState { .. })));

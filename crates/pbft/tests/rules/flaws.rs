@@ -1,7 +1,7 @@
 //! Each flaw breaks a property, by a schedule that is safe without it.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
-use synod_pbft::{Config, Flaw, Lie, Number};
+use synod_pbft::{Behaviour, Config, Flaw, Number};
 
 use crate::net::{Command, Message, Net};
 use crate::properties::violation;
@@ -12,9 +12,9 @@ fn with(flaw: Option<Flaw>) -> Config {
 }
 
 /// Two clients ask while the first primary lies.
-fn lie(config: Config, lie: Lie) -> Net {
+fn behaviour(config: Config, behaviour: Behaviour) -> Net {
     let mut net = Net::new(config);
-    net.lie(0, lie);
+    net.behaviour(0, behaviour);
     net.ask(0, Add(1));
     net.ask(1, Swap(5));
     net.run(300);
@@ -22,17 +22,17 @@ fn lie(config: Config, lie: Lie) -> Net {
 }
 
 #[test]
-fn mb1_three_replicas_do_not_bear_a_liar() {
-    let two_stories = Lie::TwoStories(NodeSet::default());
+fn mb1_three_replicas_tolerate_no_byzantine_fault() {
+    let two_stories = Behaviour::Equivocate(NodeSet::default());
     let three = Config { replicas: 3, ..with(Some(Flaw::TooFewReplicas)) };
-    assert_eq!(three.liars_max(), 1);
-    assert_eq!(violation(&lie(three, two_stories)), Some("two requests are committed"));
-    assert_eq!(violation(&lie(with(None), two_stories)), None);
+    assert_eq!(three.faults_max(), 1);
+    assert_eq!(violation(&behaviour(three, two_stories)), Some("two requests are committed"));
+    assert_eq!(violation(&behaviour(with(None), two_stories)), None);
 }
 
 #[test]
 fn mb2_the_prepare_of_a_primary_must_not_count() {
-    let run = |flaw| violation(&lie(with(flaw), Lie::TwoStories(NodeSet::default())));
+    let run = |flaw| violation(&behaviour(with(flaw), Behaviour::Equivocate(NodeSet::default())));
     assert_eq!(run(Some(Flaw::PrimaryPrepares)), Some("two requests are prepared in one view"));
     assert_eq!(run(None), None);
 }
@@ -44,7 +44,7 @@ fn mb3_a_second_proposal_must_be_refused() {
         (0..50).any(|seed| {
             let mut net = Net::with_seed(with(flaw), seed);
             net.travel = Span { min: Micros::from_millis(1), max: Micros::from_millis(30) };
-            net.lie(0, Lie::TwoStories([1, 2, 3].map(NodeId).into_iter().collect()));
+            net.behaviour(0, Behaviour::Equivocate([1, 2, 3].map(NodeId).into_iter().collect()));
             net.ask(0, Add(1));
             net.ask(1, Swap(5));
             net.run(1_000);
@@ -56,7 +56,7 @@ fn mb3_a_second_proposal_must_be_refused() {
 }
 
 #[test]
-fn f_plus_1_replicas_that_lie_together_are_too_many() {
+fn f_plus_1_colluding_replicas_are_too_many() {
     let run = |flaw| {
         let mut net = Net::new(Config { replicas: 7, ..with(flaw) });
         net.ask(0, Add(1));
@@ -64,7 +64,7 @@ fn f_plus_1_replicas_that_lie_together_are_too_many() {
         net.run(300);
         violation(&net)
     };
-    assert_eq!(run(Some(Flaw::TooManyLiars)), Some("two requests are committed"));
+    assert_eq!(run(Some(Flaw::TooManyFaults)), Some("two requests are committed"));
     assert_eq!(run(None), None);
 }
 
@@ -127,10 +127,10 @@ fn mb7_requests_must_be_executed_in_order() {
 }
 
 #[test]
-fn mb12_the_first_reply_may_be_a_lie() {
+fn mb12_the_first_reply_may_be_wrong() {
     let run = |flaw| {
         let mut net = Net::new(with(flaw));
-        net.lie(0, Lie::WrongAnswer);
+        net.behaviour(0, Behaviour::WrongReply);
         net.loses = Box::new(|packet| {
             matches!(packet.message, Message::Reply(_)) && packet.from != NodeId(0)
         });
@@ -146,7 +146,7 @@ fn mb12_the_first_reply_may_be_a_lie() {
 #[test]
 fn mb13_sequence_numbers_must_stay_between_watermarks() {
     let run = |flaw| {
-        let mut net = lie(with(flaw), Lie::WrongNumber);
+        let mut net = behaviour(with(flaw), Behaviour::WrongSequence);
         net.run(3_000);
         assert_eq!((net.answers(0).len(), net.answers(1).len()), (1, 1));
         let (low, window) = (net.replica(1).stable().number, net.config.window);

@@ -2,9 +2,9 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
 
+mod behaviours;
 mod checkpoints;
 mod flaws;
-mod lies;
 mod net;
 mod ordering;
 mod properties;

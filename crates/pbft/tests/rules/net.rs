@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use protocol::{Effect, EffectList, Effects, Input, Micros, NodeId, Now, Process, Span, WriteId};
-use synod_pbft::{Client, Config, Lie, Replica, Timer};
+use synod_pbft::{Behaviour, Client, Config, Replica, Timer};
 
 use crate::register::{Operation, Register};
 
@@ -184,8 +184,8 @@ impl Net {
     }
 
     /// Has a replica lie.
-    pub(crate) fn lie(&mut self, replica: u8, lie: Lie) {
-        self.order(replica, Command::Lie(lie));
+    pub(crate) fn behaviour(&mut self, replica: u8, behaviour: Behaviour) {
+        self.order(replica, Command::Byzantine(behaviour));
     }
 
     pub(crate) fn order(&mut self, replica: u8, command: Command) {

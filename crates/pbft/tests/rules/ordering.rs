@@ -1,7 +1,7 @@
 //! BF-4 to BF-7: the three phases.
 
 use protocol::{NodeId, NodeSet};
-use synod_pbft::{Config, Lie, Number, Phase, Progress, Refusal};
+use synod_pbft::{Behaviour, Config, Number, Phase, Progress, Refusal};
 
 use crate::net::{Message, Net, Note};
 use crate::register::Operation::Add;
@@ -16,9 +16,9 @@ fn nodes(nodes: &[u8]) -> NodeSet {
 }
 
 /// The reasons why replica 1 refuses what this liar proposes.
-fn refusals(lie: Lie) -> Vec<Refusal> {
+fn refusals(behaviour: Behaviour) -> Vec<Refusal> {
     let mut net = Net::new(Config::paper(4, 2));
-    net.lie(0, lie);
+    net.behaviour(0, behaviour);
     net.ask(0, Add(1));
     net.ask(1, Add(2));
     net.run(300);
@@ -32,11 +32,11 @@ fn refusals(lie: Lie) -> Vec<Refusal> {
 #[test]
 fn bf4_a_backup_checks_what_the_primary_proposes() {
     let is_far = |why: &Refusal| matches!(why, Refusal::OutsideWatermarks(_));
-    assert!(refusals(Lie::WrongNumber).iter().any(is_far));
-    assert!(refusals(Lie::WrongDigest).contains(&Refusal::BadProposal));
-    assert!(refusals(Lie::WrongView).iter().any(|why| matches!(why, Refusal::OtherView(_))));
+    assert!(refusals(Behaviour::WrongSequence).iter().any(is_far));
+    assert!(refusals(Behaviour::WrongDigest).contains(&Refusal::BadProposal));
+    assert!(refusals(Behaviour::WrongView).iter().any(|why| matches!(why, Refusal::OtherView(_))));
     // Replica 1 hears both stories, though it is no accomplice.
-    let both = refusals(Lie::TwoStories(nodes(&[1])));
+    let both = refusals(Behaviour::Equivocate(nodes(&[1])));
     assert!(both.iter().any(|why| matches!(why, Refusal::OtherDigest { .. })));
 }
 

@@ -17,9 +17,10 @@ fn agrees<K: Ord, V: Clone + PartialEq>(known: &mut BTreeMap<K, V>, key: K, valu
 
 /// Finds the worst of the broken properties.
 pub(crate) fn violation(net: &Net) -> Option<&'static str> {
-    let lied = net.notes.iter().filter(|(.., note)| matches!(note, Note::BeganToLie { .. }));
-    let liars: NodeSet = lied.map(|(_, node, _)| *node).collect();
-    let honest = net.config.replicas().without(liars);
+    let deviated =
+        net.notes.iter().filter(|(.., note)| matches!(note, Note::BecameByzantine { .. }));
+    let byzantine: NodeSet = deviated.map(|(_, node, _)| *node).collect();
+    let honest = net.config.replicas().without(byzantine);
     let notes = net.notes.iter().filter(|(_, node, _)| honest.contains(*node));
     let notes: Vec<&Note> = notes.map(|(.., note)| note).collect();
     two_committed(&notes)

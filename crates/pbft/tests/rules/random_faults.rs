@@ -2,9 +2,9 @@
 //! whatever happens, and once the network is timely, every request is answered.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
-use synod_pbft::{Config, Flaw, Lie};
+use synod_pbft::{Behaviour, Config, Flaw};
 
-use crate::lies::lies;
+use crate::behaviours::behaviours;
 use crate::net::{Command, Net, Rng};
 use crate::properties::violation;
 use crate::register::Operation::{Add, Swap};
@@ -16,7 +16,7 @@ fn config(rng: &mut Rng) -> Config {
     Config { checkpoint_interval, window, ..Config::paper(replicas, 3) }
 }
 
-fn act(net: &mut Net, rng: &mut Rng, liars: &[u8]) {
+fn act(net: &mut Net, rng: &mut Rng, byzantine: &[u8]) {
     let replicas: Vec<NodeId> = net.config.replicas().iter().collect();
     let replica = rng.pick(&replicas);
     match rng.below(20) {
@@ -25,13 +25,13 @@ fn act(net: &mut Net, rng: &mut Rng, liars: &[u8]) {
             let client = rng.pick(&[0, 1, 2]);
             net.ask(client, rng.pick(&[Add(value), Swap(value)]));
         }
-        9..12 if !liars.is_empty() => {
-            let accomplices: NodeSet = liars.iter().copied().map(NodeId).collect();
-            let liar = rng.pick(liars);
-            net.lie(liar, rng.pick(&lies(accomplices)));
+        9..12 if !byzantine.is_empty() => {
+            let accomplices: NodeSet = byzantine.iter().copied().map(NodeId).collect();
+            let adversary = rng.pick(byzantine);
+            net.behaviour(adversary, rng.pick(&behaviours(accomplices)));
         }
         12 => net.order(replica.0, Command::ChangeView),
-        13 if !liars.contains(&replica.0) => net.lose_power(replica),
+        13 if !byzantine.contains(&replica.0) => net.lose_power(replica),
         14..16 if net.node(replica).is_none() => net.boot(replica),
         16 => net.loses = Box::new(move |packet| packet.to == replica || packet.from == replica),
         17 => net.loses = Box::new(|_| false),
@@ -40,10 +40,10 @@ fn act(net: &mut Net, rng: &mut Rng, liars: &[u8]) {
     net.run(rng.pick(&[1, 5, 20, 100]));
 }
 
-fn fault_phase(net: &mut Net, rng: &mut Rng, liars: &[u8]) {
+fn fault_phase(net: &mut Net, rng: &mut Rng, byzantine: &[u8]) {
     net.travel = Span { min: Micros::from_millis(1), max: Micros::from_millis(20) };
     net.loss_percent = rng.pick(&[0, 0, 5, 20]);
-    (0..60).for_each(|_| act(net, rng, liars));
+    (0..60).for_each(|_| act(net, rng, byzantine));
 }
 
 /// Lets the network heal and everybody run. Liars go on lying.
@@ -58,25 +58,25 @@ fn recover(net: &mut Net) {
 }
 
 /// As many replicas as may lie.
-fn liars(net: &Net, rng: &mut Rng) -> Vec<u8> {
+fn byzantine(net: &Net, rng: &mut Rng) -> Vec<u8> {
     let mut replicas: Vec<u8> = (0..net.config.replicas).collect();
     let first = rng.pick(&replicas);
     replicas.rotate_left(usize::from(first));
-    replicas.into_iter().take(liars_max(net)).collect()
+    replicas.into_iter().take(faults_max(net)).collect()
 }
 
-fn liars_max(net: &Net) -> usize {
-    usize::try_from(net.config.liars_max()).expect("replicas are few")
+fn faults_max(net: &Net) -> usize {
+    usize::try_from(net.config.faults_max()).expect("replicas are few")
 }
 
 #[test]
-fn f_liars_break_nothing_and_every_request_is_answered() {
+fn f_byzantine_replicas_break_nothing_and_every_request_is_answered() {
     let mut answered = 0;
     for seed in 0..500 {
         let mut rng = Rng(seed);
         let mut net = Net::with_seed(config(&mut rng), seed);
-        let liars = liars(&net, &mut rng);
-        fault_phase(&mut net, &mut rng, &liars);
+        let byzantine = byzantine(&net, &mut rng);
+        fault_phase(&mut net, &mut rng, &byzantine);
         recover(&mut net);
         let is_open = |net: &Net| (0..3).any(|client| net.client(client).open().is_some());
         for _ in 0..600 {
@@ -99,8 +99,8 @@ fn the_same_runs_find_flaws() {
             let mut rng = Rng(*seed);
             let config = Config { flaw: Some(flaw), ..config(&mut rng) };
             let mut net = Net::with_seed(config, *seed);
-            let liars = liars(&net, &mut rng);
-            fault_phase(&mut net, &mut rng, &liars);
+            let byzantine = byzantine(&net, &mut rng);
+            fault_phase(&mut net, &mut rng, &byzantine);
             violation(&net).is_some()
         };
         assert!((0..500).any(|seed| finds(&seed)), "{flaw:?}");
@@ -108,13 +108,15 @@ fn the_same_runs_find_flaws() {
 }
 
 #[test]
-fn one_liar_more_breaks_agreement_in_some_run() {
+fn one_more_byzantine_replica_breaks_agreement_in_some_run() {
     let breaks = |seed: &u64| {
         let mut rng = Rng(*seed);
         let mut net = Net::with_seed(config(&mut rng), *seed);
-        let liars: Vec<u8> = (0..net.config.replicas).take(liars_max(&net) + 1).collect();
-        let accomplices = liars.iter().copied().map(NodeId).collect();
-        liars.iter().for_each(|liar| net.lie(*liar, Lie::TwoStories(accomplices)));
+        let byzantine: Vec<u8> = (0..net.config.replicas).take(faults_max(&net) + 1).collect();
+        let accomplices = byzantine.iter().copied().map(NodeId).collect();
+        byzantine
+            .iter()
+            .for_each(|adversary| net.behaviour(*adversary, Behaviour::Equivocate(accomplices)));
         fault_phase(&mut net, &mut rng, &[]);
         violation(&net).is_some()
     };

@@ -1,7 +1,7 @@
 //! BF-1 to BF-3, BF-14 and BF-16: requests, replies, and who may say what.
 
 use protocol::{Input, Micros, NodeId};
-use synod_pbft::{Config, Lie, Phase, Refusal, View, Watch};
+use synod_pbft::{Behaviour, Config, Phase, Refusal, View, Watch};
 
 use crate::net::{Message, Net, Note, Packet};
 use crate::register::Operation::{Add, Time};
@@ -49,7 +49,7 @@ fn bf2_backups_send_a_request_on_to_a_primary_that_has_not_heard_it() {
 #[test]
 fn bf3_a_client_accepts_an_answer_that_two_replicas_give() {
     let mut net = Net::new(Config::paper(4, 1));
-    net.lie(1, Lie::WrongAnswer);
+    net.behaviour(1, Behaviour::WrongReply);
     net.loses =
         Box::new(|packet| matches!(packet.message, Message::Reply(_)) && 2 <= packet.from.0);
     net.ask(0, Add(1));
@@ -84,7 +84,7 @@ fn bf16_nobody_speaks_for_another_or_from_outside() {
         net.notes_of(1).any(expected)
     };
     let mut net = Net::new(Config::paper(4, 1));
-    net.lie(3, Lie::WrongName);
+    net.behaviour(3, Behaviour::Impersonate);
     assert_eq!(net.answer(0, Add(1)), 1);
     assert!(refused(&net, Refusal::BadSignature));
 

@@ -1,7 +1,9 @@
 //! BF-9 to BF-13: view changes.
 
 use protocol::{Micros, NodeId};
-use synod_pbft::{Config, Digest, Lie, Number, Proposal, Refusal, View, ViewChangeReason, Watch};
+use synod_pbft::{
+    Behaviour, Config, Digest, Number, Proposal, Refusal, View, ViewChangeReason, Watch,
+};
 
 use crate::net::{Command, Message, Net, Note};
 use crate::register::Operation::Add;
@@ -23,7 +25,7 @@ fn begun(net: &Net, replica: u8) -> Vec<Proposal> {
 #[test]
 fn bf9_backups_replace_a_primary_that_does_nothing() {
     let mut net = Net::new(Config::paper(4, 1));
-    net.lie(0, Lie::Silent);
+    net.behaviour(0, Behaviour::Silent);
     net.ask(0, Add(1));
     // The client asks everybody after 600 ms. Then the backups wait for 500 ms.
     net.run(1_100);
@@ -93,7 +95,7 @@ fn bf11_backups_refuse_a_new_view_that_does_not_follow() {
         [(true, Refusal::WrongProposals), (false, Refusal::TooFewViewChanges)]
     {
         let mut net = Net::new(Config::paper(4, 1));
-        net.lie(1, Lie::WrongNewView);
+        net.behaviour(1, Behaviour::InvalidNewView);
         if loses_commits {
             net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
             net.ask(0, Add(1));
@@ -167,7 +169,7 @@ fn bf13_each_view_gets_twice_the_time_of_the_one_before() {
 #[test]
 fn bf13_after_f_faulty_primaries_comes_an_honest_one() {
     let mut net = Net::new(Config::paper(7, 1));
-    [0, 1].iter().for_each(|liar| net.lie(*liar, Lie::Silent));
+    [0, 1].iter().for_each(|adversary| net.behaviour(*adversary, Behaviour::Silent));
     assert_eq!(net.answer(0, Add(1)), 1);
     assert!((2..7).all(|replica| net.replica(replica).view() == View(2)));
 }

@@ -10,9 +10,9 @@ use std::rc::Rc;
 use protocol::{Clock, Effects, Input, NodeId, NodeSet, Now, SortedMap, Span, WriteId};
 
 use crate::authentication::{Digest, Key};
+use crate::behaviour::{Behaviour, Falsifier, subject};
 use crate::config::Config;
 use crate::flaw::Flaw;
-use crate::lie::{Falsifier, Lie, subject};
 use crate::message::{Message, Prepare, Proposal, Proposed};
 use crate::node::{Command, Node, Output, Record, Timer};
 use crate::note::Note;
@@ -22,76 +22,77 @@ use crate::service::Service;
 
 /// The lies of a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Liar<S: Service> {
+pub struct Adversary<S: Service> {
     pub(crate) config: Rc<Config>,
     pub(crate) key: Key,
-    lie: Option<Lie>,
+    behaviour: Option<Behaviour>,
     /// Messages that a slow replica keeps back.
     held: Vec<(NodeId, Message<S>)>,
     /// Proposals that it has not told yet, because it waits for a second request.
-    pub(crate) untold: Vec<Proposed<S::Operation>>,
+    pub(crate) withheld: Vec<Proposed<S::Operation>>,
     /// The last proposal of which it has told two stories.
-    pub(crate) last_story: Option<Proposed<S::Operation>>,
+    pub(crate) last_equivocation: Option<Proposed<S::Operation>>,
     /// The last proposal that it has heard.
     heard: Option<Proposed<S::Operation>>,
     /// The first messages that it has heard since it began to lie.
     old: VecDeque<Message<S>>,
-    told: SortedMap<(View, Number), SortedMap<Digest, NodeSet>>,
-    last_lies: SortedMap<NodeId, LastLie<S>>,
-    /// See [`Lie::TwoCopies`].
+    sent: SortedMap<(View, Number), SortedMap<Digest, NodeSet>>,
+    last_deviations: SortedMap<NodeId, Deviation<S>>,
+    /// See [`Behaviour::Twins`].
     pub(crate) copy: Option<Box<Replica<S>>>,
 }
 
 /// What a replica told another node instead of the truth.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct LastLie<S: Service> {
+pub struct Deviation<S: Service> {
     /// What it should have told. None if there was nothing to tell.
-    pub truth: Option<Message<S>>,
+    pub correct: Option<Message<S>>,
     /// What it told. None if it kept silent.
-    pub told: Option<Message<S>>,
+    pub sent: Option<Message<S>>,
 }
 
-impl<S: Service> Liar<S> {
+impl<S: Service> Adversary<S> {
     const OLD_MAX: usize = 16;
-    const TOLD_MAX: usize = 32;
+    const SENT_MAX: usize = 32;
 
     pub(crate) fn boot(config: Rc<Config>, id: NodeId) -> Self {
-        let together = config.too_many_liars();
-        let lies = config.breaks(Flaw::TooManyLiars) && together.contains(id);
+        let together = config.excess_faulty();
+        let behaviours = config.breaks(Flaw::TooManyFaults) && together.contains(id);
         Self {
             config,
             key: Key::of(id),
-            lie: lies.then_some(Lie::TwoStories(together)),
+            behaviour: behaviours.then_some(Behaviour::Equivocate(together)),
             held: Vec::new(),
-            untold: Vec::new(),
-            last_story: None,
+            withheld: Vec::new(),
+            last_equivocation: None,
             heard: None,
             old: VecDeque::new(),
-            told: SortedMap::default(),
-            last_lies: SortedMap::default(),
+            sent: SortedMap::default(),
+            last_deviations: SortedMap::default(),
             copy: None,
         }
     }
 
     /// Its lie. None if it is honest.
-    pub const fn lie(&self) -> Option<Lie> {
-        self.lie
+    pub const fn behaviour(&self) -> Option<Behaviour> {
+        self.behaviour
     }
 
     /// What it told whom while it lied: each digest that it proposed or voted for, for the last
     /// sequence numbers.
-    pub fn told(&self) -> impl Iterator<Item = ((View, Number), &SortedMap<Digest, NodeSet>)> {
-        self.told.iter()
+    pub fn sent(&self) -> impl Iterator<Item = ((View, Number), &SortedMap<Digest, NodeSet>)> {
+        self.sent.iter()
     }
 
     /// The last lie that it told each node.
-    pub const fn last_lies(&self) -> &SortedMap<NodeId, LastLie<S>> {
-        &self.last_lies
+    pub const fn last_deviations(&self) -> &SortedMap<NodeId, Deviation<S>> {
+        &self.last_deviations
     }
 
     /// See [`Node::view`].
     pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
-        (self.lie, &self.held, &self.untold, &self.last_story, &self.heard).hash(hasher);
+        (self.behaviour, &self.held, &self.withheld, &self.last_equivocation, &self.heard)
+            .hash(hasher);
         self.old.hash(hasher);
         self.copy.iter().for_each(|copy| copy.hash_view(hasher));
     }
@@ -105,28 +106,30 @@ impl<S: Service> Liar<S> {
         out: &mut impl Effects<Node<S>>,
     ) {
         match &input {
-            Input::Command(Command::Lie(lie)) => {
-                self.end_lie(out);
-                self.lie = Some(*lie);
-                self.copy = (*lie == Lie::TwoCopies).then(|| Box::new(replica.second_copy()));
-                out.note(Note::BeganToLie { lie: *lie });
+            Input::Command(Command::Byzantine(behaviour)) => {
+                self.end_behaviour(out);
+                self.behaviour = Some(*behaviour);
+                self.copy = (*behaviour == Behaviour::Twins).then(|| Box::new(replica.twin()));
+                out.note(Note::BecameByzantine { behaviour: *behaviour });
             }
             Input::Command(Command::Honest) => {
-                self.end_lie(out);
+                self.end_behaviour(out);
                 out.note(Note::BecameHonest);
             }
             Input::Start => {
-                self.lie.into_iter().for_each(|lie| out.note(Note::BeganToLie { lie }));
+                self.behaviour
+                    .into_iter()
+                    .for_each(|behaviour| out.note(Note::BecameByzantine { behaviour }));
             }
-            Input::Timer(Timer::Lie) => self.tell_late(out),
+            Input::Timer(Timer::Byzantine) => self.release_late(out),
             Input::Message { message, .. } => self.hear(message, out),
             Input::Timer(_)
             | Input::Command(Command::Request(_) | Command::ChangeView)
             | Input::Synced(_)
             | Input::Closed { .. } => {}
         }
-        if let Some(input) = self.step_copy(now, input, out) {
-            replica.step(now, input, &mut Lying { liar: self, out });
+        if let Some(input) = self.step_twin(now, input, out) {
+            replica.step(now, input, &mut Intercepted { adversary: self, out });
         }
     }
 
@@ -138,13 +141,13 @@ impl<S: Service> Liar<S> {
 
     /// Remembers what it may use later. An accomplice votes for each story that it hears.
     fn hear(&mut self, message: &Message<S>, out: &mut impl Effects<Node<S>>) {
-        let Some(lie) = self.lie else { return };
-        if lie == Lie::OldMessages && self.old.len() < Self::OLD_MAX {
+        let Some(behaviour) = self.behaviour else { return };
+        if behaviour == Behaviour::Replay && self.old.len() < Self::OLD_MAX {
             self.old.push_back(message.clone());
         }
         let Message::PrePrepare(proposed) = message else { return };
         let (before, proposal) = (self.heard.replace(proposed.clone()), proposed.proposal());
-        if !matches!(lie, Lie::TwoStories(_)) {
+        if !matches!(behaviour, Behaviour::Equivocate(_)) {
             return;
         }
         let is_second = before.is_some_and(|before| {
@@ -153,8 +156,8 @@ impl<S: Service> Liar<S> {
         });
         for to in self.others().iter() {
             if is_second {
-                let told = Message::Prepare(self.key.sign(Prepare(proposal)));
-                self.lied(to, None, Some(told), out);
+                let sent = Message::Prepare(self.key.sign(Prepare(proposal)));
+                self.deviated(to, None, Some(sent), out);
             }
             self.vote(to, proposal, out);
         }
@@ -168,89 +171,89 @@ impl<S: Service> Liar<S> {
         message: Message<S>,
         out: &mut impl Effects<Node<S>>,
     ) {
-        match self.lie {
+        match self.behaviour {
             None => out.send_after(after, to, message),
-            Some(Lie::Silent) => self.lied(to, Some(message), None, out),
-            Some(Lie::SilentTowards(nodes)) if nodes.contains(to) => {
-                self.lied(to, Some(message), None, out);
+            Some(Behaviour::Silent) => self.deviated(to, Some(message), None, out),
+            Some(Behaviour::Omit(nodes)) if nodes.contains(to) => {
+                self.deviated(to, Some(message), None, out);
             }
-            Some(Lie::TwoCopies) => {
-                if !self.half_of_copy().contains(to) {
-                    self.tell_as_copy(to, message, out);
+            Some(Behaviour::Twins) => {
+                if !self.peers_of_twin().contains(to) {
+                    self.transmit_as_twin(to, message, out);
                 }
             }
-            Some(Lie::Slow) => {
+            Some(Behaviour::Delay) => {
                 if self.held.is_empty() {
                     let time = self.config.slowness();
                     out.note(Note::KeepsBack { time });
-                    out.set_timer(Timer::Lie, Span::exactly(time));
+                    out.set_timer(Timer::Byzantine, Span::exactly(time));
                 }
                 self.held.push((to, message));
             }
-            Some(Lie::TwoStories(accomplices)) => {
-                if let Message::PrePrepare(truth) = &message
-                    && truth.pre_prepare.signer() == self.key.owner()
+            Some(Behaviour::Equivocate(accomplices)) => {
+                if let Message::PrePrepare(correct) = &message
+                    && correct.pre_prepare.signer() == self.key.owner()
                 {
-                    self.propose(truth, accomplices, out);
+                    self.propose(correct, accomplices, out);
                 } else {
-                    self.tell(to, message, out);
+                    self.transmit(to, message, out);
                 }
             }
-            Some(Lie::OldMessages) => {
-                self.tell(to, message, out);
+            Some(Behaviour::Replay) => {
+                self.transmit(to, message, out);
                 self.repeat(to, out);
             }
-            Some(lie) => self.falsify(lie, to, message, out),
+            Some(behaviour) => self.falsify(behaviour, to, message, out),
         }
     }
 
     fn falsify(
         &mut self,
-        lie: Lie,
+        behaviour: Behaviour,
         to: NodeId,
-        truth: Message<S>,
+        correct: Message<S>,
         out: &mut impl Effects<Node<S>>,
     ) {
         let victim = self.others().iter().find(|other| *other != to).unwrap_or(to);
-        let falsifier = Falsifier { lie, key: &self.key, heard: self.heard.as_ref(), victim };
-        if let Some(told) = falsifier.falsify(&truth) {
-            self.lied(to, Some(truth), Some(told.clone()), out);
-            self.tell(to, told, out);
+        let falsifier = Falsifier { behaviour, key: &self.key, heard: self.heard.as_ref(), victim };
+        if let Some(sent) = falsifier.falsify(&correct) {
+            self.deviated(to, Some(correct), Some(sent.clone()), out);
+            self.transmit(to, sent, out);
         } else {
-            self.tell(to, truth, out);
+            self.transmit(to, correct, out);
         }
     }
 
-    pub(crate) fn lied(
+    pub(crate) fn deviated(
         &mut self,
         to: NodeId,
-        truth: Option<Message<S>>,
-        told: Option<Message<S>>,
+        correct: Option<Message<S>>,
+        sent: Option<Message<S>>,
         out: &mut impl Effects<Node<S>>,
     ) {
-        self.last_lies.insert(to, LastLie { truth: truth.clone(), told: told.clone() });
-        out.note(Note::Lied { to, truth: truth.map(Box::new), told: told.map(Box::new) });
+        self.last_deviations.insert(to, Deviation { correct: correct.clone(), sent: sent.clone() });
+        out.note(Note::Deviated { to, correct: correct.map(Box::new), sent: sent.map(Box::new) });
     }
 
     /// Has it told somebody another digest for the same view and number?
     pub(crate) fn contradicts_itself(&self, message: &Message<S>) -> bool {
         let Some(Proposal { view, number, digest }) = subject(message) else { return false };
-        let told = self.told.get((view, number));
-        told.is_some_and(|told| told.keys().any(|other| other != digest))
+        let sent = self.sent.get((view, number));
+        sent.is_some_and(|sent| sent.keys().any(|other| other != digest))
     }
 
     /// Sends a message, and remembers to whom it told what.
-    pub(crate) fn tell(
+    pub(crate) fn transmit(
         &mut self,
         to: NodeId,
         message: Message<S>,
         out: &mut impl Effects<Node<S>>,
     ) {
         if let Some(Proposal { view, number, digest }) = subject(&message) {
-            self.told.entry((view, number)).entry(digest).insert(to);
-            if Self::TOLD_MAX < self.told.len() {
-                let first = self.told.keys().next();
-                first.into_iter().for_each(|place| _ = self.told.remove(place));
+            self.sent.entry((view, number)).entry(digest).insert(to);
+            if Self::SENT_MAX < self.sent.len() {
+                let first = self.sent.keys().next();
+                first.into_iter().for_each(|place| _ = self.sent.remove(place));
             }
         }
         out.send(to, message);
@@ -259,53 +262,53 @@ impl<S: Service> Liar<S> {
     fn repeat(&mut self, to: NodeId, out: &mut impl Effects<Node<S>>) {
         if let Some(old) = self.old.pop_front() {
             self.old.push_back(old.clone());
-            self.lied(to, None, Some(old.clone()), out);
-            self.tell(to, old, out);
+            self.deviated(to, None, Some(old.clone()), out);
+            self.transmit(to, old, out);
         }
     }
 
-    fn end_lie(&mut self, out: &mut impl Effects<Node<S>>) {
-        self.tell_truth(out);
-        self.lie = None;
+    fn end_behaviour(&mut self, out: &mut impl Effects<Node<S>>) {
+        self.release(out);
+        self.behaviour = None;
         if self.copy.take().is_some() {
-            [Timer::CopyView, Timer::CopyStatus].into_iter().for_each(|it| out.cancel_timer(it));
+            [Timer::TwinView, Timer::TwinStatus].into_iter().for_each(|it| out.cancel_timer(it));
         }
     }
 
     /// Sends what it has kept back, without another lie.
-    fn tell_truth(&mut self, out: &mut impl Effects<Node<S>>) {
+    fn release(&mut self, out: &mut impl Effects<Node<S>>) {
         for (to, message) in mem::take(&mut self.held) {
-            self.tell(to, message, out);
+            self.transmit(to, message, out);
         }
-        for truth in mem::take(&mut self.untold) {
-            let message = Message::PrePrepare(truth);
-            self.others().iter().for_each(|to| self.tell(to, message.clone(), out));
+        for correct in mem::take(&mut self.withheld) {
+            let message = Message::PrePrepare(correct);
+            self.others().iter().for_each(|to| self.transmit(to, message.clone(), out));
         }
     }
 
     /// Sends what it has kept back long enough.
-    fn tell_late(&mut self, out: &mut impl Effects<Node<S>>) {
-        if let Some(Lie::TwoStories(accomplices)) = self.lie {
-            self.tell_stories(accomplices, out);
+    fn release_late(&mut self, out: &mut impl Effects<Node<S>>) {
+        if let Some(Behaviour::Equivocate(accomplices)) = self.behaviour {
+            self.equivocate(accomplices, out);
         } else {
-            self.tell_truth(out);
+            self.release(out);
         }
     }
 }
 
 /// The effects of a replica, in which a liar changes the messages.
-struct Lying<'a, S: Service, E> {
-    liar: &'a mut Liar<S>,
+struct Intercepted<'a, S: Service, E> {
+    adversary: &'a mut Adversary<S>,
     out: &'a mut E,
 }
 
-impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for Lying<'_, S, E> {
+impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for Intercepted<'_, S, E> {
     fn last_write(&self) -> WriteId {
         self.out.last_write()
     }
 
     fn send_after(&mut self, write: WriteId, to: NodeId, message: Message<S>) {
-        self.liar.send(write, to, message, self.out);
+        self.adversary.send(write, to, message, self.out);
     }
 
     fn persist(&mut self, record: Record<S>) -> WriteId {
@@ -325,7 +328,7 @@ impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for Lying<'_, S, E> {
                 | Note::SentState { .. }
                 | Note::AskedForMissing { .. }
         );
-        if self.liar.lie.is_none() || !is_about_sending {
+        if self.adversary.behaviour.is_none() || !is_about_sending {
             self.out.note(note);
         }
     }

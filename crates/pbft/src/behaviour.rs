@@ -18,38 +18,38 @@ use crate::state::State;
 
 /// A way to lie.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Lie {
+pub enum Behaviour {
     /// It sends nothing.
     Silent,
     /// It sends nothing to these nodes.
-    SilentTowards(NodeSet),
+    Omit(NodeSet),
     /// It sends everything late, just before the others lose patience.
-    Slow,
+    Delay,
     /// As the primary, it gives two requests the same number, and tells each half of the others
     /// another one. It votes for both. So do its accomplices, which have to tell this lie too.
-    TwoStories(NodeSet),
+    Equivocate(NodeSet),
     /// It runs twice. Both copies have its key, and each talks to one half of the others.
-    TwoCopies,
+    Twins,
     /// It proposes and votes for another digest.
     WrongDigest,
     /// It proposes and votes for a number that is far too high.
-    WrongNumber,
+    WrongSequence,
     /// It proposes and votes in the next view.
     WrongView,
     /// It votes in the name of another replica.
-    WrongName,
+    Impersonate,
     /// It sends what it has heard from others again and again.
-    OldMessages,
+    Replay,
     /// It shows a request as prepared that too few replicas have accepted.
-    ThinCertificate,
+    InvalidCertificate,
     /// It wants another view as if nothing had happened yet: its proofs are valid, and too old.
-    OldViewChange,
+    StaleViewChange,
     /// It begins a view without the requests that may be committed, or without a quorum.
-    WrongNewView,
+    InvalidNewView,
     /// It signs a wrong digest of its state, and sends a wrong state to those behind.
     WrongCheckpoint,
     /// It gives clients a wrong answer.
-    WrongAnswer,
+    WrongReply,
 }
 
 /// A number that no run reaches.
@@ -57,7 +57,7 @@ const FAR: u64 = 1_000_000_000;
 
 /// The messages of a replica that lies.
 pub(crate) struct Falsifier<'a, S: Service> {
-    pub(crate) lie: Lie,
+    pub(crate) behaviour: Behaviour,
     pub(crate) key: &'a Key,
     /// The last proposal that it has heard.
     pub(crate) heard: Option<&'a Proposed<S::Operation>>,
@@ -69,11 +69,11 @@ impl<S: Service> Falsifier<'_, S> {
     /// What it sends instead of a message. None if the lie does not concern that.
     pub(crate) fn falsify(&self, message: &Message<S>) -> Option<Message<S>> {
         let key = self.key;
-        match (self.lie, message) {
-            (Lie::WrongName, Message::Prepare(prepare)) => {
+        match (self.behaviour, message) {
+            (Behaviour::Impersonate, Message::Prepare(prepare)) => {
                 Some(Message::Prepare(prepare.claimed_by(self.victim)))
             }
-            (Lie::WrongName, Message::Commit(commit)) => {
+            (Behaviour::Impersonate, Message::Commit(commit)) => {
                 Some(Message::Commit(commit.claimed_by(self.victim)))
             }
             (_, Message::PrePrepare(proposed)) if proposed.pre_prepare.signer() == key.owner() => {
@@ -87,31 +87,33 @@ impl<S: Service> Falsifier<'_, S> {
             (_, Message::Commit(commit)) => {
                 Some(Message::Commit(key.sign(Commit(self.misplace(commit.0)?))))
             }
-            (Lie::ThinCertificate, Message::ViewChange(truth)) => {
-                let prepared = self.thin_out(truth)?;
-                let (view, stable) = (truth.view, Rc::clone(&truth.stable));
+            (Behaviour::InvalidCertificate, Message::ViewChange(correct)) => {
+                let prepared = self.thin_out(correct)?;
+                let (view, stable) = (correct.view, Rc::clone(&correct.stable));
                 let thin = ViewChange { view, stable, prepared };
                 Some(Message::ViewChange(Rc::new(key.sign(thin))))
             }
-            (Lie::OldViewChange, Message::ViewChange(truth)) => {
-                let (view, stable) = (truth.view, Rc::new(Stable::first()));
+            (Behaviour::StaleViewChange, Message::ViewChange(correct)) => {
+                let (view, stable) = (correct.view, Rc::new(Stable::first()));
                 let old = ViewChange { view, stable, prepared: Vec::new() };
                 Some(Message::ViewChange(Rc::new(key.sign(old))))
             }
-            (Lie::WrongNewView, Message::NewView(truth)) if truth.signer() == key.owner() => {
-                Some(Message::NewView(Rc::new(key.sign(self.forget_requests(truth)))))
+            (Behaviour::InvalidNewView, Message::NewView(correct))
+                if correct.signer() == key.owner() =>
+            {
+                Some(Message::NewView(Rc::new(key.sign(self.forget_requests(correct)))))
             }
-            (Lie::WrongCheckpoint, Message::Checkpoint(truth)) => {
-                let Checkpoint { number, digest } = **truth;
+            (Behaviour::WrongCheckpoint, Message::Checkpoint(correct)) => {
+                let Checkpoint { number, digest } = **correct;
                 let wrong = Checkpoint { number, digest: digest.falsified() };
                 Some(Message::Checkpoint(key.sign(wrong)))
             }
-            (Lie::WrongCheckpoint, Message::State(stable, state)) => {
+            (Behaviour::WrongCheckpoint, Message::State(stable, state)) => {
                 let wrong = State { time: Micros(state.time.0 ^ 1), ..(**state).clone() };
                 Some(Message::State(Rc::clone(stable), Rc::new(wrong)))
             }
-            (Lie::WrongAnswer, Message::Reply(truth)) => {
-                let Reply { view, client, timestamp, answer } = &**truth;
+            (Behaviour::WrongReply, Message::Reply(correct)) => {
+                let Reply { view, client, timestamp, answer } = &**correct;
                 let (view, client, timestamp) = (*view, *client, *timestamp);
                 let wrong = Reply { view, client, timestamp, answer: S::falsify(answer) };
                 Some(Message::Reply(key.sign(wrong)))
@@ -121,36 +123,38 @@ impl<S: Service> Falsifier<'_, S> {
     }
 
     /// Another place or digest than the true one.
-    fn misplace(&self, truth: Proposal) -> Option<Proposal> {
-        let Proposal { view, number, digest } = truth;
-        match self.lie {
-            Lie::WrongDigest => Some(Proposal { digest: digest.falsified(), ..truth }),
-            Lie::WrongNumber => Some(Proposal { number: Number(number.0 + FAR), ..truth }),
-            Lie::WrongView => Some(Proposal { view: view.next(), ..truth }),
-            Lie::Silent
-            | Lie::SilentTowards(_)
-            | Lie::Slow
-            | Lie::TwoStories(_)
-            | Lie::TwoCopies
-            | Lie::WrongName
-            | Lie::OldMessages
-            | Lie::ThinCertificate
-            | Lie::OldViewChange
-            | Lie::WrongNewView
-            | Lie::WrongCheckpoint
-            | Lie::WrongAnswer => None,
+    fn misplace(&self, correct: Proposal) -> Option<Proposal> {
+        let Proposal { view, number, digest } = correct;
+        match self.behaviour {
+            Behaviour::WrongDigest => Some(Proposal { digest: digest.falsified(), ..correct }),
+            Behaviour::WrongSequence => {
+                Some(Proposal { number: Number(number.0 + FAR), ..correct })
+            }
+            Behaviour::WrongView => Some(Proposal { view: view.next(), ..correct }),
+            Behaviour::Silent
+            | Behaviour::Omit(_)
+            | Behaviour::Delay
+            | Behaviour::Equivocate(_)
+            | Behaviour::Twins
+            | Behaviour::Impersonate
+            | Behaviour::Replay
+            | Behaviour::InvalidCertificate
+            | Behaviour::StaleViewChange
+            | Behaviour::InvalidNewView
+            | Behaviour::WrongCheckpoint
+            | Behaviour::WrongReply => None,
         }
     }
 
     /// What is prepared, and one more request with a single vote: its own.
     fn thin_out(
         &self,
-        truth: &ViewChange<S::Operation>,
+        correct: &ViewChange<S::Operation>,
     ) -> Option<Vec<Rc<Certificate<S::Operation>>>> {
         let proposed = self.heard?.clone();
         let proposal = proposed.proposal();
         let number = |one: &Rc<Certificate<_>>| one.proposed.proposal().number;
-        let mut prepared = truth.prepared.clone();
+        let mut prepared = correct.prepared.clone();
         prepared.retain(|one| number(one) != proposal.number);
         let prepares = vec![self.key.sign(Prepare(proposal))];
         prepared.push(Rc::new(Certificate { proposed, prepares }));
@@ -159,8 +163,8 @@ impl<S: Service> Falsifier<'_, S> {
     }
 
     /// A new view with null requests only. If it has no others, a view change is missing.
-    fn forget_requests(&self, truth: &NewView<S::Operation>) -> NewView<S::Operation> {
-        let NewView { view, mut view_changes, proposals } = truth.clone();
+    fn forget_requests(&self, correct: &NewView<S::Operation>) -> NewView<S::Operation> {
+        let NewView { view, mut view_changes, proposals } = correct.clone();
         if proposals.iter().all(|proposed| proposed.entry.is_none()) {
             view_changes.pop();
         }
@@ -188,24 +192,24 @@ pub(crate) fn subject<S: Service>(message: &Message<S>) -> Option<Proposal> {
     }
 }
 
-impl Encode for Lie {
+impl Encode for Behaviour {
     fn encode(&self, to: &mut impl Words) {
         let (kind, nodes) = match self {
             Self::Silent => (1, None),
-            Self::SilentTowards(nodes) => (2, Some(nodes)),
-            Self::Slow => (3, None),
-            Self::TwoStories(accomplices) => (4, Some(accomplices)),
+            Self::Omit(nodes) => (2, Some(nodes)),
+            Self::Delay => (3, None),
+            Self::Equivocate(accomplices) => (4, Some(accomplices)),
             Self::WrongDigest => (5, None),
-            Self::WrongNumber => (6, None),
+            Self::WrongSequence => (6, None),
             Self::WrongView => (7, None),
-            Self::WrongName => (8, None),
-            Self::OldMessages => (9, None),
-            Self::ThinCertificate => (10, None),
-            Self::OldViewChange => (11, None),
-            Self::WrongNewView => (12, None),
+            Self::Impersonate => (8, None),
+            Self::Replay => (9, None),
+            Self::InvalidCertificate => (10, None),
+            Self::StaleViewChange => (11, None),
+            Self::InvalidNewView => (12, None),
             Self::WrongCheckpoint => (13, None),
-            Self::WrongAnswer => (14, None),
-            Self::TwoCopies => (15, None),
+            Self::WrongReply => (14, None),
+            Self::Twins => (15, None),
         };
         to.word(kind);
         let nodes: Vec<NodeId> = nodes.iter().flat_map(|nodes| nodes.iter()).collect();

@@ -1,25 +1,25 @@
 //! The lies in words: as orders for a replica, in its menu and in scripts.
 
-use pbft::{Config, Lie};
+use pbft::{Behaviour, Config};
 use protocol::{NodeId, NodeSet};
 
 use lab::kit::Roster;
 
 /// The lies that need no further words.
-const PLAIN: &[(&str, Lie)] = &[
-    ("silent", Lie::Silent),
-    ("slow", Lie::Slow),
-    ("two-copies", Lie::TwoCopies),
-    ("wrong-digest", Lie::WrongDigest),
-    ("wrong-number", Lie::WrongNumber),
-    ("wrong-view", Lie::WrongView),
-    ("wrong-name", Lie::WrongName),
-    ("old-messages", Lie::OldMessages),
-    ("thin-certificate", Lie::ThinCertificate),
-    ("old-view-change", Lie::OldViewChange),
-    ("wrong-new-view", Lie::WrongNewView),
-    ("wrong-checkpoint", Lie::WrongCheckpoint),
-    ("wrong-answer", Lie::WrongAnswer),
+const PLAIN: &[(&str, Behaviour)] = &[
+    ("silent", Behaviour::Silent),
+    ("slow", Behaviour::Delay),
+    ("two-copies", Behaviour::Twins),
+    ("wrong-digest", Behaviour::WrongDigest),
+    ("wrong-number", Behaviour::WrongSequence),
+    ("wrong-view", Behaviour::WrongView),
+    ("wrong-name", Behaviour::Impersonate),
+    ("old-messages", Behaviour::Replay),
+    ("thin-certificate", Behaviour::InvalidCertificate),
+    ("old-view-change", Behaviour::StaleViewChange),
+    ("wrong-new-view", Behaviour::InvalidNewView),
+    ("wrong-checkpoint", Behaviour::WrongCheckpoint),
+    ("wrong-answer", Behaviour::WrongReply),
 ];
 
 /// The orders for a replica: their words, the label of their button, and what they do.
@@ -101,47 +101,53 @@ pub(crate) const ORDERS: &[(&str, &str, &str)] = &[
 ];
 
 /// Reads the words after `lie`. None if this replica cannot tell such a lie.
-pub(crate) fn read(roster: &Roster, config: &Config, liar: NodeId, words: &[&str]) -> Option<Lie> {
+pub(crate) fn read(
+    roster: &Roster,
+    config: &Config,
+    adversary: NodeId,
+    words: &[&str],
+) -> Option<Behaviour> {
     let replica = |name: &&str| roster.node(name).filter(|node| config.is_replica(*node));
     let named = |names: &[&str]| names.iter().map(replica).collect::<Option<NodeSet>>();
     match words {
         ["silent-towards", "half"] => {
-            let others: Vec<_> = config.replicas().iter().filter(|node| *node != liar).collect();
-            Some(Lie::SilentTowards(others[others.len() / 2..].iter().copied().collect()))
+            let others: Vec<_> =
+                config.replicas().iter().filter(|node| *node != adversary).collect();
+            Some(Behaviour::Omit(others[others.len() / 2..].iter().copied().collect()))
         }
-        ["silent-towards", names @ ..] if !names.is_empty() => named(names).map(Lie::SilentTowards),
-        ["two-stories"] => Some(Lie::TwoStories(NodeSet::default())),
+        ["silent-towards", names @ ..] if !names.is_empty() => named(names).map(Behaviour::Omit),
+        ["two-stories"] => Some(Behaviour::Equivocate(NodeSet::default())),
         ["two-stories", "together"] => {
-            let together = config.too_many_liars();
-            together.contains(liar).then_some(Lie::TwoStories(together))
+            let together = config.excess_faulty();
+            together.contains(adversary).then_some(Behaviour::Equivocate(together))
         }
         ["two-stories", "with", names @ ..] if !names.is_empty() => {
-            named(names).map(Lie::TwoStories)
+            named(names).map(Behaviour::Equivocate)
         }
-        [word] => PLAIN.iter().find(|(known, _)| known == word).map(|(_, lie)| *lie),
+        [word] => PLAIN.iter().find(|(known, _)| known == word).map(|(_, behaviour)| *behaviour),
         _ => None,
     }
 }
 
 /// The words of a lie; [`read`] reads them back.
-pub(crate) fn words(roster: &Roster, lie: Lie) -> String {
+pub(crate) fn words(roster: &Roster, behaviour: Behaviour) -> String {
     let names =
         |nodes: NodeSet| nodes.iter().map(|node| roster.name(node)).collect::<Vec<_>>().join(" ");
-    if let Lie::SilentTowards(nodes) = lie {
+    if let Behaviour::Omit(nodes) = behaviour {
         format!("silent-towards {}", names(nodes))
-    } else if let Lie::TwoStories(nodes) = lie
+    } else if let Behaviour::Equivocate(nodes) = behaviour
         && !nodes.is_empty()
     {
         format!("two-stories with {}", names(nodes))
     } else {
-        short(lie).replace(' ', "-")
+        short(behaviour).replace(' ', "-")
     }
 }
 
 /// A lie in two or three words: `two stories`.
-pub(crate) fn short(lie: Lie) -> String {
-    let plain = PLAIN.iter().find(|(_, known)| *known == lie).map(|(word, _)| *word);
-    let is_silence = matches!(lie, Lie::SilentTowards(_));
+pub(crate) fn short(behaviour: Behaviour) -> String {
+    let plain = PLAIN.iter().find(|(_, known)| *known == behaviour).map(|(word, _)| *word);
+    let is_silence = matches!(behaviour, Behaviour::Omit(_));
     let word = plain.unwrap_or(if is_silence { "silent-towards-some" } else { "two-stories" });
     word.replace('-', " ")
 }

@@ -1,38 +1,38 @@
 //! Each lie of one replica, and what two accomplices can do.
 
 use protocol::{NodeId, NodeSet};
-use synod_pbft::{Config, Lie, Number, View};
+use synod_pbft::{Behaviour, Config, Number, View};
 
 use crate::net::{Command, Message, Net, Note};
 use crate::properties::violation;
 use crate::register::Operation::{Add, Swap};
 
-pub(crate) fn lies(accomplices: NodeSet) -> [Lie; 15] {
+pub(crate) fn behaviours(accomplices: NodeSet) -> [Behaviour; 15] {
     [
-        Lie::Silent,
-        Lie::SilentTowards([NodeId(0), NodeId(2)].into_iter().collect()),
-        Lie::Slow,
-        Lie::TwoStories(accomplices),
-        Lie::TwoCopies,
-        Lie::WrongDigest,
-        Lie::WrongNumber,
-        Lie::WrongView,
-        Lie::WrongName,
-        Lie::OldMessages,
-        Lie::ThinCertificate,
-        Lie::OldViewChange,
-        Lie::WrongNewView,
-        Lie::WrongCheckpoint,
-        Lie::WrongAnswer,
+        Behaviour::Silent,
+        Behaviour::Omit([NodeId(0), NodeId(2)].into_iter().collect()),
+        Behaviour::Delay,
+        Behaviour::Equivocate(accomplices),
+        Behaviour::Twins,
+        Behaviour::WrongDigest,
+        Behaviour::WrongSequence,
+        Behaviour::WrongView,
+        Behaviour::Impersonate,
+        Behaviour::Replay,
+        Behaviour::InvalidCertificate,
+        Behaviour::StaleViewChange,
+        Behaviour::InvalidNewView,
+        Behaviour::WrongCheckpoint,
+        Behaviour::WrongReply,
     ]
 }
 
 #[test]
-fn one_liar_changes_nothing_but_the_time() {
-    for lie in lies(NodeSet::default()) {
+fn one_byzantine_replica_only_delays_requests() {
+    for behaviour in behaviours(NodeSet::default()) {
         let mut net = Net::new(Config { checkpoint_interval: 2, ..Config::paper(4, 2) });
         // It is a backup first, and the primary of the next view.
-        net.lie(1, lie);
+        net.behaviour(1, behaviour);
         net.answer(0, Add(1));
         net.answer(1, Swap(5));
         [0, 2].iter().for_each(|replica| net.order(*replica, Command::ChangeView));
@@ -40,17 +40,17 @@ fn one_liar_changes_nothing_but_the_time() {
         net.ask(0, Add(1));
         net.ask(1, Add(1));
         net.run(5_000);
-        assert_eq!(violation(&net), None, "{lie:?}");
-        assert_eq!((net.answers(0).len(), net.answers(1).len()), (2, 2), "{lie:?}");
-        let is_lie = |note: &Note| matches!(note, Note::Lied { .. } | Note::KeepsBack { .. });
-        assert!(net.notes_of(1).any(is_lie), "{lie:?} is never told");
+        assert_eq!(violation(&net), None, "{behaviour:?}");
+        assert_eq!((net.answers(0).len(), net.answers(1).len()), (2, 2), "{behaviour:?}");
+        let is_lie = |note: &Note| matches!(note, Note::Deviated { .. } | Note::KeepsBack { .. });
+        assert!(net.notes_of(1).any(is_lie), "{behaviour:?} is never told");
     }
 }
 
 #[test]
 fn a_slow_primary_stays_just_under_the_timer() {
     let mut net = Net::new(Config::paper(4, 1));
-    net.lie(0, Lie::Slow);
+    net.behaviour(0, Behaviour::Delay);
     for sum in 1..=5 {
         assert_eq!(net.answer(0, Add(1)), sum);
         net.run(1_000);
@@ -59,9 +59,9 @@ fn a_slow_primary_stays_just_under_the_timer() {
 }
 
 #[test]
-fn a_liar_can_become_honest() {
+fn a_byzantine_replica_can_become_honest() {
     let mut net = Net::new(Config::paper(4, 1));
-    net.lie(0, Lie::Slow);
+    net.behaviour(0, Behaviour::Delay);
     net.ask(0, Add(1));
     net.run(100);
     assert!(net.answers(0).is_empty());
@@ -71,10 +71,12 @@ fn a_liar_can_become_honest() {
 }
 
 /// Has these replicas tell two stories, while two clients ask.
-fn conspire(config: Config, liars: &[u8]) -> Net {
+fn conspire(config: Config, byzantine: &[u8]) -> Net {
     let mut net = Net::new(config);
-    let accomplices = liars.iter().copied().map(NodeId).collect();
-    liars.iter().for_each(|liar| net.lie(*liar, Lie::TwoStories(accomplices)));
+    let accomplices = byzantine.iter().copied().map(NodeId).collect();
+    byzantine
+        .iter()
+        .for_each(|adversary| net.behaviour(*adversary, Behaviour::Equivocate(accomplices)));
     net.ask(0, Add(1));
     net.ask(1, Swap(5));
     net.run(100);
@@ -82,31 +84,32 @@ fn conspire(config: Config, liars: &[u8]) -> Net {
 }
 
 /// Whom replica 0 told which digest for number 1 must be two halves.
-fn tells_two_halves(net: &Net) {
-    let liar = net.node(NodeId(0)).and_then(crate::net::Node::liar).expect("it is a replica");
-    let mut told = liar.told();
-    let (_, told) = told.find(|(place, _)| *place == (View(0), Number(1))).expect("it lied");
-    let told: Vec<NodeSet> = told.values().copied().collect();
+fn assert_halves_disagree(net: &Net) {
+    let adversary =
+        net.node(NodeId(0)).and_then(crate::net::Node::adversary).expect("it is a replica");
+    let mut sent = adversary.sent();
+    let (_, sent) = sent.find(|(place, _)| *place == (View(0), Number(1))).expect("it lied");
+    let sent: Vec<NodeSet> = sent.values().copied().collect();
     let halves: [NodeSet; 2] =
         [[NodeId(1)].into_iter().collect(), [NodeId(2), NodeId(3)].into_iter().collect()];
-    assert!(told.len() == 2 && halves.iter().all(|half| told.contains(half)), "{told:?}");
+    assert!(sent.len() == 2 && halves.iter().all(|half| sent.contains(half)), "{sent:?}");
     assert_eq!(violation(net), None);
 }
 
 #[test]
-fn two_stories_are_told_to_two_halves() {
-    tells_two_halves(&conspire(Config::paper(4, 2), &[0]));
+fn an_equivocating_primary_divides_the_backups() {
+    assert_halves_disagree(&conspire(Config::paper(4, 2), &[0]));
 }
 
 /// Each copy hears of one client, and gives its request the next number.
 #[test]
-fn two_copies_talk_to_two_halves() {
+fn twins_divide_the_backups() {
     let mut net = Net::new(Config::paper(4, 2));
-    net.lie(0, Lie::TwoCopies);
+    net.behaviour(0, Behaviour::Twins);
     net.ask(0, Add(1));
     net.ask(1, Swap(5));
     net.run(100);
-    tells_two_halves(&net);
+    assert_halves_disagree(&net);
     net.order(0, Command::Honest);
     net.run(5_000);
     assert_eq!((net.answers(0).len(), net.answers(1).len()), (1, 1));
@@ -115,11 +118,11 @@ fn two_copies_talk_to_two_halves() {
 
 #[test]
 fn accomplices_break_agreement_once_they_are_more_than_f() {
-    for (replicas, liars) in [(4, &[0, 1][..]), (7, &[0, 2, 5])] {
+    for (replicas, byzantine) in [(4, &[0, 1][..]), (7, &[0, 2, 5])] {
         let config = Config::paper(replicas, 2);
-        let one_less = conspire(config.clone(), &liars[1..]);
+        let one_less = conspire(config.clone(), &byzantine[1..]);
         assert_eq!(violation(&one_less), None, "of {replicas}");
-        let net = conspire(config, liars);
+        let net = conspire(config, byzantine);
         assert_eq!(violation(&net), Some("two requests are committed"), "of {replicas}");
     }
 }
@@ -127,7 +130,7 @@ fn accomplices_break_agreement_once_they_are_more_than_f() {
 #[test]
 fn two_wrong_answers_convince_a_client() {
     let mut net = Net::new(Config::paper(4, 1));
-    [2, 3].iter().for_each(|liar| net.lie(*liar, Lie::WrongAnswer));
+    [2, 3].iter().for_each(|adversary| net.behaviour(*adversary, Behaviour::WrongReply));
     net.loses =
         Box::new(|packet| matches!(packet.message, Message::Reply(_)) && packet.from == NodeId(0));
     assert_eq!(net.answer(0, Add(1)), 1_000_001);
