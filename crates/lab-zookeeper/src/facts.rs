@@ -46,7 +46,7 @@ pub(crate) fn of_node(
             let mut groups = vec![of_disk(world, node)];
             groups.extend(of_memory(world, server));
             let epoch = server.zab().accepted().max(server.zab().current()).0;
-            (format!("{}, epoch {epoch}", depict::phase(server)), groups)
+            (format!("{}, epoch {epoch}", depict::server::phase(server)), groups)
         }
         None if world.host(node).is_some_and(|host| host.lost.is_some()) => {
             ("Gone: its disk is lost".to_owned(), Vec::new())
@@ -175,11 +175,11 @@ fn of_client(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGroup>
 /// An operation of a client with its outcome, or a watch event.
 fn of_line(line: &Line) -> Fact {
     match line {
-        Line::Asked(_, op, came) => {
+        Line::Request(_, op, came) => {
             let came = came.as_ref().map_or("no answer yet".to_owned(), words::outcome_in_full);
             fact(&command::show_op(op), came)
         }
-        Line::Told(event) => {
+        Line::Notification(event) => {
             fact("watch", format!("{} {}", words::event_type(event.kind), event.path))
         }
     }

@@ -17,6 +17,12 @@ pub(crate) fn place(log: &protocol::Log<Entry<Transaction>>, zxid: Zxid) -> u64 
     low
 }
 
+/// The zxid of the entry at this index, which may be the last compacted one.
+pub(crate) fn zxid_at(log: &protocol::Log<Entry<Transaction>>, index: u64) -> Option<Zxid> {
+    let compacted = || log.last_compacted(|entry| entry.zxid).filter(|_| index == log.start());
+    log.with(index, |entry| entry.zxid).or_else(compacted)
+}
+
 /// The transaction with this zxid, if the server has it in its log.
 pub(crate) fn at(server: &Server, zxid: Zxid) -> Option<Transaction> {
     let log = server.zab().log();

@@ -24,6 +24,7 @@ mod scenarios;
 mod settings;
 mod status;
 mod system;
+mod tags;
 mod trace;
 mod words;
 

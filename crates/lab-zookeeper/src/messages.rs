@@ -8,17 +8,18 @@ use zab::{Connection, FromLeader, FromLearner, Standing};
 use zookeeper::{Ask, Between, Message, Op, ToClient, ToServer, Transaction, command};
 
 use crate::content::{at, entry, event, op, outcome, session, vote};
-use crate::depict::{short, tone};
-use crate::words;
+use crate::depict::{short, tone, vote_tone};
+use crate::{tags, words};
 
 /// The appearance of a message.
 pub(crate) fn view(message: &Message) -> MessageView {
-    match message {
+    let view = match message {
         Message::Zab(message) => zab_packet(message),
         Message::Between { packet, .. } => between(packet),
         Message::ToServer { packet, .. } => to_server(packet),
         Message::ToClient { packet, .. } => to_client(packet),
-    }
+    };
+    MessageView { tag: tags::of(message), ..view }
 }
 
 const fn looks(letter: char, kind: PacketKind, tone: Tone, label: String) -> MessageView {
@@ -27,18 +28,19 @@ const fn looks(letter: char, kind: PacketKind, tone: Tone, label: String) -> Mes
 
 fn zab_packet(message: &zookeeper::ZabMessage) -> MessageView {
     match message {
-        zab::Message::Notification(said) => {
-            let label = match said.vote {
+        zab::Message::Notification(notification) => {
+            let label = match notification.vote {
                 Some(vote) => format!(
                     "Vote for s{}, epoch {}, zxid {}, round {}",
                     vote.leader.0 + 1,
                     vote.epoch.0,
                     short(vote.zxid),
-                    said.round.0
+                    notification.round.0
                 ),
-                None => format!("Vote for nobody, round {}", said.round.0),
+                None => format!("No vote, round {}", notification.round.0),
             };
-            looks('V', PacketKind::Request, Tone::Plain, label)
+            let tone = notification.vote.map_or(Tone::Plain, |vote| vote_tone(vote.leader));
+            looks('V', PacketKind::Request, tone, label)
         }
         zab::Message::ToLeader { packet, .. } => from_learner(packet),
         zab::Message::ToLearner { packet, .. } => from_leader(packet),
@@ -61,8 +63,8 @@ fn from_learner(packet: &FromLearner) -> MessageView {
         FromLearner::Ack { zxid } => {
             ('A', PacketKind::Granted, format!("ACK up to {}", short(*zxid)))
         }
-        FromLearner::Pong => ('H', PacketKind::Granted, "PING, answered".to_owned()),
-        FromLearner::Close => ('X', PacketKind::Refused, "Closes the connection".to_owned()),
+        FromLearner::Pong => ('H', PacketKind::Granted, "PING reply".to_owned()),
+        FromLearner::Close => ('X', PacketKind::Refused, "Connection closed".to_owned()),
     };
     looks(letter, kind, Tone::Plain, label)
 }
@@ -88,7 +90,7 @@ fn from_leader<S>(packet: &FromLeader<zookeeper::Transaction, S>) -> MessageView
         FromLeader::UpToDate => ('U', None, "UPTODATE".to_owned()),
         FromLeader::Ping => ('H', None, "PING".to_owned()),
         FromLeader::Close => {
-            let label = "Closes the connection".to_owned();
+            let label = "Connection closed".to_owned();
             return looks('X', PacketKind::Refused, Tone::Plain, label);
         }
     };
@@ -100,28 +102,26 @@ fn between(packet: &Between) -> MessageView {
     let (letter, kind, label) = match packet {
         Between::Request(request) => {
             let what = match &request.ask {
-                Ask::Open { timeout_ms } => format!("a session of {timeout_ms} ms"),
+                Ask::Open { timeout_ms } => format!("createSession, timeout {timeout_ms} ms"),
                 Ask::Write(op) => command::show_op(op),
             };
             ('R', PacketKind::Request, format!("REQUEST: {what}"))
         }
         Between::Sync { .. } => ('Y', PacketKind::Request, "SYNC".to_owned()),
-        Between::Synced { .. } => ('Y', PacketKind::Granted, "SYNC, answered".to_owned()),
-        Between::Revalidate { .. } => {
-            ('L', PacketKind::Request, "Is this session alive?".to_owned())
-        }
+        Between::Synced { .. } => ('Y', PacketKind::Granted, "SYNC reply".to_owned()),
+        Between::Revalidate { .. } => ('L', PacketKind::Request, "REVALIDATE a session".to_owned()),
         Between::Revalidated { timeout_ms: Some(_), .. } => {
-            ('L', PacketKind::Granted, "The session is alive".to_owned())
+            ('L', PacketKind::Granted, "Session valid".to_owned())
         }
         Between::Revalidated { timeout_ms: None, .. } => {
-            ('L', PacketKind::Refused, "The session is over".to_owned())
+            ('L', PacketKind::Refused, "Session expired".to_owned())
         }
         Between::Touch(sessions) => {
             let sessions = match sessions.len() {
-                1 => "1 session was".to_owned(),
-                count => format!("{count} sessions were"),
+                1 => "1 active session".to_owned(),
+                count => format!("{count} active sessions"),
             };
-            ('H', PacketKind::Granted, format!("{sessions} heard of"))
+            ('H', PacketKind::Granted, format!("PING reply, {sessions}"))
         }
     };
     looks(letter, kind, Tone::Plain, label)
@@ -129,17 +129,18 @@ fn between(packet: &Between) -> MessageView {
 
 fn to_server(packet: &ToServer) -> MessageView {
     let (letter, label) = match packet {
-        ToServer::Connect { session: None, .. } => ('O', "Asks for a session".to_owned()),
+        ToServer::Connect { session: None, .. } => ('O', "Connect, new session".to_owned()),
         ToServer::Connect { session: Some(_), seen, .. } => {
-            ('O', format!("Comes with its session, has seen {}", short(*seen)))
+            ('O', format!("Reconnect, last zxid seen {}", short(*seen)))
         }
         ToServer::Ask { op, .. } => {
-            let letter = if matches!(**op, Op::SetWatches(_)) || watches(op) { 'W' } else { 'R' };
+            let letter =
+                if matches!(**op, Op::SetWatches(_)) || sets_watch(op) { 'W' } else { 'R' };
             (letter, command::show_op(op))
         }
         ToServer::Ping => ('H', "Ping".to_owned()),
         ToServer::Close => {
-            let label = "Closes the connection".to_owned();
+            let label = "Connection closed".to_owned();
             return looks('X', PacketKind::Refused, Tone::Plain, label);
         }
     };
@@ -147,7 +148,7 @@ fn to_server(packet: &ToServer) -> MessageView {
 }
 
 /// True if the operation sets a watch.
-fn watches(op: &Op) -> bool {
+pub(crate) fn sets_watch(op: &Op) -> bool {
     match op {
         Op::Get { watch, .. } | Op::Exists { watch, .. } | Op::Children { watch, .. } => {
             *watch == zookeeper::Watch::Yes
@@ -172,27 +173,28 @@ fn to_client(packet: &ToClient) -> MessageView {
             'O',
             PacketKind::Granted,
             Tone::Plain,
-            format!("Is served, with a timeout of {timeout_ms} ms"),
+            format!("Connected, session timeout {timeout_ms} ms"),
         ),
         ToClient::Connected { session: None } => {
-            ('O', PacketKind::Refused, Tone::Bad, "The session is over".to_owned())
+            ('O', PacketKind::Refused, Tone::Bad, "Session expired".to_owned())
         }
         ToClient::Reply { outcome: Err(code), .. } => {
-            ('R', PacketKind::Refused, Tone::Plain, format!("Answer: {}", code.name()))
+            ('R', PacketKind::Refused, Tone::Plain, format!("Reply: {}", code.name()))
         }
         ToClient::Reply { outcome, zxid, .. } => (
             'R',
             PacketKind::Granted,
             Tone::Plain,
-            format!("Answer at {}: {}", short(*zxid), words::outcome(outcome)),
+            format!("Reply at zxid {}: {}", short(*zxid), words::outcome(outcome)),
         ),
-        ToClient::Notify(event) => {
-            ('!', PacketKind::Request, Tone::Doubt, format!("Watch: {}", words::event(event)))
-        }
-        ToClient::Pong => ('H', PacketKind::Granted, Tone::Plain, "Ping, answered".to_owned()),
-        ToClient::Close => {
-            ('X', PacketKind::Refused, Tone::Plain, "The server closes the connection".to_owned())
-        }
+        ToClient::Notify(event) => (
+            '!',
+            PacketKind::Request,
+            Tone::Doubt,
+            format!("Watch notification: {}", words::event(event)),
+        ),
+        ToClient::Pong => ('H', PacketKind::Granted, Tone::Plain, "Ping reply".to_owned()),
+        ToClient::Close => ('X', PacketKind::Refused, Tone::Plain, "Connection closed".to_owned()),
     };
     looks(letter, kind, tone, label)
 }
@@ -201,15 +203,15 @@ fn to_client(packet: &ToClient) -> MessageView {
 /// types it.
 pub(crate) fn data(message: &Message) -> Data {
     let (connection, mut fields) = match message {
-        Message::Zab(zab::Message::Notification(said)) => {
-            let vote = said.vote.map(vote);
-            let state = match said.standing {
+        Message::Zab(zab::Message::Notification(notification)) => {
+            let vote = notification.vote.map(vote);
+            let state = match notification.standing {
                 Standing::Looking => "LOOKING",
                 Standing::Following => "FOLLOWING",
                 Standing::Leading => "LEADING",
                 Standing::Observing => "OBSERVING",
             };
-            (None, data! { vote: vote, round: said.round.0, state: state })
+            (None, data! { vote: vote, round: notification.round.0, state: state })
         }
         Message::Zab(zab::Message::ToLeader { connection, packet }) => {
             (Some(connection), of_learner(*packet))
@@ -232,20 +234,20 @@ pub(crate) fn data(message: &Message) -> Data {
     fields
 }
 
-/// What the inspector says in other words.
+/// The fields that the inspector shows as text rather than as data.
 pub(crate) fn words(message: &Message) -> Fields {
     match message {
         Message::Zab(zab::Message::ToLeader {
             packet: FromLearner::AckEpoch { current: None, .. },
             ..
-        }) => vec![("currentEpoch", "−1: accepted before".to_owned())],
+        }) => vec![("currentEpoch", "−1 (epoch already accepted)".to_owned())],
         Message::Zab(zab::Message::ToLearner { packet, .. }) => match packet {
             FromLeader::Proposal(it) | FromLeader::Inform(it) => {
                 vec![("txn", words::body(&it.txn.body))]
             }
             FromLeader::Snap(image) => {
                 let count = image.log.len() - image.log.start();
-                vec![("log", format!("{count} after the snapshot"))]
+                vec![("log", format!("{count} transactions after the snapshot"))]
             }
             FromLeader::Info { .. }
             | FromLeader::Diff { .. }
@@ -257,13 +259,13 @@ pub(crate) fn words(message: &Message) -> Fields {
             | FromLeader::Close => Fields::new(),
         },
         Message::Between { packet: Between::Revalidated { timeout_ms: None, .. }, .. } => {
-            vec![("timeout_ms", "over".to_owned())]
+            vec![("timeout_ms", "expired".to_owned())]
         }
         Message::ToServer { packet: ToServer::Connect { session: None, .. }, .. } => {
-            vec![("session", "a new one".to_owned())]
+            vec![("session", "new".to_owned())]
         }
         Message::ToClient { packet: ToClient::Connected { session: None }, .. } => {
-            vec![("session", "over".to_owned())]
+            vec![("session", "expired".to_owned())]
         }
         Message::ToClient { packet: ToClient::Reply { outcome, .. }, .. } => {
             vec![("outcome", words::outcome_in_full(outcome))]
@@ -347,9 +349,9 @@ fn of_server(packet: &ToClient) -> Data {
         ToClient::Connected { session: own } => data! {
         session: own.map(|(id, _, _)| session(id)),
         timeout_ms: own.map(|(_, _, timeout_ms)| timeout_ms) },
-        ToClient::Reply { cxid, zxid, outcome: came } => data! {
-        cxid: cxid.0, zxid: at(*zxid), outcome: outcome(came) },
-        ToClient::Notify(told) => data! { event: event(told) },
+        ToClient::Reply { cxid, zxid, outcome: result } => data! {
+        cxid: cxid.0, zxid: at(*zxid), outcome: outcome(result) },
+        ToClient::Notify(notification) => data! { event: event(notification) },
         ToClient::Pong | ToClient::Close => Data::new(),
     }
 }

@@ -17,9 +17,9 @@ const LINES_MAX: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Line {
     /// A request, and its outcome once the client knows it.
-    Asked(Cxid, Rc<Op>, Option<Outcome>),
+    Request(Cxid, Rc<Op>, Option<Outcome>),
     /// A watch event that it received.
-    Told(WatchEvent),
+    Notification(WatchEvent),
 }
 
 /// Facts about the clients that no node keeps for long.
@@ -49,21 +49,21 @@ impl ObservedState {
         let line = match output {
             // A client restores its watches by itself and does not show the outcome.
             Output::Invoked { op, .. } if matches!(**op, Op::SetWatches(_)) => return,
-            Output::Invoked { cxid, op } => Line::Asked(*cxid, Rc::clone(op), None),
+            Output::Invoked { cxid, op } => Line::Request(*cxid, Rc::clone(op), None),
             Output::Notified { event, .. } => {
                 self.told += 1;
-                Line::Told(event.clone())
+                Line::Notification(event.clone())
             }
             // An answered request moves to the end, because lines stand in the order of arrival.
             Output::Answered { cxid, outcome } => {
                 let screen = Rc::make_mut(&mut self.screens).get_mut(client);
-                let asked = |line: &Line| matches!(line, Line::Asked(asked, ..) if asked == cxid);
+                let asked = |line: &Line| matches!(line, Line::Request(asked, ..) if asked == cxid);
                 let taken = screen.and_then(|screen| {
                     let place = screen.iter().position(asked)?;
                     screen.remove(place)
                 });
-                let Some(Line::Asked(_, op, _)) = taken else { return };
-                Line::Asked(*cxid, op, Some(outcome.clone()))
+                let Some(Line::Request(_, op, _)) = taken else { return };
+                Line::Request(*cxid, op, Some(outcome.clone()))
             }
             Output::Serves(_)
             | Output::Stops
@@ -140,7 +140,7 @@ mod tests {
         let heard = Output::Answered { cxid: Cxid(1), outcome: Ok(Answer::Done) };
         let mut seen = ObservedState::default();
         [asks(1), asks(2), heard].iter().for_each(|output| seen.write(client, output));
-        let line = |cxid, came| Line::Asked(Cxid(cxid), Rc::clone(&op), came);
+        let line = |cxid, came| Line::Request(Cxid(cxid), Rc::clone(&op), came);
         let both = [line(2, None), line(1, Some(Ok(Answer::Done)))];
         assert!(seen.screen(client).eq(&both), "an answer stands where it was heard");
         assert_eq!(seen.screen(NodeId(4)).count(), 0);

@@ -11,7 +11,7 @@ use zab::{Entry, Standing, Zxid};
 use zookeeper::{Link, Output, SessionState, Transaction};
 
 use crate::content::{at, entry, event, op, outcome, session};
-use crate::depict::phase;
+use crate::depict::server::phase;
 use crate::system::{ZooKeeper, client, disk, server};
 use crate::{messages, notes};
 

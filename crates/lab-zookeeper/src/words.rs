@@ -12,9 +12,9 @@ pub(crate) fn outcome(outcome: &Outcome) -> String {
     match outcome {
         Err(code) => code.name().to_owned(),
         Ok(Answer::Created { path, .. }) => format!("created {path}"),
-        Ok(Answer::Done) => "done".to_owned(),
+        Ok(Answer::Done) => "OK".to_owned(),
         Ok(Answer::Stat(stat)) => match stat.owner {
-            Some(owner) => format!("version {}, of session {}", stat.version, session(owner)),
+            Some(owner) => format!("version {}, owned by session {}", stat.version, session(owner)),
             None => format!("version {}", stat.version),
         },
         Ok(Answer::Data { data, stat }) if data.is_empty() => {
@@ -23,24 +23,24 @@ pub(crate) fn outcome(outcome: &Outcome) -> String {
         Ok(Answer::Data { data, stat }) => format!("“{data}”, version {}", stat.version),
         Ok(Answer::Children { names, .. }) if names.is_empty() => "no children".to_owned(),
         Ok(Answer::Children { names, .. }) => names.join(", "),
-        Ok(Answer::Paths(paths)) if paths.is_empty() => "no nodes".to_owned(),
+        Ok(Answer::Paths(paths)) if paths.is_empty() => "no znodes".to_owned(),
         Ok(Answer::Paths(paths)) => paths.iter().map(Path::as_str).collect::<Vec<_>>().join(", "),
         Ok(Answer::Multi(all)) => {
             let all: Vec<String> = all.iter().map(self::outcome).collect();
             all.join("; ")
         }
-        Ok(Answer::Session { timeout_ms, .. }) => format!("a session of {timeout_ms} ms"),
+        Ok(Answer::Session { timeout_ms, .. }) => format!("session with timeout {timeout_ms} ms"),
     }
 }
 
-/// The outcome of an operation in full, with the status of the node if the answer has it.
-pub(crate) fn outcome_in_full(came: &Outcome) -> String {
-    match came {
+/// The outcome of an operation in full, with the `Stat` of the znode if the reply has it.
+pub(crate) fn outcome_in_full(result: &Outcome) -> String {
+    match result {
         Ok(Answer::Stat(stat)) => status(stat),
         Ok(Answer::Data { stat, .. } | Answer::Children { stat, .. }) => {
-            format!("{}; {}", outcome(came), status(stat))
+            format!("{}; {}", outcome(result), status(stat))
         }
-        _ => outcome(came),
+        _ => outcome(result),
     }
 }
 
@@ -60,16 +60,16 @@ fn status(stat: &Stat) -> String {
     )
 }
 
-/// The last answer that a client has received.
-pub(crate) fn heard(seen: &ObservedState, client: NodeId) -> Option<String> {
+/// The last reply that a client has received.
+pub(crate) fn last_reply(seen: &ObservedState, client: NodeId) -> Option<String> {
     let answered = |line| match line {
-        &Line::Asked(_, ref op, Some(ref came)) => Some((op, came)),
-        Line::Asked(..) | Line::Told(_) => None,
+        &Line::Request(_, ref op, Some(ref result)) => Some((op, result)),
+        Line::Request(..) | Line::Notification(_) => None,
     };
-    let (op, came) = seen.screen(client).filter_map(answered).last()?;
-    Some(match came {
-        Ok(Answer::Created { path, .. }) => format!("created {}", path.name()),
-        came => format!("{}: {}", command::show_op(op), outcome(came)),
+    let (op, result) = seen.screen(client).filter_map(answered).last()?;
+    Some(match result {
+        Ok(Answer::Created { path, .. }) => format!("created {}", brief(path.name())),
+        result => format!("{}: {}", command::show_op(op), outcome(result)),
     })
 }
 
@@ -86,20 +86,20 @@ fn change(change: &Change) -> String {
 /// The effect of a transaction, in a few words.
 pub(crate) fn body(body: &TxnBody) -> String {
     match body {
-        TxnBody::Open { timeout_ms } => format!("session with timeout {timeout_ms} ms"),
-        TxnBody::Close => "end of a session".to_owned(),
+        TxnBody::Open { timeout_ms } => format!("createSession, timeout {timeout_ms} ms"),
+        TxnBody::Close => "closeSession".to_owned(),
         TxnBody::One(one) => change(one),
         TxnBody::All(all) => all.iter().map(change).collect::<Vec<_>>().join("; "),
-        TxnBody::Failed(code) => format!("nothing: {}", code.name()),
+        TxnBody::Failed(code) => format!("error {}", code.name()),
         TxnBody::FailedMulti(codes) => {
             let follows = [Code::RolledBack, Code::RuntimeInconsistency];
             let first = codes.iter().find(|code| !follows.contains(code));
-            format!("nothing of a multi: {}", first.map_or("", |code| code.name()))
+            format!("failed multi: {}", first.map_or("", |code| code.name()))
         }
     }
 }
 
-/// A session by its number, as ZooKeeper writes it.
+/// A session id, as ZooKeeper prints it.
 pub(crate) fn session(session: SessionId) -> String {
     format!("{:#x}", session.0)
 }
@@ -120,7 +120,49 @@ pub(crate) fn event(event: &WatchEvent) -> String {
     match event.kind {
         EventKind::Created => format!("{path} was created"),
         EventKind::Deleted => format!("{path} was deleted"),
-        EventKind::Changed => format!("the data of {path} were set"),
+        EventKind::Changed => format!("the data of {path} changed"),
         EventKind::Children => format!("the children of {path} changed"),
+    }
+}
+
+/// A short name: without the GUID that a recipe puts first, and without leading zeros in the
+/// number. So `n-3` for `c4.0.1.1-n-0000000003`.
+pub(crate) fn brief(name: &str) -> String {
+    let named = name.split_once('-').filter(|(guid, _)| guid.contains('.'));
+    let name = named.map_or(name, |(_, name)| name);
+    let numbered = name.len().checked_sub(SEQUENCE_DIGITS).and_then(|at| name.split_at_checked(at));
+    match numbered.and_then(|(name, number)| Some((name, number.parse::<u32>().ok()?))) {
+        Some((name, number)) => format!("{name}{number}"),
+        None => name.to_owned(),
+    }
+}
+
+/// The number of digits in the sequence number of a znode.
+const SEQUENCE_DIGITS: usize = 10;
+
+/// Shortens a text to `max` characters, with an ellipsis.
+pub(crate) fn clip(text: String, max: usize) -> String {
+    if text.chars().count() <= max {
+        return text;
+    }
+    text.chars().take(max - 1).chain(['…']).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::brief;
+
+    #[test]
+    fn a_brief_name_has_no_guid_and_no_leading_zeros() {
+        for (name, expected) in [
+            ("c4.0.1.1-n-0000000003", "n-3"),
+            ("queue-0000000012", "queue-12"),
+            ("0000000000", "0"),
+            ("election", "election"),
+            ("a.b", "a.b"),
+            ("no-number-x", "no-number-x"),
+        ] {
+            assert_eq!(brief(name), expected);
+        }
     }
 }

@@ -1,7 +1,7 @@
-//! Panels while the servers have different states.
+//! The picture and its panels.
 
 use lab::{Simulation, Stop, Travel, Window};
-use scene::{Panel, TreePanel};
+use scene::{Actor, Panel, Tally, TreePanel};
 use sim::saved::{Intervention, SavedRun};
 use synod_lab_zookeeper::ENTRY;
 
@@ -94,4 +94,32 @@ fn a_new_leader_knows_what_its_followers_have_before_it_proposes_anything() {
     let known: Vec<u64> =
         logs.rows.iter().filter_map(|row| row.progress).map(|known| known.matched).collect();
     assert_eq!(known, [logs.last], "the other server has all of it");
+}
+
+fn actor(lab: &mut dyn Simulation, name: &str) -> Actor {
+    let mut actors = lab.frame(Window::default()).scene.actors.into_iter();
+    actors.find(|actor| actor.name == name).expect("it exists")
+}
+
+fn state(actor: &Actor) -> Vec<&str> {
+    actor.state.iter().map(|line| &*line.text).collect()
+}
+
+#[test]
+fn a_leader_counts_the_acks_of_a_pending_proposal() {
+    let script = [(500, "pause s1"), (500, "pause s2"), (500, "c1 create /a")];
+    let mut lab = played(&script, 560);
+    let leader = actor(lab.as_mut(), "s3");
+    assert_eq!(state(&leader), ["committed 1:1", "pending 1:2"]);
+    assert_eq!(leader.tally, Some(Tally { label: "ACKs", have: 1, need: 2 }));
+    let packets = lab.frame(Window::default()).scene.packets;
+    let tags: Vec<&str> = packets.iter().map(|it| &*it.tag).filter(|tag| !tag.is_empty()).collect();
+    assert_eq!(tags, ["PROPOSAL 1:2"; 2], "pings have no tag");
+}
+
+#[test]
+fn a_client_shows_its_znode_and_its_server() {
+    let holder = actor(played(&[(500, "c1 lock /lock")], 1_000).as_mut(), "c1");
+    assert_eq!(holder.role, "Lock holder");
+    assert_eq!(state(&holder), ["owns lock-0", "connected to s3"]);
 }

@@ -189,7 +189,7 @@ fn the_herd_is_told_as_often_as_there_are_others_and_else_one_is() {
             .collect();
         assert_eq!(leading, ["ephemeral · sequential · c2"]);
         assert!(
-            tree.about.starts_with("c2 believes it leads /election; 3 wait."),
+            tree.about.starts_with("c2 acts as leader of /election; 3 wait."),
             "{}",
             tree.about
         );
@@ -219,7 +219,7 @@ fn decides_at(us: u64) -> (String, u64) {
 #[test]
 fn an_epoch_in_which_nothing_is_proposed_is_only_established() {
     let (about, have) = decides_at(443_989);
-    assert!(about.starts_with("Epoch 2 is established, and nothing is proposed in it"), "{about}");
+    assert!(about.starts_with("Epoch 2 has no proposal yet"), "{about}");
     assert_eq!(have, 2, "those in step");
     let (about, have) = decides_at(590_813);
     assert!(about.starts_with("Proposal 2:1 is committed"), "{about}");

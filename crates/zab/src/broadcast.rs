@@ -81,7 +81,7 @@ impl<T: Content, S: Content> Zab<T, S> {
             return;
         }
         while let Some(zxid) = store::zxid_at(&self.log, self.delivered + 1) {
-            let have = self.have(zxid);
+            let have = self.acknowledged_by(zxid);
             if !self.config.is_quorum(have) {
                 return;
             }
@@ -92,8 +92,8 @@ impl<T: Content, S: Content> Zab<T, S> {
         }
     }
 
-    /// The voters that have everything up to `zxid` on disk.
-    fn have(&self, zxid: Zxid) -> NodeSet {
+    /// The voters that have everything up to `zxid` on disk, as far as this leader knows.
+    pub fn acknowledged_by(&self, zxid: Zxid) -> NodeSet {
         let Role::Leading(leading) = &self.role else { return NodeSet::default() };
         let acked = leading.learners.iter().filter(|(_, learner)| zxid <= learner.acked);
         let mut have: NodeSet = acked.map(|(node, _)| node).collect();

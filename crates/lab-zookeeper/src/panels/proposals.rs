@@ -9,13 +9,14 @@ use zookeeper::{Change, Transaction, TxnBody};
 
 use crate::depict;
 use crate::system::{all_servers, disk, leader, server};
+use crate::words::brief;
 
 /// The logs from column `first` on; without it, the newest columns.
 pub(super) fn panel(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
     let last = all_servers(world).map(|node| log_of(world, node).len()).max().unwrap_or(0);
     let first = LogPanel::first(first, last);
     let rows = all_servers(world).map(|node| row(world, node, first)).collect();
-    let title = "Proposals".to_owned();
+    let title = "Transaction logs".to_owned();
     LogPanel { title, first, last, wide: true, heads: heads(world, first, last), rows }
 }
 
@@ -83,21 +84,6 @@ fn progress(world: &World<Cluster>, node: NodeId) -> Option<Progress> {
     Some(Progress { matched, next: None })
 }
 
-/// A short name: without the GUID that a recipe puts first, and without leading zeros in the
-/// number. So `n-3` for `c4.0.1.1-n-0000000003`.
-fn brief(name: &str) -> String {
-    let named = name.split_once('-').filter(|(guid, _)| guid.contains('.'));
-    let name = named.map_or(name, |(_, name)| name);
-    let numbered = name.len().checked_sub(SEQUENCE_DIGITS).and_then(|at| name.split_at_checked(at));
-    match numbered.and_then(|(name, number)| Some((name, number.parse::<u32>().ok()?))) {
-        Some((name, number)) => format!("{name}{number}"),
-        None => name.to_owned(),
-    }
-}
-
-/// The number of digits in the sequence number of a node.
-const SEQUENCE_DIGITS: usize = 10;
-
 /// A transaction in a few characters.
 fn short(body: &TxnBody) -> String {
     let one = |change: &Change| match change {
@@ -111,25 +97,6 @@ fn short(body: &TxnBody) -> String {
         TxnBody::Close => "−session".to_owned(),
         TxnBody::One(change) => one(change),
         TxnBody::All(all) => format!("multi {}", all.len()),
-        TxnBody::Failed(_) | TxnBody::FailedMulti(_) => "refused".to_owned(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::brief;
-
-    #[test]
-    fn a_name_is_told_without_guid_and_zeros() {
-        for (name, told) in [
-            ("c4.0.1.1-n-0000000003", "n-3"),
-            ("queue-0000000012", "queue-12"),
-            ("0000000000", "0"),
-            ("election", "election"),
-            ("a.b", "a.b"),
-            ("no-number-x", "no-number-x"),
-        ] {
-            assert_eq!(brief(name), told);
-        }
+        TxnBody::Failed(_) | TxnBody::FailedMulti(_) => "error".to_owned(),
     }
 }

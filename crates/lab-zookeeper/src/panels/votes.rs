@@ -10,12 +10,12 @@ use zookeeper::Server;
 use crate::depict;
 use crate::system::{all_servers, config, server};
 
-/// One row for each server: its own vote, the votes that it has heard from each voter and itself,
-/// and its round. A vote like its own is marked. The server decides once a quorum is marked.
+/// One row for each server: its own vote, the votes that it has received from each voter and itself,
+/// and its round. A vote equal to its own is marked. The server decides once a quorum is marked.
 pub(super) fn panel(world: &World<Cluster>) -> TablePanel {
     let config = config(world);
-    let heard = config.zab.voters.iter().map(|voter| format!("of {}", world.name(voter)));
-    let columns = std::iter::once("Its vote".to_owned()).chain(heard);
+    let heard = config.zab.voters.iter().map(|voter| format!("From {}", world.name(voter)));
+    let columns = std::iter::once("Vote".to_owned()).chain(heard);
     let columns: Vec<String> = columns.chain(["Round".to_owned()]).collect();
     let rows = all_servers(world).map(|node| {
         let cells = match server(world, node) {
@@ -41,20 +41,20 @@ fn row(world: &World<Cluster>, server: &Server) -> Vec<String> {
                 }
                 None => "–".to_owned(),
             };
-            let its = election.proposal.map_or("none".to_owned(), |vote| told(world, vote));
+            let its = election.proposal.map_or("none".to_owned(), |vote| vote_text(world, vote));
             (its, voters.map(of).collect())
         }
         Role::Following(following) => {
             let leader = world.name(following.leader);
             (format!("follows {leader}"), vec![String::new(); voters.count()])
         }
-        Role::Leading(_) => ("leads".to_owned(), vec![String::new(); voters.count()]),
+        Role::Leading(_) => ("leader".to_owned(), vec![String::new(); voters.count()]),
     };
     let round = zab.round().0.to_string();
     std::iter::once(its).chain(heard).chain([round]).collect()
 }
 
-fn told(world: &World<Cluster>, vote: Vote) -> String {
+fn vote_text(world: &World<Cluster>, vote: Vote) -> String {
     let zxid = depict::short(vote.zxid);
     format!("({}, {zxid}, {})", vote.epoch.0, world.name(vote.leader))
 }

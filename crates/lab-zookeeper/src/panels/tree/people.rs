@@ -38,7 +38,7 @@ impl People {
         let person = |node| {
             let client = client(world, node);
             let contender = client.and_then(|client| client.recipe()?.contender().cloned());
-            let waits = client.is_some_and(depict::is_waiting);
+            let waits = client.is_some_and(depict::client::is_waiting);
             Person { node, name: world.name(node), contender, waits }
         };
         Self { all: clients.map(person).collect(), seen: seen.clone() }
@@ -84,17 +84,17 @@ impl People {
                 .collect();
             let leads = is_election(all.first()?.1.manner);
             let who = match (&acting[..], leads) {
-                ([], true) => format!("Nobody believes it leads {root}"),
-                ([], false) => format!("Nobody believes it holds {root}"),
-                ([one], true) => format!("{one} believes it leads {root}"),
-                ([one], false) => format!("{one} believes it holds {root}"),
-                (many, true) => format!("{} each believe they lead {root}", many.join(" and ")),
-                (many, false) => format!("{} each believe they hold {root}", many.join(" and ")),
+                ([], true) => format!("No client leads {root}"),
+                ([], false) => format!("No client holds {root}"),
+                ([one], true) => format!("{one} acts as leader of {root}"),
+                ([one], false) => format!("{one} acts as holder of {root}"),
+                (many, true) => format!("{} each act as leader of {root}", many.join(" and ")),
+                (many, false) => format!("{} each act as holder of {root}", many.join(" and ")),
             };
             let waits = all.iter().filter(|(person, _)| person.waits).count();
             Some(match waits {
                 0 => format!("{who}."),
-                1 => format!("{who}; one waits."),
+                1 => format!("{who}; 1 waits."),
                 many => format!("{who}; {many} wait."),
             })
         });
@@ -105,7 +105,7 @@ impl People {
         self.all.iter().map(|person| person.card(world, &self.seen)).collect()
     }
 
-    /// The watches at the servers, and the notifications under way.
+    /// The watches at the servers, and the notifications in flight.
     pub(super) fn watches(
         &self,
         world: &World<Cluster>,
@@ -143,15 +143,15 @@ impl Person {
     fn card(&self, world: &World<Cluster>, seen: &ObservedState) -> TreeWatcher {
         let host = world.host(self.node);
         let Some(client) = client(world, self.node) else {
-            let begun = host.is_some_and(|host| host.boots > 0);
-            let state = if begun { "is down" } else { "has not begun" }.to_owned();
-            let words = if begun { self.left(world, seen) } else { String::new() };
-            let tone = if begun { Tone::Bad } else { Tone::Plain };
+            let has_started = host.is_some_and(|host| host.boots > 0);
+            let state = if has_started { "down" } else { "starting" }.to_owned();
+            let words = if has_started { self.left(world, seen) } else { String::new() };
+            let tone = if has_started { Tone::Bad } else { Tone::Plain };
             return TreeWatcher { actor: self.node.0, state, words, tone };
         };
-        let (belief, tone) = depict::belief(client);
+        let (role, tone) = depict::client::role(client);
         let is_paused = host.is_some_and(|host| host.paused);
-        let is_told = world.packets().any(|(id, packet)| {
+        let is_notified = world.packets().any(|(id, packet)| {
             let notifies = matches!(
                 packet.message.get(),
                 Message::ToClient { packet: ToClient::Notify(_), .. }
@@ -159,39 +159,40 @@ impl Person {
             id.to() == self.node && notifies
         });
         let (state, tone) = match client.state() {
-            _ if is_paused => (format!("{}, paused", belief.to_ascii_lowercase()), Tone::Doubt),
-            SessionState::Lost => ("lost its session".to_owned(), Tone::Bad),
-            SessionState::Closed => ("closed its session".to_owned(), Tone::Plain),
-            SessionState::Suspended => ("in doubt".to_owned(), Tone::Doubt),
+            _ if is_paused => (format!("{}, paused", role.to_ascii_lowercase()), Tone::Doubt),
+            SessionState::Lost => ("session expired".to_owned(), Tone::Bad),
+            SessionState::Closed => ("session closed".to_owned(), Tone::Plain),
+            SessionState::Suspended => ("suspended".to_owned(), Tone::Doubt),
             SessionState::None => ("no session yet".to_owned(), Tone::Plain),
-            SessionState::Connected if is_told => ("has news".to_owned(), Tone::Doubt),
+            SessionState::Connected if is_notified => ("being notified".to_owned(), Tone::Doubt),
             SessionState::Connected if client.recipe().is_none() => ("connected".to_owned(), tone),
-            SessionState::Connected => (belief.to_ascii_lowercase(), tone),
+            SessionState::Connected => (role.to_ascii_lowercase(), tone),
         };
-        let way = match client.link() {
+        let link = match client.link() {
             Link::Idle => None,
-            Link::Connecting(server) => Some(format!("asks {}", world.name(server))),
-            Link::Connected(server) => Some(format!("via {}", world.name(server))),
+            Link::Connecting(server) => Some(format!("connecting to {}", world.name(server))),
+            Link::Connected(server) => Some(format!("on {}", world.name(server))),
         };
         let timeout = client.session().map(|session| {
             let timeout_us = 1_000 * session.timeout_ms;
-            depict::deadline(world, session.id)
+            depict::client::expiry(world, session.id)
                 .unwrap_or_else(|| format!("timeout {}", show_us(timeout_us)))
         });
-        let heard = if client.recipe().is_none() { words::heard(seen, self.node) } else { None };
-        let words = heard.into_iter().chain(timeout).chain(way).collect::<Vec<_>>().join(" · ");
+        let reply =
+            if client.recipe().is_none() { words::last_reply(seen, self.node) } else { None };
+        let words = reply.into_iter().chain(timeout).chain(link).collect::<Vec<_>>().join(" · ");
         TreeWatcher { actor: self.node.0, state, words, tone }
     }
 
     /// The session that a client left behind when it went down, in words.
     fn left(&self, world: &World<Cluster>, seen: &ObservedState) -> String {
-        let Some((_, leads)) = leader(world) else { return String::new() };
-        let mut sessions = leads.tree().sessions().map(|(session, _)| session);
-        match sessions.find(|session| seen.owner(*session) == Some(self.node)) {
-            None => "no session left".to_owned(),
-            Some(session) => {
-                depict::deadline(world, session).unwrap_or_else(|| "its session lives".to_owned())
-            }
+        if leader(world).is_none() {
+            return String::new();
+        }
+        match depict::client::orphaned_session(world, seen, self.node) {
+            None => "no session".to_owned(),
+            Some(session) => depict::client::expiry(world, session)
+                .unwrap_or_else(|| "session still open".to_owned()),
         }
     }
 }
@@ -200,7 +201,7 @@ const fn word(kind: WatchKind) -> &'static str {
     match kind {
         WatchKind::Data => "data",
         WatchKind::Child => "children",
-        WatchKind::Always(Reach::Node) => "always",
-        WatchKind::Always(Reach::Recursive) => "always, recursive",
+        WatchKind::Always(Reach::Node) => "persistent",
+        WatchKind::Always(Reach::Recursive) => "persistent, recursive",
     }
 }

@@ -1,0 +1,168 @@
+//! A client in the picture: its part in a recipe, its last result, its watch and its session.
+
+use lab::NodeView;
+use lab::kit::Cluster;
+use protocol::NodeId;
+use scene::{StateLine, Tone};
+use sim::World;
+use zookeeper::{Answer, Client, Link, Manner, Op, Running, SessionId, SessionState, Stage, Stays};
+
+use crate::observed_state::{Line, ObservedState};
+use crate::system::{host, leader, server};
+use crate::tags;
+use crate::words::{self, clip};
+
+/// The maximum length of a state line, in characters.
+const LINE_MAX: usize = 20;
+
+pub(super) fn running(
+    world: &World<Cluster>,
+    seen: &ObservedState,
+    node: NodeId,
+    client: &Client,
+) -> NodeView {
+    let (role, tone) = role(client);
+    let session = session(world, node, client);
+    let (activity, last) = match client.recipe() {
+        Some(recipe) => (recipe_step(&recipe.running), None),
+        None => (last_result(seen, node).map(line), watch(world, node, client)),
+    };
+    let is_connected = client.state() == SessionState::Connected && client.recipe().is_none();
+    let reply = is_connected.then(|| words::last_reply(seen, node)).flatten();
+    NodeView {
+        tone: Some(tone),
+        headline: client.recipe().map_or("", |_| role).to_owned(),
+        state: activity.into_iter().chain([line(last.unwrap_or(session.clone()))]).collect(),
+        caption: reply.unwrap_or(session),
+        ..NodeView::plain(role)
+    }
+}
+
+/// A crashed client shows how long its session outlives it.
+pub(super) fn down(world: &World<Cluster>, seen: &ObservedState, node: NodeId) -> NodeView {
+    let role = if host(world, node).boots == 0 { "Starting" } else { "Down" };
+    let left = orphaned_session(world, seen, node).and_then(|session| expiry(world, session));
+    NodeView {
+        tone: Some(Tone::Plain),
+        state: left.iter().map(StateLine::plain).collect(),
+        caption: left.unwrap_or_default(),
+        ..NodeView::plain(role)
+    }
+}
+
+fn line(text: String) -> StateLine {
+    StateLine::plain(clip(text, LINE_MAX))
+}
+
+/// The znode that a contender watches, or else the one that it owns.
+fn recipe_step(recipe: &Running) -> Option<StateLine> {
+    let Running::Contender(contender) = recipe else { return None };
+    if let Stage::Waiting(path) = &contender.stage {
+        return Some(line(format!("watches {}", tags::znode(path))));
+    }
+    let owns = line(format!("owns {}", tags::znode(contender.own.as_ref()?)));
+    let is_acting = contender.stage == Stage::Acting;
+    Some(if is_acting { StateLine::strong(owns.text, Tone::Good) } else { owns })
+}
+
+/// The last reply or watch notification that a client has received.
+fn last_result(seen: &ObservedState, node: NodeId) -> Option<String> {
+    let is_received = |line: &&Line| !matches!(line, Line::Request(_, _, None));
+    Some(match seen.screen(node).filter(is_received).last()? {
+        Line::Notification(event) => tags::notification(event, LINE_MAX),
+        Line::Request(_, op, outcome) => match (&**op, outcome.as_ref()?) {
+            (Op::Get { path, .. }, Ok(Answer::Data { data, .. })) if !data.is_empty() => {
+                format!("read {} = {data}", tags::znode(path))
+            }
+            (_, Ok(Answer::Done | Answer::Stat(_))) => tags::request(op),
+            (_, outcome) => tags::reply(outcome),
+        },
+    })
+}
+
+/// A znode that a connected client watches on its server.
+fn watch(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<String> {
+    let Link::Connected(at) = client.link() else { return None };
+    let mut watches = server(world, at)?.watches().all();
+    let (path, ..) = watches.find(|(_, watcher, _)| *watcher == node)?;
+    Some(format!("watches {}", tags::znode(path)))
+}
+
+/// The client's server, or the time left on its session while it sends no heartbeats.
+fn session(world: &World<Cluster>, node: NodeId, client: &Client) -> String {
+    let is_silent = client.state() == SessionState::Suspended || host(world, node).paused;
+    let left = client.session().filter(|_| is_silent).and_then(|it| expiry(world, it.id));
+    left.unwrap_or_else(|| match (client.state(), client.link()) {
+        (SessionState::Closed, _) => "session closed".to_owned(),
+        (SessionState::Lost, _) => "session expired".to_owned(),
+        (_, Link::Idle) => "disconnected".to_owned(),
+        (_, Link::Connecting(server)) => format!("connecting to {}", world.name(server)),
+        (_, Link::Connected(server)) => format!("connected to {}", world.name(server)),
+    })
+}
+
+/// The session of a crashed client, while the leader still has it.
+pub(crate) fn orphaned_session(
+    world: &World<Cluster>,
+    seen: &ObservedState,
+    node: NodeId,
+) -> Option<SessionId> {
+    let mut sessions = leader(world)?.1.tree().sessions().map(|(session, _)| session);
+    sessions.find(|session| seen.owner(*session) == Some(node))
+}
+
+/// The time until the leader expires a session that stays silent, by the leader's clock. None
+/// without a leader that tracks the session.
+pub(crate) fn expiry(world: &World<Cluster>, session: SessionId) -> Option<String> {
+    let (node, leader) = leader(world)?;
+    let tracker = &leader.leader_side()?.tracker;
+    let (_, tracked) = tracker.sessions().find(|(id, _)| *id == session)?;
+    if tracked.closing {
+        return Some("session closing".to_owned());
+    }
+    let now = host(world, node).clocks.at(world.now()).monotonic;
+    let tenths = tracked.deadline.0.saturating_sub(now.0).div_ceil(100_000);
+    Some(format!("expires in {}.{} s", tenths / 10, tenths % 10))
+}
+
+/// Whether a connected client waits for its turn in a recipe.
+pub(crate) fn is_waiting(client: &Client) -> bool {
+    let waits = client.recipe().is_some_and(|recipe| match &recipe.running {
+        Running::Contender(it) => matches!(it.stage, Stage::Waiting(_) | Stage::Watching(_)),
+        Running::Gatherer(it) => it.stays != Stays::No && !it.done,
+    });
+    waits && client.state() == SessionState::Connected
+}
+
+/// The role that a client believes it has, and its colour.
+pub(crate) fn role(client: &Client) -> (&'static str, Tone) {
+    let connected = client.state() == SessionState::Connected;
+    let offline = match client.state() {
+        SessionState::Suspended => ("Suspended", Tone::Doubt),
+        SessionState::Lost => ("Expired", Tone::Bad),
+        SessionState::None | SessionState::Connected | SessionState::Closed => {
+            ("Client", Tone::Plain)
+        }
+    };
+    let Some(recipe) = client.recipe() else { return offline };
+    match &recipe.running {
+        Running::Contender(contender) => match (&contender.stage, contender.manner) {
+            (Stage::Acting, Manner::Leader | Manner::Herd) => ("Leading", Tone::Good),
+            (Stage::Acting, Manner::Lock | Manner::ReadLock | Manner::WriteLock) => {
+                ("Lock holder", Tone::Good)
+            }
+            (Stage::Waiting(_) | Stage::Watching(_), _) if connected => ("Waiting", Tone::Plain),
+            (Stage::Released, _) => ("Released", Tone::Plain),
+            (Stage::Releasing, _) if connected => ("Releasing", Tone::Plain),
+            _ if connected => ("Contending", Tone::Plain),
+            _ => offline,
+        },
+        Running::Gatherer(gatherer) if gatherer.stays == Stays::No => ("Left", Tone::Plain),
+        Running::Gatherer(gatherer) => match (gatherer.done, connected) {
+            (true, _) if gatherer.is_over() => ("Done", Tone::Good),
+            (true, true) => ("Member", Tone::Good),
+            (false, true) => ("Waiting", Tone::Plain),
+            (true | false, false) => offline,
+        },
+    }
+}

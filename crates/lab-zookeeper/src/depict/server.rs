@@ -1,0 +1,132 @@
+//! A server in the picture: its phase, its vote or its log position, and the quorum it waits for.
+
+use lab::NodeView;
+use lab::kit::Cluster;
+use protocol::{NodeId, NodeSet};
+use scene::{StateLine, Tally, Tone, VoteMark};
+use sim::World;
+use zab::{Heard, Learning, Reign, Role};
+use zookeeper::Server;
+
+use super::{short, tone, vote_tone};
+use crate::history::zxid_at;
+use crate::system::{disk, host};
+
+/// The phase of the protocol that a server is in, by its name in the Zab paper. Traces store these
+/// words.
+pub(crate) fn phase(server: &Server) -> &'static str {
+    let zab = server.zab();
+    match zab.role() {
+        Role::Looking(_) => "Looking",
+        Role::Following(following) => match following.learning {
+            Learning::Asked => "Discovery",
+            Learning::Accepted | Learning::InStep => "Synchronisation",
+            Learning::Serving if zab.config().observers.contains(zab.id()) => "Observer",
+            Learning::Serving => "Follower",
+        },
+        Role::Leading(leading) => match leading.reign {
+            Reign::Discovery | Reign::Proposed => "Discovery",
+            Reign::Synchronisation => "Synchronisation",
+            Reign::Broadcast => "Leader",
+        },
+    }
+}
+
+pub(super) fn running(world: &World<Cluster>, server: &Server) -> NodeView {
+    let zab = server.zab();
+    NodeView {
+        mark: Some(format!("e{}", zab.accepted().max(zab.current()).0)),
+        caption: format!("zxid {}", short(zab.last_zxid())),
+        votes: vote_marks(server),
+        state: state(world, server),
+        tally: tally(server),
+        ..NodeView::plain(phase(server))
+    }
+}
+
+/// A server that is down shows what is on its disk.
+pub(super) fn down(world: &World<Cluster>, node: NodeId) -> NodeView {
+    let (host, disk) = (host(world, node), disk(world, node));
+    let last = disk.log.with(disk.log.len(), |entry| entry.zxid);
+    let last = last.or(disk.snapshot.as_ref().map(|shot| shot.zxid)).unwrap_or_default();
+    let (role, caption) = match host.boots {
+        0 => ("Starting", None),
+        _ if host.lost.is_some() => ("Gone", None),
+        _ => ("Down", Some(format!("{} on disk", short(last)))),
+    };
+    NodeView {
+        mark: Some(format!("e{}", disk.accepted.0)),
+        state: caption.iter().map(StateLine::plain).collect(),
+        caption: caption.unwrap_or_default(),
+        ..NodeView::plain(role)
+    }
+}
+
+fn state(world: &World<Cluster>, server: &Server) -> Vec<StateLine> {
+    let zab = server.zab();
+    let choice = match zab.role() {
+        _ if zab.established().is_some() => return log_position(server),
+        Role::Looking(election) => election.proposal.map(|vote| {
+            let text = format!("votes for {}", world.name(vote.leader));
+            StateLine::strong(text, vote_tone(vote.leader))
+        }),
+        Role::Following(following) => {
+            Some(StateLine::plain(format!("joins {}", world.name(following.leader))))
+        }
+        Role::Leading(_) => Some(StateLine::strong("elected", Tone::Doubt)),
+    };
+    let last = StateLine::plain(format!("zxid {}", short(zab.last_zxid())));
+    choice.into_iter().chain([last]).collect()
+}
+
+/// The last committed transaction, and the last proposal if it is not committed yet.
+fn log_position(server: &Server) -> Vec<StateLine> {
+    let (log, delivered) = (server.zab().log(), server.zab().delivered());
+    let committed = zxid_at(log, delivered)
+        .map(|zxid| StateLine::strong(format!("committed {}", short(zxid)), tone(zxid.epoch())));
+    let pending = zxid_at(log, log.len())
+        .filter(|_| delivered < log.len())
+        .map(|zxid| StateLine::plain(format!("pending {}", short(zxid))));
+    committed.into_iter().chain(pending).collect()
+}
+
+fn tally(server: &Server) -> Option<Tally> {
+    let zab = server.zab();
+    let (label, servers) = match zab.role() {
+        Role::Looking(election) => ("votes", election.proposal.map(|_| same_votes(server))?),
+        Role::Following(_) => return None,
+        Role::Leading(leading) => match leading.reign {
+            Reign::Discovery => ("servers", leading.connected),
+            Reign::Proposed => ("ACKEPOCHs", leading.accepted),
+            Reign::Synchronisation => ("ACKs", leading.in_step),
+            Reign::Broadcast => {
+                let oldest = zab.log().with(zab.delivered() + 1, |entry| entry.zxid)?;
+                ("ACKs", zab.acknowledged_by(oldest))
+            }
+        },
+    };
+    let need = usize::try_from(zab.config().quorum()).ok()?;
+    let have = servers.intersection(zab.config().voters).iter().count();
+    Some(Tally { label, have: have.min(need), need })
+}
+
+/// The servers that have the same vote as this one in its election round, itself included.
+pub(crate) fn same_votes(server: &Server) -> NodeSet {
+    let zab = server.zab();
+    let Role::Looking(election) = zab.role() else { return NodeSet::default() };
+    let Some(own) = election.proposal else { return NodeSet::default() };
+    let same = |(_, heard): &(NodeId, &Heard)| heard.vote == own && heard.round == zab.round();
+    election.received.iter().filter(same).map(|(voter, _)| voter).chain([zab.id()]).collect()
+}
+
+/// The votes that a server in an election has received, compared with its own vote.
+fn vote_marks(server: &Server) -> Vec<VoteMark> {
+    let zab = server.zab();
+    let Role::Looking(election) = zab.role() else { return Vec::new() };
+    let mark = |voter: NodeId| match (election.received.of(voter), election.proposal) {
+        (None, _) | (_, None) => VoteMark::Asked,
+        (Some(heard), Some(own)) if heard.vote == own => VoteMark::Has,
+        (Some(_), Some(_)) => VoteMark::Refused,
+    };
+    zab.config().voters.iter().map(mark).collect()
+}

@@ -1,0 +1,141 @@
+//! The short labels drawn on messages, with the packet names of `Leader.java` and the commands of
+//! `zkCli`.
+
+use zab::{FromLeader, FromLearner, Standing};
+use zookeeper::{
+    Answer, Between, Message, Mode, Op, Outcome, Path, Sequential, ToClient, ToServer, WatchEvent,
+    ZabMessage,
+};
+
+use crate::depict::short;
+use crate::messages::sets_watch;
+use crate::words::{self, brief, clip};
+
+/// The maximum length of a tag, in characters.
+const TAG_MAX: usize = 24;
+
+/// The tag of a message; empty for pings and their replies.
+pub(crate) fn of(message: &Message) -> String {
+    let tag = match message {
+        Message::Zab(message) => of_zab(message),
+        Message::Between { packet, .. } => between(packet),
+        Message::ToServer { packet, .. } => match packet {
+            ToServer::Connect { session: None, .. } => "connect".to_owned(),
+            ToServer::Connect { session: Some(_), .. } => "reconnect".to_owned(),
+            ToServer::Ask { op, .. } => request(op),
+            ToServer::Ping => String::new(),
+            ToServer::Close => "disconnect".to_owned(),
+        },
+        Message::ToClient { packet, .. } => match packet {
+            ToClient::Connected { session: Some(_) } => "connected".to_owned(),
+            ToClient::Connected { session: None } => "session expired".to_owned(),
+            ToClient::Reply { outcome, .. } => reply(outcome),
+            ToClient::Notify(event) => notification(event, TAG_MAX),
+            ToClient::Pong => String::new(),
+            ToClient::Close => "disconnect".to_owned(),
+        },
+    };
+    clip(tag, TAG_MAX)
+}
+
+fn of_zab(message: &ZabMessage) -> String {
+    match message {
+        zab::Message::Notification(notification) => match notification.vote {
+            None => "no vote".to_owned(),
+            Some(vote) if notification.standing == Standing::Looking => {
+                format!("vote s{}, zxid {}", vote.leader.0 + 1, short(vote.zxid))
+            }
+            Some(vote) => format!("leader is s{}", vote.leader.0 + 1),
+        },
+        zab::Message::ToLeader { packet, .. } => match packet {
+            FromLearner::Info { .. } => "FOLLOWERINFO".to_owned(),
+            FromLearner::AckEpoch { .. } => "ACKEPOCH".to_owned(),
+            FromLearner::Ack { zxid } if zxid.begins_epoch() => "ACK NEWLEADER".to_owned(),
+            FromLearner::Ack { zxid } => format!("ACK {}", short(*zxid)),
+            FromLearner::Pong => String::new(),
+            FromLearner::Close => "disconnect".to_owned(),
+        },
+        zab::Message::ToLearner { packet, .. } => match packet {
+            FromLeader::Info { epoch } => format!("LEADERINFO e{}", epoch.0),
+            FromLeader::Diff { .. } => "DIFF".to_owned(),
+            FromLeader::Trunc { to } => format!("TRUNC to {}", short(*to)),
+            FromLeader::Snap(image) => format!("SNAP {}", short(image.zxid)),
+            FromLeader::Proposal(entry) => format!("PROPOSAL {}", short(entry.zxid)),
+            FromLeader::Commit { zxid } => format!("COMMIT {}", short(*zxid)),
+            FromLeader::Inform(entry) => format!("INFORM {}", short(entry.zxid)),
+            FromLeader::NewLeader { epoch } => format!("NEWLEADER e{}", epoch.0),
+            FromLeader::UpToDate => "UPTODATE".to_owned(),
+            FromLeader::Ping => String::new(),
+            FromLeader::Close => "disconnect".to_owned(),
+        },
+    }
+}
+
+fn between(packet: &Between) -> String {
+    match packet {
+        Between::Request(_) => "REQUEST",
+        Between::Sync { .. } => "SYNC",
+        Between::Synced { .. } => "SYNC reply",
+        Between::Revalidate { .. } => "REVALIDATE",
+        Between::Revalidated { timeout_ms: Some(_), .. } => "session valid",
+        Between::Revalidated { timeout_ms: None, .. } => "session expired",
+        Between::Touch(_) => "",
+    }
+    .to_owned()
+}
+
+/// A request as a `zkCli` command, without its data and with a short path.
+pub(crate) fn request(op: &Op) -> String {
+    let (command, path) = match op {
+        Op::Create { path, mode, sequential, .. } => {
+            let command = match (*sequential == Sequential::Yes, *mode == Mode::Ephemeral) {
+                (true, true) => "create -s -e",
+                (true, false) => "create -s",
+                (false, true) => "create -e",
+                (false, false) => "create",
+            };
+            (command, path)
+        }
+        Op::Delete { path, .. } => ("delete", path),
+        Op::Set { path, data, .. } => return format!("set {} {data}", znode(path)),
+        Op::Check { path, .. } => ("check", path),
+        Op::Get { path, .. } => ("get", path),
+        Op::Exists { path, .. } => ("stat", path),
+        Op::Children { path, .. } => ("ls", path),
+        Op::Sync { path } => ("sync", path),
+        Op::AddWatch { path, .. } => return format!("addWatch {}", znode(path)),
+        Op::Ephemerals { path } => ("getEphemerals", path),
+        Op::RemoveWatches { path } => ("removewatches", path),
+        Op::Multi(_) => return "multi".to_owned(),
+        Op::SetWatches(_) => return "setWatches".to_owned(),
+        Op::Close => return "closeSession".to_owned(),
+    };
+    format!("{command}{} {}", if sets_watch(op) { " -w" } else { "" }, znode(path))
+}
+
+/// The result of a request.
+pub(crate) fn reply(outcome: &Outcome) -> String {
+    match outcome {
+        Err(code) => code.name().to_owned(),
+        Ok(Answer::Created { path, .. }) => format!("created {}", znode(path)),
+        Ok(Answer::Data { data, .. }) if !data.is_empty() => format!("“{data}”"),
+        Ok(Answer::Children { names, .. }) => {
+            format!("[{}]", names.iter().map(|name| brief(name)).collect::<Vec<_>>().join(", "))
+        }
+        Ok(Answer::Multi(all)) if all.iter().any(Result::is_err) => "multi failed".to_owned(),
+        Ok(_) => "OK".to_owned(),
+    }
+}
+
+/// The type of a watch notification, and its znode if both fit in `max` characters.
+pub(crate) fn notification(event: &WatchEvent, max: usize) -> String {
+    let kind = words::event_type(event.kind);
+    let full = format!("{kind} {}", znode(&event.path));
+    if full.chars().count() <= max { full } else { kind.to_owned() }
+}
+
+/// A short name for a znode: its path at the top level, and its [`brief`] name below.
+pub(crate) fn znode(path: &Path) -> String {
+    let is_top = path.parent().is_none_or(|parent| parent.parent().is_none());
+    format!("{}{}", if is_top { "/" } else { "" }, brief(path.name()))
+}
