@@ -7,7 +7,7 @@ use redis::{
     Attempt, Client, Deployment, FENCE_KEY, Failover, LOCK_KEY, Node, Phase, Sentinel, Server,
     Timer, Upstream,
 };
-use scene::{Gauge, Shape, Tone, VoteMark};
+use scene::{Gauge, Shape, Tally, Tone, VoteMark};
 use sim::World;
 use storage::Fencing;
 
@@ -108,26 +108,28 @@ fn gauge_us(ms: u64) -> u64 {
     ms.min(1 << 42) * 1_000
 }
 
+fn tally(label: &'static str, have: u64, need: u64) -> Option<Tally> {
+    Some(Tally { label, have: have.min(need).try_into().ok()?, need: need.try_into().ok()? })
+}
+
 fn of_sentinel(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
     let (config, state) = (world.redis(), sentinel.state());
     let master = world.name(state.master);
-    let agreeing = format!("{} of {} agree", sentinel.down_reports(), config.sentinels);
-    let (role, caption) = match sentinel.failover() {
+    let reports = tally("agree", sentinel.down_reports(), config.quorum.into());
+    let (role, tally) = match sentinel.failover() {
         Failover::Electing(_, votes) => {
-            ("candidate".to_owned(), format!("{} of {} votes", votes.count(), config.sentinels))
+            ("candidate".to_owned(), tally("votes", votes.count(), config.votes_needed()))
         }
-        Failover::Promoting(_, replica) => {
-            (format!("promotes {}", world.name(replica)), String::new())
-        }
-        _ if sentinel.is_odown() => (format!("{master} ODOWN"), agreeing),
-        _ if sentinel.is_sdown() => (format!("{master} SDOWN"), agreeing),
+        Failover::Promoting(_, replica) => (format!("promotes {}", world.name(replica)), None),
+        _ if sentinel.is_odown() => (format!("{master} ODOWN"), reports),
+        _ if sentinel.is_sdown() => (format!("{master} SDOWN"), reports),
         Failover::Idle | Failover::Scheduled | Failover::BackingOff => {
-            (format!("master is {master}"), String::new())
+            (format!("master is {master}"), None)
         }
     };
     let mark = Some(format!("e{}", state.current_epoch));
     NodeView {
-        caption,
+        tally,
         mark,
         tone: sentinel.is_sdown().then_some(Tone::Doubt),
         ..NodeView::plain(&role)
@@ -163,10 +165,9 @@ fn of_client(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView {
         _ => String::new(),
     };
     NodeView {
-        caption: joined([
-            is_redlock.then(|| format!("{} of {}", attempt.granted.count(), config.servers)),
-            attempt.fence.map(|fence| format!("token {fence}")),
-        ]),
+        caption: attempt.fence.map_or(String::new(), |fence| format!("token {fence}")),
+        tally: tally("masters", attempt.granted.count(), majority(config.servers.into()))
+            .filter(|_| is_redlock),
         votes: config.server_ids().iter().filter(|_| is_redlock).map(vote).collect(),
         gauge: attempt.valid_until.map(|_| Gauge {
             label: "valid for",

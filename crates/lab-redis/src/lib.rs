@@ -18,6 +18,7 @@ mod scenarios;
 mod settings;
 mod status;
 mod system;
+mod tags;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};
 pub use system::Redis;

@@ -8,6 +8,8 @@ use scene::PacketKind::{Granted, Refused, Request};
 use scene::Tone;
 use storage::Outcome;
 
+use crate::tags;
+
 /// The kinds of messages, as a person types them: `lose replicate 1000`.
 pub(crate) const KINDS: &[&str] = &[
     "command",
@@ -126,7 +128,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
         kind,
         tone,
         label,
-        tag: String::new(),
+        tag: tags::of(message),
     }
 }
 

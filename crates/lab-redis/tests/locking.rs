@@ -25,7 +25,7 @@ fn validity_counts_from_the_request_and_allows_for_drift() {
     let mut lab = Lab::new("deployment=redlock");
     let sent_us = lab.act("crash s1; crash s2; slow s3 100").0.position().at_us;
     let client = lab.act("c1 acquire").wait(300).actor("c1");
-    assert_eq!(client.caption, "3 of 5");
+    assert_eq!(client.tally, Some(scene::Tally { label: "masters", have: 3, need: 3 }));
     assert_eq!(client.gauge.unwrap().due_us, sent_us + 10_000_000 - 100_000 - 2_000);
 }
 

@@ -6,6 +6,7 @@ mod growth;
 mod harness;
 mod locking;
 mod model_check;
+mod picture;
 mod recordings;
 mod sentinel;
 mod server;
