@@ -1,25 +1,31 @@
-//! Appearance of servers and clients. Colours stand for ballots.
+//! The appearance of servers and clients. Colours stand for ballots.
 
 use lab::kit::{Cluster, Value};
 use lab::{Narration, NodeView};
-use multipaxos::{Node, Role, Server};
-use protocol::{NodeId, majority};
-use scene::{Tone, VoteMark};
+use multipaxos::{Acceptor, Config, Node, Role, Server, Slot};
+use protocol::{NodeId, NodeSet, majority};
+use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
 use store::{Answer, Client, How, Outcome, Phase};
 
 use crate::message::told;
+use crate::note::tone;
 use crate::panels::speaker;
-use crate::system::{nodes, server};
+use crate::system::{disk, nodes, server};
 
-/// Appearance of a node, running or not.
+/// The appearance of a node, running or not.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     match world.process(node).map(Value::get) {
         Some(Node::Server(server)) => of_server(world, node, server),
         Some(Node::Client(client)) => of_client(world, client),
         None if nodes(world.config()).servers.contains(node) => {
             let is_new = world.host(node).is_none_or(|host| host.boots == 0);
-            NodeView::plain(if is_new { "Starting" } else { "Down" })
+            let disk = disk(world, node);
+            let accepted = accepted_line(&disk.acceptor, disk.checkpoint.executed());
+            NodeView {
+                state: std::iter::once(promised_line(&disk.acceptor)).chain(accepted).collect(),
+                ..NodeView::plain(if is_new { "Starting" } else { "Down" })
+            }
         }
         None => NodeView::plain("Client"),
     }
@@ -41,12 +47,54 @@ fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeView 
         }
         Role::Leading(_) | Role::Following { .. } => Vec::new(),
     };
-    let executed = server.replica().executed().0;
+    let executed = server.replica().executed();
     let has_lease = server.lease_until().is_some_and(|until| world.now() < until);
+    let lease = if has_lease { " · lease" } else { "" };
+    let ballot = server.role().ballot().map_or_else(
+        || promised_line(server.acceptor()),
+        |ballot| StateLine::plain(format!("ballot {ballot}{lease}")),
+    );
+    let progress = accepted_line(server.acceptor(), executed).unwrap_or_else(|| {
+        StateLine::plain(match executed {
+            Slot(0) => "executed nothing".to_owned(),
+            Slot(slot) => format!("executed slot {slot}"),
+        })
+    });
     NodeView {
-        caption: format!("executed {executed}{}", if has_lease { " · lease" } else { "" }),
+        caption: format!("executed {}{lease}", executed.0),
         votes,
+        state: vec![ballot, progress],
+        tally: tally(nodes(world.config()), server),
         ..NodeView::plain(role)
+    }
+}
+
+fn promised_line(acceptor: &Acceptor) -> StateLine {
+    let promised = acceptor.promised().map_or("nothing".to_owned(), |ballot| ballot.to_string());
+    StateLine::plain(format!("promised {promised}"))
+}
+
+/// The last accepted slot, in the colour of its ballot, unless it is already executed.
+fn accepted_line(acceptor: &Acceptor, executed: Slot) -> Option<StateLine> {
+    let slot = acceptor.accepted().last().filter(|slot| executed < *slot)?;
+    let ballot = acceptor.accepted().get(slot).map(|proposal| proposal.ballot);
+    Some(StateLine::strong(format!("accepted slot {}", slot.0), tone(ballot)))
+}
+
+/// The promises for a server's ballot, or the acceptances of a leader's first open slot.
+fn tally(config: &Config, server: &Server) -> Option<Tally> {
+    let size = |count: u64| usize::try_from(count).expect("there are at most 128 nodes");
+    let tally = |label, agreed: NodeSet, members: NodeSet| Tally {
+        label,
+        have: size(agreed.intersection(members).count()),
+        need: size(majority(members.count())),
+    };
+    match server.role() {
+        Role::Following { .. } => None,
+        Role::Preparing(it) => Some(tally("promises", it.acceptors(), server.members())),
+        Role::Leading(leading) => leading.open.iter().next().map(|(slot, open)| {
+            tally("accepted", open.accepted, server.replica().state().members_of(slot, config))
+        }),
     }
 }
 
@@ -82,20 +130,21 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let up = running.count() as u64;
     let (headline, section) = match speaker(world).map(|(node, it)| (world.name(node), it.role())) {
         Some((name, Role::Leading(leading))) => {
-            (format!("{name} leads in ballot {}.", leading.promises.ballot()), "3")
+            (format!("{name} is the leader in ballot {}.", leading.promises.ballot()), "3")
         }
         Some((name, Role::Preparing(promises))) => {
-            (format!("{name} asks for promises for ballot {}.", promises.ballot()), "2.2")
+            (format!("{name} is collecting promises for ballot {}.", promises.ballot()), "2.2")
         }
         None if world.hosts().all(|(_, host)| host.boots == 0) => {
             ("The servers are about to start.".to_owned(), "3")
         }
         Some((_, Role::Following { .. })) | None if up < need => {
-            (format!("{up} of {all} members run, and {need} are needed."), "2.2")
+            (format!("There is no quorum: {up} of {all} members up, {need} needed."), "2.2")
         }
-        Some((_, Role::Following { .. })) | None => {
-            ("No server leads. One of them will begin a ballot.".to_owned(), "2.4")
-        }
+        Some((_, Role::Following { .. })) | None => (
+            "There is no leader, so the first server to time out will start a ballot.".to_owned(),
+            "2.4",
+        ),
     };
-    Narration { headline, detail: String::new(), rule: format!("Paxos Made Simple {section}") }
+    Narration { headline, detail: String::new(), rule: format!("Paxos Made Simple §{section}") }
 }

@@ -1,15 +1,16 @@
-//! The messages in words. Each has its kind, its look and its fields here and nowhere else.
+//! The kind, appearance and fields of each message.
 
 use lab::MessageView;
-use lab::kit::{MessageText, fill};
+use lab::kit::{Fields, MessageText, fill};
 use multipaxos::{Message, Promise};
 use paxos::Ballot;
 use scene::PacketKind::{self, Granted, Refused, Request};
 use store::{Answer, Outcome};
 
 use crate::note::{ballot, list, slot, tone, value};
+use crate::tag::tag;
 
-/// The kinds of messages, as a person types them: `lose promise 1000`.
+/// The kinds of messages, as scripts name them: `lose promise 1000`.
 pub(crate) const KINDS: &[&str] = &[
     "request",
     "read",
@@ -48,9 +49,9 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
 /// A message as people see it.
 pub(crate) fn text(message: &Message) -> MessageText {
     let (letter, kind, about, template, fields) = match message {
-        Message::Client(message) => return client(message),
+        Message::Client(it) => client(it),
         Message::Prepare { ballot: it, from } => {
-            let label = "Prepare {ballot}, from slot {slot} on";
+            let label = "Prepare {ballot}, from slot {slot}";
             ('P', Request, Some(*it), label, vec![ballot(*it), slot(*from)])
         }
         Message::Promise(Promise { ballot: it, dropped, accepted }) => {
@@ -84,7 +85,7 @@ pub(crate) fn text(message: &Message) -> MessageText {
         Message::Heartbeat { ballot: it, executed, round } => {
             let mut fields = vec![ballot(*it), ("executed", executed.0.to_string())];
             fields.extend(round.map(|round| ("lease round", round.to_string())));
-            ('H', Request, Some(*it), "Still leading in ballot {ballot}", fields)
+            ('H', Request, Some(*it), "Heartbeat, ballot {ballot}", fields)
         }
         Message::Extended { ballot: it, round } => {
             let fields = vec![ballot(*it), ("lease round", round.to_string())];
@@ -92,16 +93,19 @@ pub(crate) fn text(message: &Message) -> MessageText {
         }
         Message::Ask { executed } => {
             let fields = vec![("executed", executed.0.to_string())];
-            ('L', Request, None, "What is chosen after slot {executed}?", fields)
+            ('L', Request, None, "Request for chosen values after slot {executed}", fields)
         }
         Message::Checkpoint(state) => {
             ('L', Granted, None, "Checkpoint after slot {slot}", vec![slot(state.executed())])
         }
     };
-    made(letter, kind, about, template, fields)
+    let label = fill(template, &fields);
+    let view = MessageView { letter, kind, tone: tone(about), label, tag: tag(message) };
+    MessageText { view, fields }
 }
 
-fn client(message: &store::Message) -> MessageText {
+/// The letter, kind, ballot, label template and fields of a client message.
+fn client(message: &store::Message) -> (char, PacketKind, Option<Ballot>, &'static str, Fields) {
     let (kind, template, fields) = match message {
         store::Message::Request(request) => {
             (Request, "{operation}", vec![("operation", request.operation.to_string())])
@@ -117,10 +121,10 @@ fn client(message: &store::Message) -> MessageText {
             (kind, "Reply: {outcome}", vec![("outcome", told(*outcome))])
         }
     };
-    made('C', kind, None, template, fields)
+    ('C', kind, None, template, fields)
 }
 
-/// The outcome of a request, for who knows the request.
+/// The outcome of a request, without the request. Traces store these strings.
 pub(crate) fn told(outcome: Outcome) -> String {
     let found =
         |value: Option<store::Word>| value.map_or("unset".to_owned(), |value| value.to_string());
@@ -136,21 +140,4 @@ pub(crate) fn told(outcome: Outcome) -> String {
         Outcome::NotLeader(_) => "refused, not the leader".to_owned(),
         Outcome::Unknown => "unknown".to_owned(),
     }
-}
-
-fn made(
-    letter: char,
-    kind: PacketKind,
-    about: Option<Ballot>,
-    template: &str,
-    fields: lab::kit::Fields,
-) -> MessageText {
-    let view = MessageView {
-        letter,
-        kind,
-        tone: tone(about),
-        label: fill(template, &fields),
-        tag: String::new(),
-    };
-    MessageText { view, fields }
 }

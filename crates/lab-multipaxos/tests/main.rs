@@ -1,3 +1,4 @@
 //! The integration tests of this crate, linked as one binary.
 
 mod checks;
+mod picture;

@@ -1,87 +1,81 @@
-//! The panels: the table of the last ballots, and the quorums of the highest one.
+//! The panels: the table of the latest ballots, and the quorums of the highest one.
 
-use lab::kit::{Cluster, Config, Memory, Node, RoundEvent, RoundEventKind, Seen, notes};
-use paxos::{Flaw, Note, Proposal, ValueSource};
-use scene::Panel;
-use sim::{Event, World};
+use lab::kit::{Config, RoundEvent, RoundEventKind, Seen};
+use paxos::{Note, Proposal, Value, ValueSource};
+use scene::{GridCell, Panel, Tone};
 
+use crate::depict::tone;
 use crate::invariants::Past;
 use crate::system::nodes;
 
-/// What the pictures need, and no server knows.
-#[derive(Clone, Default)]
-pub(crate) struct Observed {
-    /// The same as the invariants have, so that “chosen” has one meaning.
-    pub(crate) past: Past,
-    /// The last proposal, and where its value came from.
-    proposed: Option<(Proposal, ValueSource)>,
-}
-
-impl Observed {
-    pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
-        self.past.take_in(world, events);
-        for (_, note) in notes(events) {
-            if let Note::Proposed { proposal, source, .. } = note {
-                self.proposed = Some((*proposal, *source));
-            }
-        }
-    }
-
-    /// Why the last proposal has its value.
-    fn reason(&self, config: &Config) -> Option<String> {
-        let (Proposal { ballot, value }, source) = self.proposed?;
-        let ValueSource::Reported { acceptor, ballot: earlier, .. } = source else {
-            return Some(format!("Ballot {ballot} takes “{value}”, the proposer's own value."));
-        };
-        let takes = if nodes(config).breaks(Flaw::LowestReport) { "takes" } else { "must take" };
-        let name = config.roster.name(acceptor);
-        Some(format!("Ballot {ballot} {takes} “{value}”: {name} accepted it in ballot {earlier}."))
-    }
-}
-
-/// What a note tells of a ballot, if the panels show it.
-#[expect(clippy::wildcard_enum_match_arm, reason = "few notes are about a ballot as a whole")]
+/// The entry of a note in the ballot table, if it has one.
+#[expect(clippy::wildcard_enum_match_arm, reason = "few notes appear in the table")]
 pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
-    let (ballot, kind, text) = match *note {
-        Note::Prepared { ballot, .. } => (ballot, RoundEventKind::Begins, ballot.to_string()),
-        Note::Proposed { proposal: it, .. } => {
-            (it.ballot, RoundEventKind::Proposes, format!("“{}”", it.value))
+    use RoundEventKind::{Accepts, Begins, Prepares, Proposes, Refuses};
+    let (ballot, kind, text, tone) = match *note {
+        Note::Prepared { ballot, .. } => (ballot, Begins, ballot.to_string(), Tone::Plain),
+        Note::Proposed { proposal: Proposal { ballot, value }, source, .. } => {
+            let text = match source {
+                ValueSource::Own => value.to_string(),
+                ValueSource::Reported { ballot: earlier, .. } => format!("{value}, from {earlier}"),
+            };
+            (ballot, Proposes, text, tone(value))
         }
         Note::Promised { ballot, accepted: None } => {
-            (ballot, RoundEventKind::Prepares, "promised".to_owned())
+            (ballot, Prepares, "promised".to_owned(), Tone::Plain)
         }
-        Note::Promised { ballot, accepted: Some(it) } => {
-            (ballot, RoundEventKind::Prepares, format!("reported “{}” of {}", it.value, it.ballot))
+        Note::Promised { ballot, accepted: Some(Proposal { value, .. }) } => {
+            (ballot, Prepares, format!("promised, reports {value}"), tone(value))
         }
-        Note::Accepted { proposal: it } => {
-            (it.ballot, RoundEventKind::Accepts, format!("accepted “{}”", it.value))
+        Note::Accepted { proposal: Proposal { ballot, value } } => {
+            (ballot, Accepts, format!("accepted {value}"), tone(value))
         }
-        Note::RefusedPrepare { ballot, promised }
-        | Note::RefusedAccept { proposal: Proposal { ballot, .. }, promised } => {
-            (ballot, RoundEventKind::Refuses, format!("refused for {promised}"))
+        Note::RefusedPrepare { ballot, .. } => {
+            (ballot, Refuses, "refused Prepare".to_owned(), Tone::Bad)
+        }
+        Note::RefusedAccept { proposal, .. } => {
+            (proposal.ballot, Refuses, "refused Accept".to_owned(), Tone::Bad)
         }
         _ => return None,
     };
-    Some(RoundEvent::new(ballot.place(), kind, text))
+    let mut event = RoundEvent::new(ballot.place(), kind, text);
+    event.tone = tone;
+    Some(event)
 }
 
-/// The panels beside the stage.
+/// The ballot table and the quorums. “Chosen” has the same meaning here as in the invariants.
 pub(crate) fn panels(config: &Config, Seen { rounds, own }: &Seen) -> Vec<Panel> {
     let (acceptors, need) = (nodes(config).acceptors, nodes(config).quorum());
-    let about = "In the highest ballot, enough promises let its proposer propose a value, and enough \
-                 acceptances choose it.";
-    let phases = ["Promises", "Acceptances"];
-    let observed = own.get::<Observed>();
+    let past = own.get::<Past>();
+    let chosen = || past.into_iter().flat_map(|past| past.chosen(nodes(config)));
     let mut table = rounds.table("Ballots", &config.roster, acceptors);
-    table.remark = Some(observed.and_then(|it| it.reason(config)).unwrap_or_default());
     for (round, row) in rounds.numbers().into_iter().zip(&mut table.rows) {
-        let chosen = observed.into_iter().flat_map(|it| it.past.chosen(nodes(config)));
-        let here = chosen.filter(|it| it.ballot.place() == round);
-        for value in here.map(|it| format!("“{}”", it.value)) {
-            let cell = &mut row.cells[0];
-            (cell.text, cell.is_solid) =
-                (cell.text.replace(&value, &format!("{value} chosen")), true);
+        if let Some(cell) = chosen_cell(chosen().filter(|it| it.ballot.place() == round)) {
+            row.cells[0] = cell;
         }
     }
-    vec![Panel::Grid(table), Panel::Quorum(rounds.quorums(about, phases, acceptors, need))]
+    // The ballot that chose a value may have left the table.
+    if let Some(cell) = chosen_cell(chosen()) {
+        table.title = format!("Ballots: {}", cell.text);
+    }
+    let about = "The proposer of the highest ballot needs a quorum of promises to propose a value. \
+                 The value is chosen when a quorum accepts it.";
+    let quorums = rounds.quorums(about, ["Promises", "Acceptances"], acceptors, need);
+    vec![Panel::Grid(table), Panel::Quorum(quorums)]
+}
+
+/// A cell that names the values of these chosen proposals, if there are any.
+fn chosen_cell(chosen: impl Iterator<Item = Proposal>) -> Option<GridCell> {
+    let mut values: Vec<Value> = chosen.map(|proposal| proposal.value).collect();
+    values.sort_unstable();
+    values.dedup();
+    let (text, tone) = match values[..] {
+        [] => return None,
+        [value] => (format!("{value} is chosen"), tone(value)),
+        _ => {
+            let names: Vec<&str> = values.iter().map(Value::as_str).collect();
+            (format!("{} are chosen", names.join(" and ")), Tone::Bad)
+        }
+    };
+    Some(GridCell { text, tone, is_solid: true })
 }

@@ -1,88 +1,158 @@
-//! Appearance of servers and clients. Colours stand for ballots.
+//! The appearance of servers and clients.
+//!
+//! Colour stands for a value and never for a ballot, so that a value can be followed from one ballot
+//! to the next. A node takes a colour when it proposes, accepts or learns a value.
 
-use lab::kit::{Cluster, Config, Value};
+use lab::kit::{self, Cluster};
 use lab::{Narration, NodeView};
-use paxos::{Acceptor, Client, Disk, Node, Phase, Server};
-use protocol::NodeId;
-use scene::Tone;
+use paxos::{
+    Acceptor, Client, Config, Learner, Learning, Node, Phase, Proposal, Proposer, Server, Value,
+};
+use protocol::{NodeId, NodeSet};
+use scene::{StateLine, Tally, Tone};
 use sim::World;
 
-use crate::note::number;
-use crate::system::nodes;
+use crate::system::{disk, nodes};
 
-/// Appearance of a node, running or not.
+/// The most characters in a [`StateLine`].
+const LINE_MAX: usize = 20;
+
+/// The colour of a value. The default values of the clients all differ in it.
+pub(crate) fn tone(value: Value) -> Tone {
+    let default = (0..).zip(["x", "y", "z", "a"]).find(|(_, name)| *name == value.as_str());
+    let other = || value.as_str().bytes().map(u64::from).sum();
+    Tone::Value(default.map_or_else(other, |(index, _)| index))
+}
+
+/// The appearance of a node, running or not.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
-    let config = world.config();
-    match world.process(node).map(Value::get) {
-        Some(Node::Server(server)) => of_server(server),
-        Some(Node::Client(client)) => of_client(config, client),
-        None if nodes(config).servers().contains(node) => {
-            let host = world.host(node).expect("every node has a machine");
-            let role = if host.boots == 0 { "Starting" } else { "Down" };
-            let disk: Disk = host.disk.get();
-            with_acceptor(NodeView::plain(role), Some(&disk.acceptor))
+    let config = nodes(world.config());
+    match world.process(node).map(kit::Value::get) {
+        Some(Node::Server(server)) => of_server(config, server),
+        Some(Node::Client(client)) => view("Client", vec![client_line(client)]),
+        None if config.servers().contains(node) => {
+            let is_new = world.host(node).is_none_or(|host| host.boots == 0);
+            let role = if is_new { "Starting" } else { "Down" };
+            let is_acceptor = config.acceptors.contains(node);
+            let state = is_acceptor.then(|| acceptor_lines(&disk(world, node).acceptor));
+            view(role, state.unwrap_or_default())
         }
         None => NodeView::plain("Client"),
     }
 }
 
-/// The caption is the last acceptance.
-fn with_acceptor(view: NodeView, acceptor: Option<&Acceptor>) -> NodeView {
-    let accepted = acceptor.and_then(Acceptor::accepted);
+/// A node with the colour of its last state line, which also serves as its caption.
+fn view(role: &str, state: Vec<StateLine>) -> NodeView {
     NodeView {
-        caption: accepted
-            .map_or(String::new(), |it| format!("has {} ({})", it.value, number(it.ballot))),
-        ..view
+        tone: Some(state.last().map_or(Tone::Plain, |line| line.tone)),
+        caption: state.last().map(|line| line.text.clone()).unwrap_or_default(),
+        // The state lines name the ballot.
+        mark: Some(String::new()),
+        state,
+        ..NodeView::plain(role)
     }
 }
 
-fn of_server(server: &Server) -> NodeView {
-    let phase = server.proposer().map_or(Phase::Idle, paxos::Proposer::phase);
-    let chosen = server.learner().and_then(paxos::Learner::chosen);
-    let role = match (phase, chosen) {
-        (Phase::Preparing { .. }, _) => "Preparing".to_owned(),
-        (Phase::Proposing(_), _) => "Proposing".to_owned(),
-        (Phase::BackingOff, _) => "Backing off".to_owned(),
-        (Phase::Idle, Some(value)) => format!("Knows {value}"),
-        (Phase::Idle, None) => {
-            let role = match (server.acceptor(), server.proposer()) {
-                (Some(_), _) => "Acceptor",
-                (None, Some(_)) => "Proposer",
-                (None, None) => "Learner",
-            };
-            role.to_owned()
+fn of_server(config: &Config, server: &Server) -> NodeView {
+    let phase = server.proposer().map_or(Phase::Idle, Proposer::phase);
+    let learned = server.learner().and_then(Learner::chosen);
+    let (idle, state) = match (server.acceptor(), server.proposer()) {
+        // A server with all three roles has no line left for its learner.
+        (Some(acceptor), _) => {
+            let role = learned.map_or("Acceptor".to_owned(), |value| format!("Learned {value}"));
+            (role, acceptor_lines(acceptor))
         }
+        (None, Some(proposer)) => ("Proposer".to_owned(), proposer_lines(proposer, learned)),
+        (None, None) => ("Learner".to_owned(), vec![learner_line(learned)]),
     };
-    with_acceptor(NodeView::plain(&role), server.acceptor())
+    let role = match phase {
+        Phase::Preparing { .. } => "Preparing",
+        Phase::Proposing(_) => "Proposing",
+        Phase::BackingOff => "Backing off",
+        Phase::Idle => &idle,
+    };
+    NodeView { tally: tally(config, server), ..view(role, state) }
 }
 
-fn of_client(config: &Config, client: &Client) -> NodeView {
-    let (caption, tone) = match (client.open(), client.chosen()) {
-        (Some(value), _) => {
-            (format!("{value} → {}", config.roster.name(client.proposer())), Tone::Doubt)
+fn acceptor_lines(acceptor: &Acceptor) -> Vec<StateLine> {
+    let promised = acceptor.promised().map_or("nothing".to_owned(), |ballot| ballot.to_string());
+    let accepted = acceptor.accepted().map(|Proposal { ballot, value }| {
+        let full = format!("accepted {value} in {ballot}");
+        let text = if full.len() <= LINE_MAX { full } else { format!("accepted {value}") };
+        StateLine::strong(text, tone(value))
+    });
+    vec![
+        StateLine::plain(format!("promised {promised}")),
+        accepted.unwrap_or_else(|| StateLine::plain("accepted nothing")),
+    ]
+}
+
+fn proposer_lines(proposer: &Proposer, learned: Option<Value>) -> Vec<StateLine> {
+    let ballot = |ballot| StateLine::plain(format!("ballot {ballot}"));
+    let wants = proposer.value().map(|value| StateLine::plain(format!("wants {value}")));
+    match proposer.phase() {
+        Phase::Preparing { ballot: it, .. } => std::iter::once(ballot(it)).chain(wants).collect(),
+        Phase::Proposing(Proposal { ballot: it, value }) => {
+            vec![ballot(it), StateLine::strong(format!("proposes {value}"), tone(value))]
         }
-        (None, Some(chosen)) => (format!("{chosen} is chosen"), Tone::Good),
-        (None, None) => ("idle".to_owned(), Tone::Plain),
+        Phase::Idle if learned.is_some() => vec![learner_line(learned)],
+        Phase::Idle | Phase::BackingOff => wants.into_iter().collect(),
+    }
+}
+
+fn learner_line(learned: Option<Value>) -> StateLine {
+    learned.map_or_else(
+        || StateLine::plain("learned nothing"),
+        |value| StateLine::strong(format!("learned {value}"), tone(value)),
+    )
+}
+
+fn client_line(client: &Client) -> StateLine {
+    match (client.open(), client.chosen()) {
+        (Some(value), _) => StateLine::plain(format!("wants {value}")),
+        (None, Some(value)) => StateLine::strong(format!("learned {value}"), tone(value)),
+        (None, None) => StateLine::plain("idle"),
+    }
+}
+
+/// The Promise or Accepted messages that a server has counted toward a quorum.
+fn tally(config: &Config, server: &Server) -> Option<Tally> {
+    let size = |count: u64| usize::try_from(count).expect("there are at most 128 nodes");
+    let tally = |label, have: u64| Tally {
+        label,
+        have: size(have.min(config.quorum())),
+        need: size(config.quorum()),
     };
-    NodeView { caption, tone: Some(tone), ..NodeView::plain("Client") }
+    let accepted = server.learner()?.accepted();
+    let best = accepted.values().map(|acceptors| acceptors.count()).max();
+    match server.proposer().map(Proposer::phase) {
+        Some(Phase::Preparing { promises, .. }) => Some(tally("promises", promises.count())),
+        // Only the distinguished learner receives Accepted messages.
+        Some(Phase::Proposing(proposal)) if config.learning != Learning::Distinguished => {
+            let acceptors: NodeSet = accepted.get(proposal).copied().unwrap_or_default();
+            Some(tally("accepted", acceptors.count()))
+        }
+        Some(Phase::Proposing(_) | Phase::Idle | Phase::BackingOff) => None,
+        None => best.map(|have| tally("accepted", have)),
+    }
 }
 
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let config = nodes(world.config());
     let (all, need) = (config.acceptors.count(), config.quorum());
-    let server = |node| world.process(node).map(Value::get).and_then(Node::server);
+    let server = |node| world.process(node).map(kit::Value::get).and_then(Node::server);
     let up = config.acceptors.iter().filter(|node| server(*node).is_some()).count() as u64;
     let known = config.servers().iter().find_map(|node| server(node)?.learner()?.chosen());
     let (headline, section) = match known {
-        Some(value) => (format!("“{value}” is chosen."), "2.1"),
+        Some(value) => (format!("The value {value} is chosen."), "2.1"),
         None if world.hosts().all(|(_, host)| host.boots == 0) => {
-            (format!("{all} acceptors are about to choose one value."), "2.1")
+            ("The acceptors are about to choose a single value.".to_owned(), "2.1")
         }
         None if up < need => {
-            (format!("{up} of {all} acceptors run, and {need} are needed."), "2.2")
+            (format!("There is no quorum: {up} of {all} acceptors up, {need} needed."), "2.2")
         }
-        None => ("Nobody knows of a chosen value yet.".to_owned(), "2.3"),
+        None => ("No server has learned a chosen value yet.".to_owned(), "2.3"),
     };
-    Narration { headline, detail: String::new(), rule: format!("Paxos Made Simple {section}") }
+    Narration { headline, detail: String::new(), rule: format!("Paxos Made Simple §{section}") }
 }

@@ -1,15 +1,20 @@
-//! The messages in words. Each has its kind, its look and its fields here and nowhere else.
+//! The kind, appearance and fields of each message.
 
 use lab::MessageView;
 use lab::kit::{Config, MessageText, fill};
 use paxos::Message;
 use protocol::NodeSet;
 use scene::PacketKind::{Granted, Refused, Request};
+use scene::Tone;
 
-use crate::note::{ballot, number, proposal, tone, value};
+use crate::depict::tone;
+use crate::note::{ballot, number, proposal, value};
 use crate::system::nodes;
 
-/// The kinds of messages, as a person types them: `lose promise 1000`.
+/// The most characters in [`MessageView::tag`].
+const TAG_MAX: usize = 24;
+
+/// The kinds of messages, as scripts name them: `lose promise 1000`.
 pub(crate) const KINDS: &[&str] =
     &["propose", "ask", "prepare", "promise", "accept", "accepted", "refused", "chosen"];
 
@@ -41,35 +46,55 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
 /// A message as people see it.
 pub(crate) fn text(message: &Message) -> MessageText {
     let nothing = "nothing".to_owned();
-    let (letter, kind, about, template, fields) = match *message {
-        Message::Propose(it) => ('V', Request, None, "Please propose {value}", vec![value(it)]),
-        Message::Ask => ('V', Request, None, "Which value is chosen?", vec![]),
-        Message::Prepare(it) => ('P', Request, Some(it), "Prepare {ballot}", vec![ballot(it)]),
+    let (letter, kind, carried, template, fields) = match *message {
+        Message::Propose(it) => {
+            ('V', Request, Some(it), "Request to propose {value}", vec![value(it)])
+        }
+        Message::Ask => ('V', Request, None, "Request for the chosen value", vec![]),
+        Message::Prepare(it) => ('P', Request, None, "Prepare {ballot}", vec![ballot(it)]),
         Message::Promise { ballot: it, accepted } => {
-            let accepted = ("accepted", accepted.map_or(nothing, proposal));
+            let fields = vec![ballot(it), ("accepted", accepted.map_or(nothing, proposal))];
             let label = "Promise {ballot}, accepted {accepted}";
-            ('P', Granted, Some(it), label, vec![ballot(it), accepted])
+            ('P', Granted, accepted.map(|it| it.value), label, fields)
         }
         Message::Accept(it) => {
             let fields = vec![ballot(it.ballot), value(it.value)];
-            ('A', Request, Some(it.ballot), "Accept {value} in ballot {ballot}", fields)
+            ('A', Request, Some(it.value), "Accept {value} in ballot {ballot}", fields)
         }
         Message::Accepted(it) => {
             let fields = vec![ballot(it.ballot), value(it.value)];
-            ('A', Granted, Some(it.ballot), "Accepted {value} in ballot {ballot}", fields)
+            ('A', Granted, Some(it.value), "Accepted {value} in ballot {ballot}", fields)
         }
         Message::Refused { ballot: it, promised } => {
             let fields = vec![ballot(it), ("promised", number(promised))];
-            ('R', Refused, Some(promised), "Refused {ballot}, promised {promised}", fields)
+            ('R', Refused, None, "Refused {ballot}, promised {promised}", fields)
         }
-        Message::Chosen(it) => ('C', Granted, None, "{value} is chosen", vec![value(it)]),
+        Message::Chosen(it) => ('C', Granted, Some(it), "{value} is chosen", vec![value(it)]),
     };
     let view = MessageView {
         letter,
         kind,
-        tone: tone(about),
+        tone: carried.map_or(Tone::Plain, tone),
         label: fill(template, &fields),
-        tag: String::new(),
+        tag: tag(message),
     };
     MessageText { view, fields }
+}
+
+/// The label drawn on a message.
+fn tag(message: &Message) -> String {
+    match *message {
+        Message::Propose(value) => format!("Propose({value})"),
+        Message::Ask => "Ask".to_owned(),
+        Message::Prepare(ballot) => format!("Prepare({ballot})"),
+        Message::Promise { ballot, accepted: None } => format!("Promise({ballot})"),
+        Message::Promise { ballot, accepted: Some(it) } => {
+            let full = format!("Promise({ballot}, {} in {})", it.value, it.ballot);
+            if full.len() <= TAG_MAX { full } else { format!("Promise({ballot}, {})", it.value) }
+        }
+        Message::Accept(it) => format!("Accept({}, {})", it.ballot, it.value),
+        Message::Accepted(it) => format!("Accepted({}, {})", it.ballot, it.value),
+        Message::Refused { ballot, promised } => format!("Refused({ballot} < {promised})"),
+        Message::Chosen(value) => format!("Chosen({value})"),
+    }
 }

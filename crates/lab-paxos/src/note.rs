@@ -4,7 +4,6 @@ use lab::MarkKind;
 use lab::kit::{Fields, Roster};
 use paxos::{Ballot, BallotReason, Disk, Note, Proposal, Value, ValueSource};
 use protocol::{NodeId, NodeSet};
-use scene::Tone;
 
 /// `2.1`: the round and the number of the proposer.
 pub(crate) fn number(of: Ballot) -> String {
@@ -14,11 +13,6 @@ pub(crate) fn number(of: Ballot) -> String {
 /// `“x” in ballot 2.1`.
 pub(crate) fn proposal(of: Proposal) -> String {
     format!("“{}” in ballot {}", of.value, number(of.ballot))
-}
-
-/// The colour of a ballot.
-pub(crate) fn tone(of: Option<Ballot>) -> Tone {
-    of.map_or(Tone::Plain, |ballot| Tone::Term(ballot.place()))
 }
 
 pub(crate) fn ballot(it: Ballot) -> (&'static str, String) {

@@ -4,7 +4,7 @@ use lab::fuzz::Fuzzer;
 use lab::kit::AsFacts;
 use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
-use sim::saved::SavedRun;
+use sim::saved::{SavedRun, Setting};
 
 use crate::checks::FUZZ;
 use crate::flaws::FLAWS;
@@ -46,10 +46,13 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "mixed-ballots" at 139_000;
 ];
 
-/// The run that the page starts with: three servers, two clients, and no script.
+/// The run that the page starts with: one client proposes one value, and each server has one role.
 pub fn first() -> SavedRun {
-    let mut run = SavedRun::new(SPEC.name);
-    "Three servers choose a value".clone_into(&mut run.title);
-    run.seed = 3;
-    run
+    let setting = |key: &str, value: &str| Setting { key: key.to_owned(), value: value.to_owned() };
+    SavedRun {
+        title: "Three acceptors choose a value".to_owned(),
+        config: vec![setting("roles", "apart"), setting("clients", "1")],
+        seed: 3,
+        ..SavedRun::new(SPEC.name)
+    }
 }

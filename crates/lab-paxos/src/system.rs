@@ -4,9 +4,9 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, ModelChecking,
-    NoteData, Presentation, Protocol, RoleWord, Roster, RoundEvent, Seen, Sentences, Settings,
-    Spec, SystemRef, TimerSpec, texts,
+    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, Memory,
+    ModelChecking, NoteData, Presentation, Protocol, RoleWord, Roster, RoundEvent, Seen, Sentences,
+    Settings, Spec, SystemRef, TimerSpec, texts,
 };
 use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use paxos::{Disk, Learning, Node, Output, Timer};
@@ -15,7 +15,7 @@ use scene::{Panel, Shape, Window};
 use sim::{Event, World};
 use verify::{Monitor, Named};
 
-use crate::ballots::Observed;
+use crate::invariants::Past;
 use crate::{ballots, depict, facts, flaws, invariants, message, note, settings, status};
 
 /// Servers that choose one value, and clients that propose values.
@@ -181,11 +181,11 @@ impl Presentation for Paxos {
     }
 
     fn watch(&self, own: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
-        own.change::<Observed>().take_in(world, events);
+        own.change::<Past>().take_in(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView {
-        let has_chosen = |it: &Observed| it.past.has_chosen(node, nodes(world.config()));
+        let has_chosen = |it: &Past| it.has_chosen(node, nodes(world.config()));
         NodeView {
             in_quorum: seen.own.get().is_some_and(has_chosen),
             ..depict::node_view(world, node)

@@ -1,7 +1,7 @@
-//! The picture shows that a value is chosen exactly when it is, and why a proposer took it.
+//! The picture shows the messages, the state of each role, and the chosen value.
 
 use lab::{Travel, Window};
-use scene::Scene;
+use scene::{Actor, GridPanel, Panel, Scene, Tally, Tone};
 use synod_lab_paxos::ENTRY;
 
 /// In this run a1 alone accepts x in ballot 1.1. At 122 ms a1 and a2 accept it in ballot 1.2, and their
@@ -22,25 +22,65 @@ fn lit(scene: &Scene) -> Vec<&str> {
     scene.actors.iter().filter(|actor| actor.in_quorum).map(|actor| &*actor.name).collect()
 }
 
-#[test]
-fn the_quorum_lights_up_once_its_acceptances_are_durable() {
-    for (more, at_us) in [("", 100_000), ("", 122_500), ("power a2", 124_000)] {
-        let scene = adopted_value(more, at_us);
-        assert_eq!(lit(&scene), [""; 0], "{more} {at_us}");
-        assert!(!scene::text::paint(&scene).contains("“x” chosen"), "{more} {at_us}");
-    }
-    let scene = adopted_value("", 124_000);
-    assert_eq!(lit(&scene), ["a1", "a2"]);
-    assert!(scene::text::paint(&scene).contains("1.2 by p2: value “x” chosen"));
+fn table(scene: &Scene) -> &GridPanel {
+    let Some(Panel::Grid(table)) = scene.panels.first() else { panic!("the table comes first") };
+    table
+}
+
+fn actor<'a>(scene: &'a Scene, name: &str) -> &'a Actor {
+    scene.actors.iter().find(|actor| actor.name == name).expect("it is in the picture")
+}
+
+fn state<'a>(scene: &'a Scene, name: &str) -> Vec<&'a str> {
+    actor(scene, name).state.iter().map(|line| &*line.text).collect()
+}
+
+fn tags(scene: &Scene) -> Vec<&str> {
+    scene.packets.iter().map(|packet| &*packet.tag).collect()
 }
 
 #[test]
-fn the_table_says_why_the_last_proposer_took_its_value() {
-    for (at_us, reason) in [
-        (60_000, "Ballot 1.1 takes “x”, the proposer's own value."),
-        (115_000, "Ballot 1.2 must take “x”: a1 accepted it in ballot 1.1."),
-    ] {
-        let text = scene::text::paint(&adopted_value("", at_us));
-        assert!(text.contains(reason), "{text}");
+fn a_value_is_shown_as_chosen_once_the_acceptances_are_durable() {
+    for (more, at_us) in [("", 100_000), ("", 122_500), ("power a2", 124_000)] {
+        let scene = adopted_value(more, at_us);
+        assert_eq!(lit(&scene), [""; 0], "{more} {at_us}");
+        assert_eq!(table(&scene).title, "Ballots", "{more} {at_us}");
     }
+    let scene = adopted_value("", 124_000);
+    assert_eq!(lit(&scene), ["a1", "a2"]);
+    assert_eq!(table(&scene).title, "Ballots: x is chosen");
+    assert_eq!(table(&scene).rows[1].cells[0].text, "x is chosen");
+}
+
+#[test]
+fn phase_1_shows_the_reported_value() {
+    let scene = adopted_value("", 107_000);
+    assert_eq!(tags(&scene), ["Promise(1.2, x in 1.1)", "Promise(1.2)"]);
+    assert_eq!(state(&scene, "a1"), ["promised 1.2", "accepted x in 1.1"]);
+    assert_eq!(state(&scene, "a2"), ["promised 1.2", "accepted nothing"]);
+    assert_eq!(state(&scene, "p2"), ["ballot 1.2", "wants y"]);
+    assert_eq!(actor(&scene, "p2").tally, Some(Tally { label: "promises", have: 0, need: 2 }));
+    assert_eq!(actor(&scene, "a2").tone, Tone::Plain, "a promise has no value");
+}
+
+#[test]
+fn an_adopted_value_keeps_its_colour_in_the_next_ballot() {
+    let scene = adopted_value("", 117_000);
+    let row = &table(&scene).rows[1];
+    let cells: Vec<&str> = row.cells.iter().map(|cell| &*cell.text).collect();
+    assert_eq!(cells, ["x, from 1.1", "promised, reports x", "promised", ""]);
+    assert_eq!(scene.packets[0].tag, "Accept(1.2, x)");
+    assert_eq!(state(&scene, "p2"), ["ballot 1.2", "proposes x"]);
+    let x = actor(&scene, "a1").tone;
+    assert!(matches!(x, Tone::Value(_)));
+    assert_eq!([actor(&scene, "p2").tone, scene.packets[0].tone, row.tone], [x; 3]);
+}
+
+#[test]
+fn the_first_run_chooses_a_value_in_one_ballot() {
+    let mut lab = (ENTRY.open)(&(ENTRY.first)()).expect("the first run opens");
+    lab.travel(Travel::To(1_000_000), u32::MAX);
+    let scene = lab.frame(Window::default()).scene;
+    assert_eq!(table(&scene).rows.len(), 1);
+    assert_eq!(state(&scene, "l1"), ["learned x"]);
 }

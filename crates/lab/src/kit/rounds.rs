@@ -1,5 +1,4 @@
-//! The last rounds of a protocol, as a table and as quorums. A round is whatever a system counts: a
-//! ballot, a view, a term.
+//! The latest rounds of a protocol, as a table and as quorums. A round is a ballot, a view or a term.
 
 use std::collections::BTreeSet;
 
@@ -8,88 +7,84 @@ use scene::{GridCell, GridPanel, GridRow, QuorumPanel, QuorumPart, Tone, VoteMar
 
 use super::Roster;
 
-/// What the nodes did in the last rounds, in the order in which it happened.
+/// The events of the latest rounds, oldest first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rounds(Vec<RoundEvent>);
 
-/// What a node did in a round.
+/// An action of one node in a round.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RoundEvent {
-    /// The round, which also gives its colour.
+    /// The number of the round.
     pub round: u64,
-    /// Its meaning.
+    /// The kind of action.
     pub kind: RoundEventKind,
-    /// It in a few words: `promised`.
+    /// The text of its table cell: `promised`.
     pub text: String,
-    pub(super) replaces: bool,
+    /// The colour of its table cell.
+    pub tone: Tone,
     pub(super) node: NodeId,
 }
 
-/// The meaning of a deed.
+/// The kind of a [`RoundEvent`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RoundEventKind {
-    /// The node began the round. The text is the name of the round.
+    /// The node started the round. The text is the name of the round.
     Begins,
-    /// It proposed this.
+    /// It proposed a value.
     Proposes,
     /// It agreed in the first phase.
     Prepares,
     /// It agreed in the second phase.
     Accepts,
-    /// It refused.
+    /// It refused a request.
     Refuses,
 }
 
 impl RoundEvent {
-    /// A deed in this round.
-    pub const fn new(round: u64, kind: RoundEventKind, text: String) -> Self {
-        Self { round, kind, text, replaces: false, node: NodeId(0) }
-    }
-
-    /// The same, if only the last deed of this kind is shown.
-    #[must_use]
-    pub fn last_of_its_kind(self) -> Self {
-        Self { replaces: true, ..self }
+    /// An event in the colour of its round, or in the error colour if it is a refusal.
+    pub fn new(round: u64, kind: RoundEventKind, text: String) -> Self {
+        let tone = if kind == RoundEventKind::Refuses { Tone::Bad } else { Tone::Term(round) };
+        Self { round, kind, text, tone, node: NodeId(0) }
     }
 }
 
 impl Rounds {
-    /// How many rounds are kept: more rows do not fit below the stage.
+    /// The number of rounds that are kept, which fixes the height of the table.
     const MAX: usize = 4;
 
-    /// Keeps a deed, and drops the lowest round if there are too many.
-    pub(super) fn keep(&mut self, round_event: RoundEvent) {
-        if self.0.contains(&round_event) {
-            return;
-        }
-        if round_event.replaces {
-            let place = |it: &RoundEvent| (it.round, it.kind, it.node);
-            self.0.retain(|it| place(it) != place(&round_event));
-        }
-        self.0.push(round_event);
+    /// Records an event in place of the node's earlier one of the same kind and round, and drops the
+    /// lowest round if there are too many.
+    pub(super) fn keep(&mut self, event: RoundEvent) {
+        let key = |it: &RoundEvent| (it.round, it.kind, it.node);
+        self.0.retain(|it| key(it) != key(&event));
+        self.0.push(event);
         let rounds = self.numbers();
         if Self::MAX < rounds.len() {
             let lowest = rounds.first().copied();
-            self.0.retain(|round_event| Some(round_event.round) != lowest);
+            self.0.retain(|event| Some(event.round) != lowest);
         }
     }
 
-    /// The rounds that the table has, in the order of its rows.
+    /// The rounds in the table, in the order of its rows.
     pub fn numbers(&self) -> BTreeSet<u64> {
-        self.0.iter().map(|round_event| round_event.round).collect()
+        self.0.iter().map(|event| event.round).collect()
     }
 
-    fn of(&self, round: u64) -> impl Iterator<Item = &RoundEvent> {
-        self.0.iter().filter(move |round_event| round_event.round == round)
+    fn of(&self, round: u64, kind: RoundEventKind) -> impl Iterator<Item = &RoundEvent> {
+        self.0.iter().filter(move |event| (event.round, event.kind) == (round, kind))
     }
 
-    /// The table: a row a round, a column for each of these nodes.
+    fn by(&self, round: u64, kind: RoundEventKind, node: NodeId) -> Option<&RoundEvent> {
+        self.of(round, kind).find(|event| event.node == node)
+    }
+
+    /// A table with a row for each round, a column for its value, and one for each of these nodes.
     pub fn table(&self, title: &str, roster: &Roster, nodes: NodeSet) -> GridPanel {
         let names = nodes.iter().map(|node| roster.name(node));
-        let duel = if self.is_duel(nodes) { ": a duel" } else { "" };
+        let duel = if self.is_duel(nodes) { ": dueling proposers" } else { "" };
         GridPanel {
             title: format!("{title}{duel}"),
-            columns: std::iter::once("value".to_owned()).chain(names).collect(),
+            columns: std::iter::once("Value".to_owned()).chain(names).collect(),
             rows: self.numbers().into_iter().map(|round| self.row(round, roster, nodes)).collect(),
             rows_max: Self::MAX,
             has_bands: false,
@@ -97,60 +92,45 @@ impl Rounds {
         }
     }
 
-    /// Whether different nodes began the last three rounds, and each was too late for the one before
-    /// to be accepted by enough of these nodes (Paxos Made Simple 2.4).
+    /// Whether the proposer changed in each of the last three rounds, and no majority of these nodes
+    /// has accepted any of them (Paxos Made Simple §2.4).
     fn is_duel(&self, nodes: NodeSet) -> bool {
         let last: Vec<u64> = self.numbers().into_iter().rev().take(3).collect();
-        let beginner = |round: u64| {
-            self.of(round)
-                .find(|round_event| round_event.kind == RoundEventKind::Begins)
-                .map(|round_event| round_event.node)
-        };
-        let accepted = |round: u64| {
-            let who =
-                self.of(round).filter(|round_event| round_event.kind == RoundEventKind::Accepts);
-            who.map(|round_event| round_event.node).collect::<NodeSet>().count()
-        };
+        let proposer = |round| self.of(round, RoundEventKind::Begins).next().map(|it| it.node);
+        let accepted = |round| self.of(round, RoundEventKind::Accepts).count() as u64;
         last.len() == 3
             && last.iter().all(|round| accepted(*round) < majority(nodes.count()))
-            && last.windows(2).all(|pair| beginner(pair[0]) != beginner(pair[1]))
+            && last.windows(2).all(|pair| proposer(pair[0]) != proposer(pair[1]))
     }
 
     fn row(&self, round: u64, roster: &Roster, nodes: NodeSet) -> GridRow {
-        let is = |kinds: &'static [RoundEventKind]| {
-            move |round_event: &&RoundEvent| kinds.contains(&round_event.kind)
-        };
-        let text = |round_events: Vec<&RoundEvent>| {
-            round_events
-                .iter()
-                .map(|round_event| round_event.text.as_str())
-                .collect::<Vec<_>>()
-                .join("; ")
-        };
-        let begins: Vec<&RoundEvent> =
-            self.of(round).filter(is(&[RoundEventKind::Begins])).collect();
-        let number = begins.first().map_or("", |round_event| &round_event.text);
-        let who = roster.names(begins.iter().map(|round_event| round_event.node));
-        let proposed = text(self.of(round).filter(is(&[RoundEventKind::Proposes])).collect());
-        let cell = |node| {
-            let answers =
-                [RoundEventKind::Prepares, RoundEventKind::Accepts, RoundEventKind::Refuses];
-            let own = self.of(round).filter(|round_event| round_event.node == node);
-            let own: Vec<&RoundEvent> =
-                own.filter(|round_event| answers.contains(&round_event.kind)).collect();
-            let did = |kind| own.iter().any(|round_event| round_event.kind == kind);
-            let tone = if did(RoundEventKind::Refuses) { Tone::Bad } else { Tone::Term(round) };
-            GridCell { is_solid: did(RoundEventKind::Accepts), tone, text: text(own) }
-        };
-        let first = GridCell { text: proposed, tone: Tone::Term(round), is_solid: false };
+        let begins: Vec<&RoundEvent> = self.of(round, RoundEventKind::Begins).collect();
+        let number = begins.first().map_or("", |event| &event.text);
+        let proposers = roster.names(begins.iter().map(|event| event.node));
+        let proposals: Vec<&RoundEvent> = self.of(round, RoundEventKind::Proposes).collect();
+        let tone = proposals.first().or(begins.first()).map_or(Tone::Plain, |event| event.tone);
+        let values: Vec<&str> = proposals.iter().map(|event| event.text.as_str()).collect();
+        let value = GridCell { text: values.join(" and "), tone, is_solid: false };
+        let answers = nodes.iter().map(|node| self.answer(round, node));
         GridRow {
-            name: format!("{number} by {who}"),
-            tone: Tone::Term(round),
-            cells: std::iter::once(first).chain(nodes.iter().map(cell)).collect(),
+            name: format!("{number} by {proposers}"),
+            tone,
+            cells: std::iter::once(value).chain(answers).collect(),
         }
     }
 
-    /// The nodes that have agreed in the highest round: `need` of these, in each of the two phases.
+    /// The cell of a node: its acceptance, or else its refusal, or else its promise.
+    fn answer(&self, round: u64, node: NodeId) -> GridCell {
+        let kinds = [RoundEventKind::Accepts, RoundEventKind::Refuses, RoundEventKind::Prepares];
+        let event = kinds.into_iter().find_map(|kind| self.by(round, kind, node));
+        GridCell {
+            text: event.map(|it| it.text.clone()).unwrap_or_default(),
+            tone: event.map_or(Tone::Plain, |it| it.tone),
+            is_solid: event.is_some_and(|it| it.kind == RoundEventKind::Accepts),
+        }
+    }
+
+    /// The progress of both phases of the highest round toward `need` of these nodes.
     pub fn quorums(
         &self,
         about: &str,
@@ -160,10 +140,7 @@ impl Rounds {
     ) -> QuorumPanel {
         let round = self.numbers().last().copied().unwrap_or_default();
         let part = |(name, agrees): (&str, RoundEventKind)| {
-            let did = |node, kind| {
-                self.of(round)
-                    .any(|round_event| (round_event.node, round_event.kind) == (node, kind))
-            };
+            let did = |node, kind| self.by(round, kind, node).is_some();
             let mark = |node| match (did(node, agrees), did(node, RoundEventKind::Refuses)) {
                 (true, _) => VoteMark::Has,
                 (false, true) => VoteMark::Refused,
@@ -173,7 +150,7 @@ impl Rounds {
             let have = members.iter().filter(|(_, mark)| *mark == VoteMark::Has).count() as u64;
             QuorumPart { name: name.to_owned(), need, have, members }
         };
-        let (title, about) = ("Who decides".to_owned(), about.to_owned());
+        let (title, about) = ("Quorum".to_owned(), about.to_owned());
         let phases = phases.into_iter().zip([RoundEventKind::Prepares, RoundEventKind::Accepts]);
         QuorumPanel { title, about, parts: phases.map(part).collect(), others: Vec::new() }
     }
@@ -181,68 +158,63 @@ impl Rounds {
 
 #[cfg(test)]
 mod tests {
-
+    use super::RoundEventKind::{Accepts, Begins, Prepares, Proposes, Refuses};
     use super::*;
     use crate::kit::NodeGroup;
 
-    #[test]
-    fn a_table_has_the_highest_rounds_and_what_each_node_did() {
-        let mut rounds = Rounds::default();
-        let mut keep = |round, node, kind, text: &str| {
-            rounds.keep(RoundEvent {
-                node: NodeId(node),
-                ..RoundEvent::new(round, kind, text.to_owned())
-            });
-        };
-        for round in [3, 1, 2, 7, 5, 1, 6] {
-            keep(round, 0, RoundEventKind::Begins, "a round");
-        }
-        for (node, kind, text) in [
-            (0, RoundEventKind::Proposes, "x"),
-            (1, RoundEventKind::Prepares, "promised"),
-            (1, RoundEventKind::Accepts, "accepted"),
-            (1, RoundEventKind::Accepts, "accepted"),
-        ] {
-            keep(7, node, kind, text);
-        }
-        let roster = Roster::new(vec![NodeGroup::servers(2)]);
-        let nodes: NodeSet = [0, 1].map(NodeId).into_iter().collect();
-        let table = rounds.table("Rounds", &roster, nodes);
-        assert_eq!(table.columns, ["value", "s1", "s2"]);
-        assert_eq!(table.rows.len(), 4, "rounds 1 and 2 are the lowest of six");
-        let last = table.rows.last().expect("there are four");
-        let texts: Vec<&str> = last.cells.iter().map(|cell| cell.text.as_str()).collect();
-        assert_eq!(
-            (last.name.as_str(), &texts[..]),
-            ("a round by s1", &["x", "", "promised; accepted"][..])
-        );
-        assert_eq!(table.title, "Rounds", "one node began them all");
-        let quorums = rounds.quorums("", ["Promises", "Acceptances"], nodes, 2);
-        assert_eq!(quorums.parts[1].members, [(0, VoteMark::Asked), (1, VoteMark::Has)]);
+    fn keep(rounds: &mut Rounds, round: u64, node: u8, kind: RoundEventKind, text: &str) {
+        let event = RoundEvent::new(round, kind, text.to_owned());
+        rounds.keep(RoundEvent { node: NodeId(node), ..event });
+    }
+
+    fn servers() -> NodeSet {
+        [0, 1, 2].map(NodeId).into_iter().collect()
+    }
+
+    fn table(rounds: &Rounds) -> GridPanel {
+        rounds.table("Rounds", &Roster::new(vec![NodeGroup::servers(3)]), servers())
     }
 
     #[test]
-    fn a_duel_is_named_until_enough_nodes_accept_and_the_last_round_event_replaces_those_before() {
+    fn a_table_has_the_highest_rounds_and_one_answer_per_node() {
         let mut rounds = Rounds::default();
-        let mut keep = |node, round_event: RoundEvent| {
-            rounds.keep(RoundEvent { node: NodeId(node), ..round_event })
-        };
+        for round in [3, 1, 2, 7, 5, 1, 6] {
+            keep(&mut rounds, round, 0, Begins, "a round");
+        }
+        for (node, kind, text) in [
+            (0, Proposes, "x"),
+            (1, Prepares, "promised"),
+            (1, Accepts, "accepted"),
+            (2, Prepares, "promised"),
+            (2, Refuses, "refused"),
+        ] {
+            keep(&mut rounds, 7, node, kind, text);
+        }
+        let table = table(&rounds);
+        assert_eq!(table.columns, ["Value", "s1", "s2", "s3"]);
+        assert_eq!(table.rows.len(), 4, "rounds 1 and 2 are the lowest of six");
+        let last = table.rows.last().expect("there are four");
+        let texts: Vec<&str> = last.cells.iter().map(|cell| cell.text.as_str()).collect();
+        assert_eq!(last.name, "a round by s1");
+        assert_eq!(texts, ["x", "", "accepted", "refused"]);
+        assert_eq!(table.title, "Rounds", "one node started them all");
+        let quorums = rounds.quorums("", ["Promise", "Accepted"], servers(), 2);
+        let marks = [(0, VoteMark::Asked), (1, VoteMark::Has), (2, VoteMark::Refused)];
+        assert_eq!(quorums.parts[1].members, marks);
+    }
+
+    #[test]
+    fn the_title_names_a_duel_until_a_majority_accepts() {
+        let mut rounds = Rounds::default();
         for (round, node) in [(1, 0), (2, 1), (3, 0)] {
-            keep(node, RoundEvent::new(round, RoundEventKind::Begins, round.to_string()));
+            keep(&mut rounds, round, node, Begins, "a round");
         }
         for slot in ["slot 1", "slot 2"] {
-            keep(
-                0,
-                RoundEvent::new(3, RoundEventKind::Accepts, slot.to_owned()).last_of_its_kind(),
-            );
+            keep(&mut rounds, 3, 0, Accepts, slot);
         }
-        let roster = Roster::new(vec![NodeGroup::servers(3)]);
-        let nodes: NodeSet = [0, 1, 2].map(NodeId).into_iter().collect();
-        let table = rounds.table("Rounds", &roster, nodes);
-        assert_eq!(table.title, "Rounds: a duel");
-        assert_eq!(table.rows[2].cells[1].text, "slot 2");
-        let accepts = RoundEvent::new(3, RoundEventKind::Accepts, "slot 2".to_owned());
-        rounds.keep(RoundEvent { node: NodeId(1), ..accepts });
-        assert_eq!(rounds.table("Rounds", &roster, nodes).title, "Rounds");
+        assert_eq!(table(&rounds).title, "Rounds: dueling proposers");
+        assert_eq!(table(&rounds).rows[2].cells[1].text, "slot 2");
+        keep(&mut rounds, 3, 1, Accepts, "slot 2");
+        assert_eq!(table(&rounds).title, "Rounds");
     }
 }

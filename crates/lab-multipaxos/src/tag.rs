@@ -1,0 +1,61 @@
+//! The labels drawn on messages. `#3` is slot 3.
+
+use multipaxos::{Message, Promise, Slot, Value};
+use store::{Answer, Outcome, Word};
+
+use crate::note::{servers, short};
+
+/// The most characters in [`lab::MessageView::tag`].
+const TAG_MAX: usize = 24;
+
+/// The label of a message. Heartbeats and their replies have none.
+pub(crate) fn tag(message: &Message) -> String {
+    let tag = match message {
+        Message::Client(store::Message::Request(request)) => request.operation.to_string(),
+        Message::Client(store::Message::Read { key, .. }) => format!("get {key}"),
+        Message::Client(store::Message::Reply { outcome, .. }) => reply(*outcome),
+        Message::Prepare { ballot, .. } => format!("Prepare({ballot})"),
+        Message::Promise(Promise { ballot, accepted, .. }) => match &accepted[..] {
+            [] => format!("Promise({ballot})"),
+            [it] => format!("Promise({ballot}, {})", entry(it.slot, &it.value)),
+            all => format!("Promise({ballot}, {} slots)", all.len()),
+        },
+        Message::Accept(it) => format!("Accept({}, {})", it.ballot, entry(it.slot, &it.value)),
+        Message::Accepted { ballot, slot } => format!("Accepted({ballot}, #{})", slot.0),
+        Message::Refused { ballot, promised } => format!("Refused({ballot} < {promised})"),
+        Message::Chosen(values) => match &values[..] {
+            [(slot, value)] => format!("Chosen({})", entry(*slot, value)),
+            all => format!("Chosen({} slots)", all.len()),
+        },
+        Message::Heartbeat { .. } | Message::Extended { .. } => String::new(),
+        Message::Ask { executed } => format!("Ask(from #{})", executed.next().0),
+        Message::Checkpoint(state) => format!("Checkpoint(#{})", state.executed().0),
+    };
+    if tag.chars().count() <= TAG_MAX {
+        return tag;
+    }
+    let end = if tag.ends_with(')') { "…)" } else { "…" };
+    tag.chars().take(TAG_MAX - 2).chain(end.chars()).collect()
+}
+
+/// `#3 x=7`.
+fn entry(slot: Slot, value: &Value) -> String {
+    let value = if let Value::Members(members) = value { servers(*members) } else { short(value) };
+    format!("#{} {value}", slot.0)
+}
+
+fn reply(outcome: Outcome) -> String {
+    let found =
+        |value: Option<Word>| value.map_or("not found".to_owned(), |it| format!("value {it}"));
+    match outcome {
+        Outcome::Applied(Answer::Value(value)) | Outcome::Read { value, .. } => found(value),
+        Outcome::Applied(Answer::Done) => "OK".to_owned(),
+        Outcome::Applied(Answer::Differs(_)) => "compare failed".to_owned(),
+        Outcome::Applied(Answer::Full) => "no space".to_owned(),
+        Outcome::Applied(Answer::Registered(session)) => format!("session {}", session.0),
+        Outcome::Applied(Answer::NoSession) => "session expired".to_owned(),
+        Outcome::Applied(Answer::Superseded) => "superseded".to_owned(),
+        Outcome::NotLeader(_) => "not leader".to_owned(),
+        Outcome::Unknown => "outcome unknown".to_owned(),
+    }
+}

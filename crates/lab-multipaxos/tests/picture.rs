@@ -1,0 +1,57 @@
+//! The picture shows the messages, the state of each server, and the quorum that it is collecting.
+
+use lab::{Travel, Window};
+use scene::{Scene, Tally};
+use sim::saved::{SavedRun, file};
+use synod_lab_multipaxos::{ENTRY, SCENARIOS};
+
+fn scene_at(run: &SavedRun, at_us: u64) -> Scene {
+    let mut lab = (ENTRY.open)(run).expect("the run opens");
+    lab.travel(Travel::To(at_us), u32::MAX);
+    lab.frame(Window::default()).scene
+}
+
+fn scenario(slug: &str, at_us: u64) -> Scene {
+    let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("it is listed");
+    scene_at(&file::read(scenario.toml).expect("a scenario is valid"), at_us)
+}
+
+fn state(scene: &Scene, server: usize) -> Vec<&str> {
+    scene.actors[server].state.iter().map(|line| &*line.text).collect()
+}
+
+fn has_tag(scene: &Scene, tag: &str) -> bool {
+    scene.packets.iter().any(|packet| packet.tag == tag)
+}
+
+#[test]
+fn a_leader_counts_the_acceptances_of_its_open_slot() {
+    let scene = scenario("one-phase", 47_000);
+    assert!(has_tag(&scene, "Accept(1.1, #1 x=1)"));
+    assert_eq!(state(&scene, 0), ["ballot 1.1", "accepted slot 1"]);
+    assert_eq!(state(&scene, 1), ["promised 1.1", "executed nothing"]);
+    assert_eq!(scene.actors[0].tally, Some(Tally { label: "accepted", have: 1, need: 2 }));
+}
+
+#[test]
+fn a_takeover_shows_the_reported_slot_and_the_disk_of_the_crashed_leader() {
+    let scene = scenario("adopted-slot", 70_000);
+    assert!(has_tag(&scene, "Promise(2.3, #1 x=1)"));
+    assert_eq!(state(&scene, 0), ["promised 1.1", "accepted slot 1"]);
+    assert_eq!(scene.actors[2].tally, Some(Tally { label: "promises", have: 1, need: 2 }));
+}
+
+#[test]
+fn a_long_tag_is_shortened() {
+    assert!(has_tag(&scenario("members-at-once", 70_000), "Promise(2.3, #1 s1,s4,…)"));
+}
+
+#[test]
+fn the_first_run_elects_a_leader_in_one_ballot() {
+    let scene = scene_at(&(ENTRY.first)(), 2_000_000);
+    assert_eq!(scene.actors.iter().filter(|actor| actor.is_leader).count(), 1);
+    let ballots = scene.panels.iter().find_map(|panel| {
+        if let scene::Panel::Grid(table) = panel { Some(table.rows.len()) } else { None }
+    });
+    assert_eq!(ballots, Some(1));
+}
