@@ -11,6 +11,7 @@ mod flaws;
 mod fuzz;
 mod history;
 mod kinds;
+mod message_view;
 mod messages;
 pub mod monitors;
 mod notes;

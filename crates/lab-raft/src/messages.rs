@@ -1,86 +1,13 @@
-//! Messages: their look, and their content as data, with every field of Raft figure 2 under its name
-//! there. Other programs read the fields in traces: once published, each keeps its meaning.
+//! The content of messages as data, with the field names of Raft Figure 2. Other programs read these
+//! fields in traces: once published, each keeps its meaning.
 
 use kv::{Answer, Command, Operation, Outcome, Request, Serial, Word};
+use lab::data;
 use lab::kit::{Data, Datum};
-use lab::{MessageView, data};
 use protocol::NodeId;
 use raft::{AppendResult, Configuration, Entry};
-use scene::PacketKind::{self, Granted, Refused, Request as Asks};
-use scene::Tone;
 
 use crate::notes::how;
-
-/// The look of a message.
-pub(crate) fn view(message: &kv::Message) -> MessageView {
-    let (letter, kind, label) = match message {
-        kv::Message::Raft(message) => {
-            let (letter, kind, label) = of_raft(message);
-            let term = message.term().0;
-            let tone = if term == 0 { Tone::Plain } else { Tone::Term(term) };
-            return MessageView { letter, kind, tone, label, tag: String::new() };
-        }
-        kv::Message::Request(request) => ('C', Asks, format!("Request: {}", request.operation)),
-        kv::Message::Read { key, how, .. } => ('C', Asks, format!("Read {key} {how}")),
-        kv::Message::Reply { outcome, .. } => {
-            let (kind, label) = match outcome {
-                Outcome::Applied(_) => (Granted, "Reply: applied"),
-                Outcome::Read { .. } => (Granted, "Reply: read without the log"),
-                Outcome::NotLeader(_) => (Refused, "Reply: not the leader"),
-                Outcome::Unknown => (Refused, "Reply: no longer the leader, unknown"),
-            };
-            ('C', kind, label.to_owned())
-        }
-    };
-    MessageView { letter, kind, tone: Tone::Plain, label, tag: String::new() }
-}
-
-fn of_raft(message: &raft::Message<Request>) -> (char, PacketKind, String) {
-    let term = message.term().0;
-    match message {
-        raft::Message::RequestVote(_) => ('V', Asks, format!("RequestVote, term {term}")),
-        raft::Message::VoteReply(reply) if reply.granted => {
-            ('V', Granted, format!("Vote granted, term {term}"))
-        }
-        raft::Message::VoteReply(_) => ('V', Refused, format!("Vote refused, term {term}")),
-        raft::Message::PreVote(_) => ('P', Asks, format!("PreVote about term {term}")),
-        raft::Message::PreVoteReply(reply) if reply.granted => {
-            ('P', Granted, format!("Would vote in term {term}"))
-        }
-        raft::Message::PreVoteReply(_) => ('P', Refused, format!("Would not vote, term {term}")),
-        raft::Message::Append(append) if append.entries.is_empty() => {
-            ('H', Asks, format!("AppendEntries as heartbeat, term {term}"))
-        }
-        raft::Message::Append(append) => {
-            let count = append.entries.len();
-            let entries = if count == 1 { "entry" } else { "entries" };
-            ('A', Asks, format!("AppendEntries, {count} {entries}, term {term}"))
-        }
-        raft::Message::Confirm(it) => {
-            ('R', Asks, format!("Still leading? Round {}, term {term}", it.round))
-        }
-        raft::Message::Confirmed(it) => {
-            ('R', Granted, format!("Still leading: round {}, term {term}", it.round))
-        }
-        raft::Message::ReadIndex(_) => ('R', Asks, format!("Read index? Term {term}")),
-        raft::Message::ReadIndexReply(it) => {
-            ('R', Granted, format!("Read index {}, term {term}", it.index.0))
-        }
-        raft::Message::TimeoutNow(_) => ('T', Asks, format!("TimeoutNow, term {term}")),
-        raft::Message::Snapshot(it) => {
-            let last = it.snapshot.last.index.0;
-            ('S', Asks, format!("InstallSnapshot up to {last}, term {term}"))
-        }
-        raft::Message::AppendReply(reply) => match reply.result {
-            AppendResult::Matched(index) => {
-                ('A', Granted, format!("Log matches up to {}, term {term}", index.0))
-            }
-            AppendResult::Refused { probed, .. } => {
-                ('A', Refused, format!("No match at {}, term {term}", probed.0))
-            }
-        },
-    }
-}
 
 /// The type of a message and its fields.
 pub(crate) fn fields(from: NodeId, message: &kv::Message) -> Data {

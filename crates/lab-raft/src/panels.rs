@@ -5,7 +5,7 @@ use raft::{Entry, Index, Role};
 use scene::{Cell, LogPanel, LogRow, Panel, Progress, TablePanel};
 use sim::World;
 
-use crate::depict::without_command;
+use crate::depict::entry_text;
 use crate::monitors::ObservedState;
 use crate::quorum;
 use crate::system::{Cluster, leader, log_of, server, servers};
@@ -40,10 +40,7 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
         term: entry.term.0,
         term_name: entry.term.0.to_string(),
         name: index.to_string(),
-        text: entry
-            .op
-            .as_ref()
-            .map_or_else(|| without_command(&entry), |command| command.operation.short()),
+        text: entry_text(&entry),
         committed: index <= commit.0,
     };
     let applied = server.map_or(0, |server| server.applied().0);

@@ -2,8 +2,8 @@
 //! next entry. A joint configuration needs two majorities (Raft 6).
 
 use protocol::{NodeId, NodeSet};
-use raft::{Configuration, Counting, Role};
-use scene::{QuorumPanel, QuorumPart, VoteMark};
+use raft::{Configuration, Counting, Raft, Role};
+use scene::{QuorumPanel, QuorumPart, Tally, VoteMark};
 use sim::World;
 
 use crate::config::ClusterConfig;
@@ -45,6 +45,35 @@ pub(crate) fn too_few(world: &World<Cluster>) -> Option<String> {
     Some(format!("{up} of {all} {which}servers {run}; {said} {need}."))
 }
 
+/// The quorum that a server is collecting: a candidate's votes, or the replicas of a leader's oldest
+/// uncommitted entry. In a joint configuration, it is the majority that lacks more.
+pub(crate) fn tally(raft: &Raft<kv::Request>) -> Option<Tally> {
+    let (configuration, counting) = (raft.configuration(), raft.counting());
+    let (label, (have, need)) = match raft.role() {
+        Role::Candidate { tally, .. } => ("votes", tally.support(configuration, counting)),
+        Role::PreCandidate { tally } => ("pre-votes", tally.support(configuration, counting)),
+        Role::Leader { .. } if raft.commit().0 < raft.log().len() => {
+            ("replicas", configuration.support(counting, replicas(raft, raft.commit().next().0)))
+        }
+        Role::Leader { .. } | Role::Follower => return None,
+    };
+    let (have, need) = (usize::try_from(have.min(need)).ok()?, usize::try_from(need).ok()?);
+    Some(Tally { label, have, need })
+}
+
+/// The voters that a leader knows to have this entry on disk.
+fn replicas(raft: &Raft<kv::Request>, index: u64) -> NodeSet {
+    let Role::Leader { progress, .. } = raft.role() else { return NodeSet::default() };
+    let has = |voter: &NodeId| {
+        if *voter == raft.id() {
+            raft.durable().0 >= index
+        } else {
+            progress.get(*voter).is_some_and(|known| known.matched().0 >= index)
+        }
+    };
+    raft.configuration().all_voters().iter().filter(has).collect()
+}
+
 /// The quorum panel, from the view of that server.
 pub(crate) fn panel(world: &World<Cluster>) -> QuorumPanel {
     let title = "Who decides".to_owned();
@@ -54,23 +83,15 @@ pub(crate) fn panel(world: &World<Cluster>) -> QuorumPanel {
     };
     let (raft, name) = (server.raft(), world.name(node));
     let (about, agree, refuse) = match raft.role() {
-        Role::Leader { progress, .. } => {
+        Role::Leader { .. } => {
             let (commit, last) = (raft.commit().0, raft.log().len());
             let index = (commit + 1).min(last);
-            let has = |server: &NodeId| {
-                if *server == node {
-                    raft.durable().0 >= index
-                } else {
-                    progress.get(*server).is_some_and(|known| known.matched().0 >= index)
-                }
-            };
-            let agree: NodeSet = raft.configuration().all_voters().iter().filter(has).collect();
             let about = match index {
                 0 => format!("{name} leads and has no entry to commit."),
                 _ if commit < last => commits(world, index, raft.term()),
                 _ => format!("Entry {index} is committed. {name} knows who has it."),
             };
-            (about, agree, NodeSet::default())
+            (about, replicas(raft, index), NodeSet::default())
         }
         Role::Candidate { tally, .. } => {
             let about =
@@ -118,7 +139,8 @@ fn commits(world: &World<Cluster>, index: u64, term: raft::Term) -> String {
     }
 }
 
-const fn mark(node: NodeId, agree: NodeSet, refuse: NodeSet) -> VoteMark {
+/// The mark of one voter.
+pub(crate) const fn mark(node: NodeId, agree: NodeSet, refuse: NodeSet) -> VoteMark {
     if agree.contains(node) {
         VoteMark::Has
     } else if refuse.contains(node) {
@@ -140,9 +162,9 @@ fn others(config: &ClusterConfig, members: &Configuration) -> Vec<(String, Vec<u
     named.map(|(what, who)| (what.to_owned(), who)).collect()
 }
 
-/// The part of a server in the configuration, as the leader sees it; none if the membership cannot
+/// The status of a server in the configuration, as the leader sees it; none if the membership cannot
 /// change. In a joint configuration, it says whether the old or the new voters include it.
-pub(crate) fn part(world: &World<Cluster>, node: NodeId) -> Option<&'static str> {
+pub(crate) fn membership(world: &World<Cluster>, node: NodeId) -> Option<&'static str> {
     let is_forced = servers(world).any(|(_, server)| server.raft().is_forced());
     if !world.config().may_change() && !is_forced {
         return None;
@@ -152,11 +174,11 @@ pub(crate) fn part(world: &World<Cluster>, node: NodeId) -> Option<&'static str>
     let members = members.or_else(|| server(world, node).map(|server| of((node, server))))?;
     let (new, old) = (members.voters().contains(node), members.outgoing().contains(node));
     Some(match (members.is_joint(), new, old) {
-        (true, true, true) => "old and new",
-        (true, true, false) => "new",
-        (true, false, true) => "old",
+        (true, true, true) => "old and new config",
+        (true, true, false) => "new config",
+        (true, false, true) => "old config",
         _ if members.learners().contains(node) => "learner",
         (false, true, _) => "voter",
-        _ => "no member",
+        _ => "not a member",
     })
 }

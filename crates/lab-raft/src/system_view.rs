@@ -12,7 +12,7 @@ use sim::{Choice, World};
 
 use crate::config::ClusterConfig;
 use crate::system::{Cluster, leader, servers};
-use crate::{depict, facts, kinds, messages, notes, offers, panels, quorum, script, status};
+use crate::{depict, facts, kinds, message_view, notes, offers, panels, quorum, script, status};
 
 const TEXTS: Texts = Texts {
     epoch_name: "term",
@@ -60,7 +60,7 @@ impl SystemView for Cluster {
     }
 
     fn message_view(message: &kv::Message) -> MessageView {
-        messages::view(message)
+        message_view::of(message)
     }
 
     fn timer(timer: kv::Timer) -> &'static str {

@@ -11,6 +11,7 @@ mod glances;
 mod liveness;
 mod network;
 mod pause_points;
+mod picture;
 mod raft_rules;
 mod random_menu;
 mod random_schedule;

@@ -1,6 +1,7 @@
 //! The messages between servers: the remote procedure calls of Raft figure 2, and those for
 //! pre-vote, snapshots, reads and leadership transfer.
 
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use protocol::{Canonical, Digest, Slice};
@@ -122,12 +123,27 @@ pub struct InstallSnapshot<O: Clone + Eq> {
 }
 
 /// The results of `AppendEntries`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, Eq)]
 pub struct AppendReply {
     /// The follower's term.
     pub term: Term,
     /// Whether the follower's log matched.
     pub result: AppendResult,
+    /// True if it accepts an `AppendEntries` without entries. Only observers read this, so
+    /// equality, hash and digest ignore it.
+    pub to_heartbeat: bool,
+}
+
+impl PartialEq for AppendReply {
+    fn eq(&self, other: &Self) -> bool {
+        (self.term, self.result) == (other.term, other.result)
+    }
+}
+
+impl Hash for AppendReply {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.term, self.result).hash(hasher);
+    }
 }
 
 /// Whether a follower's log matched. The paper answers only true or false. The fields here repeat
@@ -218,7 +234,7 @@ impl<O: Canonical + Clone + Eq> Canonical for Message<O> {
                 digest.word(entries.len());
                 entries.iter().for_each(|entry| entry.canonical(digest));
             }
-            Self::AppendReply(AppendReply { term, result }) => {
+            Self::AppendReply(AppendReply { term, result, to_heartbeat: _ }) => {
                 digest.word(4);
                 term.canonical(digest);
                 result.canonical(digest);

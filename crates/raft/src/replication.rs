@@ -169,11 +169,16 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             out.note(Note::LearnedCommit { index: commit });
             self.advance_commit(commit, out);
         }
-        self.reply(leader, AppendResult::Matched(matched), out);
+        let (result, to_heartbeat) = (AppendResult::Matched(matched), append.entries.is_empty());
+        self.send_reply(leader, AppendReply { term: self.term, result, to_heartbeat }, out);
     }
 
     pub(crate) fn reply(&self, leader: NodeId, result: AppendResult, out: &mut impl Effects<Self>) {
-        let reply = Message::AppendReply(AppendReply { term: self.term, result });
+        self.send_reply(leader, AppendReply { term: self.term, result, to_heartbeat: false }, out);
+    }
+
+    fn send_reply(&self, leader: NodeId, reply: AppendReply, out: &mut impl Effects<Self>) {
+        let reply = Message::AppendReply(reply);
         if self.breaks(Flaw::AckBeforeDisk) {
             out.send_at_once(leader, reply);
         } else {

@@ -138,7 +138,7 @@ pub(crate) fn append(term: u64, previous: Position, new: &[u64], commit: u64) ->
 
 /// An answer to entries.
 pub(crate) fn reply(term: u64, result: AppendResult) -> Message<Op> {
-    Message::AppendReply(AppendReply { term: Term(term), result })
+    Message::AppendReply(AppendReply { term: Term(term), result, to_heartbeat: false })
 }
 
 /// An answer that the log matches up to this index.
