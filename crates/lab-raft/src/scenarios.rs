@@ -32,14 +32,14 @@ pub const ENTRY: SystemEntry = SystemEntry {
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
     "Raft in 20 minutes":
-        "first-minute" at 230_000,
-        "first-election" at 176_000,
-        "split-vote" at 135_000,
-        "leader-crash" at 583_000,
+        "introduction" at 309_000,
+        "first-election" at 166_000,
+        "split-vote" at 120_000,
+        "leader-crash" at 562_000,
         "log-repair" at 600_000,
         "minority-leader" at 450_000,
         "task-leader-returns" at 400_000;
-    "What clients hear":
+    "Clients and linearizability":
         "answered-too-early" at 400_000,
         "task-lose-a-write" at 300_000,
         "task-lose-a-write-of-five" at 300_000,
@@ -47,13 +47,14 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "lost-answer-broken" at 725_000,
         "read-index" at 500_000,
         "stale-lease" at 4_090_000;
-    "Why each rule is there":
+    "Why each safety rule is needed":
         "old-term-entry" at 256_000,
         "old-term-entry-broken" at 420_000,
         "double-vote" at 103_000,
         "acknowledged-not-on-disk" at 300_000,
         "returned-server" at 95_000;
-    "Networks and disks that fail in part":
+    "Availability under faults":
+        "first-minute" at 599_000,
         "healed-server" at 1_155_000,
         "healed-server-pre-vote" at 1_150_000,
         "one-way-cut" at 500_000,
@@ -63,17 +64,18 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "nine-five-two-two" at 560_000,
         "slow-disk" at 350_000,
         "stalled-leader" at 900_000;
-    "Members, snapshots, and a leader that hands over":
+    "Membership, snapshots and leadership transfer":
         "members-one-by-one" at 165_000,
         "change-too-early" at 230_000,
         "joint-consensus" at 410_000,
         "removed-server" at 400_000,
         "removed-server-ignored" at 400_000,
-        "snapshot-to-a-laggard" at 570_000,
-        "transfer" at 205_000;
+        "snapshot-to-a-laggard" at 581_000,
+        "transfer" at 216_000;
 ];
 
-/// The run that the page starts with: five servers, two clients, and no script.
+/// The run that the page starts with: five servers, two clients, no script, and a seed that elects
+/// its first candidate.
 pub fn first() -> SavedRun {
     let mut run = SavedRun::new("raft");
     "A cluster of five".clone_into(&mut run.title);
