@@ -98,20 +98,27 @@ impl Experiment {
         let mut part = || parts.next().unwrap_or_default();
         let (question, system, place) = (part(), part(), part());
         let (delay, fsync, seeds) = (part(), part(), part());
-        let system = crate::find(system).ok_or_else(|| format!("There is no system “{system}”"))?;
+        let system = crate::find(system).ok_or_else(|| format!("Unknown system “{system}”"))?;
         let place = if place == "own" {
             Place::own(delay, fsync)?
         } else {
             let known = PLACES.iter().find(|known| known.name == place);
-            known.cloned().ok_or_else(|| format!("There is no network “{place}”"))?
+            known.cloned().ok_or_else(|| {
+                format!("Unknown network “{place}” (choose from rack, zones, continents)")
+            })?
         };
         let seeds = if seeds.is_empty() { SEEDS } else { seeds };
         let seeds = seeds.parse().ok().filter(|seeds| (1..=SEEDS_MAX).contains(seeds));
-        let seeds = seeds.ok_or_else(|| format!("Seeds are a number from 1 to {SEEDS_MAX}"))?;
+        let seeds =
+            seeds.ok_or_else(|| format!("Enter a number of seeds from 1 to {SEEDS_MAX}"))?;
         let mut experiment = match question {
             "servers" => servers::experiment(system, &place),
             "timeouts" => timeouts::experiment(system, &place),
-            _ => return Err(format!("There is no experiment “{question}”")),
+            _ => {
+                return Err(format!(
+                    "Unknown experiment “{question}” (choose from servers, timeouts)"
+                ));
+            }
         }?;
         experiment.seeds = seeds;
         Ok(experiment)

@@ -45,7 +45,8 @@ fn read(request: &str) -> Result<(ModelChecker, SavedRun, Bounds), String> {
     let (system, flaw, invariant) = (part(), part(), part());
     let (servers, crashes, drops, states) = (part(), part(), part(), part());
     let checker = crate::find(system).and_then(|system| system.search);
-    let checker = checker.ok_or_else(|| format!("This build cannot search “{system}”"))?;
+    let checker =
+        checker.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
     let (mut run, mut bounds) = (checker.usual)((!flaw.is_empty()).then_some(flaw));
     if !servers.is_empty() {
         run.config.retain(|setting| setting.key != "servers");
@@ -80,7 +81,7 @@ fn sentences(bounds: &Bounds) -> String {
         allowed => format!("Bounds: at most {allowed}."),
     }];
     if bounds.disks == Disks::Fast {
-        all.push("Disks are faster than messages.".to_owned());
+        all.push("Each fsync completes before any other event, except a crash.".to_owned());
     }
     if !bounds.workload.is_empty() {
         all.push(format!("Commands: “{}”.", bounds.workload.join("”, “")));
@@ -92,7 +93,9 @@ fn number<N: std::str::FromStr>(text: &str, usual: N) -> Result<N, String> {
     if text.is_empty() {
         return Ok(usual);
     }
-    text.parse().map_err(|_| format!("“{text}” is no number that is possible here"))
+    text.parse().map_err(|_| {
+        format!("Invalid bound “{text}”; enter a whole number within the allowed range")
+    })
 }
 
 fn told(progress: Progress, search: &dyn Searching) -> String {

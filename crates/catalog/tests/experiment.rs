@@ -38,10 +38,10 @@ fn a_row_has_the_spread_of_its_runs() {
 #[test]
 fn a_bad_request_is_refused_in_words() {
     for (request, words) in [
-        ("peace\traft\track\t\t\t1", "There is no experiment “peace”"),
-        ("servers\traft\tmoon\t\t\t1", "There is no network “moon”"),
+        ("peace\traft\track\t\t\t1", "Unknown experiment “peace”"),
+        ("servers\traft\tmoon\t\t\t1", "Unknown network “moon”"),
         ("servers\traft\town\tsoon\t1ms\t1", "soon"),
-        ("servers\traft\track\t\t\t0", "Seeds are a number"),
+        ("servers\traft\track\t\t\t0", "Enter a number of seeds"),
         ("servers\tpaxos\track\t\t\t1", "Paxos"),
         ("timeouts\tzookeeper\track\t\t\t1", "ZooKeeper"),
     ] {

@@ -55,11 +55,11 @@ fn a_rule_is_left_out_where_it_does_harm() {
 #[test]
 fn a_bad_request_is_refused_in_words() {
     for (request, words) in [
-        ("zab", "This build cannot search “zab”"),
-        ("raft\t\t\t\tmany", "“many” is no number that is possible here"),
+        ("zab", "Model checking is not supported for “zab”"),
+        ("raft\t\t\t\tmany", "Invalid bound “many”"),
         ("raft\t\tPeace", "Peace"),
         ("raft\t\t\tnone", "Setting “servers”"),
-        ("raft\tno-such-rule", "Setting “flaw”"),
+        ("raft\tno-such-rule", "Setting “bug”"),
         ("raft\tlease-without-drift", "a lease runs by the clock"),
     ] {
         let why = ModelCheck::new(request).map(|_| ()).unwrap_err();

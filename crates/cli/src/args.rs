@@ -19,7 +19,7 @@ use crate::replay::Replay;
 use crate::search::{self, SearchWords, Wish};
 use crate::search_help;
 use crate::serve::{self, Serve};
-use crate::source::is_dash;
+use crate::source::{self, is_dash};
 use crate::sweep::Sweep;
 
 /// A command with its arguments.
@@ -100,115 +100,116 @@ const TOPICS: [(&str, Topic, &str); 13] = [
     ("show", Topic::Show, SHOW),
     ("draw", Topic::Draw, DRAW),
     ("scenarios", Topic::Scenarios, SCENARIOS),
-    ("sweep", Topic::Sweep, SWEEP),
+    ("fuzz", Topic::Sweep, SWEEP),
     ("history", Topic::History, check_history::USAGE_HISTORY),
     ("check-history", Topic::CheckHistory, check_history::USAGE),
     ("replay", Topic::Replay, REPLAY),
-    ("search", Topic::Search, search::USAGE),
+    ("model-check", Topic::Search, search::USAGE),
     ("shrink", Topic::Shrink, search::USAGE_SHRINK),
     ("experiment", Topic::Experiment, experiment::USAGE),
     ("serve", Topic::Serve, serve::USAGE),
 ];
 
+/// Other names of commands, which the help does not list.
+const ALIASES: [(&str, Topic); 2] = [("sweep", Topic::Sweep), ("search", Topic::Search)];
+
 const ALL: &str = "\
 Usage: synod COMMAND
 
-  run FILE|LINK     play a run and say what it came to
-  link FILE         turn a run into a link
-  show LINK         write the run of a link as a file
-  draw FILE|LINK    draw the stage at one moment, as SVG
-  scenarios [NAME]  list the built-in scenarios, or write one
-  sweep SYSTEM      play many seeds of random faults and watch every promise
-  history FILE|LINK
-                    play a run and write what its clients saw
+  run FILE|LINK       run a scenario and check its invariants
+  link FILE           convert a run to a link
+  show LINK           convert a link to a scenario file
+  draw FILE|LINK      draw the cluster at a given time, as SVG
+  scenarios [NAME]    list the built-in scenarios, or print one
+  fuzz SYSTEM         check the invariants under random faults, for many seeds
+  history FILE|LINK   run a scenario and write its client history
   check-history FILE.jsonl --model MODEL
-                    say whether what clients saw is linearizable
+                      check a client history for linearizability
   replay SYSTEM FILE.jsonl
-                    play what a real server was told, and say where it came to something else
-  search SYSTEM     look at every state within bounds and watch every promise
-  shrink FILE|LINK  make a run short that breaks a promise
-  experiment NAME   answer a question with many runs: how many servers? which timeouts?
-  serve PAGE        show a built page to this machine
-  help [COMMAND]    this, or more about a command
+                      replay a recording of a real server and report differences
+  model-check SYSTEM  check the invariants in every reachable state, within bounds
+  shrink FILE|LINK    minimize a run that violates an invariant
+  experiment NAME     compare cluster sizes or timeouts over many runs
+  serve PAGE          serve a built page on localhost
+  help [COMMAND]      show this help, or the help of a command
 
-A run is a file (docs/scenario.md), a whole link or its part from #s= on; - reads standard input.
-Exit status: 0, or 1 where a promise was broken, or 2 where words or run are wrong.
+A run is a scenario file (docs/scenario.md), a link, or the part of a link from #s= on. Use - to
+read it from standard input.
+Exit status: 0 on success, 1 if an invariant was violated, 2 if the arguments or input are invalid.
 ";
 
 const RUN: &str = "\
 Usage: synod run FILE|LINK [--until TIME] [--seed NUMBER] [--trace OUT.jsonl]
                  [--history OUT.jsonl] [--metrics OUT.csv|OUT.prom]
 
-Plays a run and says what it came to: promises, plan, digest, numbers and link. Of a comparison it
-plays both runs; what is written to files is of the first.
+Runs a scenario and reports its digest, invariants, plan, metrics and link. For a comparison it
+reports both runs, but writes output files only for the first.
 
-  --until TIME       how far, as in 30s, 500ms or 2min; else the run's own `until`, else the
-                     moment it was shared at, else 10s
-  --seed NUMBER      another seed than the run's own
-  --trace OUT.jsonl  also writes every step as a line of JSON (docs/trace.md); - is standard
-                     output, and then the summary goes to standard error
-  --history OUT.jsonl
-                     also writes what clients began and what came of it (docs/history.md); - as above
-  --metrics OUT      also writes metrics over time, under the names of etcd (docs/metrics.md): as the
-                     text form of Prometheus if the name ends in .prom or .txt, else as CSV; - as
-                     above
+  --until TIME         simulated time to run, such as 30s, 500ms or 2min (default: the scenario's
+                       `until`, else the shared moment, else 10s)
+  --seed NUMBER        override the scenario's seed
+  --trace OUT.jsonl    write every step as a line of JSON (docs/trace.md)
+  --history OUT.jsonl  write the client history (docs/history.md)
+  --metrics OUT        write metrics over time, with etcd's names (docs/metrics.md): in the
+                       Prometheus text format if OUT ends in .prom or .txt, otherwise as CSV
+
+One of the output files may be - for standard output. The report then goes to standard error.
 ";
 
 const LINK: &str = "\
 Usage: synod link FILE [--base URL]
 
-Writes the run as a link: the part from #s= on, or with --base the whole address.
+Prints the run as a link: the fragment from #s= on, or with --base the full URL.
 ";
 
 const SHOW: &str = "\
 Usage: synod show LINK
 
-Writes the run of a link as a file (docs/scenario.md).
+Prints the run in a link as a scenario file (docs/scenario.md).
 ";
 
 const DRAW: &str = "\
 Usage: synod draw FILE|LINK [--at TIME] [-o OUT.svg] [--theme NAME] [--size WIDTHxHEIGHT] [--logs]
 
-Draws the stage as the page does, as an SVG file that needs nothing else.
+Draws the cluster as the page does, as a self-contained SVG file.
 
-  --at TIME            the moment, as in 2s or 583ms; else the one that the run was shared at, else
-                       its end
-  -o, --out OUT.svg    where to; else standard output
-  --theme NAME         light, dark or projector; else light. For a projector everything is three
-                       times as large
-  --size WIDTHxHEIGHT  of the stage as it is laid out, from 240x180 to 4000x3000; else 960x600, and
-                       640x400 for a projector
-  --logs               with the logs, ballots or certificates beneath it
+  --at TIME            simulated time, such as 2s or 583ms (default: the shared moment, else the
+                       end of the run)
+  -o, --out OUT.svg    output file (default: standard output)
+  --theme NAME         light, dark or projector, which is three times as large (default: light)
+  --size WIDTHxHEIGHT  layout size, from 240x180 to 4000x3000 (default: 960x600, or 640x400 for
+                       projector)
+  --logs               include the table of logs, ballots or certificates
 ";
 
 const SCENARIOS: &str = "\
 Usage: synod scenarios [NAME]
 
-Lists the built-in scenarios, or writes the file of one.
+Lists the built-in scenarios, or prints the file of one.
 ";
 
 const SWEEP: &str = "\
-Usage: synod sweep SYSTEM [--seeds A..B] [--flaw NAME] [--jobs NUMBER]
-       synod sweep SYSTEM --flaws [--write FILE] [--seeds A..B] [--jobs NUMBER]
+Usage: synod fuzz SYSTEM [--seeds A..B] [--bug NAME] [--jobs NUMBER]
+       synod fuzz SYSTEM --bugs [--write FILE] [--seeds A..B] [--jobs NUMBER]
 
-Plays a run for each seed: cluster, settings, network, clients and faults are drawn from it, and
-every promise is watched (docs/sweep.md). Each promise that breaks is written with a link to its
-run; then how often each kind of fault happened and each state worth reaching was reached.
+Generates a cluster, settings, a network, clients and faults from each seed, runs it, and checks
+every invariant (docs/sweep.md). Prints each violation with a link to its run, then how often each
+fault was injected and each coverage goal was reached.
 
-  --seeds A..B   from A on and below B; else 0..1000
-  --flaw NAME    with this rule switched off (docs/flaws.md)
-  --jobs NUMBER  on so many threads, which changes nothing but the time; else one for each processor
-  --flaws        looks for every flaw, each until a promise that it should break is broken, in
-                 0..20000 if no seeds are named; exit status 1 where one is not found
-  --write FILE   writes what was found of them to a file instead of standard output
+  --seeds A..B   seeds from A up to, but not including, B (default: 0..1000, or 0..20000 with --bugs)
+  --bug NAME     inject this bug (docs/flaws.md)
+  --jobs NUMBER  number of threads, which does not affect the results (default: one per CPU)
+  --bugs         inject each bug in turn and fuzz until it violates an invariant; exit status 1
+                 if a bug is not found
+  --write FILE   write the report of --bugs to a file (default: standard output)
 ";
 
 const REPLAY: &str = "\
 Usage: synod replay SYSTEM FILE.jsonl
 
-Plays a recording of a real server (docs/recording.md) and compares every result and event with what
-was recorded. Each difference is a line. Exit status: 0 where there is none, 1 where there is one, 2
-where the words or the recording are wrong.
+Replays a recording of a real server (docs/recording.md), compares every result and event with the
+recording, and prints one line per difference.
+Exit status: 0 if nothing differs, 1 if something does, 2 if the arguments or recording are invalid.
 ";
 
 /// The help of a command, or of the whole program.
@@ -224,7 +225,7 @@ pub(crate) fn help(topic: Option<Topic>) -> &'static str {
 pub(crate) fn read(mut words: Parser) -> Result<Command, Failure> {
     let wrong = |why: String| Failure::Words(why, ALL);
     let Some(first) = words.next().map_err(|error| wrong(error.to_string()))? else {
-        return Err(wrong("There is nothing to do".to_owned()));
+        return Err(wrong("Missing command".to_owned()));
     };
     let name = match first {
         Arg::Long("help") | Arg::Short('h') => return nothing_more(words, Command::Help(None)),
@@ -245,10 +246,11 @@ pub(crate) fn read(mut words: Parser) -> Result<Command, Failure> {
 }
 
 fn topic(name: &OsStr) -> Result<Topic, Failure> {
-    let known = TOPICS.iter().find(|(known, ..)| name == *known);
-    known
-        .map(|(_, topic, _)| *topic)
-        .ok_or_else(|| Failure::Words(format!("There is no command “{}”", name.display()), ALL))
+    let mut names = TOPICS.iter().map(|(known, topic, _)| (*known, *topic)).chain(ALIASES);
+    names
+        .find(|(known, _)| name == *known)
+        .map(|(_, topic)| topic)
+        .ok_or_else(|| Failure::Words(format!("Unknown command “{}”", name.display()), ALL))
 }
 
 fn nothing_more(mut words: Parser, command: Command) -> Result<Command, Failure> {
@@ -349,10 +351,10 @@ impl Operands {
             Arg::Long("seeds") if topic == Some(Topic::Sweep) => {
                 self.seeds = Some(words.value()?.parse_with(read_seeds)?);
             }
-            Arg::Long("flaw") if topic == Some(Topic::Sweep) => {
+            Arg::Long("bug" | "flaw") if topic == Some(Topic::Sweep) => {
                 self.flaw = Some(words.value()?.string()?);
             }
-            Arg::Long("flaws") if topic == Some(Topic::Sweep) => self.all_flaws = true,
+            Arg::Long("bugs" | "flaws") if topic == Some(Topic::Sweep) => self.all_flaws = true,
             Arg::Long("write") if topic == Some(Topic::Sweep) => self.write = Some(words.value()?),
             Arg::Long("jobs") if matches!(topic, Some(Topic::Sweep | Topic::Experiment)) => {
                 self.jobs = Some(words.value()?.parse_with(read_jobs)?);
@@ -378,7 +380,7 @@ impl Operands {
             return self.sweep().map(Command::Sweep);
         }
         if topic == Topic::Search {
-            let name = self.one()?.ok_or_else(|| self.wrong("The name of a system is missing"))?;
+            let name = self.one()?.ok_or_else(|| self.wrong("Missing system name"))?;
             let wish = self.search.clone().wish(&name.display().to_string());
             return wish.map(|wish| Command::Search(Box::new(wish)));
         }
@@ -393,13 +395,16 @@ impl Operands {
             return self.serve().map(Command::Serve);
         }
         let run = self.one()?;
-        let needed = || self.wrong("A file or a link is missing");
+        let needed = || self.wrong("Missing file or link");
         match topic {
             Topic::Run => {
                 let run = run.ok_or_else(needed)?;
                 let dashes = [&self.trace, &self.history, &self.metrics].into_iter().flatten();
                 if dashes.filter(|out| is_dash(out)).count() > 1 {
-                    return Err(self.wrong("Only one of them goes to standard output"));
+                    return Err(self.wrong(
+                        "Only one of --trace, --history and --metrics can write to standard \
+                         output",
+                    ));
                 }
                 let Self { until_us, seed, trace, history, metrics, .. } = self;
                 let format = MetricsFormat::of;
@@ -430,39 +435,35 @@ impl Operands {
                 Ok(Command::Scenarios(name))
             }
             Topic::CheckHistory => {
-                let file = run.ok_or_else(|| self.wrong("A file is missing"))?;
+                let file = run.ok_or_else(|| self.wrong("Missing file"))?;
                 let model = self.model;
-                let model = model.ok_or_else(|| self.wrong("The option --model is missing"))?;
+                let model = model.ok_or_else(|| self.wrong("Missing option --model"))?;
                 let bound = self.bound.unwrap_or(Bound::USUAL);
                 Ok(Command::CheckHistory(Asked { file, model, bound }))
             }
             Topic::Shrink => Ok(Command::Shrink(run.ok_or_else(needed)?)),
             Topic::Sweep | Topic::Search | Topic::Replay | Topic::Experiment | Topic::Serve => {
-                unreachable!("they have words of their own")
+                unreachable!("they have their own parsers")
             }
         }
     }
 
     fn sweep(self) -> Result<Sweep, Failure> {
-        let name = self.one()?.ok_or_else(|| self.wrong("The name of a system is missing"))?;
+        let name = self.one()?.ok_or_else(|| self.wrong("Missing system name"))?;
         let name = name.display();
         let known = catalog::find(&name.to_string());
         let known = known.and_then(|entry| Some((entry, entry.fuzz?)));
         let Some((entry, fuzzer)) = known else {
-            return Err(self.wrong(&format!("There is no system “{name}” to sweep")));
+            return Err(self.wrong(&source::unknown_system(&name.to_string())));
         };
-        if let Some(unknown) = &self.flaw
-            && entry.flaws.iter().all(|flaw| flaw.name != unknown)
-        {
-            let names: Vec<&str> = entry.flaws.iter().map(|flaw| flaw.name).collect();
-            let names = names.join(", ");
-            return Err(self.wrong(&format!("There is no flaw “{unknown}”; there are {names}")));
+        if let Some(name) = &self.flaw {
+            search::find_flaw(entry, name).map_err(|why| self.wrong(&why))?;
         }
         if self.all_flaws && self.flaw.is_some() {
-            return Err(self.wrong("It is one flaw, or all of them"));
+            return Err(self.wrong("Use either --bug or --bugs, not both"));
         }
         if self.write.is_some() && !self.all_flaws {
-            return Err(self.wrong("Only what is found of all flaws is written to a file"));
+            return Err(self.wrong("--write requires --bugs"));
         }
         let all = || thread::available_parallelism().map_or(1, NonZero::get);
         let Self { seeds, flaw, jobs, all_flaws, write, .. } = self;
@@ -473,28 +474,28 @@ impl Operands {
 
     fn replay(self) -> Result<Replay, Failure> {
         let (name, file) = match self.plain.as_slice() {
-            [] => return Err(self.wrong("The name of a system is missing")),
-            [_] => return Err(self.wrong("A file is missing")),
+            [] => return Err(self.wrong("Missing system name")),
+            [_] => return Err(self.wrong("Missing file")),
             [name, file] => (name.display().to_string(), file.clone()),
             [_, _, third, ..] => {
                 let third = third.display();
-                return Err(self.wrong(&format!("“{third}” is one word too many")));
+                return Err(self.wrong(&format!("Unexpected argument “{third}”")));
             }
         };
         let play = catalog::find(&name).and_then(|system| system.replay);
         let play =
-            play.ok_or_else(|| self.wrong(&format!("There are no recordings of “{name}”")))?;
+            play.ok_or_else(|| self.wrong(&format!("Replay is not supported for “{name}”")))?;
         Ok(Replay { play, file })
     }
 
     fn serve(self) -> Result<Serve, Failure> {
         let (page, run) = match self.plain.as_slice() {
-            [] => return Err(self.wrong("A built page is missing")),
+            [] => return Err(self.wrong("Missing path to a built page")),
             [page] => (page, None),
             [page, run] => (page, Some(run.clone())),
             [_, _, third, ..] => {
                 let third = third.display();
-                return Err(self.wrong(&format!("“{third}” is one word too many")));
+                return Err(self.wrong(&format!("Unexpected argument “{third}”")));
             }
         };
         Ok(Serve { page: page.into(), run, port: self.port })
@@ -506,7 +507,7 @@ impl Operands {
             [] => Ok(None),
             [only] => Ok(Some(only.clone())),
             [_, second, ..] => {
-                Err(self.wrong(&format!("“{}” is one word too many", second.display())))
+                Err(self.wrong(&format!("Unexpected argument “{}”", second.display())))
             }
         }
     }
@@ -518,7 +519,7 @@ impl Operands {
 
 fn read_time(text: &str) -> Result<u64, String> {
     let us = parse_us(text).map_err(|why| why.to_string())?;
-    if us <= TIME_US_MAX { Ok(us) } else { Err("a run ends after 24 hours".to_owned()) }
+    if us <= TIME_US_MAX { Ok(us) } else { Err("enter a time of at most 24 hours".to_owned()) }
 }
 
 fn read_size(text: &str) -> Result<(u16, u16), String> {
@@ -527,11 +528,11 @@ fn read_size(text: &str) -> Result<(u16, u16), String> {
         let fits = (240..=4_000).contains(&width) && (180..=3_000).contains(&height);
         fits.then_some((width, height))
     });
-    sides.ok_or_else(|| "a size is from 240x180 to 4000x3000".to_owned())
+    sides.ok_or_else(|| "enter a size from 240x180 to 4000x3000".to_owned())
 }
 
 fn read_seed(text: &str) -> Result<u64, String> {
-    text.parse().map_err(|_| format!("a seed is a whole number from 0 to {}", u64::MAX))
+    text.parse().map_err(|_| format!("enter a whole number from 0 to {}", u64::MAX))
 }
 
 fn read_seeds(text: &str) -> Result<Range<u64>, String> {
@@ -540,24 +541,24 @@ fn read_seeds(text: &str) -> Result<Range<u64>, String> {
         Some(from..to.parse().ok()?)
     });
     let range = bounds.filter(|range| !range.is_empty());
-    range.ok_or_else(|| "seeds are a range that is not empty, as in 0..1000".to_owned())
+    range.ok_or_else(|| "enter a non-empty range, such as 0..1000".to_owned())
 }
 
 fn read_model(name: &str) -> Result<Model, String> {
     let known = Model::ALL.into_iter().find(|model| model.name() == name);
-    known.ok_or_else(|| "a model is register, kv or mutex".to_owned())
+    known.ok_or_else(|| "choose from register, kv, mutex".to_owned())
 }
 
 fn read_bound(text: &str) -> Result<Bound, String> {
     let bound = text.parse().ok().filter(|states| 0 < *states).map(Bound);
-    bound.ok_or_else(|| "a number of states is a whole number from 1 on".to_owned())
+    bound.ok_or_else(|| "enter a positive whole number".to_owned())
 }
 
 fn read_port(text: &str) -> Result<u16, String> {
-    text.parse().map_err(|_| "a port is a number from 1 to 65535".to_owned())
+    text.parse().map_err(|_| "enter a port from 1 to 65535".to_owned())
 }
 
 fn read_jobs(text: &str) -> Result<usize, String> {
     let jobs = text.parse().ok().filter(|jobs| (1..=256).contains(jobs));
-    jobs.ok_or_else(|| "jobs are a whole number from 1 to 256".to_owned())
+    jobs.ok_or_else(|| "enter a whole number from 1 to 256".to_owned())
 }

@@ -23,22 +23,26 @@ pub(crate) struct Asked {
 pub(crate) const USAGE_HISTORY: &str = "\
 Usage: synod history FILE|LINK [--until TIME] [--seed NUMBER] [-o OUT.jsonl]
 
-Plays a run and writes what its clients began and what came of it (docs/history.md), for
-`check-history`: to standard output, and then what the run came to goes to standard error, or with
--o to a file. The same as `run --history OUT.jsonl`.
+Runs a scenario and writes its client history (docs/history.md), the input of `check-history`.
+Without -o, the history goes to standard output and the report to standard error. Equivalent to
+`run --history OUT.jsonl`.
 ";
 
 /// Help of `synod check-history`.
 pub(crate) const USAGE: &str = "\
 Usage: synod check-history FILE.jsonl --model register|kv|mutex [--max-states NUMBER]
 
-Says whether a history (docs/history.md) is linearizable: `linearizable`; or `not linearizable`,
-with the first impossible operation; or `unknown`, where too much would have to be looked at.
-Exit status: 0, 1 or 2. It is 2 as well, with nothing on standard output and the reason on standard
-error, where the words or the history are wrong.
+Checks a client history (docs/history.md) and prints one of:
 
-  --model MODEL        what is judged: register, kv or mutex
-  --max-states NUMBER  how many states of each key are looked at, at most; else 1000000
+  linearizable      exit status 0
+  not linearizable  exit status 1, with the first operation that no valid order explains
+  unknown           exit status 2: the check exceeded its state limit
+
+Invalid arguments or an invalid history also give exit status 2, with the reason on standard error
+and nothing on standard output.
+
+  --model MODEL        the sequential specification: register, kv or mutex
+  --max-states NUMBER  state limit per key (default: 1000000)
 ";
 
 /// Checks a history, writes the verdict, and returns the exit status.

@@ -37,7 +37,7 @@ impl Default for Drawing {
 
 /// The theme with this name.
 pub(crate) fn theme(name: &str) -> Result<Theme, String> {
-    Theme::named(name).ok_or_else(|| "a theme is light, dark or projector".to_owned())
+    Theme::named(name).ok_or_else(|| "choose from light, dark, projector".to_owned())
 }
 
 /// Draws a run.
@@ -45,8 +45,8 @@ pub(crate) fn draw(wanted: &Drawing, out: &mut dyn Write) -> Result<(), Failure>
     let to = wanted.out.as_deref().filter(|path| !source::is_dash(path));
     if let Some(other) = to.and_then(|path| Path::new(path).extension()).filter(is_other_kind) {
         return Err(Failure::Run(format!(
-            "The picture is SVG, and this name asks for {}: end it with .svg, or save a PNG from \
-             the page",
+            "Cannot write the format {}: use a name that ends in .svg, or export a PNG from the \
+             page",
             other.display()
         )));
     }

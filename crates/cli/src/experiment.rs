@@ -18,20 +18,20 @@ pub(crate) const USAGE: &str = "\
 Usage: synod experiment servers|timeouts [SYSTEM] [--place NAME | --delay DELAY --fsync DELAY]
                         [--seeds NUMBER] [--csv OUT.csv] [--jobs NUMBER]
 
-Plays many runs and writes a table: the median of each value, and between which values eight of ten
-runs lie.
+Runs each configuration with many seeds, and prints the median and the 10th to 90th percentile of
+each metric.
 
-  servers        clusters of 3, 4, 5, 7 and 9 servers; each server crashes twice in 20 s
-  timeouts       heartbeats and election timeouts of five servers whose leader crashes, and which of
-                 them are recommended
+  servers         compare clusters of 3, 4, 5, 7 and 9 servers; each server crashes twice in 20 s
+  timeouts        compare heartbeat intervals and election timeouts for five servers whose leader
+                  crashes, and recommend settings
 
-  SYSTEM         raft, or another system; else raft
-  --place NAME   rack, zones (three of them) or continents (two of them); else zones
-  --delay DELAY  your own network: how long a message travels, as in \"uniform 10ms 15ms\"
-  --fsync DELAY  your own disks: how long a write takes, as in \"constant 2ms\"
-  --seeds NUMBER runs for each line of the table, 1 to 10000; else 20
-  --csv OUT.csv  also writes the table as CSV; - is standard output, and then nothing else is written
-  --jobs NUMBER  on so many threads, which changes nothing but the time; else one for each processor
+  SYSTEM          the system to run (default: raft)
+  --place NAME    rack, zones (three) or continents (two) (default: zones)
+  --delay DELAY   custom network latency, such as \"uniform 10ms 15ms\"
+  --fsync DELAY   custom fsync latency, such as \"constant 2ms\"
+  --seeds NUMBER  runs per row, from 1 to 10000 (default: 20)
+  --csv OUT.csv   also write the table as CSV; with -, print only the CSV
+  --jobs NUMBER   number of threads, which does not affect the results (default: one per CPU)
 ";
 
 /// The options of `synod experiment`.
@@ -74,17 +74,19 @@ impl ExperimentWords {
     pub(crate) fn wanted(self, plain: &[OsString], jobs: Option<usize>) -> Result<Wanted, Failure> {
         let wrong = |why: &str| Failure::Words(why.to_owned(), USAGE);
         let (question, system) = match plain {
-            [] => return Err(wrong("Which experiment? There are servers and timeouts")),
+            [] => return Err(wrong("Missing experiment name (choose from servers, timeouts)")),
             [question] => (question, catalog::SYSTEMS[0].name.into()),
             [question, system] => (question, system.to_string_lossy()),
             [_, _, third, ..] => {
-                return Err(wrong(&format!("“{}” is one word too many", third.display())));
+                return Err(wrong(&format!("Unexpected argument “{}”", third.display())));
             }
         };
         let (place, delay, fsync) = match (self.place, self.delay, self.fsync) {
             (place, None, None) => (place.unwrap_or("zones".to_owned()), None, None),
             (None, delay, fsync) => ("own".to_owned(), delay, fsync),
-            (Some(_), ..) => return Err(wrong("It is a place, or figures of your own")),
+            (Some(_), ..) => {
+                return Err(wrong("--place cannot be combined with --delay or --fsync"));
+            }
         };
         let [delay, fsync, seeds] = [delay, fsync, self.count].map(Option::unwrap_or_default);
         let question = question.display();
@@ -200,7 +202,9 @@ fn write_table(experiment: &Experiment, rows: &[Row], out: &mut dyn Write) -> io
     let runs = rows.first().map_or(0, |row| row.runs);
     writeln!(
         out,
-        "\nThe median of {runs} runs, and between which values eight of ten of them lie."
+        "\n\
+         Each cell shows the median of {runs} runs, with the 10th to 90th percentile in \
+         parentheses."
     )?;
     if !experiment.advice.is_empty() {
         writeln!(out, "{}", experiment.advice)?;

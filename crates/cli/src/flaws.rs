@@ -38,7 +38,7 @@ pub(crate) fn flaws(wanted: &Sweep, out: &mut dyn Write) -> Result<bool, Failure
         let case = Case { flaw, hit: search(wanted, flaw)? };
         let said = match &case.hit {
             Some(hit) => format!("{}: seed {}, {}\n", flaw.name, hit.seed, hit.found.invariant),
-            None => format!("{}: no seed finds it\n", flaw.name),
+            None => format!("{}: not found\n", flaw.name),
         };
         drop(io::stderr().lock().write_all(said.as_bytes()));
         cases.push(case);
@@ -46,7 +46,7 @@ pub(crate) fn flaws(wanted: &Sweep, out: &mut dyn Write) -> Result<bool, Failure
     let document = document(wanted, &cases);
     match &wanted.write {
         Some(path) => std::fs::write(path, document)
-            .map_err(|why| Failure::Run(format!("{} cannot be written: {why}", path.display())))?,
+            .map_err(|why| Failure::Run(format!("Cannot write {}: {why}", path.display())))?,
         None => out.write_all(document.as_bytes())?,
     }
     Ok(cases.iter().any(|case| case.hit.is_none()))
@@ -65,10 +65,10 @@ fn search(wanted: &Sweep, flaw: &'static Flaw) -> Result<Option<Hit>, Failure> {
     let Some(outcome) = first else { return Ok(None) };
     let invariant = outcome.found.as_ref().map_or("", |found| found.invariant);
     let (mut run, found) = (wanted.fuzzer.shrink)(&outcome.run, invariant);
-    let found = found.expect("what was found breaks again");
+    let found = found.expect("a shrunk run reproduces its violation");
     run.title = format!("{}: seed {}", flaw.label, outcome.seed);
     let interventions = run.interventions.len();
-    let link = source::link(&run).expect("a run of a sweep fits into a link");
+    let link = source::link(&run).expect("a fuzz run fits into a link");
     Ok(Some(Hit { seed: outcome.seed, found, interventions, link }))
 }
 
@@ -81,7 +81,7 @@ fn varied(wanted: &Sweep, cases: &[Case]) -> String {
     varied.dedup();
     match (varied.as_slice(), others.as_slice()) {
         ([], _) => String::new(),
-        (_, []) => format!("For every flaw, {VARIED}"),
+        (_, []) => format!("For every bug, {VARIED}"),
         (some, _) => format!("For violations of {}, {VARIED}", some.join(" or ")),
     }
 }
@@ -92,18 +92,18 @@ fn document(wanted: &Sweep, cases: &[Case]) -> String {
     let path = wanted.write.as_deref().map_or("FILE".into(), |path| path.to_string_lossy());
     let varied = varied(wanted, cases);
     let mut text = format!(
-        "# Rules of {title} that can be broken\n\n\
-         Each of these rules can be switched off: on the page under “Inject a bug”, or in a file \
-         with `flaw = \"name\"` in `[config]`.\n\
-         For each flaw, the table shows the first seed, counted from {}, whose fuzz run violates a \
-         property (a “promise”) that the flaw should violate.\n\
+        "# Injected bugs in {title}\n\n\
+         Each bug disables one rule of the protocol. Inject it on the page with “Inject a bug”, or \
+         in a file with `bug = \"name\"` in `[config]`.\n\
+         For each bug, the table shows the first seed, counted from {}, whose fuzz run violates an \
+         invariant that the rule protects.\n\
          The run is shrunk: interventions that the violation does not need are removed.\n\
          {varied}\
-         The fuzz runs are not adapted to the flaws: with every rule kept, they find no violation \
+         The fuzzer is not tuned to the bugs, and finds no violation without them \
          (`docs/sweep.md`).\n\n\
-         `synod sweep {name} --flaws --seeds {}..{} --write {path}` writes this file.\n\
+         `synod fuzz {name} --bugs --seeds {}..{} --write {path}` writes this file.\n\
          `crates/cli/tests/flaws.rs` replays every row.\n\n\
-         | flaw | rule | promise that breaks | seed | interventions | steps | at |\n\
+         | bug | rule | violated invariant | seed | interventions | steps | at |\n\
          | --- | --- | --- | ---: | ---: | ---: | ---: |\n",
         seeds.start, seeds.start, seeds.end
     );
@@ -123,7 +123,7 @@ fn document(wanted: &Sweep, cases: &[Case]) -> String {
         line(&mut text, &format!("\n## {name}\n\n{instead}\n{cost}"));
         if let Some(Hit { found, link, .. }) = hit {
             let seen = &found.words;
-            line(&mut text, &format!("Seen: {seen}.\n\n```text\n{link}\n```"));
+            line(&mut text, &format!("Violation: {seen}.\n\n```text\n{link}\n```"));
         }
     }
     text

@@ -29,7 +29,7 @@ mod sweep;
 /// The name of this build. Builds for other people set `SYNOD_BUILD`.
 const BUILD: &str = match option_env!("SYNOD_BUILD") {
     Some(build) => build,
-    None => concat!(env!("CARGO_PKG_VERSION"), " of a developer"),
+    None => concat!(env!("CARGO_PKG_VERSION"), " (development build)"),
 };
 
 /// Why a command failed.
@@ -103,7 +103,7 @@ fn explain(failure: &Failure) -> ExitCode {
         Failure::Output(error) if error.kind() == io::ErrorKind::BrokenPipe => {
             return ExitCode::SUCCESS;
         }
-        Failure::Output(error) => format!("The output cannot be written: {error}\n"),
+        Failure::Output(error) => format!("Cannot write the output: {error}\n"),
     };
     // If standard error is closed too, only the exit status tells of the failure.
     drop(io::stderr().lock().write_all(format!("synod: {said}").as_bytes()));

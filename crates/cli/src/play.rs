@@ -49,10 +49,13 @@ pub(crate) fn play(wanted: &Wanted) -> Result<(Played, Option<Played>), Failure>
 
 fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
     let end = settle(&mut saved, wanted);
-    let entry = catalog::find(&saved.lab).expect("its lab has opened the run");
+    let entry = catalog::find(&saved.lab).expect("its system has opened the run");
     if wanted.history.is_some() && entry.history.is_none() {
-        let why = "what its clients see is judged by monitors while it runs";
-        return Err(Failure::Run(format!("There are no histories of {}: {why}", entry.title)));
+        let why = "its client guarantees are checked as invariants during the run";
+        return Err(Failure::Run(format!(
+            "Histories are not supported for {}: {why}",
+            entry.title
+        )));
     }
     let trace = wanted.trace.as_deref().map(create).transpose()?;
     let history = wanted.history.as_deref().map(create).transpose()?;
@@ -126,7 +129,7 @@ fn create(path: &OsStr) -> Result<Box<dyn Write>, Failure> {
 }
 
 pub(crate) fn unwritable(path: &OsStr, why: &dyn std::fmt::Display) -> Failure {
-    Failure::Run(format!("{} cannot be written: {why}", path.display()))
+    Failure::Run(format!("Cannot write {}: {why}", path.display()))
 }
 
 /// Plays the run again to write its trace. Both must have the same digest.
@@ -138,7 +141,7 @@ fn write_trace(
 ) -> Result<(), Failure> {
     let write = catalog::find(&saved.lab)
         .and_then(|system| system.trace)
-        .ok_or_else(|| Failure::Run(format!("There are no traces of {}", played.system)))?;
+        .ok_or_else(|| Failure::Run(format!("Traces are not supported for {}", played.system)))?;
     let task = Task { end, build: BUILD, link: played.link.as_deref() };
     let digest = write(saved, &task, &mut out)?;
     assert_eq!(digest, played.frame.position.digest, "a run played twice is the same run");

@@ -27,6 +27,6 @@ pub(crate) fn replay(asked: &Replay, out: &mut dyn Write) -> Result<u8, Failure>
         writeln!(out, "{difference}")?;
     }
     let (steps, compared, differ) = (replayed.steps, replayed.compared, replayed.differences.len());
-    writeln!(out, "{steps} steps played, {compared} compared, {differ} differences")?;
+    writeln!(out, "{steps} steps replayed, {compared} compared, {differ} differences")?;
     Ok(u8::from(!replayed.differences.is_empty()))
 }

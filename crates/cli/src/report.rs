@@ -22,18 +22,14 @@ pub(crate) fn report_both(
 /// Writes the report of a run.
 fn report(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     let position = &played.frame.position;
-    let title = if played.title.is_empty() { "A run without a title" } else { &played.title };
+    let title = if played.title.is_empty() { "Untitled run" } else { &played.title };
     writeln!(out, "{title} ({}, seed {})", played.system, played.seed)?;
     let steps = position.step;
-    writeln!(out, "Played to {} in {steps} steps.", show_us(position.at_us))?;
+    writeln!(out, "Ran to {} in {steps} steps.", show_us(position.at_us))?;
     writeln!(out, "{}", played.frame.narration.headline)?;
     writeln!(out, "Digest {}", position.digest)?;
     if let Some(flaw) = played.frame.flaw {
-        writeln!(
-            out,
-            "Rule broken on purpose: {}. {} ({})",
-            flaw.label, flaw.instead, flaw.source
-        )?;
+        writeln!(out, "Injected bug: {}. {} ({})", flaw.label, flaw.instead, flaw.source)?;
     }
     if let Some(drift) = &played.frame.drift {
         writeln!(out, "{drift}.")?;
@@ -48,25 +44,25 @@ fn report(played: &Played, out: &mut dyn Write) -> io::Result<()> {
 }
 
 fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\nPromises")?;
+    writeln!(out, "\nInvariants")?;
     let invariants = &played.frame.invariants;
     let is_shared =
         |assumption: &&&str| invariants.iter().all(|it| it.assumptions.contains(assumption));
     for invariant in invariants {
         let state = match invariant.state {
             InvariantState::Holds => "holds",
-            InvariantState::Broken => "BROKEN",
+            InvariantState::Broken => "VIOLATED",
         };
         writeln!(
             out,
-            "  {state:<7} {}: {} ({})",
+            "  {state:<8} {}: {} ({})",
             invariant.name, invariant.words, invariant.source
         )?;
         for assumption in invariant.assumptions.iter().filter(|it| !is_shared(it)) {
-            writeln!(out, "          Assumes: {assumption}")?;
+            writeln!(out, "           Assumes: {assumption}")?;
         }
         if let Some(broken) = &invariant.broken_assumption {
-            writeln!(out, "          Expected: {broken}")?;
+            writeln!(out, "           Expected: {broken}")?;
         }
     }
     for assumption in invariants.iter().take(1).flat_map(|it| &it.assumptions).filter(is_shared) {
@@ -80,7 +76,7 @@ fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
             violation.invariant, violation.step, violation.words
         )?;
         if let Some(broken_assumption) = &violation.broken_assumption {
-            writeln!(out, "This violation is expected, because an assumption was broken.")?;
+            writeln!(out, "This violation is expected, because an assumption does not hold.")?;
             writeln!(out, "{broken_assumption}")?;
         }
     }
@@ -94,7 +90,7 @@ fn report_plan(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     }
     for action in &frame.plan {
         let state = match &action.state {
-            PlanState::Ahead => "ahead".to_owned(),
+            PlanState::Ahead => "pending".to_owned(),
             PlanState::Waits(why) => why.clone(),
             PlanState::Done(us) => format!("done at {}", show_us(*us)),
             PlanState::Refused(why) => format!("refused: {why}"),
@@ -112,11 +108,11 @@ fn report_plan(played: &Played, out: &mut dyn Write) -> io::Result<()> {
 }
 
 fn report_metrics(metrics: &Metrics, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\nNumbers")?;
+    writeln!(out, "\nMetrics")?;
     for row in metrics.rows() {
         writeln!(out, "  {:<26} {}", row.label, row.value)?;
     }
-    writeln!(out, "\nMessages by kind")?;
+    writeln!(out, "\nMessages by type")?;
     for row in metrics.kinds() {
         writeln!(out, "  {:<26} {}", row.label, row.value)?;
     }

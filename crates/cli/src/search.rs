@@ -1,4 +1,4 @@
-//! `synod search`, which explores every state within bounds, and `synod shrink`, which shortens a
+//! `synod model-check`, which explores every state within bounds, and `synod shrink`, which shortens a
 //! run that violates an invariant.
 
 #![expect(clippy::disallowed_types, reason = "here time is the machine's, not the simulation's")]
@@ -11,58 +11,62 @@ use lab::fuzz::{LINEARIZABILITY, PROGRESS};
 use lab::search::{Bounds, Counterexample, Disks, End, ModelChecker, Progress, Timeouts};
 use lab::{Flaw, SystemEntry};
 use lexopt::{Parser, ValueExt};
+use sim::saved::alias::{standard_key, stored_key};
 use sim::saved::{ClockMode, SavedRun, Setting};
 
 use crate::{Failure, source};
 
 pub(crate) const USAGE: &str = "\
-Usage: synod search SYSTEM [--servers NUMBER] [--flaw NAME] [--promise NAME] [BOUNDS]
-       synod search SYSTEM --from FILE|LINK [--promise NAME] [BOUNDS]
+Usage: synod model-check SYSTEM [--servers NUMBER] [--bug NAME] [--invariant NAME] [BOUNDS]
+       synod model-check SYSTEM --from FILE|LINK [--invariant NAME] [BOUNDS]
 
-Looks at every state that the system can reach within bounds, whoever chooses what happens next, and
-watches every promise (docs/search.md). Time stands still: messages, timers and disks come in any
-order. What is found first is one of the shortest; it is written with its steps and a link.
-Exit status: 0 where nothing was found, 1 where a promise was broken, 2 where the words are wrong.
+Checks the invariants in every state that is reachable within the bounds (docs/search.md). The model
+is untimed: messages, timeouts and fsyncs happen in any order. The search is breadth-first, so a
+counterexample is as short as possible. It is printed with its steps and a link.
+Exit status: 0 if no invariant is violated, 1 if one is, 2 if the arguments are invalid.
 
-  --servers NUMBER       else 3; 4 for one flaw
-  --flaw NAME            with this rule switched off (docs/flaws.md); other bounds are then usual
-  --set KEY=VALUE        any other setting, as in docs/scenario.md; may be said again
-  --promise NAME         watches this one only, as in \"Election Safety\"
-  --from FILE|LINK       begins at the end of this run, whose clock stands still and which breaks
-                         no promise; it gives the settings, and nothing that it does counts below
+  --servers NUMBER     cluster size (default: depends on the system and the bug, usually 3)
+  --bug NAME           inject this bug (docs/flaws.md), and use its default bounds
+  --set KEY=VALUE      any other setting (docs/scenario.md); repeatable
+  --invariant NAME     check only this invariant, such as \"Election Safety\"
+  --from FILE|LINK     start from the end of this run and use its settings; it must have a stopped
+                       clock and no violation, and its steps do not count toward the bounds
 
-Bounds; what is usual is one election and one entry without faults (of ZooKeeper: one election with
-its session, and one write; of Paxos: three ballots). The result names them:
+The default bounds allow one election and one log entry, without faults (ZooKeeper: one election,
+one session and one write; Paxos: three ballots). The result states the bounds that were used.
 
-  --timeouts LIST        how many timers expire: election=2,heartbeat=1 for these and no others, or a
-                         number for any
-  --crashes NUMBER       crashes of servers, with their power or without; they may begin again
-  --drops NUMBER         messages that are lost
-  --duplicates NUMBER    messages that arrive twice
-  --disks any|fast       a disk finishes at any time, or before anything but a crash of its server;
-                         with fast ones a search gets much deeper
-  --ask WORDS            what a client is told, as in \"c1 put x 1 to leader\", or \"c1 create /a\" in
-                         ZooKeeper; may be said again; - for nothing
-  --max-states NUMBER    mostly 10000000, which takes up to 400 MB
-  --max-depth NUMBER     no more steps than this away from the start
+  --timeouts LIST      maximum number of timeouts: a total, or a list such as
+                       election=2,heartbeat=1, in which case no other timer fires
+  --crashes NUMBER     maximum number of server crashes or power losses; servers may restart
+  --drops NUMBER       maximum number of lost messages
+  --duplicates NUMBER  maximum number of duplicated messages
+  --disks any|fast     any: an fsync completes at any time; fast: before any other event except a
+                       crash of its server, which lets the check go much deeper
+  --ask COMMAND        a client command, such as \"c1 put x 1 to leader\", or \"c1 create /a\" in
+                       ZooKeeper; repeatable; - for none
+  --max-states NUMBER  state limit (default: usually 10000000, which needs up to 400 MB)
+  --max-depth NUMBER   maximum number of steps from the start
 ";
 
 pub(crate) const USAGE_SHRINK: &str = "\
 Usage: synod shrink FILE|LINK
 
-Makes a run that breaks a promise short, as long as the same promise is the first to break: no one,
-two or three of its steps can then be left out, and a shorter run near it was looked for. It takes
-up to a minute. The run is written with its steps and a link. Its clock stands still, so that every
-step is a choice, unless the breach needs time to pass: then what was done is left out, and done at
-other moments and with other seeds. A run at whose end nothing new gets done, or whose clients saw
-what is not linearizable, is made short as a sweep does (docs/sweep.md).
+Minimizes a run that violates an invariant, and prints its steps and a link. The result violates
+the same invariant first, and no one, two or three of its steps can be removed. Shrinking also tries
+similar, shorter runs, and takes up to a minute.
+
+The result has a stopped clock, so that every step is explicit. If the violation depends on timing,
+shrinking instead removes interventions and tries other times and seeds. A run that makes no
+progress, or whose history is not linearizable, is shrunk by the fuzzer (docs/sweep.md).
 ";
 
-const OPTIONS: [&str; 13] = [
+const OPTIONS: [&str; 15] = [
     "from",
     "servers",
+    "bug",
     "flaw",
     "set",
+    "invariant",
     "promise",
     "timeouts",
     "crashes",
@@ -74,12 +78,12 @@ const OPTIONS: [&str; 13] = [
     "max-depth",
 ];
 
-/// True if `synod search` has this option.
+/// True if `synod model-check` has this option.
 pub(crate) fn is_option(name: &str) -> bool {
     OPTIONS.contains(&name)
 }
 
-/// Options of `synod search`, as they were given.
+/// Options of `synod model-check`, as they were given.
 #[derive(Clone, Default)]
 pub(crate) struct SearchWords {
     from: Option<OsString>,
@@ -112,9 +116,9 @@ impl SearchWords {
         match option {
             "from" => self.from = Some(value),
             "servers" => self.settings.push(setting("servers", &value.string()?)),
-            "flaw" => self.flaw = Some(value.string()?),
+            "bug" | "flaw" => self.flaw = Some(value.string()?),
             "set" => self.settings.push(value.parse_with(read_setting)?),
-            "promise" => self.invariant = Some(value.string()?),
+            "invariant" | "promise" => self.invariant = Some(value.string()?),
             "timeouts" => self.timeouts = Some(value.parse_with(read_timeouts)?),
             "crashes" => self.crashes = Some(value.parse_with(read_count)?),
             "drops" => self.drops = Some(value.parse_with(read_count)?),
@@ -136,8 +140,7 @@ impl SearchWords {
         let wrong = |why: String| Failure::Words(why, USAGE);
         let known = catalog::find(name);
         let known = known.and_then(|entry| Some((entry, entry.search?)));
-        let (entry, checker) =
-            known.ok_or_else(|| wrong(format!("There is no system “{name}” to search")))?;
+        let (entry, checker) = known.ok_or_else(|| wrong(source::unknown_system(name)))?;
         let start = self.from.as_deref().map(source::open).transpose()?;
         let flaw = match &start {
             None => self.flaw.as_deref(),
@@ -176,14 +179,11 @@ impl SearchWords {
         start: &'a SavedRun,
     ) -> Result<Option<&'a str>, String> {
         if start.lab != entry.name {
-            return Err(format!(
-                "The run of --from is one of {}, not of {}",
-                start.lab, entry.name
-            ));
+            return Err(format!("The --from run is for {}, not {}", start.lab, entry.name));
         }
         if !self.settings.is_empty() || self.flaw.is_some() {
-            return Err("With --from the settings are those of that run: --servers, --set and \
-                        --flaw cannot be said as well"
+            return Err("--from takes its settings from the run, so it cannot be combined with \
+                 --servers, --set or --bug"
                 .to_owned());
         }
         let flaw = start.config.iter().rev().find(|setting| setting.key == "flaw");
@@ -191,10 +191,11 @@ impl SearchWords {
     }
 }
 
-fn find_flaw(entry: &'static SystemEntry, name: &str) -> Result<&'static Flaw, String> {
+/// The injected bug with this name, or an error that lists the system's bugs.
+pub(crate) fn find_flaw(entry: &'static SystemEntry, name: &str) -> Result<&'static Flaw, String> {
     let names = || entry.flaws.iter().map(|flaw| flaw.name).collect::<Vec<_>>().join(", ");
     let known = entry.flaws.iter().find(|flaw| flaw.name == name);
-    known.ok_or_else(|| format!("There is no flaw “{name}”; there are {}", names()))
+    known.ok_or_else(|| format!("Unknown bug “{name}” (choose from {})", names()))
 }
 
 fn setting(key: &str, value: &str) -> Setting {
@@ -202,30 +203,30 @@ fn setting(key: &str, value: &str) -> Setting {
 }
 
 fn read_setting(text: &str) -> Result<Setting, String> {
-    let parts = text.split_once('=').map(|(key, value)| setting(key, value));
-    parts.ok_or_else(|| "a setting is a name and a value, as in noop=off".to_owned())
+    let parts = text.split_once('=').map(|(key, value)| setting(stored_key(key), value));
+    parts.ok_or_else(|| "enter KEY=VALUE, such as noop=off".to_owned())
 }
 
 fn read_count(text: &str) -> Result<u8, String> {
-    text.parse().map_err(|_| "it is a whole number from 0 to 255".to_owned())
+    text.parse().map_err(|_| "enter a whole number from 0 to 255".to_owned())
 }
 
 fn read_disks(text: &str) -> Result<Disks, String> {
     match text.to_lowercase().as_str() {
         "any" => Ok(Disks::Any),
         "fast" => Ok(Disks::Fast),
-        _ => Err("disks are “any” or “fast”".to_owned()),
+        _ => Err("choose from any, fast".to_owned()),
     }
 }
 
 fn read_depth(text: &str) -> Result<u32, String> {
     let depth = text.parse().ok().filter(|depth| 0 < *depth);
-    depth.ok_or_else(|| "a depth is a whole number from 1 on".to_owned())
+    depth.ok_or_else(|| "enter a positive whole number".to_owned())
 }
 
 fn read_states(text: &str) -> Result<u64, String> {
     let states = text.parse().ok().filter(|states| (1..=Bounds::STATES_MAX).contains(states));
-    states.ok_or_else(|| format!("states are a whole number from 1 to {}", Bounds::STATES_MAX))
+    states.ok_or_else(|| format!("enter a whole number from 1 to {}", Bounds::STATES_MAX))
 }
 
 fn read_timeouts(text: &str) -> Result<Timeouts, String> {
@@ -237,8 +238,9 @@ fn read_timeouts(text: &str) -> Result<Timeouts, String> {
         Some((name.to_owned(), most.parse().ok()?))
     };
     let list = text.split(',').map(one).collect::<Option<Vec<_>>>();
-    list.map(Timeouts::Each)
-        .ok_or_else(|| "timeouts are said as 2, or as election=2,heartbeat=1".to_owned())
+    list.map(Timeouts::Each).ok_or_else(|| {
+        "enter a number, such as 2, or a list, such as election=2,heartbeat=1".to_owned()
+    })
 }
 
 /// Number of states explored between two looks at the clock.
@@ -269,8 +271,8 @@ pub(crate) fn search(wish: &Wish, out: &mut dyn Write) -> Result<bool, Failure> 
             if let Some(flaw) = flaw.filter(|flaw| !flaw.searched) {
                 writeln!(
                     out,
-                    "A search hardly comes to where this rule matters. A sweep finds a run that \
-                     breaks a promise: synod sweep {} --flaw {} --seeds 0..20000",
+                    "This bug needs a longer run than a model check usually reaches. Fuzzing \
+                     finds it: synod fuzz {} --bug {} --seeds 0..20000",
                     entry.name, flaw.name
                 )?;
             }
@@ -278,7 +280,7 @@ pub(crate) fn search(wish: &Wish, out: &mut dyn Write) -> Result<bool, Failure> 
         Some(found) => say_found(entry, *flaw, found, out)?,
     }
     if !run.script.is_empty() {
-        writeln!(out, "The script of this run is not played: only its settings count.")?;
+        writeln!(out, "The script of this run is ignored; only its settings apply.")?;
     }
     writeln!(out, "Bounds: {}.", said_bounds(run, bounds))?;
     let Progress { states, steps, depth, .. } = progress;
@@ -294,29 +296,30 @@ fn nothing(progress: &Progress) -> String {
     let Progress { states, depth, frontier, end, .. } = progress;
     match end {
         Some(End::Depth) => format!(
-            "nothing found in {states} states, which are all within {depth} steps; {frontier} of \
-             them lead further."
+            "no violation in {states} states, up to the depth limit of {depth} steps; {frontier} \
+             states were not expanded."
         ),
         Some(End::States) => format!(
-            "nothing found in {states} states, where the search ended; {frontier} of them were not \
-             looked at."
+            "no violation in {states} states, up to the state limit; {frontier} states were not \
+             expanded."
         ),
         Some(End::Complete | End::Found) | None => format!(
-            "nothing found in {states} states, which are all within the bounds; the furthest is \
-             {depth} steps away."
+            "no violation in {states} states, which are all reachable states within the bounds; \
+             the maximum depth is {depth} steps."
         ),
     }
 }
 
 fn said_bounds(run: &SavedRun, bounds: &Bounds) -> String {
-    let settings = run.config.iter().map(|Setting { key, value }| format!("{key} {value}"));
+    let settings =
+        run.config.iter().map(|Setting { key, value }| format!("{} {value}", standard_key(key)));
     let mut parts: Vec<String> = settings.collect();
     let before = run.interventions.len();
-    parts.extend((0 < before).then(|| format!("{before} steps before the search begins")));
+    parts.extend((0 < before).then(|| format!("a prefix of {before} steps")));
     match &bounds.timeouts {
-        Timeouts::Any(most) => parts.push(format!("{most} expiries of any timers")),
+        Timeouts::Any(most) => parts.push(format!("{most} timeouts")),
         Timeouts::Each(list) => {
-            parts.extend(list.iter().map(|(name, most)| format!("{most} expiries of {name}")));
+            parts.extend(list.iter().map(|(name, most)| format!("{most} {name} timeouts")));
         }
     }
     let Bounds { crashes, drops, duplicates, workload, .. } = bounds;
@@ -337,7 +340,7 @@ fn say_found(
     let broken = flaw.map_or(entry.title, |flaw| flaw.label);
     let run = SavedRun { title: format!("{broken}: {invariant}"), ..run.clone() };
     let count = run.interventions.len();
-    writeln!(out, "{invariant} is broken after {count} steps: {words}.")?;
+    writeln!(out, "{invariant} is violated after {count} steps: {words}.")?;
     say_steps(&run, out)
 }
 
@@ -357,15 +360,15 @@ pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
     let run = source::open(name)?;
     let checker = catalog::find(&run.lab)
         .and_then(|system| system.search)
-        .ok_or_else(|| Failure::Run(format!("There is no search of {}", run.lab)))?;
+        .ok_or_else(|| Failure::Run(format!("Shrinking is not supported for {}", run.lab)))?;
     let Some(short) = (checker.shrink)(&run) else { return shrink_as_swept(&run, out) };
     let (invariant, words, before) = (short.invariant, &short.words, short.steps_before);
     let count = short.run.interventions.len();
     match short.run.clock {
-        ClockMode::Stopped => writeln!(out, "{invariant}: {count} of {before} steps are left.")?,
+        ClockMode::Stopped => writeln!(out, "{invariant}: shrunk from {before} to {count} steps.")?,
         ClockMode::Runs => say_timed(invariant, &run, &short.run, out)?,
     }
-    writeln!(out, "Seen: {words}.")?;
+    writeln!(out, "Violation: {words}.")?;
     say_steps(&short.run, out)?;
     Ok(())
 }
@@ -378,9 +381,9 @@ fn shrink_as_swept(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure> {
         Some((short, found?))
     });
     let (short, found) =
-        found.ok_or_else(|| Failure::Run("This run breaks no promise".to_owned()))?;
+        found.ok_or_else(|| Failure::Run("This run violates no invariant".to_owned()))?;
     say_timed(found.invariant, run, &short, out)?;
-    writeln!(out, "Seen: {}.", found.words)?;
+    writeln!(out, "Violation: {}.", found.words)?;
     say_steps(&short, out)?;
     Ok(())
 }
@@ -392,7 +395,11 @@ fn say_timed(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     let [count, before] = [short, before].map(|run| run.interventions.len());
-    writeln!(out, "{invariant}: {count} of {before} interventions are left; it needs its clock.")
+    writeln!(
+        out,
+        "{invariant}: shrunk from {before} to {count} interventions; the violation depends on \
+         timing."
+    )
 }
 
 fn rate(states: u64, took: Duration) -> u64 {
@@ -405,7 +412,6 @@ fn say_progress(progress: &Progress, took: Duration) {
     let end = if io::stderr().is_terminal() { "\r" } else { "\n" };
     let Progress { states, depth, frontier, .. } = progress;
     let rate = rate(*states, took);
-    let line =
-        format!("{states} states, depth {depth}, {frontier} to look at, {rate} states/s{end}");
+    let line = format!("{states} states, depth {depth}, {frontier} queued, {rate} states/s{end}");
     drop(io::stderr().lock().write_all(line.as_bytes()));
 }

@@ -1,4 +1,4 @@
-//! Help of `synod search`, with the timers of each system.
+//! Help of `synod model-check`, with the timers of each system.
 
 use std::sync::LazyLock;
 
@@ -6,23 +6,23 @@ use crate::search;
 
 /// The timer names that `--timeouts` accepts.
 const TIMERS: &str = "
-The timers of each system, and what may be said of them:
+Timer names for --timeouts:
 
   raft       election, quorum, transfer, heartbeat, think, answer, retry
-             as in --timeouts election=2,heartbeat=1
+             example: --timeouts election=2,heartbeat=1
   zookeeper  notify, finalize, init, tick, leader-silence, connect, expire, touch, overdue, ping,
              silence, reconnect
-             as in --timeouts finalize=3,tick=1
+             example: --timeouts finalize=3,tick=1
   paxos      ballot, ask, think, answer
-             as in --timeouts ballot=1
+             example: --timeouts ballot=1
   multipaxos election, heartbeat, think, answer, retry
-             as in --timeouts election=2
+             example: --timeouts election=2
   pbft       view, status, lie, think, answer
-             as in --timeouts view=1
+             example: --timeouts view=1
   redis      expiry, fsync, wait, restart-delay, ping, down, failover, think, retry, acquire,
              reply, work, write, validity, watchdog
-             as in --timeouts expiry=1,work=2
+             example: --timeouts expiry=1,work=2
 ";
 
-/// The help of `synod search`: the part for every system, then the timers of each.
+/// The help of `synod model-check`: the part for every system, then the timers of each.
 pub(crate) static SEARCH: LazyLock<String> = LazyLock::new(|| format!("{}{TIMERS}", search::USAGE));

@@ -11,12 +11,11 @@ use crate::{Failure, source};
 pub(crate) const USAGE: &str = "\
 Usage: synod serve PAGE [FILE|LINK] [--port NUMBER]
 
-Shows the page to this machine until Ctrl+C stops it, and prints its address.
+Serves the page on localhost and prints its URL. Press Ctrl+C to stop.
 
-  PAGE           a built page: the folder dist/ that `cargo xtask build` writes, or the one file
-                 synod.html in it
-  FILE|LINK      the run that the page opens with
-  --port NUMBER  else the first free one from 8080 on
+  PAGE           the dist/ directory that `cargo xtask build` writes, or the file synod.html in it
+  FILE|LINK      the run to open
+  --port NUMBER  port to listen on (default: the first free port from 8080)
 ";
 
 /// Options of `synod serve`.
@@ -31,7 +30,7 @@ pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
     let page = &asked.page;
     if !is_page(page) {
         return Err(Failure::Run(format!(
-            "“{}” is no built page. In a checkout, `cargo xtask build` writes one to dist/",
+            "“{}” is not a built page. In a checkout, `cargo xtask build` writes one to dist/",
             page.display()
         )));
     }

@@ -20,14 +20,19 @@ pub(crate) fn open_both(name: &OsStr) -> Result<(SavedRun, Option<SavedRun>), Fa
     let (text, place) = source(name)?;
     let failed = |why: &dyn std::fmt::Display| Failure::Run(format!("{place}{why}"));
     let opens = |saved: SavedRun| -> Result<SavedRun, Failure> {
-        let entry = catalog::find(&saved.lab)
-            .ok_or_else(|| failed(&format!("This build has no system called “{}”", saved.lab)))?;
+        let entry = catalog::find(&saved.lab).ok_or_else(|| failed(&unknown_system(&saved.lab)))?;
         (entry.open)(&saved).map_err(|why| failed(&why))?;
         Ok(saved)
     };
     let saved = opens(saved::read(&text).map_err(|why| failed(&why))?)?;
     let second = pair::second(&text).transpose().map_err(|why| failed(&why))?;
     Ok((saved, second.map(opens).transpose()?))
+}
+
+/// The error for a system name that is not in the catalog.
+pub(crate) fn unknown_system(name: &str) -> String {
+    let names: Vec<&str> = catalog::SYSTEMS.iter().map(|system| system.name).collect();
+    format!("Unknown system “{name}” (choose from {})", names.join(", "))
 }
 
 /// True if this name stands for standard input or output.
@@ -54,9 +59,9 @@ pub(crate) fn scenario(name: &str) -> Result<&'static str, Failure> {
     let all = catalog::SYSTEMS.iter().flat_map(|system| system.scenarios);
     let mut all = all.chain(catalog::COMPARISONS);
     let known = all.find(|scenario| scenario.slug == name);
-    known
-        .map(|scenario| scenario.toml)
-        .ok_or_else(|| Failure::Run(format!("There is no scenario “{name}”")))
+    known.map(|scenario| scenario.toml).ok_or_else(|| {
+        Failure::Run(format!("Unknown scenario “{name}”; `synod scenarios` lists them"))
+    })
 }
 
 /// The text of a run, and the prefix for error messages about it.
@@ -72,7 +77,7 @@ fn source(name: &OsStr) -> Result<(String, String), Failure> {
     match name.to_str().filter(|text| is_link(text)) {
         Some(link) => Ok((link.to_owned(), String::new())),
         None => Err(Failure::Run(format!(
-            "“{}” is neither a file here nor a link; a link has a part #s=1.…",
+            "“{}” is neither a file nor a link; a link contains #s=1.…",
             name.display()
         ))),
     }
@@ -91,7 +96,7 @@ fn bytes(name: &OsStr, bytes_max: u64) -> Result<Vec<u8>, Failure> {
     } else {
         fs::File::open(name).and_then(|file| file.take(bytes_max).read_to_end(&mut bytes))
     };
-    read.map_err(|why| Failure::Run(format!("{} cannot be read: {why}", shown(name))))?;
+    read.map_err(|why| Failure::Run(format!("Cannot read {}: {why}", shown(name))))?;
     Ok(bytes)
 }
 

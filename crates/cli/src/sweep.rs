@@ -18,7 +18,7 @@ use sim::saved::duration::show_us;
 
 use crate::{Failure, flaws, source};
 
-/// Options of `synod sweep`.
+/// Options of `synod fuzz`.
 #[derive(Clone)]
 pub(crate) struct Sweep {
     /// The system.
@@ -117,22 +117,22 @@ fn link(outcome: &Outcome) -> String {
 fn say_found(outcome: &Outcome, found: &Found, out: &mut dyn Write) -> io::Result<()> {
     let Found { invariant, words, at, step, .. } = found;
     let seed = outcome.seed;
-    writeln!(out, "Seed {seed} breaks {invariant} at {}, step {step}: {words}", show_us(at.0))?;
+    writeln!(out, "Seed {seed} violates {invariant} at {}, step {step}: {words}", show_us(at.0))?;
     writeln!(out, "  {}", link(outcome))
 }
 
 fn say_report(report: &Report, fuzzer: &Fuzzer, out: &mut dyn Write) -> io::Result<()> {
     let Report { runs, steps, lasted_us, broken, .. } = report;
     let lasted = lasted_us / 1_000_000;
-    writeln!(out, "{runs} runs, {steps} steps, {lasted} s of simulated time; {broken} broken")?;
-    say_counts("What was done to them", &report.faults, *runs, out)?;
-    say_counts("What was seen in them", &report.goals, *runs, out)?;
-    let kept = "What kept a majority from working, and is excused";
+    writeln!(out, "{runs} runs, {steps} steps, {lasted} s of simulated time; {broken} failed")?;
+    say_counts("Faults injected", &report.faults, *runs, out)?;
+    say_counts("Coverage goals reached", &report.goals, *runs, out)?;
+    let kept = "Expected stalls with a healthy majority";
     say_counts(kept, &report.stalls, *runs, out)?;
     if !report.expected.is_empty() {
         writeln!(
             out,
-            "\n| Expected violations (an assumption was broken) | runs |\n| --- | ---: |"
+            "\n| Expected violations (an assumption does not hold) | runs |\n| --- | ---: |"
         )?;
     }
     for (invariant, runs) in &report.expected {
@@ -140,13 +140,13 @@ fn say_report(report: &Report, fuzzer: &Fuzzer, out: &mut dyn Write) -> io::Resu
     }
     match report.missing(fuzzer).as_slice() {
         [] => Ok(()),
-        missing => writeln!(out, "\nNever: {}", missing.join("; ")),
+        missing => writeln!(out, "\nNot covered: {}", missing.join("; ")),
     }
 }
 
 /// Writes the counts as a Markdown table.
 fn say_counts(title: &str, counts: &[Count], runs: u64, out: &mut dyn Write) -> io::Result<()> {
-    writeln!(out, "\n| {title} | times | runs | of all runs |\n| --- | ---: | ---: | ---: |")?;
+    writeln!(out, "\n| {title} | count | runs | share of runs |\n| --- | ---: | ---: | ---: |")?;
     for Count { name, times, runs: seen } in counts {
         let permille = (seen * 1_000).checked_div(runs).unwrap_or(0);
         let (percent, tenth) = (permille / 10, permille % 10);
@@ -185,7 +185,7 @@ impl Progress {
         let ms = u64::try_from(self.began.elapsed().as_millis()).unwrap_or(u64::MAX).max(1);
         let (runs, seeds, broken) = (report.runs, self.seeds, report.broken);
         let rate = runs * 1_000 / ms;
-        let line = format!("{runs} of {seeds} seeds, {broken} broken, {rate} seeds/s{end}");
+        let line = format!("{runs} of {seeds} seeds, {broken} failed, {rate} seeds/s{end}");
         drop(io::stderr().lock().write_all(line.as_bytes()));
     }
 }

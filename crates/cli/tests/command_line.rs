@@ -11,10 +11,10 @@ fn a_run_says_what_it_came_to() {
     assert_eq!((said.status, said.err.as_str()), (0, ""));
     for part in [
         "A short one (Raft, seed 1)",
-        "Played to 400ms in ",
+        "Ran to 400ms in ",
         "Digest ",
-        "holds   Election Safety: At most one leader per term",
-        "when leader elected: crash leader (done at ",
+        "holds    Election Safety: At most one leader per term",
+        "when a leader is elected: crash leader (done at ",
         "#s=1.",
     ] {
         assert!(said.out.contains(part), "“{part}” is missing:\n{}", said.out);
@@ -46,11 +46,11 @@ fn options_change_what_is_played() {
         assert_eq!(said.status, 0, "{}", said.err);
         said.out
     };
-    assert!(summary(&["--until", "1.5s"]).contains("Played to 1.5s"));
-    assert!(summary(&["--until=2min", "--seed=9"]).contains("seed 9)\nPlayed to 2min"));
+    assert!(summary(&["--until", "1.5s"]).contains("Ran to 1.5s"));
+    assert!(summary(&["--until=2min", "--seed=9"]).contains("seed 9)\nRan to 2min"));
     assert_eq!(summary(&["--seed", "1"]), summary(&[]));
     let unbounded = RUN.replace("until = \"400ms\"\n", "");
-    assert!(synod(&["run", "-"], &unbounded).out.contains("Played to 10s"));
+    assert!(synod(&["run", "-"], &unbounded).out.contains("Ran to 10s"));
     let trace = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("short.jsonl");
     let with_trace = summary(&["--trace", trace.to_str().unwrap()]);
     assert_eq!(with_trace, summary(&[]), "a trace changes nothing");
@@ -117,11 +117,11 @@ fn the_stage_is_drawn_as_a_picture_that_needs_nothing_else() {
     let end = synod(&["draw", &file, "--at", "3s"], "").out;
     assert_eq!(synod(&["draw", &file], "").out, end, "without a moment it is the end");
     for (words, part) in [
-        (&["draw"][..], "A file or a link is missing"),
-        (&["draw", "x.toml", "--theme", "pink"], "a theme is light, dark or projector"),
-        (&["draw", "x.toml", "--size", "9x9"], "a size is from 240x180 to 4000x3000"),
-        (&["draw", &file, "-o", "/nowhere/x.svg"], "cannot be written"),
-        (&["draw", &file, "-o", "x.png"], "end it with .svg"),
+        (&["draw"][..], "Missing file or link"),
+        (&["draw", "x.toml", "--theme", "pink"], "choose from light, dark, projector"),
+        (&["draw", "x.toml", "--size", "9x9"], "enter a size from 240x180 to 4000x3000"),
+        (&["draw", &file, "-o", "/nowhere/x.svg"], "Cannot write"),
+        (&["draw", &file, "-o", "x.png"], "a name that ends in .svg"),
     ] {
         let said = synod(words, "");
         assert!(said.status == 2 && said.err.contains(part), "{words:?}: {}", said.err);
@@ -131,17 +131,17 @@ fn the_stage_is_drawn_as_a_picture_that_needs_nothing_else() {
 #[test]
 fn wrong_words_are_answered_with_the_usage() {
     for (words, part) in [
-        (&[][..], "There is nothing to do"),
+        (&[][..], "Missing command"),
         (&["fly"], "fly"),
-        (&["run"], "A file or a link is missing"),
-        (&["link"], "A file or a link is missing"),
-        (&["run", "a", "b"], "“b” is one word too many"),
+        (&["run"], "Missing file or link"),
+        (&["link"], "Missing file or link"),
+        (&["run", "a", "b"], "Unexpected argument “b”"),
         (&["run", "-", "--faster"], "--faster"),
         (&["run", "-", "--base", "x"], "--base"),
         (&["run", "-", "--until"], "--until"),
-        (&["run", "-", "--until", "soon"], "a duration begins with a number"),
+        (&["run", "-", "--until", "soon"], "enter a number and a unit"),
         (&["run", "-", "--until", "25000min"], "24 hours"),
-        (&["run", "-", "--seed", "-1"], "a seed is a whole number"),
+        (&["run", "-", "--seed", "-1"], "enter a whole number from 0"),
         (&["show", "-", "--seed", "1"], "--seed"),
         (&["help", "fly"], "fly"),
         (&["--help", "run", "x"], "run"),
@@ -158,15 +158,15 @@ fn a_run_that_does_not_open_is_explained() {
     let cut = &link[..link.len() - 9];
     let damaged = link.replacen("1.A", "1.B", 1);
     for (run, input, part) in [
-        ("nonesuch.toml", "", "neither a file here nor a link"),
-        (cut, "", "cut off"),
-        (&damaged, "", "damaged"),
+        ("nonesuch.toml", "", "neither a file nor a link"),
+        (cut, "", "truncated"),
+        (&damaged, "", "corrupted"),
         ("https://example.org/", "", "not a link to a run"),
         ("#s=9.AAAA", "", "newer version"),
         ("-", "", "The file is empty"),
-        ("-", "seed = 1\n", "the field `lab` is missing"),
-        ("-", "lab = \"raft\"\nlap = 1\n", "Line 2: there is no field `lap`"),
-        ("-", "lab = \"viewstamps\"\n", "no system called “viewstamps”"),
+        ("-", "seed = 1\n", "missing field `lab`"),
+        ("-", "lab = \"raft\"\nlap = 1\n", "Line 2: unknown field `lap`"),
+        ("-", "lab = \"viewstamps\"\n", "Unknown system “viewstamps” (choose from raft, "),
         ("-", "lab = \"raft\"\n[config]\nservers = 99\n", "Setting “servers”"),
         ("-", "lab = \"raft\"\n[[action]]\nwhen = \"it rains\"\ndo = \"crash s1\"\n", "it rains"),
     ] {
@@ -177,12 +177,12 @@ fn a_run_that_does_not_open_is_explained() {
         }
     }
     let nowhere = synod(&["run", "-", "--trace", "no/such/folder/out.jsonl"], RUN);
-    assert!(nowhere.status == 2 && nowhere.err.contains("cannot be written"), "{}", nowhere.err);
+    assert!(nowhere.status == 2 && nowhere.err.contains("Cannot write"), "{}", nowhere.err);
 }
 
 /// The part about one system in the help of a search, word by word.
 fn said_of<'a>(help: &'a str, system: &str, next: Option<&str>) -> Vec<&'a str> {
-    let (_, rest) = help.split_once("The timers of each system").expect("it lists them");
+    let (_, rest) = help.split_once("Timer names for --timeouts").expect("it lists them");
     let (_, own) = rest.split_once(&format!("\n  {system} ")).expect("it is listed");
     let end = next.and_then(|next| own.find(&format!("\n  {next} "))).unwrap_or(own.len());
     own[..end].split_whitespace().collect()
@@ -201,8 +201,8 @@ fn the_timers_and_the_examples_in_the_help_of_a_search_are_those_of_each_system(
     ];
     for (system, next) in next {
         let words = said_of(&help, system, next);
-        let (names, example) = words.split_at(words.len() - 4);
-        let ["as", "in", "--timeouts", example] = *example else { panic!("{example:?}") };
+        let (names, example) = words.split_at(words.len() - 3);
+        let ["example:", "--timeouts", example] = *example else { panic!("{example:?}") };
         assert!(names.len() > 3, "{names:?}");
         let names = names.iter().map(|name| format!("{}=1", name.trim_end_matches(',')));
         for timeouts in names.chain([example.to_owned()]) {
@@ -221,11 +221,11 @@ fn words_that_nothing_can_come_of_are_refused_and_absent_nodes_passed_over() {
         )
     };
     for (words, why) in [
-        ("explode s1", "Action 2: “explode” is nothing that can be done here"),
-        ("slow s1 fast", "Action 2: “fast” is no number that fits here"),
-        ("timeout s1 tea", "Action 2: “tea” is none of the timers election,"),
-        ("explode leader", "Action 2: “explode” is nothing that can be done here"),
-        ("slow leader fast", "Action 2: “fast” is no number that fits here"),
+        ("explode s1", "Action 2: Unknown action “explode”"),
+        ("slow s1 fast", "Action 2: Invalid number “fast”"),
+        ("timeout s1 tea", "Action 2: Unknown timer “tea” (choose from election,"),
+        ("explode leader", "Action 2: Unknown action “explode”"),
+        ("slow leader fast", "Action 2: Invalid number “fast”"),
     ] {
         let said = synod(&["run", "-"], &run(words));
         assert_eq!(said.status, 2, "{words}: {}", said.out);
@@ -288,10 +288,13 @@ fn an_experiment_gives_the_same_table_on_any_number_of_threads() {
     assert!(csv.starts_with("servers,runs,with_leader_percent_p10,"), "{csv}");
     assert_eq!(csv.lines().count(), 6);
     for (words, why) in [
-        (&["experiment"][..], "Which experiment?"),
-        (&["experiment", "servers", "paxos"], "Paxos has no clients"),
-        (&["experiment", "servers", "--place", "rack", "--delay", "1ms"], "It is a place, or"),
-        (&["experiment", "timeouts", "--seeds", "many"], "Seeds are a number"),
+        (&["experiment"][..], "Missing experiment name"),
+        (&["experiment", "servers", "paxos"], "which Paxos does not have"),
+        (
+            &["experiment", "servers", "--place", "rack", "--delay", "1ms"],
+            "--place cannot be combined",
+        ),
+        (&["experiment", "timeouts", "--seeds", "many"], "Enter a number of seeds"),
     ] {
         let said = synod(words, "");
         assert!(said.status == 2 && said.err.contains(why), "{words:?}: {}", said.err);

@@ -38,7 +38,7 @@ fn a_history_is_judged_with_words_and_exit_status() {
             "register",
             &["0 invoke write 1", "0 ok write 1", "1 invoke read", "1 ok read null"],
             1,
-            "not linearizable\nline 4: process 1, read gave null, begun on line 3\n",
+            "not linearizable\nline 4: process 1, read returned null, invoked on line 3\n",
         ),
         (
             "register",
@@ -50,7 +50,7 @@ fn a_history_is_judged_with_words_and_exit_status() {
             "register",
             &["0 invoke write 1", "0 fail write 1", "1 invoke read", "1 ok read 1"],
             1,
-            "not linearizable\nline 4: process 1, read gave 1, begun on line 3\n",
+            "not linearizable\nline 4: process 1, read returned 1, invoked on line 3\n",
         ),
         (
             "kv",
@@ -63,13 +63,13 @@ fn a_history_is_judged_with_words_and_exit_status() {
                 "\"c1\" ok get x \"a\"",
             ],
             1,
-            "not linearizable\nline 6: process \"c1\", get \"x\" gave \"a\", begun on line 5\n",
+            "not linearizable\nline 6: process \"c1\", get \"x\" returned \"a\", invoked on line 5\n",
         ),
         (
             "mutex",
             &["0 invoke acquire", "1 invoke acquire", "0 ok acquire", "1 ok acquire"],
             1,
-            "not linearizable\nline 4: process 1, acquire, begun on line 2\n",
+            "not linearizable\nline 4: process 1, acquire, invoked on line 2\n",
         ),
     ] {
         let said = check(model, &lines(model, words));
@@ -106,32 +106,55 @@ fn what_may_be_left_out_is_left_out_and_numbers_are_the_same_however_written() {
     let said = check("register", history);
     assert_eq!((said.status, &*said.out, &*said.err), (0, "linearizable\n", ""));
     let said = check("register", &history.replace("read\",\"value\":\"1\"", "read\",\"value\":1"));
-    assert_eq!(said.out, "not linearizable\nline 8: process 1, read gave 1, begun on line 7\n");
+    assert_eq!(
+        said.out,
+        "not linearizable\nline 8: process 1, read returned 1, invoked on line 7\n"
+    );
 }
 
 #[test]
 fn a_line_that_is_wrong_is_named() {
     let begun = r#"{"process":0,"type":"invoke","f":"write","key":"x","value":1}"#;
     for (model, second, part) in [
-        ("register", "{", "this is no object of JSON: EOF while parsing an object, at column 1"),
-        ("register", "[1]", "this is no object of JSON"),
-        ("register", r#"{"type":"ok","f":"write"}"#, "the field `process` is missing"),
-        ("register", r#"{"process":[],"type":"ok","f":"write"}"#, "a `process` is a number or"),
-        ("register", r#"{"process":0,"f":"write"}"#, "the field `type` is missing"),
-        ("register", r#"{"process":0,"type":"ok"}"#, "the field `f` is missing"),
-        ("register", r#"{"process":0,"type":"done","f":"write"}"#, "there is no type “done”"),
-        ("register", r#"{"process":1,"type":"ok","f":"write"}"#, "process 1 ends what it did not"),
-        ("register", r#"{"process":0,"type":"invoke","f":"read"}"#, "process 0 begins something"),
-        ("register", r#"{"process":1,"type":"invoke","f":"get"}"#, "“get” is no operation of the"),
-        ("register", r#"{"process":1,"type":"invoke","f":"write"}"#, "a write needs a `value`"),
-        ("register", r#"{"process":1,"type":"invoke","f":"write","value":[]}"#, "a write needs a"),
-        ("register", r#"{"process":1,"type":"invoke","f":"cas","value":[1]}"#, "a cas needs a"),
-        ("register", r#"{"process":0,"type":"ok","f":"read","value":1}"#, "ends a read that it"),
-        ("register", r#"{"process":0,"type":"ok","f":"write","key":"y"}"#, "on the key \"x\""),
-        ("register", r#"{"process":0,"type":"ok","f":"write","value":2}"#, "with another value"),
-        ("register", r#"{"process":0,"type":"ok","f":"write","key":{}}"#, "a `key` is a number, a"),
-        ("mutex", "", "“write” is no operation of the model mutex; there are acquire and release"),
-        ("kv", "", "“write” is no operation of the model kv; there are put, get, append and cas"),
+        ("register", "{", "expected a JSON object: EOF while parsing an object at column 1"),
+        ("register", "[1]", "expected a JSON object"),
+        ("register", r#"{"type":"ok","f":"write"}"#, "missing field `process`"),
+        ("register", r#"{"process":[],"type":"ok","f":"write"}"#, "`process` must be a number or"),
+        ("register", r#"{"process":0,"f":"write"}"#, "missing field `type`"),
+        ("register", r#"{"process":0,"type":"ok"}"#, "missing field `f`"),
+        ("register", r#"{"process":0,"type":"done","f":"write"}"#, "unknown type “done”"),
+        (
+            "register",
+            r#"{"process":1,"type":"ok","f":"write"}"#,
+            "process 1 completes an operation that",
+        ),
+        (
+            "register",
+            r#"{"process":0,"type":"invoke","f":"read"}"#,
+            "process 0 invokes an operation",
+        ),
+        ("register", r#"{"process":1,"type":"invoke","f":"get"}"#, "unknown operation “get”"),
+        ("register", r#"{"process":1,"type":"invoke","f":"write"}"#, "write needs a `value`"),
+        ("register", r#"{"process":1,"type":"invoke","f":"write","value":[]}"#, "write needs a"),
+        ("register", r#"{"process":1,"type":"invoke","f":"cas","value":[1]}"#, "cas needs a"),
+        (
+            "register",
+            r#"{"process":0,"type":"ok","f":"read","value":1}"#,
+            "completes a read that it",
+        ),
+        ("register", r#"{"process":0,"type":"ok","f":"write","key":"y"}"#, "on key \"x\""),
+        (
+            "register",
+            r#"{"process":0,"type":"ok","f":"write","value":2}"#,
+            "with a different value",
+        ),
+        (
+            "register",
+            r#"{"process":0,"type":"ok","f":"write","key":{}}"#,
+            "`key` must be a number, a",
+        ),
+        ("mutex", "", "“write” for the mutex model (choose from acquire, release)"),
+        ("kv", "", "“write” for the kv model (choose from put, get, append, cas)"),
     ] {
         let said = check(model, &format!("{begun}\n{second}\n"));
         assert_eq!((said.status, &*said.out), (2, ""), "{second}");
@@ -140,10 +163,13 @@ fn a_line_that_is_wrong_is_named() {
         assert!(said.err.starts_with(&start) && said.err.contains(part), "{}", said.err);
     }
     for (words, part) in [
-        (&["0 invoke get x", "0 ok get x"][..], "0 does not say what it read"),
-        (&["0 invoke put x 1", "0 info put x 1", "0 invoke get x"], "0 ended as info and does"),
-        (&["0 invoke put x 1", "0 info put x 1", "0 ok put x 1"], "process 0 ended as info"),
-        (&["0 invoke append x null"], "an append needs a `value`"),
+        (&["0 invoke get x", "0 ok get x"][..], "0 completes a read without a value"),
+        (&["0 invoke put x 1", "0 info put x 1", "0 invoke get x"], "0 continues after an `info`"),
+        (
+            &["0 invoke put x 1", "0 info put x 1", "0 ok put x 1"],
+            "process 0 continues after an `info`",
+        ),
+        (&["0 invoke append x null"], "append needs a `value`"),
     ] {
         let history =
             lines("kv", words).replace("\"type\":\"ok\",\"value\":null", "\"type\":\"ok\"");
@@ -159,13 +185,13 @@ fn a_line_that_is_wrong_is_named() {
 #[test]
 fn wrong_words_are_answered_with_the_usage() {
     for (words, part) in [
-        (&["check-history"][..], "A file is missing"),
-        (&["check-history", "-"], "--model is missing"),
-        (&["check-history", "-", "--model", "queue"], "a model is register, kv or mutex"),
-        (&["check-history", "-", "--model", "kv", "--max-states", "0"], "from 1 on"),
+        (&["check-history"][..], "Missing file"),
+        (&["check-history", "-"], "Missing option --model"),
+        (&["check-history", "-", "--model", "queue"], "choose from register, kv, mutex"),
+        (&["check-history", "-", "--model", "kv", "--max-states", "0"], "a positive whole number"),
         (&["check-history", "-", "--model", "kv", "--seed", "1"], "--seed"),
         (&["run", "-", "--model", "kv"], "--model"),
-        (&["run", "-", "--trace", "-", "--history", "-"], "Only one of them"),
+        (&["run", "-", "--trace", "-", "--history", "-"], "Only one of --trace"),
     ] {
         let said = synod(words, "");
         assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
@@ -173,7 +199,11 @@ fn wrong_words_are_answered_with_the_usage() {
     }
     let nowhere = synod(&["check-history", "no/such.jsonl", "--model", "kv"], "");
     assert_eq!((nowhere.status, &*nowhere.out), (2, ""));
-    assert!(nowhere.err.starts_with("synod: no/such.jsonl: It cannot be read"), "{}", nowhere.err);
+    assert!(
+        nowhere.err.starts_with("synod: no/such.jsonl: Cannot read the input"),
+        "{}",
+        nowhere.err
+    );
 }
 
 /// Clients that act by themselves and also get commands, while servers and one client crash.

@@ -60,10 +60,10 @@ fn a_bad_recording_is_explained() {
         assert!(said.err.contains(why), "{text}: {}", said.err);
     }
     for (words, why) in [
-        (&["replay"][..], "The name of a system is missing"),
-        (&["replay", "zookeeper"], "A file is missing"),
-        (&["replay", "raft", "x"], "There are no recordings of “raft”"),
-        (&["replay", "zookeeper", "x", "y"], "“y” is one word too many"),
+        (&["replay"][..], "Missing system name"),
+        (&["replay", "zookeeper"], "Missing file"),
+        (&["replay", "raft", "x"], "Replay is not supported for “raft”"),
+        (&["replay", "zookeeper", "x", "y"], "Unexpected argument “y”"),
         (&["replay", "zookeeper", "no/such.jsonl"], "no/such.jsonl"),
     ] {
         let said = synod(words, "");
@@ -82,7 +82,7 @@ fn an_ensemble_of_three_comes_to_the_same() {
 fn a_recording_of_redis_matches_and_a_difference_exits_with_1() {
     let recording = include_str!("../../lab-redis/tests/recordings/redis-cli-8.8.0.jsonl");
     let said = synod(&["replay", "redis", "-"], recording);
-    assert_eq!((said.status, &*said.out), (0, "411 steps played, 385 compared, 0 differences\n"));
+    assert_eq!((said.status, &*said.out), (0, "411 steps replayed, 385 compared, 0 differences\n"));
     let said = synod(&["replay", "redis", "-"], &recording.replacen("(nil)", "OK", 1));
     assert_eq!(said.status, 1);
     assert!(said.out.starts_with("line 2: SET lock B NX PX 600000: output (nil), recorded OK\n"));

@@ -16,17 +16,17 @@ fn link_in(out: &str) -> &str {
 fn an_honest_search_says_what_it_looked_at_and_no_more() {
     let said = synod(&["search", "raft", "--servers", "3"], "");
     assert_eq!((said.status, said.err.as_str()), (0, ""), "{}", said.out);
-    let all = "Raft: nothing found in 8329 states, which are all within the bounds; the furthest is 24 steps away.\n";
+    let all = "Raft: no violation in 8329 states, which are all reachable states within the bounds; the maximum depth is 24 steps.\n";
     assert!(said.out.starts_with(all), "{}", said.out);
     assert!(said.out.contains("\nStates 8329, steps 26550, depth 24.\n"), "{}", said.out);
-    assert!(said.out.contains("servers 3, clients 1, think off, 1 expiries of election"));
+    assert!(said.out.contains("servers 3, clients 1, think off, 1 election timeouts"));
 
     let some = synod(&["search", "raft", "--max-states", "500", "--crashes", "1"], "");
     assert_eq!(some.status, 0);
-    assert!(some.out.contains("in 500 states, where the search ended; "), "{}", some.out);
+    assert!(some.out.contains("in 500 states, up to the state limit; "), "{}", some.out);
     let near = synod(&["search", "raft", "--max-depth", "4", "--drops", "1"], "");
     assert_eq!(near.status, 0);
-    assert!(near.out.contains("which are all within 4 steps; "), "{}", near.out);
+    assert!(near.out.contains("up to the depth limit of 4 steps; "), "{}", near.out);
 }
 
 #[test]
@@ -34,7 +34,8 @@ fn what_a_search_finds_plays_again_from_its_link() {
     let asked = ["search", "raft", "--flaw", "vote-not-durable"];
     let said = synod(&asked, "");
     assert_eq!(said.status, 1, "{}", said.err);
-    let first = "One vote per term is broken after 5 steps: s2 votes for s2 in term 1, after s1.\n";
+    let first =
+        "One vote per term is violated after 5 steps: s2 votes for s2 in term 1, after s1.\n";
     assert!(said.out.starts_with(first), "{}", said.out);
     assert!(said.out.contains("\n   3  power s2\n"), "{}", said.out);
     let again = synod(&["run", link_in(&said.out)], "");
@@ -43,12 +44,12 @@ fn what_a_search_finds_plays_again_from_its_link() {
     assert!(!again.out.contains("Skipped"), "{}", again.out);
 
     let leaders = synod(&[&asked[..], &["--promise", "Election Safety"]].concat(), "");
-    assert!(leaders.out.starts_with("Election Safety is broken after 8 steps: "));
+    assert!(leaders.out.starts_with("Election Safety is violated after 8 steps: "));
     let once = ["--timeouts", "1", "--ask", "-", "--set", "noop=off"];
     let mild = synod(&[&asked[..], &once[..]].concat(), "");
     assert_eq!(mild.status, 0, "there is no second candidate: {}", mild.out);
-    assert!(mild.out.contains("1 expiries of any timers, 1 crashes"), "{}", mild.out);
-    assert!(mild.out.contains("all within the bounds"), "{}", mild.out);
+    assert!(mild.out.contains("1 timeouts, 1 crashes"), "{}", mild.out);
+    assert!(mild.out.contains("all reachable states"), "{}", mild.out);
 }
 
 /// Runs of the fuzzer: flaw, invariant and link.
@@ -105,30 +106,31 @@ fn a_run_that_stalls_is_shrunk_to_what_keeps_it_from_getting_anything_done() {
     stalled.interventions.insert(0, vain);
     let said = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "");
     assert_eq!(said.status, 0, "{}", said.err);
-    let first = "Progress: 2 of 3 interventions are left; it needs its clock.\nSeen: ";
+    let first =
+        "Progress: shrunk from 3 to 2 interventions; the violation depends on timing.\nViolation: ";
     assert!(said.out.starts_with(first), "{}", said.out);
-    assert!(said.out.contains("and nothing new gets done: "), "{}", said.out);
+    assert!(said.out.contains("but the cluster makes no progress: "), "{}", said.out);
     let short = link::decode(link_in(&said.out)).unwrap();
     assert_eq!((short.clock, &short.interventions), (ClockMode::Runs, &needed));
     let again = synod(&["shrink", link_in(&said.out)], "");
-    assert!(again.out.starts_with("Progress: 2 of 2 interventions are left; "), "{}", again.out);
+    assert!(again.out.starts_with("Progress: shrunk from 2 to 2 interventions; "), "{}", again.out);
     // With the rule kept, the same run makes progress.
     stalled.config.retain(|setting| setting.key != "flaw");
     let honest = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "");
     assert_eq!(honest.status, 2, "{}", honest.out);
-    assert!(honest.err.contains("This run breaks no promise"), "{}", honest.err);
+    assert!(honest.err.contains("This run violates no invariant"), "{}", honest.err);
 }
 
 #[test]
 fn where_a_search_says_little_it_says_so() {
-    let remark = "A sweep finds a run that breaks a promise";
+    let remark = "Fuzzing finds it: synod fuzz raft --bug";
     let said = synod(&["search", "raft", "--flaw", "fixed-timeout"], "");
     assert!(said.status == 0 && said.out.contains(remark), "{}", said.out);
     let honest = synod(&["search", "raft", "--max-states", "100"], "");
     assert!(!honest.out.contains(remark), "{}", honest.out);
     let scripted = "lab = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n";
     let from = synod(&["search", "raft", "--from", "-", "--max-states", "100"], scripted);
-    assert!(from.out.contains("is not played") && !honest.out.contains("is not played"));
+    assert!(from.out.contains("is ignored") && !honest.out.contains("is ignored"));
     let lease = synod(&["search", "raft", "--flaw", "lease-without-drift"], "");
     assert!(lease.status == 2 && lease.err.contains("a lease runs by the clock"), "{}", lease.err);
 }
@@ -139,7 +141,7 @@ fn fast_disks_are_named_in_the_bounds_and_other_words_are_refused() {
     assert!(search("Fast").out.contains("0 duplicates, fast disks, “c1"));
     assert!(search("any").out.contains("0 duplicates, “c1"));
     let wrong = search("slow");
-    assert!(wrong.status == 2 && wrong.err.contains("“any” or “fast”"), "{}", wrong.err);
+    assert!(wrong.status == 2 && wrong.err.contains("choose from any, fast"), "{}", wrong.err);
 }
 
 /// A run file with a stopped clock and these steps, as a person would write it.
@@ -158,9 +160,13 @@ fn a_search_begins_where_a_run_has_come_to() {
     let from = ["search", "raft", "--from", "-", "--timeouts", "1", "--crashes", "0"];
     let found = synod(&from, &start(&flawed, &steps));
     assert_eq!(found.status, 1, "{}{}", found.out, found.err);
-    assert!(found.out.starts_with("One vote per term is broken after 5 steps: "), "{}", found.out);
+    assert!(
+        found.out.starts_with("One vote per term is violated after 5 steps: "),
+        "{}",
+        found.out
+    );
     assert!(found.out.contains("\n   3  power s2\n   4  restart s2\n"), "{}", found.out);
-    assert!(found.out.contains(", 3 steps before the search begins, "), "{}", found.out);
+    assert!(found.out.contains(", a prefix of 3 steps, "), "{}", found.out);
     let again = synod(&["run", link_in(&found.out)], "");
     assert!(again.status == 1 && !again.out.contains("Skipped"), "{}", again.out);
     // With the rule kept, a server asks for votes only after its own vote is on disk.
@@ -169,16 +175,16 @@ fn a_search_begins_where_a_run_has_come_to() {
     assert_eq!(honest.status, 0, "{}{}", honest.out, honest.err);
 
     for (more, file, part) in [
-        (&["--servers", "5"][..], start(settings, &steps), "the settings are those of that run"),
-        (&["--set", "noop=off"], start(settings, &steps), "the settings are those of that run"),
-        (&["--flaw", "half-quorum"], start(settings, &steps), "the settings are those of that run"),
-        (&[], "lab = \"zookeeper\"\n".to_owned(), "is one of zookeeper, not of raft"),
-        (&[], start(settings, &steps).replace("stopped", "runs"), "with a stopped clock"),
-        (&[], start(settings, &["restart s2"]), "does not get past “restart s2”"),
+        (&["--servers", "5"][..], start(settings, &steps), "takes its settings from the run"),
+        (&["--set", "noop=off"], start(settings, &steps), "takes its settings from the run"),
+        (&["--flaw", "half-quorum"], start(settings, &steps), "takes its settings from the run"),
+        (&[], "lab = \"zookeeper\"\n".to_owned(), "is for zookeeper, not raft"),
+        (&[], start(settings, &steps).replace("stopped", "runs"), "must have a stopped clock"),
+        (&[], start(settings, &["restart s2"]), "fails at “restart s2”"),
         (
             &[],
             start(&flawed, &[&steps[..], &["restart s2", "timeout s2 election"]].concat()),
-            "“timeout s2 election”: already broken there: One vote per term",
+            "“timeout s2 election”: One vote per term is already violated there",
         ),
     ] {
         let said = synod(&[&from[..], more].concat(), &file);
@@ -190,20 +196,20 @@ fn a_search_begins_where_a_run_has_come_to() {
 #[test]
 fn wrong_words_are_explained() {
     for (words, part) in [
-        (&["search"][..], "The name of a system is missing"),
-        (&["search", "tides"], "no system “tides” to search"),
-        (&["search", "raft", "--flaw", "none"], "there are vote-not-durable"),
-        (&["search", "raft", "--promise", "Peace"], "no promise “Peace”"),
+        (&["search"][..], "Missing system name"),
+        (&["search", "tides"], "Unknown system “tides”"),
+        (&["search", "raft", "--flaw", "none"], "choose from vote-not-durable"),
+        (&["search", "raft", "--promise", "Peace"], "Unknown invariant “Peace”"),
         (&["search", "raft", "--timeouts", "soon"], "election=2,heartbeat=1"),
         (
             &["search", "raft", "--timeouts", "elections=2"],
-            "no timer “elections” here; there are election",
+            "Unknown timer “elections” (choose from election",
         ),
         (&["search", "raft", "--servers", "12"], "from 1 to 9"),
         (&["search", "raft", "--ask", "c1 sing"], "put x 7"),
         (&["search", "raft", "--max-states", "0"], "whole number from 1"),
         (&["search", "raft", "--seeds", "1..2"], "--seeds"),
-        (&["shrink"], "A file or a link is missing"),
+        (&["shrink"], "Missing file or link"),
     ] {
         let said = synod(words, "");
         assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
@@ -211,5 +217,5 @@ fn wrong_words_are_explained() {
     }
     let said = synod(&["shrink", "-"], "lab = \"raft\"\nuntil = \"2s\"\n");
     assert_eq!(said.status, 2);
-    assert!(said.err.contains("This run breaks no promise"), "{}", said.err);
+    assert!(said.err.contains("This run violates no invariant"), "{}", said.err);
 }

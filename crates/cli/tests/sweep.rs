@@ -19,7 +19,7 @@ fn fuzz_without_violations(system: &str, seeds: Range<u64>) -> String {
     let said = synod(&["sweep", system, "--seeds", &format!("{seeds:?}")], "");
     assert_eq!((said.status, broken(&said.out)), (0, vec![]));
     assert!(said.out.starts_with(&format!("{count} runs, ")), "{}", said.out);
-    assert!(said.err.contains(&format!("{count} of {count} seeds, 0 broken")), "{}", said.err);
+    assert!(said.err.contains(&format!("{count} of {count} seeds, 0 failed")), "{}", said.err);
     said.out
 }
 
@@ -28,18 +28,18 @@ fn fuzz_without_violations(system: &str, seeds: Range<u64>) -> String {
 fn fuzzing_raft_violates_no_invariant_and_covers_everything() {
     let seeds = pick(500, 5_000);
     let report = fuzz_without_violations("raft", 0..seeds);
-    for (name, runs) in counts(&report, "What was done to them") {
+    for (name, runs) in counts(&report, "Faults injected") {
         assert!(seeds / 100 <= runs, "{name} in {runs} of {seeds} runs");
     }
     // The rest needs thousands of seeds.
     if !is_long() {
         return;
     }
-    for (name, runs) in counts(&report, "What was seen in them") {
+    for (name, runs) in counts(&report, "Coverage goals reached") {
         assert!(1 <= runs || RARE.contains(&name), "{name} in no run");
     }
     // Faults outside of a healthy majority can stop it, but seldom do.
-    let stalls = counts(&report, "What kept a majority from working, and is excused");
+    let stalls = counts(&report, "Expected stalls with a healthy majority");
     let excused: u64 = stalls.iter().map(|(_, runs)| runs).sum();
     assert!((50..200).contains(&excused), "{excused} of 5000 runs: {stalls:?}");
     for name in ["disrupted from outside", "leader that hears nobody", "leader of little use"] {
@@ -58,24 +58,24 @@ fn fuzzing_zookeeper_violates_no_invariant_and_covers_everything() {
 }
 
 fn assert_zookeeper_coverage(report: &str) {
-    for (name, runs) in counts(report, "What was done to them") {
+    for (name, runs) in counts(report, "Faults injected") {
         assert_eq!(runs < 15, NO_ORDERS.contains(&name), "{name} in {runs} of 1500 runs");
     }
-    for (name, runs) in counts(report, "What was seen in them") {
+    for (name, runs) in counts(report, "Coverage goals reached") {
         assert!(1 <= runs || RARE_OF_ZOOKEEPER.contains(&name), "{name} in no run");
     }
-    let missed = report.lines().find_map(|line| line.strip_prefix("Never: ")).unwrap_or("");
+    let missed = report.lines().find_map(|line| line.strip_prefix("Not covered: ")).unwrap_or("");
     for missed in missed.split("; ").filter(|missed| !missed.is_empty()) {
         assert!(RARE_OF_ZOOKEEPER.contains(&missed), "{missed}: nobody can do that here");
     }
-    let stalls = counts(report, "What kept a majority from working, and is excused");
+    let stalls = counts(report, "Expected stalls with a healthy majority");
     let excused: u64 = stalls.iter().map(|(_, runs)| runs).sum();
     assert!((1..30).contains(&excused), "{excused} of 1500 runs: {stalls:?}");
 }
 
 /// ZooKeeper servers get no orders, because their membership does not change.
 const NO_ORDERS: [&str; 2] =
-    ["order to a leader", "two leaders told different things, one after the other"];
+    ["administrative command to a leader", "conflicting commands to two successive leaders"];
 
 /// Coverage goals that 1,500 seeds may miss; 20,000 reach them.
 const RARE_OF_ZOOKEEPER: [&str; 1] = ["gave up: leader of an old epoch"];
@@ -94,13 +94,13 @@ fn counts<'a>(out: &'a str, title: &str) -> Vec<(&'a str, u64)> {
 }
 
 #[test]
-fn a_broken_promise_is_a_link_that_breaks_it_again() {
+fn a_violation_comes_with_a_link_that_reproduces_it() {
     let said = synod(&["sweep", "raft", "--flaw", "half-quorum", "--seeds", "0..8"], "");
     assert_eq!(said.status, 1, "{}", said.err);
     let broken = broken(&said.out);
     assert!(broken.len() > 2, "{}", said.out);
     for (sentence, link) in broken {
-        let invariant = sentence.split_once(" breaks ").unwrap().1.split_once(" at ").unwrap().0;
+        let invariant = sentence.split_once(" violates ").unwrap().1.split_once(" at ").unwrap().0;
         let again = synod(&["run", link], "");
         assert_eq!(again.status, 1, "{sentence}\n{}", again.err);
         assert!(again.out.contains(&format!("\n{invariant} at ")), "{sentence}\n{}", again.out);
@@ -126,29 +126,29 @@ fn more_threads_change_nothing() {
 fn all_flaws_are_looked_for_or_it_is_no_success() {
     let said = synod(&["sweep", "raft", "--flaws", "--seeds", "0..20"], "");
     assert_eq!(said.status, 1, "twenty seeds do not find all");
-    assert!(said.out.starts_with("# Rules of Raft that can be broken\n"), "{}", said.out);
-    assert!(said.out.contains("| `half-quorum` | Raft 5.2, 5.3 | "), "{}", said.out);
+    assert!(said.out.starts_with("# Injected bugs in Raft\n"), "{}", said.out);
+    assert!(said.out.contains("| `half-quorum` | Raft "), "{}", said.out);
     assert!(said.out.contains("| not found |"), "{}", said.out);
-    assert!(said.err.contains(": no seed finds it\n"), "{}", said.err);
+    assert!(said.err.contains(": not found\n"), "{}", said.err);
 }
 
 #[test]
 fn wrong_words_are_answered_with_the_usage() {
     for (words, part) in [
-        (&[][..], "The name of a system is missing"),
-        (&["viewstamps"], "no system “viewstamps”"),
-        (&["raft", "--seeds", "9"], "a range"),
-        (&["raft", "--seeds", "9..9"], "a range that is not empty"),
-        (&["raft", "--seeds", "9..3"], "a range that is not empty"),
-        (&["raft", "--seeds", "a..b"], "a range"),
+        (&[][..], "Missing system name"),
+        (&["viewstamps"], "Unknown system “viewstamps”"),
+        (&["raft", "--seeds", "9"], "a non-empty range"),
+        (&["raft", "--seeds", "9..9"], "a non-empty range"),
+        (&["raft", "--seeds", "9..3"], "a non-empty range"),
+        (&["raft", "--seeds", "a..b"], "a non-empty range"),
         (&["raft", "--jobs", "0"], "from 1 to 256"),
-        (&["raft", "--flaw", "sloth"], "no flaw “sloth”; there are vote-not-durable, "),
-        (&["raft", "--flaw", "half-quorum", "--flaws"], "one flaw, or all"),
-        (&["raft", "--write", "x.md"], "written to a file"),
+        (&["raft", "--flaw", "sloth"], "Unknown bug “sloth” (choose from vote-not-durable, "),
+        (&["raft", "--flaw", "half-quorum", "--flaws"], "either --bug or --bugs"),
+        (&["raft", "--write", "x.md"], "--write requires --bugs"),
         (&["raft", "--until", "1s"], "--until"),
     ] {
         let said = synod(&[&["sweep"], words].concat(), "");
         assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
-        assert!(said.err.contains(part) && said.err.contains("Usage: synod sweep"), "{}", said.err);
+        assert!(said.err.contains(part) && said.err.contains("Usage: synod fuzz"), "{}", said.err);
     }
 }

@@ -103,14 +103,14 @@ impl Metrics {
         };
         let all: u32 = self.sent.iter().map(|(_, count)| count).sum();
         let rows = [
-            ("Requests answered", answered.to_string()),
-            ("Requests refused", refused.to_string()),
-            ("Outcome unknown", unknown.to_string()),
-            ("Time to answer, median", time(median_us)),
-            ("Time to answer, 99 of 100", time(p99_us)),
-            ("Changes of leader", changes),
+            ("Successful requests", answered.to_string()),
+            ("Rejected requests", refused.to_string()),
+            ("Indeterminate requests", unknown.to_string()),
+            ("Median latency", time(median_us)),
+            ("p99 latency", time(p99_us)),
+            ("Leader changes", changes),
             ("Time without a leader", without),
-            ("Disk writes", self.disk_writes.to_string()),
+            ("fsyncs", self.disk_writes.to_string()),
             ("Messages lost", self.lost.to_string()),
             ("Messages sent", all.to_string()),
         ];

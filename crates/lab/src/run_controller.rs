@@ -129,7 +129,7 @@ impl<S: SystemView> RunController<S> {
         if let Some(Expect::Breaks(name)) = &saved.expect
             && run.monitors().all(|monitor| monitor.property().name != name)
         {
-            return Err(refused(format!("There is no promise called “{name}”"), Place::Expect));
+            return Err(refused(format!("Unknown invariant “{name}”"), Place::Expect));
         }
         let mut checkpoints = Checkpoints::new(Self::CHECKPOINT_EVERY, Self::CHECKPOINTS_MAX);
         checkpoints.offer(0, || (run.clone(), Counts::default()));
@@ -285,10 +285,10 @@ impl<S: SystemView> RunController<S> {
         let recorded = recorded_digest.replace(digest);
         if recorded.is_some_and(|recorded| recorded != digest) && self.drift.is_none() {
             let place = match number {
-                0 => "before its first intervention".to_owned(),
-                number => format!("between its interventions {number} and {}", number + 1),
+                0 => "before the first intervention".to_owned(),
+                number => format!("between interventions {number} and {}", number + 1),
             };
-            self.drift = Some(format!("This build plays the run differently {place}"));
+            self.drift = Some(format!("This build diverges from the recorded run {place}"));
         }
     }
 
@@ -473,9 +473,9 @@ impl<S: SystemView> RunController<S> {
         if self.drift.is_none() && self.world().digest().short() != moment.digest {
             let place = match self.plan.interventions.len() {
                 0 => "before the shared moment".to_owned(),
-                _ => "between its last intervention and the shared moment".to_owned(),
+                _ => "between the last intervention and the shared moment".to_owned(),
             };
-            self.drift = Some(format!("This build plays the run differently {place}"));
+            self.drift = Some(format!("This build diverges from the recorded run {place}"));
         }
     }
 

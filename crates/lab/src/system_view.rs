@@ -131,11 +131,8 @@ impl Texts {
     pub const STABLE_STORAGE: &'static str = "No server rejoins after losing its disk";
 
     /// The roles in a system with a leader.
-    pub const LEADER_ROLES: &'static [(Shape, &'static str)] = &[
-        (Shape::Hexagon, "Leader"),
-        (Shape::Circle, "Follower"),
-        (Shape::Diamond, "Candidate, or looking"),
-    ];
+    pub const LEADER_ROLES: &'static [(Shape, &'static str)] =
+        &[(Shape::Hexagon, "Leader"), (Shape::Circle, "Follower"), (Shape::Diamond, "Candidate")];
 }
 
 /// How a node looks, beyond what follows from its [`Status`].

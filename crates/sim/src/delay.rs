@@ -57,7 +57,7 @@ impl Delay {
                 format!("{} to {}", show_us(min_us), show_us(max_us))
             }
             Self::Exponential { min_us, mean_us } => {
-                format!("{} and more, {} on average", show_us(min_us), show_us(min_us + mean_us))
+                format!("at least {}, {} on average", show_us(min_us), show_us(min_us + mean_us))
             }
         }
     }
@@ -161,11 +161,12 @@ impl fmt::Display for BadDelay {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Form => f.write_str(
-                "write a delay as `10ms`, `constant 10ms`, `uniform 10ms 15ms` or `exponential 5ms 10ms`",
+                "enter a delay such as `10ms`, `constant 10ms`, `uniform 10ms 15ms` or \
+                 `exponential 5ms 10ms`",
             ),
             Self::Duration(why) => why.fmt(f),
-            Self::Backwards => f.write_str("the shortest delay comes first"),
-            Self::TooLong => write!(f, "the longest delay is {}", show_us(Delay::CAP_US)),
+            Self::Backwards => f.write_str("enter the minimum delay before the maximum"),
+            Self::TooLong => write!(f, "enter a delay of at most {}", show_us(Delay::CAP_US)),
         }
     }
 }

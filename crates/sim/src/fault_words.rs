@@ -143,7 +143,7 @@ fn delay(rest: &[&str], node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Fault, 
 fn loss(rest: &[&str]) -> Result<Fault, BadWords> {
     match rest {
         [permille] => Ok(Fault::Loss(number(permille)?)),
-        _ => Err(BadWords::Usage("loss 100, of a thousand messages")),
+        _ => Err(BadWords::Usage("loss 100 (messages per 1000)")),
     }
 }
 
@@ -278,16 +278,20 @@ pub fn show_place(place: Place, name: &dyn Fn(NodeId) -> String) -> String {
 impl fmt::Display for BadWords {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Verb(word) if word.is_empty() => f.write_str("There is nothing to do"),
-            Self::Verb(word) => write!(f, "“{word}” is nothing that can be done here"),
-            Self::Node(word) => write!(f, "There is no node called “{word}”"),
-            Self::Packet(word) => write!(f, "“{word}” is no message; one is called s1>s2#3"),
-            Self::Number(word) => write!(f, "“{word}” is no number that fits here"),
-            Self::Duration(word) => write!(f, "“{word}” is no duration; one is: 200ms"),
-            Self::Delay(word) => {
-                write!(f, "“{word}” is no delay; one is: uniform 10ms 15ms")
+            Self::Verb(word) if word.is_empty() => f.write_str("Enter an action, such as crash s1"),
+            Self::Verb(word) => write!(f, "Unknown action “{word}”; enter one such as crash s1"),
+            Self::Node(word) => write!(f, "Unknown node “{word}”"),
+            Self::Packet(word) => {
+                write!(f, "Invalid message ID “{word}”; enter one such as s1>s2#3")
             }
-            Self::Usage(usage) => write!(f, "It is said like this: {usage}"),
+            Self::Number(word) => {
+                write!(f, "Invalid number “{word}”; enter a whole number within the allowed range")
+            }
+            Self::Duration(word) => write!(f, "Invalid duration “{word}”; enter one such as 200ms"),
+            Self::Delay(word) => {
+                write!(f, "Invalid delay “{word}”; enter one such as uniform 10ms 15ms")
+            }
+            Self::Usage(usage) => write!(f, "Wrong arguments; follow this form: {usage}"),
         }
     }
 }

@@ -62,35 +62,37 @@ pub enum Refused {
 impl fmt::Display for Refused {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Self::NoKind(kinds) = self {
-            return write!(f, "There is no such kind of message; there is {}", kinds.join(", "));
+            return write!(f, "Unknown message type (choose from {})", kinds.join(", "));
         }
         f.write_str(match self {
-            Self::Past => "Its time is over",
-            Self::Over => "A run ends after 24 hours",
-            Self::NoNode => "There is no such node",
-            Self::NoPacket => "There is no such message under way now",
-            Self::NoTimer => "This timer is not set now",
-            Self::NoSync => "Its disk has nothing to write now",
-            Self::Down => "It is down",
-            Self::Up => "It runs already",
-            Self::Paused => "It is paused",
-            Self::NotPaused => "It is not paused",
+            Self::Past => "That time has already passed",
+            Self::Over => "A run cannot last longer than 24 hours",
+            Self::NoNode => "Unknown node",
+            Self::NoPacket => "That message is not in flight",
+            Self::NoTimer => "That timer is not set",
+            Self::NoSync => "No fsync is in progress",
+            Self::Down => "The node is down",
+            Self::Up => "The node is already running",
+            Self::Paused => "The node is paused",
+            Self::NotPaused => "The node is not paused",
             Self::NotHeld => "The message is not held",
-            Self::NotFlying => "The message is not flying",
+            Self::NotFlying => "The message is held, or has already arrived",
             Self::TooManyCopies => "A message has at most 15 duplicates",
-            Self::Itself => "A node always hears itself",
-            Self::Cap => "The number is beyond what is allowed",
+            Self::Itself => "Choose two different nodes",
+            Self::Cap => "The number is out of range",
             Self::NothingToHeal => "There is nothing to heal",
             Self::Clogged => "The link is clogged",
-            Self::NoDisk => "It has no disk to lose",
+            Self::NoDisk => "The node has no disk",
             Self::DiskLost(why) => why,
-            Self::DiskKept => "Its disk is not lost: it restarts with it",
-            Self::NoKind(_) => "There is no such kind of message",
-            Self::Sides => "A bridge has two sides with a node on each, and another node between",
-            Self::Ring => "A ring has at least 4 nodes, each once: on a smaller one all hear all",
-            Self::NotItsTurn => "On a stream the message before it arrives first",
-            Self::NoBreak => "No stream of these two is broken",
-            Self::SameTime => "These arrive at the same moment",
+            Self::DiskKept => "The node still has its disk; restart it instead",
+            Self::NoKind(_) => "Unknown message type",
+            Self::Sides => {
+                "A bridge partition needs two non-empty sides and another node as the bridge"
+            }
+            Self::Ring => "A ring partition needs at least 4 distinct nodes",
+            Self::NotItsTurn => "An earlier message on this connection must arrive first",
+            Self::NoBreak => "The connection between these nodes is not broken",
+            Self::SameTime => "These messages arrive at the same time",
         })
     }
 }

@@ -3,6 +3,7 @@
 //! Settings, conditions and actions are kept as the short words that a person types, and the lab
 //! parses them in one place. So a new word breaks no link, and this crate knows no protocol.
 
+pub mod alias;
 pub mod check;
 mod dictionary;
 pub mod duration;
@@ -188,6 +189,13 @@ pub enum Trigger {
     At(u64),
     /// Once, after the first step at which this condition holds, and after the actions before it.
     When(String),
+}
+
+impl Trigger {
+    /// The stored condition of an action that directly follows the previous one.
+    pub const IMMEDIATELY: &str = "at once";
+    /// The stored condition of an action that waits for an invariant violation.
+    pub const VIOLATION: &str = "promise broken";
 }
 
 /// An action of a person.

@@ -157,7 +157,7 @@ pub(crate) enum ParsedTrigger<S: Subject> {
     At(Micros),
     /// Right after the action above, at the same time. Every system has this trigger.
     AtOnce,
-    /// A promise is broken. Every system has this trigger.
+    /// An invariant is violated. Every system has this trigger.
     InvariantViolated,
     When(S::Condition),
 }
@@ -168,8 +168,8 @@ impl<S: Subject> Plan<S> {
         let read = |(i, action): (usize, &Action)| {
             let trigger = match &action.trigger {
                 Trigger::At(us) => ParsedTrigger::At(Micros(*us)),
-                Trigger::When(words) if words == "at once" => ParsedTrigger::AtOnce,
-                Trigger::When(words) if words == "promise broken" => {
+                Trigger::When(words) if words == Trigger::IMMEDIATELY => ParsedTrigger::AtOnce,
+                Trigger::When(words) if words == Trigger::VIOLATION => {
                     ParsedTrigger::InvariantViolated
                 }
                 Trigger::When(words) => ParsedTrigger::When(

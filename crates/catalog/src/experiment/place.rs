@@ -27,7 +27,7 @@ const NEAR: Cow<'static, str> = Cow::Borrowed("uniform 50us 150us");
 
 /// The networks to choose from.
 pub const PLACES: [Place; 3] = [
-    Place { name: "rack", title: "The same rack", sites: 1, near: NEAR, far: NEAR, fsync: DISK },
+    Place { name: "rack", title: "Single rack", sites: 1, near: NEAR, far: NEAR, fsync: DISK },
     Place {
         name: "zones",
         title: "Three zones",
@@ -56,7 +56,7 @@ impl Place {
         }
         let delay = Cow::from(delay.to_owned());
         let (near, far, fsync) = (delay.clone(), delay, fsync.to_owned().into());
-        Ok(Self { name: "", title: "Own figures", sites: 1, near, far, fsync })
+        Ok(Self { name: "", title: "Custom latencies", sites: 1, near, far, fsync })
     }
 
     /// Lets a run with this many servers stand here.

@@ -16,17 +16,20 @@ const DOWN_MS: (u64, u64) = (1_000, 4_000);
 const FACTORS: [Measure; 1] = [Measure { label: "Servers", name: "servers", unit: Unit::Number }];
 const MEASURES: [Measure; 5] = [
     Measure { label: "Time with a leader", name: "with_leader_percent", unit: Unit::Permille },
-    Measure { label: "Requests answered", name: "requests_answered", unit: Unit::Number },
-    Measure { label: "Time to answer, median", name: "answer_median_seconds", unit: Unit::Time },
-    Measure { label: "Time to answer, 99 of 100", name: "answer_p99_seconds", unit: Unit::Time },
-    Measure { label: "Messages an answer", name: "messages_per_answer", unit: Unit::Tenths },
+    Measure { label: "Successful requests", name: "requests_answered", unit: Unit::Number },
+    Measure { label: "Median latency", name: "answer_median_seconds", unit: Unit::Time },
+    Measure { label: "p99 latency", name: "answer_p99_seconds", unit: Unit::Time },
+    Measure { label: "Messages per request", name: "messages_per_answer", unit: Unit::Tenths },
 ];
 
 pub(super) fn experiment(system: &SystemEntry, place: &Place) -> Result<Experiment, String> {
     // The clients of the others ask only once, or only when told to.
     if !system.has_leader || system.has_tree {
         let title = system.title;
-        return Err(format!("{title} has no clients that ask again and again by themselves"));
+        return Err(format!(
+            "This experiment needs clients that send requests continuously, which {title} does \
+             not have"
+        ));
     }
     let cell = |servers: u8| {
         let mut run = SavedRun::new(system.name);

@@ -17,12 +17,12 @@ const RUN_US: u64 = 16_000_000;
 
 const FACTORS: [Measure; 2] = [
     Measure { label: "Election timeout", name: "election_timeout_seconds", unit: Unit::Time },
-    Measure { label: "Heartbeat every", name: "heartbeat_seconds", unit: Unit::Time },
+    Measure { label: "Heartbeat interval", name: "heartbeat_seconds", unit: Unit::Time },
 ];
 const MEASURES: [Measure; 3] = [
-    Measure { label: "Elections in vain", name: "elections_in_vain", unit: Unit::Number },
-    Measure { label: "No leader after the crash", name: "no_leader_seconds", unit: Unit::Time },
-    Measure { label: "Messages a second", name: "messages_per_second", unit: Unit::Number },
+    Measure { label: "Spurious elections", name: "elections_in_vain", unit: Unit::Number },
+    Measure { label: "Failover time", name: "no_leader_seconds", unit: Unit::Time },
+    Measure { label: "Messages per second", name: "messages_per_second", unit: Unit::Number },
 ];
 
 pub(super) fn experiment(system: &SystemEntry, place: &Place) -> Result<Experiment, String> {
@@ -38,7 +38,7 @@ pub(super) fn experiment(system: &SystemEntry, place: &Place) -> Result<Experime
             set(&mut run, "heartbeat-interval", &format!("{heartbeat}ms"));
             if (system.open)(&run).is_err() {
                 return Err(format!(
-                    "{} has no heartbeats and election timeouts to set",
+                    "{} has no heartbeat interval and election timeout to configure",
                     system.title
                 ));
             }
@@ -49,9 +49,8 @@ pub(super) fn experiment(system: &SystemEntry, place: &Place) -> Result<Experime
     Ok(Experiment {
         factors: &FACTORS,
         measures: &MEASURES,
-        advice: "Recommended: at most one election in vain in nine of ten runs, and after a crash at \
-                 most half longer without a leader than with the best of these. One of a hundred \
-                 messages is lost.",
+        advice: "Recommended: at most one spurious election in 90% of runs, and a median failover \
+             time within 1.5× of the best such setting. The network loses 1% of messages.",
         cells,
         seeds: 1,
         probe,

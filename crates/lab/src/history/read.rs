@@ -46,7 +46,7 @@ pub fn read(from: &mut dyn BufRead, model: Model) -> Result<Lines, BadLine> {
             break;
         }
         let wrong = |why: &str| BadLine::Wrong { line, why: why.to_owned() };
-        let text = str::from_utf8(&text).map_err(|_| wrong("it is not UTF-8"))?;
+        let text = str::from_utf8(&text).map_err(|_| wrong("invalid UTF-8"))?;
         let Some(text) = object(text) else { continue };
         reader.take(text).map_err(|why| BadLine::Wrong { line, why })?;
         reader.read.places.push(line);
@@ -65,7 +65,7 @@ impl Lines {
         match &call.end {
             Some((end, _)) => {
                 format!(
-                    "line {}: process {process}, {operation}, begun on line {began}",
+                    "line {}: process {process}, {operation}, invoked on line {began}",
                     line(*end)
                 )
             }
@@ -84,15 +84,15 @@ impl Reader {
         let fields: Map<String, Json> = serde_json::from_str(text).map_err(|error| {
             let why = error.to_string();
             let why = why.split(" at line").next().unwrap_or_default();
-            format!("this is no object of JSON: {why}, at column {}", error.column())
+            format!("expected a JSON object: {why} at column {}", error.column())
         })?;
-        let name = scalar(fields.get("process").ok_or("the field `process` is missing")?);
+        let name = scalar(fields.get("process").ok_or("missing field `process`")?);
         let name = name.filter(|name| *name != Value::Null);
-        let name = name.ok_or("a `process` is a number or a string")?;
+        let name = name.ok_or("`process` must be a number or a string")?;
         let process = self.process(&name);
         let f = text_of(&fields, "f")?;
         let key = fields.get("key").map_or(Some(Value::Null), scalar);
-        let key = Key(key.ok_or("a `key` is a number, a string or null")?);
+        let key = Key(key.ok_or("`key` must be a number, a string or null")?);
         let value = fields.get("value");
         let misuse = |why| format!("process {name} {why}");
         match &*text_of(&fields, "type")?.trim().to_lowercase() {
@@ -100,7 +100,7 @@ impl Reader {
                 let model = self.read.history.model();
                 let operation = operation(model, f, value)?;
                 if model == Model::Kv && key.0 == Value::Null {
-                    return Err(format!("a {f} needs a `key`"));
+                    return Err(format!("{f} needs a `key`"));
                 }
                 let begun = self.read.history.begin(process, key, operation);
                 begun.map_err(|why| misuse(why.to_string()))?;
@@ -109,9 +109,7 @@ impl Reader {
             "fail" => self.end(process, f, &key, value, Ending::Fail).map_err(misuse)?,
             "info" => self.end(process, f, &key, value, Ending::Info).map_err(misuse)?,
             other => {
-                return Err(format!(
-                    "there is no type “{other}”; there are invoke, ok, fail and info"
-                ));
+                return Err(format!("unknown type “{other}” (choose from invoke, ok, fail, info)"));
             }
         }
         Ok(())
@@ -130,21 +128,24 @@ impl Reader {
         let mut ending = ending;
         if let Some(call) = self.read.history.open(process) {
             if model.word(&call.operation) != Some(f) {
-                return Err(format!("ends a {f} that it did not begin"));
+                return Err(format!("completes a {f} that it did not invoke"));
             }
             if key.0 != Value::Null && *key != call.key {
-                return Err(format!("began its {f} on the key {}", call.key.0));
+                return Err(format!("invoked this {f} on key {}", call.key.0));
             }
             let is_new = |value: &&Json| !value.is_null();
             if call.operation == Operation::Read {
                 if let (Ending::Ok(read), Some(value)) = (&mut ending, value) {
-                    *read = Some(scalar(value).ok_or("read no number, string or null")?);
+                    *read = Some(
+                        scalar(value)
+                            .ok_or("read a value that is not a number, a string or null")?,
+                    );
                 }
             } else if let (Ending::Ok(_), Some(value)) = (&ending, value.filter(is_new))
                 && !matches!(call.operation, Operation::Acquire | Operation::Release)
                 && operation(model, f, Some(value))? != call.operation
             {
-                return Err(format!("began its {f} with another value"));
+                return Err(format!("invoked this {f} with a different value"));
             }
         }
         self.read.history.end(process, ending).map_err(|why| why.to_string())?;
@@ -161,12 +162,12 @@ impl Reader {
 }
 
 fn text_of<'a>(fields: &'a Map<String, Json>, name: &str) -> Result<&'a str, String> {
-    let field = fields.get(name).ok_or_else(|| format!("the field `{name}` is missing"))?;
-    field.as_str().ok_or_else(|| format!("the field `{name}` is a string"))
+    let field = fields.get(name).ok_or_else(|| format!("missing field `{name}`"))?;
+    field.as_str().ok_or_else(|| format!("`{name}` must be a string"))
 }
 
 fn operation(model: Model, f: &str, value: Option<&Json>) -> Result<Operation, String> {
-    let needed = || format!("a {f} needs a `value`: a number, a string or null");
+    let needed = || format!("{f} needs a `value`: a number, a string or null");
     let one = || value.and_then(scalar).ok_or_else(needed);
     match (model, f) {
         (Model::Register, "read") | (Model::Kv, "get") => Ok(Operation::Read),
@@ -176,25 +177,24 @@ fn operation(model: Model, f: &str, value: Option<&Json>) -> Result<Operation, S
                 Some([from, to]) => scalar(from).zip(scalar(to)),
                 _ => None,
             };
-            let (from, to) = pair.ok_or(
-                "a cas needs a `value` of two, as in [1,2]: what is expected, and what it becomes",
-            )?;
+            let (from, to) = pair
+                .ok_or("cas needs a `value` with the expected and the new value, such as [1,2]")?;
             Ok(Operation::CompareAndSet { from, to })
         }
         (Model::Kv, "append") => match one()? {
-            Value::Null => Err("an append needs a `value`: a string or a number".to_owned()),
+            Value::Null => Err("append needs a `value`: a string or a number".to_owned()),
             value @ (Value::Number(_) | Value::Text(_)) => Ok(Operation::Append(value)),
         },
         (Model::Mutex, "acquire") => Ok(Operation::Acquire),
         (Model::Mutex, "release") => Ok(Operation::Release),
-        (Model::Register, _) => Err(unknown(f, model, "read, write and cas")),
-        (Model::Kv, _) => Err(unknown(f, model, "put, get, append and cas")),
-        (Model::Mutex, _) => Err(unknown(f, model, "acquire and release")),
+        (Model::Register, _) => Err(unknown(f, model, "read, write, cas")),
+        (Model::Kv, _) => Err(unknown(f, model, "put, get, append, cas")),
+        (Model::Mutex, _) => Err(unknown(f, model, "acquire, release")),
     }
 }
 
 fn unknown(f: &str, model: Model, known: &str) -> String {
-    format!("“{f}” is no operation of the model {model}; there are {known}")
+    format!("unknown operation “{f}” for the {model} model (choose from {known})")
 }
 
 /// Reads a number, a text or null. Equal numbers get one form, however written: 1, 1.0 and 1e0.
@@ -214,7 +214,7 @@ impl fmt::Display for BadLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Wrong { line, why } => write!(f, "Line {line}: {why}"),
-            Self::Unreadable(why) => write!(f, "It cannot be read: {why}"),
+            Self::Unreadable(why) => write!(f, "Cannot read the input: {why}"),
         }
     }
 }

@@ -53,7 +53,7 @@ impl Config {
     /// A run with the usual settings, but with these nodes.
     pub fn of(which: SystemRef, roster: Roster, nodes: impl Any) -> Self {
         let settings = Settings::read(which.spec().settings, &[]);
-        let settings = settings.expect("the usual settings are good");
+        let settings = settings.expect("the default settings are valid");
         Self { settings, roster, nodes: Rc::new(nodes), which }
     }
 
@@ -140,7 +140,7 @@ impl Subject for Cluster {
         let is_assumed = spec.texts.assumptions.contains(&Texts::STABLE_STORAGE);
         let (returned, _) = world.hosts().find(|(_, host)| is_assumed && host.returned)?;
         let (name, title, why) = (world.name(returned), spec.title, spec.lost_disk);
-        Some(format!("{title} does not tolerate that {name} returned with an empty disk. {why}."))
+        Some(format!("{name} rejoined with an empty disk, which {title} does not tolerate. {why}."))
     }
 
     /// Any event can concern a monitor, so each step with events changes everything.

@@ -20,6 +20,7 @@ pub fn excess_drift<S: SystemView>(
     let (slow, fast) = (speeds().min()?, speeds().max()?);
     (slow * (1_000 + permille) < fast * 1_000).then(|| {
         let actual = ((fast - slow) * 1_000).div_ceil(slow);
-        format!("Clock drift exceeded its bound: leases allow for clocks that differ by {permille} thousandths, and these differed by {actual} ({source}).")
+        let [bound, actual] = [permille, actual].map(|it| format!("{}.{}%", it / 10, it % 10));
+        format!("Clock drift exceeded its bound: {actual}, where leases allow {bound} ({source}).")
     })
 }

@@ -50,7 +50,7 @@ impl Condition {
         let states = config.which.spec().script_facts;
         let known = states.iter().any(|known| shape(known) == shape(state));
         let node = config.roster.node(name).filter(|_| known);
-        let node = node.ok_or_else(|| format!("“{words}” is no condition known here"))?;
+        let node = node.ok_or_else(|| format!("Unknown condition “{words}”"))?;
         Ok(Self::Fact(node, state.to_owned()))
     }
 
@@ -102,7 +102,7 @@ pub fn plain_choice<N: Process>(
             let (_, timer) = known.ok_or_else(|| {
                 let names: Vec<&str> = timers.iter().map(|(name, _)| *name).collect();
                 let names = names.join(", ");
-                ActionError::Never(format!("“{timer}” is none of the timers {names}"))
+                ActionError::Never(format!("Unknown timer “{timer}” (choose from {names})"))
             })?;
             Ok(Choice::Expire(node(name)?, *timer))
         }
@@ -183,7 +183,7 @@ pub fn unknown_command(part: &dyn CommandLine, config: &Config, node: NodeId) ->
     let buttons = part.buttons().iter().map(|(text, ..)| *text);
     let (name, all) =
         (config.roster.name(node), examples.chain(buttons).collect::<Vec<_>>().join(", "));
-    ActionError::Never(format!("{name} cannot be told that. Commands are: {all}"))
+    ActionError::Never(format!("Unknown command for {name} (choose from {all})"))
 }
 
 /// The words for a choice; [`choice`] reads them back.

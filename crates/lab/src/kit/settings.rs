@@ -1,9 +1,11 @@
 //! The settings of a system as rows. Files, links, the form and its help read the same row.
 
 use sim::saved::Setting;
+use sim::saved::alias::standard_key;
 use sim::saved::duration::{parse_us, show_us};
 
 use crate::contract::{SettingForm, SettingKind};
+use crate::metrics::spaced;
 use crate::system_entry::Flaw;
 
 /// One setting.
@@ -63,8 +65,14 @@ impl Settings {
     pub fn read(specs: &'static [SettingSpec], saved: &[Setting]) -> Result<Self, String> {
         let mut values: Vec<String> = specs.iter().map(|spec| spec.usual.to_owned()).collect();
         for Setting { key, value } in saved {
-            let Some(at) = specs.iter().position(|spec| spec.key == key) else {
-                return Err(format!("Setting “{key}”: there is no such setting"));
+            let position = specs.iter().position(|spec| spec.key == key);
+            let key = standard_key(key);
+            let Some(at) = position else {
+                let keys: Vec<&str> = specs.iter().map(|spec| standard_key(spec.key)).collect();
+                return Err(format!(
+                    "Setting “{key}”: unknown key (choose from {})",
+                    keys.join(", ")
+                ));
             };
             let read = specs[at].values.read(value);
             let bad = || format!("Setting “{key}”: enter {}", specs[at].values.allowed());
@@ -170,7 +178,7 @@ impl Values {
     /// The allowed values in words.
     fn allowed(self) -> String {
         let number = |min, max| format!("a whole number from {min} to {max}");
-        let duration = |min, max| format!("a duration from {} to {}", show_us(min), show_us(max));
+        let duration = |min, max| format!("a duration from {} to {}", spaced(min), spaced(max));
         match self {
             Self::Number(min, max) => number(min, max),
             Self::NumberOrOff(min, max) => format!("off, or {}", number(min, max)),
@@ -241,10 +249,13 @@ mod tests {
             ("servers", "0", "enter a whole number from 1 to 9"),
             ("count", "0", "enter off, or a whole number from 1 to 5"),
             ("learning", "none", "enter all or one"),
-            ("wait", "off", "enter a duration from 1ms to 2s"),
-            ("think", "3s", "enter off, or a duration from 1ms to 2s"),
-            ("flaw", "all", "enter none"),
-            ("colour", "red", "there is no such setting"),
+            ("wait", "off", "enter a duration from 1 ms to 2 s"),
+            ("think", "3s", "enter off, or a duration from 1 ms to 2 s"),
+            (
+                "colour",
+                "red",
+                "unknown key (choose from servers, count, learning, wait, think, bug)",
+            ),
         ] {
             let error = read(key, value).unwrap_err();
             assert!(
@@ -252,6 +263,12 @@ mod tests {
                 "{error}"
             );
         }
+    }
+
+    #[test]
+    fn an_error_names_the_standard_key() {
+        let error = read("flaw", "all").unwrap_err();
+        assert!(error.starts_with("Setting “bug”: enter none"), "{error}");
     }
 
     #[test]

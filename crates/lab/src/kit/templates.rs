@@ -61,7 +61,7 @@ impl Sentences {
         }
         for (name, notes) in self.of_flaws {
             if flaws.iter().all(|flaw| flaw.name != *name) {
-                mistakes.push(format!("unknown flaw {name}"));
+                mistakes.push(format!("unknown bug {name}"));
             }
             let unknown = notes.iter().filter(|note| self.notes().all(|it| code(it) != code(note)));
             mistakes.extend(unknown.map(|note| format!("{name}: unknown note {note}")));
@@ -205,7 +205,7 @@ pub fn listed(data: &Data, names: Names<'_>) -> Vec<Fact> {
         let value = if let Datum::List(values) = value
             && 9 < values.len()
         {
-            format!("{} in all", values.len())
+            format!("{} items", values.len())
         } else {
             value.labelled(names)
         };
@@ -240,7 +240,7 @@ mod tests {
             assert_eq!(Sentences { lines, of_flaws: &[] }.mistakes(&[]), [mistake]);
         }
         let table = Sentences { of_flaws: &[("half", &["won by", "lost"])], ..ALL };
-        assert_eq!(table.mistakes(&[]), ["unknown flaw half", "half: unknown note lost"]);
+        assert_eq!(table.mistakes(&[]), ["unknown bug half", "half: unknown note lost"]);
     }
 
     #[test]

@@ -1,76 +1,75 @@
-//! The faults in force, and how to end them.
+//! The active faults, and how to end them.
 
 use protocol::NodeId;
 use sim::delay::Delay;
 use sim::{Fault, KindLoss, Place, fault_words};
 
 use super::fault_context::FaultContext;
-use super::sentences::{ahead, fast, takes};
+use super::sentences::{ahead, fast, percent, takes};
 use crate::contract::FaultLine;
 
 /// A fault in words, and the command that ends it, if any.
-type Wrong = (String, Option<Fault>);
+type Entry = (String, Option<Fault>);
 
 impl dyn FaultContext {
-    /// The faults in force, and the commands that end them, if any.
+    /// The active faults, and the commands that end them, if any.
     pub(super) fn fault_lines(&self) -> Vec<FaultLine> {
-        let mut wrongs = self.wrong_machines();
-        wrongs.extend(self.wrong_links());
-        wrongs.extend(self.wrong_delays());
+        let mut faults = self.machine_faults();
+        faults.extend(self.link_faults());
+        faults.extend(self.delay_faults());
         let say = |fault: Fault| fault_words::show(&fault, &|node| self.name(node));
-        let line = |(text, heal): Wrong| FaultLine { text, heal: heal.map_or(String::new(), say) };
-        wrongs.into_iter().map(line).collect()
+        let line = |(text, heal): Entry| FaultLine { text, heal: heal.map_or(String::new(), say) };
+        faults.into_iter().map(line).collect()
     }
 
-    fn wrong_machines(&self) -> Vec<Wrong> {
+    fn machine_faults(&self) -> Vec<Entry> {
         let name = |node: NodeId| self.name(node);
-        let mut wrongs = Vec::new();
+        let mut faults = Vec::new();
         for (node, machine) in self.nodes() {
             if machine.lost {
-                wrongs.push((format!("{} lost its disk for good", name(node)), None));
+                faults.push((format!("{} has lost its disk", name(node)), None));
             } else if !machine.is_up && machine.has_booted {
-                wrongs.push((format!("{} is crashed", name(node)), Some(Fault::Restart(node))));
+                faults.push((format!("{} is down", name(node)), Some(Fault::Restart(node))));
             } else if machine.paused {
-                wrongs.push((format!("{} is paused", name(node)), Some(Fault::Resume(node))));
+                faults.push((format!("{} is paused", name(node)), Some(Fault::Resume(node))));
             }
         }
         for (node, machine) in self.nodes() {
             let (skew, drift) = (machine.clocks.skew_us, machine.clocks.drift_ppm);
             if skew != 0 {
-                let text = format!("the wall clock of {} is {}", name(node), ahead(skew));
-                wrongs.push((text, Some(Fault::Skew(node, 0))));
+                let text = format!("{}'s wall clock is {}", name(node), ahead(skew));
+                faults.push((text, Some(Fault::Skew(node, 0))));
             }
             if drift != 0 {
-                let text = format!("the timers of {} run {}", name(node), fast(drift));
-                wrongs.push((text, Some(Fault::Drift(node, 0))));
+                let text = format!("{}'s clock runs {}", name(node), fast(drift));
+                faults.push((text, Some(Fault::Drift(node, 0))));
             }
         }
         for (node, factor) in self.active_faults().cpus.iter() {
-            let text = format!("{} takes {} for each input", name(node), takes(*factor));
-            wrongs.push((text, Some(Fault::Cpu(node, None))));
+            let text = format!("{} has a slow CPU: {} per event", name(node), takes(*factor));
+            faults.push((text, Some(Fault::Cpu(node, None))));
         }
-        wrongs
+        faults
     }
 
-    fn wrong_links(&self) -> Vec<Wrong> {
+    fn link_faults(&self) -> Vec<Entry> {
         let active_faults = self.active_faults();
         let name = |node: NodeId| self.name(node);
-        let mut wrongs = Vec::new();
+        let mut faults = Vec::new();
         if !active_faults.partition.is_empty() {
-            let groups =
-                fault_words::show_groups(&active_faults.partition, &name).replace('|', "from");
-            wrongs.push((format!("{groups} cut from the rest"), Some(Fault::EndPartition)));
+            let sides = self.partition(&active_faults.partition);
+            faults.push((format!("A partition separates {sides}"), Some(Fault::EndPartition)));
         }
         if let Some(bridge) = active_faults.bridge {
             let sides = fault_words::show_groups(&bridge.sides, &name).replace('|', "and");
-            wrongs.push((
-                format!("{sides} are joined by {} only", name(bridge.over)),
+            faults.push((
+                format!("{sides} are connected only through {}", name(bridge.over)),
                 Some(Fault::EndBridge),
             ));
         }
         if !active_faults.ring.is_empty() {
-            wrongs.push((
-                "on a ring each hears its neighbours only".to_owned(),
+            faults.push((
+                "Ring partition: each server reaches only its neighbours".to_owned(),
                 Some(Fault::EndRing),
             ));
         }
@@ -79,71 +78,71 @@ impl dyn FaultContext {
                 Place::Node(node) => Fault::Heal(node),
                 Place::Link(a, b) => Fault::HealLink(a, b),
             };
-            wrongs.push((format!("{} goes off and on", self.place(*place)), Some(ends)));
+            faults.push((format!("{} is flapping", self.place(*place)), Some(ends)));
         }
         for place in &active_faults.clogs {
-            wrongs
+            faults
                 .push((format!("{} is clogged", self.place(*place)), Some(Fault::Unclog(*place))));
         }
         for node in active_faults.isolated.iter() {
-            wrongs.push((format!("{} is cut off", name(node)), Some(Fault::Heal(node))));
+            faults.push((format!("{} is isolated", name(node)), Some(Fault::Heal(node))));
         }
         for ((from, to), ()) in active_faults.cuts.iter() {
             if !active_faults.cuts.contains((to, from)) {
-                let text = format!("{} is not heard by {}", name(from), name(to));
-                wrongs.push((text, Some(Fault::HealLink(from, to))));
+                let text = format!("Link {} → {} is cut", name(from), name(to));
+                faults.push((text, Some(Fault::HealLink(from, to))));
             } else if from < to {
-                let text = format!("{} and {} are cut", name(from), name(to));
-                wrongs.push((text, Some(Fault::HealLink(from, to))));
+                let text = format!("Link {} – {} is cut", name(from), name(to));
+                faults.push((text, Some(Fault::HealLink(from, to))));
             }
         }
-        wrongs
+        faults
     }
 
-    fn wrong_delays(&self) -> Vec<Wrong> {
+    fn delay_faults(&self) -> Vec<Entry> {
         let active_faults = self.active_faults();
         let name = |node: NodeId| self.name(node);
-        let mut wrongs = Vec::new();
+        let mut faults = Vec::new();
         for (node, factor) in active_faults.slow.iter() {
-            wrongs.push((
-                format!("{} is {factor} times slower", name(node)),
+            faults.push((
+                format!("{} has {factor}× network latency", name(node)),
                 Some(Fault::Normal(node)),
             ));
         }
         for ((a, b), delay) in active_faults.delays.iter() {
-            let text = format!("{} and {}: {} a message", name(a), name(b), delay.spoken());
-            wrongs.push((text, Some(Fault::UsualDelay(a, b))));
+            let text =
+                format!("Link {} – {} has a latency of {}", name(a), name(b), delay.spoken());
+            faults.push((text, Some(Fault::UsualDelay(a, b))));
         }
         for (node, delay) in active_faults.disks.iter() {
-            wrongs.push((
-                format!("the disk of {} takes {}", name(node), delay.spoken()),
+            faults.push((
+                format!("{} has an fsync latency of {}", name(node), delay.spoken()),
                 Some(Fault::Fsync(node, None)),
             ));
         }
         for (node, delay) in active_faults.stalls.iter() {
-            wrongs.push((
-                format!("all of {} waits {} for its disk", name(node), delay.spoken()),
+            faults.push((
+                format!("{} stalls for {} on each fsync", name(node), delay.spoken()),
                 Some(Fault::Stall(node, None)),
             ));
         }
         let (loss, delay) = self.usual();
         let (network, at_first) = self.networks();
         if network.loss_permille != at_first.loss_permille {
-            wrongs
-                .push((format!("{} of 1000 messages are lost", network.loss_permille), Some(loss)));
+            faults.push((format!("{} message loss", percent(network.loss_permille)), Some(loss)));
         }
         if network.delay != at_first.delay {
-            wrongs.push((format!("messages take {}", network.delay.spoken()), Some(delay)));
+            faults.push((format!("Network latency is {}", network.delay.spoken()), Some(delay)));
         }
         for loss in &active_faults.losses {
             let ends = Fault::Lose(KindLoss { permille: 0, ..loss.clone() });
-            wrongs.push((self.loss(loss), Some(ends)));
+            faults.push((format!("Dropping {}", self.loss(loss)), Some(ends)));
         }
         if let Some((permille, _)) = active_faults.duplicates {
-            let text = format!("{permille} of 1000 messages arrive twice");
-            wrongs.push((text, Some(Fault::Duplicates(0, Delay::Constant { us: 0 }))));
+            let text = format!("{} of messages are duplicated", percent(permille));
+            faults.push((text, Some(Fault::Duplicates(0, Delay::Constant { us: 0 }))));
         }
-        wrongs
+        faults
     }
 
     /// The commands that restore the loss and the delay with which the run was set up.

@@ -17,7 +17,9 @@ impl<S: SystemView> RunController<S> {
         S::check_typed(self.world().config(), &words).map_err(Refused)?;
         self.world().check_at(self.at, &choice).map_err(|refused| Refused(refused.to_string()))?;
         if self.run.interventions_done() >= sim::saved::check::ACTIONS_MAX {
-            return Err(Refused("A run holds no more interventions than these".to_owned()));
+            return Err(Refused(
+                "This run has reached the maximum number of interventions".to_owned(),
+            ));
         }
         let words = self.words_of(&choice);
         let (done, pause_points) = (self.run.interventions_done(), self.run.pause_points().len());
@@ -86,7 +88,7 @@ impl<S: SystemView> RunController<S> {
 
     pub(super) fn undo(&mut self) -> Result<(), Refused> {
         let last = self.plan.interventions.pop();
-        let last = last.ok_or_else(|| Refused("There is nothing to undo".to_owned()))?;
+        let last = last.ok_or_else(|| Refused("Nothing to undo".to_owned()))?;
         self.recorded_digests.pop();
         self.return_to(&last);
         self.idle();
@@ -96,7 +98,7 @@ impl<S: SystemView> RunController<S> {
 
     pub(super) fn redo(&mut self) -> Result<(), Refused> {
         let again = self.redo.pop();
-        let again = again.ok_or_else(|| Refused("There is nothing to do again".to_owned()))?;
+        let again = again.ok_or_else(|| Refused("Nothing to redo".to_owned()))?;
         self.return_to(&again);
         self.plan.interventions.push(again);
         self.recorded_digests.push(None);
@@ -118,7 +120,7 @@ impl<S: SystemView> RunController<S> {
     /// Switches to another branch. The current line is kept as a branch.
     pub(super) fn switch(&mut self, number: u32) -> Result<(), Refused> {
         let place = self.lines.iter().position(|line| line.number == number);
-        let place = place.ok_or_else(|| Refused("This branch is no longer kept".to_owned()))?;
+        let place = place.ok_or_else(|| Refused("This branch has been discarded".to_owned()))?;
         let line = self.lines.remove(place);
         let old = &self.plan.interventions;
         let shared = old.iter().zip(&line.interventions).take_while(|(a, b)| a == b).count();
@@ -127,7 +129,7 @@ impl<S: SystemView> RunController<S> {
         let fork = Micros(fork.unwrap_or(self.tip.0.min(line.tip.0)));
         let label = match self.plan.interventions.get(shared) {
             Some(anchor) => format!("with {}", anchor.words),
-            None => "without it".to_owned(),
+            None => "without the intervention".to_owned(),
         };
         self.keep_line(label, fork);
         let before = if fork.0 == 0 { 0 } else { self.trail.until(Micros(fork.0 - 1)) };
@@ -154,13 +156,17 @@ impl<S: SystemView> RunController<S> {
         let mut left = healable(self);
         if left.is_empty() {
             let nothing = self.fault_context().fault_lines().is_empty();
-            let why = if nothing { "Nothing is wrong" } else { "A lost disk cannot be healed" };
+            let why = if nothing {
+                "There are no active faults"
+            } else {
+                "A wiped disk cannot be restored"
+            };
             return Err(Refused(why.to_owned()));
         }
         while let Some(heal) = left.first() {
             self.choose(heal)?;
             let fewer = healable(self);
-            assert!(fewer.len() < left.len(), "a fault ends by its own words");
+            assert!(fewer.len() < left.len(), "each heal action ends its fault");
             left = fewer;
         }
         Ok(())

@@ -34,24 +34,26 @@ impl<S: SystemView> RunController<S> {
                 let said = S::message_view(&world.packet(*id)?.message).label;
                 let label = format!("{said}, from {}", world.name(id.from()));
                 let steps = vec![
-                    ("Lose it".to_owned(), format!("drop {name}")),
-                    ("Twice".to_owned(), format!("duplicate {name}")),
+                    ("Drop".to_owned(), format!("drop {name}")),
+                    ("Duplicate".to_owned(), format!("duplicate {name}")),
                 ];
-                (id.to(), "deliver", label, "It arrives", steps)
+                (id.to(), "deliver", label, "Delivers this message", steps)
             }
             Choice::Expire(node, timer) => {
                 let label = format!("{} timer", S::timer(*timer));
-                (*node, "timeout", label, "It expires", Vec::new())
+                (*node, "timeout", label, "Fires this timer", Vec::new())
             }
             Choice::Sync(node) => {
-                let help = "What it has written is durable from now on";
-                (*node, "sync", "Disk is done".to_owned(), help, Vec::new())
+                let help = "Makes its pending writes durable";
+                (*node, "sync", "Complete fsync".to_owned(), help, Vec::new())
             }
             Choice::Close(node, _) => {
-                let help = "It notices that this stream is broken";
-                (*node, "close", "Stream is broken".to_owned(), help, Vec::new())
+                let help = "The node detects that the connection is broken";
+                (*node, "close", "Close connection".to_owned(), help, Vec::new())
             }
-            Choice::Start(node) => (*node, "start", "Start".to_owned(), "It begins", Vec::new()),
+            Choice::Start(node) => {
+                (*node, "start", "Start".to_owned(), "Starts this node", Vec::new())
+            }
             Choice::Command(..) | Choice::Fault(_) => return None,
         };
         let offer = MenuAction {

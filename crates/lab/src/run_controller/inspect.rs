@@ -25,7 +25,7 @@ impl<S: SystemView> RunController<S> {
     fn look_at_node(&self, node: NodeId) -> Inspection {
         let world = self.world();
         if world.host(node).is_none() {
-            return Inspection { title: "Nobody".to_owned(), ..Inspection::default() };
+            return Inspection { title: "Unknown node".to_owned(), ..Inspection::default() };
         }
         let (subtitle, mut groups) = S::facts(world, self.run.seen(), node);
         groups.push(Self::machine_facts(world, node));
@@ -75,7 +75,7 @@ impl<S: SystemView> RunController<S> {
         let Some((id, packet)) = found else {
             return Inspection {
                 title: name.to_owned(),
-                subtitle: "It is no longer under way".to_owned(),
+                subtitle: "No longer in flight".to_owned(),
                 ..Inspection::default()
             };
         };
@@ -87,7 +87,7 @@ impl<S: SystemView> RunController<S> {
         Inspection {
             title: name.to_owned(),
             subtitle: face.label,
-            groups: vec![FactGroup { title: "What it says".to_owned(), facts: says }, way],
+            groups: vec![FactGroup { title: "Contents".to_owned(), facts: says }, way],
             ..Inspection::default()
         }
     }
@@ -111,16 +111,16 @@ impl dyn FaultContext {
     ) -> FactGroup {
         let receiver = self.machine(id.to());
         let arrives = match (state, due) {
-            (PacketState::Flying, None) => "never: the network will lose it".to_owned(),
+            (PacketState::Flying, None) => "never: it will be lost".to_owned(),
             (PacketState::Flying, Some(due)) => show_us(due.0),
-            (PacketState::Held(_), _) => "not before it is released".to_owned(),
+            (PacketState::Held(_), _) => "when it is released".to_owned(),
             (PacketState::Waiting, _) if self.active_faults().clogs(id.from(), id.to()) => {
-                "not before its link is free".to_owned()
+                "when its link is unclogged".to_owned()
             }
             (PacketState::Waiting, _) if receiver.is_some_and(|receiver| !receiver.paused) => {
-                "it waits in line at its slow receiver".to_owned()
+                "queued at a receiver with a slow CPU".to_owned()
             }
-            (PacketState::Waiting, _) => "it waits at its paused receiver".to_owned(),
+            (PacketState::Waiting, _) => "queued at a paused receiver".to_owned(),
         };
         let facts = vec![
             fact("From", self.name(id.from())),
@@ -128,7 +128,7 @@ impl dyn FaultContext {
             fact("Sent at", show_us(sent.0)),
             fact("Arrives at", arrives),
         ];
-        FactGroup { title: "On its way".to_owned(), facts }
+        FactGroup { title: "Delivery".to_owned(), facts }
     }
 
     fn look_at_link(&self, a: NodeId, b: NodeId) -> Inspection {
@@ -137,8 +137,8 @@ impl dyn FaultContext {
         let passes = |from, to| {
             let active_faults = self.active_faults();
             match (active_faults.blocks(from, to, self.at()), active_faults.clogs(from, to)) {
-                (true, _) => "nothing passes",
-                (false, true) => "clogged: messages wait",
+                (true, _) => "cut",
+                (false, true) => "clogged: messages are queued",
                 (false, false) => "open",
             }
             .to_owned()
@@ -146,16 +146,15 @@ impl dyn FaultContext {
         let usual = self.networks().0.delay;
         let delay = self.active_faults().delay(a, b).unwrap_or(usual);
         let factor = self.active_faults().factor(a, b);
-        let slower =
-            if factor > 1 { format!("{delay}, times {factor}") } else { delay.to_string() };
+        let slower = if factor > 1 { format!("{delay}, × {factor}") } else { delay.to_string() };
         let on_it =
             |id: &PacketId| (id.from(), id.to()) == (a, b) || (id.from(), id.to()) == (b, a);
         let under_way = self.under_way().iter().filter(|id| on_it(id)).count();
         let facts = vec![
             fact(format!("{from} to {to}"), passes(a, b)),
             fact(format!("{to} to {from}"), passes(b, a)),
-            fact("Delay one way".to_owned(), slower),
-            fact("Under way".to_owned(), under_way.to_string()),
+            fact("One-way latency".to_owned(), slower),
+            fact("Messages in flight".to_owned(), under_way.to_string()),
         ];
         Inspection {
             title: format!("Link {from} – {to}"),
@@ -171,13 +170,13 @@ fn fact(label: &str, value: String) -> Fact {
 
 fn facts_of_disk(syncing: Option<Syncing>, written: usize, held_sends: u64) -> Vec<Fact> {
     let disk = match syncing {
-        Some(syncing) => format!("writing, done at {}", show_us(syncing.due.0)),
+        Some(syncing) => format!("fsync in progress until {}", show_us(syncing.due.0)),
         None => "idle".to_owned(),
     };
     vec![
         fact("Disk", disk),
-        fact("Writes not yet durable", written.to_string()),
-        fact("Sends that wait for the disk", held_sends.to_string()),
+        fact("Unsynced writes", written.to_string()),
+        fact("Messages waiting for fsync", held_sends.to_string()),
     ]
 }
 
@@ -188,16 +187,16 @@ fn facts_of_clocks(clocks: Clocks, cpu: Option<u32>) -> Vec<Fact> {
         facts.push(fact("Wall clock", ahead(clocks.skew_us)));
     }
     if clocks.drift_ppm != 0 {
-        facts.push(fact("Timers run", fast(clocks.drift_ppm)));
+        facts.push(fact("Clock drift", fast(clocks.drift_ppm)));
     }
     if let Some(factor) = cpu {
-        facts.push(fact("Each input takes", takes(factor)));
+        facts.push(fact("CPU time per event", takes(factor)));
     }
     facts
 }
 
 fn fact_of_timer(name: &str, due: Micros) -> Fact {
-    fact(&format!("Timer {name}"), format!("expires at {}", show_us(due.0)))
+    fact(&format!("Timer: {name}"), format!("expires at {}", show_us(due.0)))
 }
 
 /// The settings that every run has.
@@ -215,30 +214,31 @@ fn usual_settings(saved: &SavedRun) -> [SettingForm; 4] {
     [
         form(
             "delay",
-            "Messages travel",
+            "Network latency",
             network.delay.to_string(),
-            "One way: constant 10ms, uniform 10ms 15ms or exponential 5ms 10ms",
+            "One-way delay of a message, such as constant 10ms, uniform 10ms 15ms or exponential \
+             5ms 10ms",
             SettingKind::Words,
         ),
         form(
             "loss",
-            "Messages lost",
+            "Message loss (per 1000)",
             loss,
-            "Of a thousand, by chance",
+            "How many of every 1000 messages are dropped at random",
             SettingKind::Number(0, u64::from(Fault::LOSS_PERMILLE_MAX)),
         ),
         form(
             "fsync",
-            "Disks take",
+            "fsync latency",
             saved.fsync.to_string(),
-            "How long a write takes to become durable",
+            "Time for a write to become durable, such as constant 2ms or uniform 1ms 2ms",
             SettingKind::Words,
         ),
         form(
             "seed",
             "Seed",
             seed,
-            "All chance comes from this number: the same seed, the same run",
+            "Seed of the random number generator: the same seed always gives the same run",
             SettingKind::Number(0, u64::MAX),
         ),
     ]

@@ -31,14 +31,15 @@ impl<S: SystemView> RunController<S> {
             done = now;
             // Nodes start at time zero, and the story right after.
             let first = script.is_empty();
-            let trigger = if first { Trigger::At(1) } else { Trigger::When("at once".to_owned()) };
+            let trigger =
+                if first { Trigger::At(1) } else { Trigger::When(Trigger::IMMEDIATELY.to_owned()) };
             let caption = anew.what_came().unwrap_or_else(|| anew.sentence(&step.choice));
             let words = told.interventions[now - 1].words.clone();
             let caption = caption.chars().take(Self::CAPTION_MAX).collect();
             script.push(Action { trigger, words, caption, pause_point: true, ask: String::new() });
         }
         if ACTIONS_MAX < script.len() {
-            return Err(Refused("A story holds no more actions than these".to_owned()));
+            return Err(Refused("This run has too many steps for a scenario".to_owned()));
         }
         Ok(SavedRun { script, interventions: Vec::new(), ..told })
     }

@@ -107,9 +107,9 @@ impl<S: SystemView> RunController<S> {
         let name = |node| self.world().name(node);
         match choice {
             Choice::Deliver(id) => {
-                format!("{} gets a message from {}.", name(id.to()), name(id.from()))
+                format!("{} receives a message from {}.", name(id.to()), name(id.from()))
             }
-            Choice::Sync(node) => format!("The disk of {} finishes a write.", name(*node)),
+            Choice::Sync(node) => format!("{} completes an fsync.", name(*node)),
             Choice::Expire(node, timer) => {
                 format!("The {} timer of {} expires.", S::timer(*timer), name(*node))
             }

@@ -27,7 +27,7 @@ impl dyn FaultContext {
         let mut offers: Vec<MenuAction> = self.verbs(node).into();
         offers.push(self.pause_offer(node));
         if self.depends_on_wall_clock() {
-            let label = format!("Clock {} +10\u{a0}s", self.name(node));
+            let label = format!("Step {}'s clock +10\u{a0}s", self.name(node));
             offers.push(self.offer(
                 "jump",
                 label,
@@ -45,7 +45,7 @@ impl dyn FaultContext {
 
     /// Power loss, only for nodes with a disk: to any other, a crash does the same.
     pub(super) fn power_offer(&self, node: NodeId) -> Option<MenuAction> {
-        let help = "Its memory is lost, and what its disk had not yet made durable";
+        let help = "Loses its memory and all writes that were not yet fsynced";
         let label = format!("Power off {}", self.name(node));
         let has_disk = self.roster().has_disk(node);
         has_disk.then(|| self.offer("power", label, Fault::PowerLoss(node), help))
@@ -54,10 +54,11 @@ impl dyn FaultContext {
     pub(super) fn pause_offer(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
         if self.machine(node).is_some_and(|machine| machine.paused) {
-            let help = "It goes on; what came meanwhile comes now";
+            let help = "Resumes the process, which then handles its queued messages and timers";
             self.heals("pause", format!("Resume {name}"), Fault::Resume(node), help)
         } else {
-            let help = "It stands still: messages wait, timers expire late";
+            let help = "Freezes the process, like a long GC pause: messages queue up and timers fire \
+                 late";
             self.offer("pause", format!("Pause {name}"), Fault::Pause(node), help)
         }
     }
@@ -67,17 +68,17 @@ impl dyn FaultContext {
         let name = self.name(node);
         let crash =
             if self.machine(node).is_some_and(|machine| machine.is_up || !machine.has_booted) {
-                let help = "Its memory is lost, what it wrote survives";
+                let help = "Kills the process: memory is lost, but data written to disk survives";
                 self.offer("crash", format!("Crash {name}"), Fault::Crash(node), help)
             } else {
-                let help = "It boots with what its disk holds";
+                let help = "Restarts the process, which recovers its state from disk";
                 self.heals("crash", format!("Restart {name}"), Fault::Restart(node), help)
             };
         let slow = if self.active_faults().slow.contains(node) {
-            let help = "Its messages travel as fast as the others";
-            self.heals("slow", format!("Normal {name}"), Fault::Normal(node), help)
+            let help = "Restores its normal network latency";
+            self.heals("slow", format!("Speed up {name}"), Fault::Normal(node), help)
         } else {
-            let help = "Its messages travel ten times as long";
+            let help = "Multiplies the latency of its messages by 10";
             let slow = self.offer("slow", format!("Slow {name}"), Fault::Slow(node, 10), help);
             let steps =
                 [2, 10, 100].map(|factor| (format!("{factor}×"), Fault::Slow(node, factor)));
@@ -89,11 +90,11 @@ impl dyn FaultContext {
     pub(super) fn cut_offer(&self, node: NodeId) -> MenuAction {
         let name = self.name(node);
         if self.active_faults().touches(node) {
-            let help = "Messages pass again";
-            self.heals("cut", format!("Heal {name}"), Fault::Heal(node), help)
+            let help = "Restores its links";
+            self.heals("cut", format!("Reconnect {name}"), Fault::Heal(node), help)
         } else {
-            let help = "Nothing reaches it and nothing leaves it";
-            self.offer("cut", format!("Cut {name}"), Fault::Isolate(node), help)
+            let help = "Drops all messages to and from it";
+            self.offer("cut", format!("Isolate {name}"), Fault::Isolate(node), help)
         }
     }
 
@@ -101,8 +102,8 @@ impl dyn FaultContext {
         let name = self.name(node);
         let slow = Delay::Constant { us: 100_000 };
         if self.active_faults().disks.contains(node) {
-            let help = "Its disk writes as fast as the others";
-            self.heals("fsync", format!("Normal disk of {name}"), Fault::Fsync(node, None), help)
+            let help = "Restores the normal fsync latency";
+            self.heals("fsync", format!("Speed up {name}'s disk"), Fault::Fsync(node, None), help)
         } else {
             let help = self.slow_disk();
             let fault = Fault::Fsync(node, Some(slow));
@@ -110,7 +111,7 @@ impl dyn FaultContext {
                 let delay = Delay::Constant { us: ms * 1_000 };
                 (format!("{ms} ms"), Fault::Fsync(node, Some(delay)))
             });
-            self.in_steps(self.offer("fsync", format!("Slow disk of {name}"), fault, help), steps)
+            self.in_steps(self.offer("fsync", format!("Slow {name}'s disk"), fault, help), steps)
         }
     }
 
@@ -119,17 +120,13 @@ impl dyn FaultContext {
         let name = self.name(node);
         let stall = |ms: u64| Fault::Stall(node, Some(Delay::Constant { us: ms * 1_000 }));
         if self.active_faults().stalls.contains(node) {
-            let help = "It works on while its disk writes";
-            let label = format!("{name} no longer waits for its disk");
+            let help = "Lets it keep working during an fsync";
+            let label = format!("End {name}'s disk stalls");
             self.heals("stall", label, Fault::Stall(node, None), help)
         } else {
-            let help = "Each write takes a second, and nothing else happens there meanwhile: no message, no heartbeat";
-            let offer = self.offer(
-                "stall",
-                format!("All of {name} waits for its disk"),
-                stall(1_000),
-                help,
-            );
+            let help =
+                "Blocks the whole process for a second on each fsync, including its heartbeats";
+            let offer = self.offer("stall", format!("Stall {name} on fsync"), stall(1_000), help);
             self.in_steps(offer, [100, 300, 1_000].map(|ms| (format!("{ms} ms"), stall(ms))))
         }
     }
@@ -144,18 +141,18 @@ impl dyn FaultContext {
                 "cut",
                 format!("Heal {from} – {to}"),
                 Fault::HealLink(a, b),
-                "Messages pass again",
+                "Restores this link",
             )
         } else {
             self.offer(
                 "cut",
                 format!("Cut {from} – {to}"),
                 Fault::Cut(a, b),
-                "Nothing passes, either way",
+                "Drops messages in both directions",
             )
         };
         let one = |from_node, to_node, label: String| {
-            let help = "The other way stays open";
+            let help = "Drops messages in this direction only";
             self.offer("cut one way", label, Fault::CutOneWay(from_node, to_node), help)
         };
         let (to_b, to_a) =
@@ -172,35 +169,35 @@ impl dyn FaultContext {
                 Place::Node(node) => Fault::Heal(node),
                 Place::Link(a, b) => Fault::HealLink(a, b),
             };
-            return self.heals("flap", "Stop flapping".to_owned(), heal, "Messages pass again");
+            return self.heals("flap", "Stop flapping".to_owned(), heal, "Keeps the connection up");
         }
         let flap = |off: u64, on: u64| {
             let rhythm = Rhythm { off: Micros::from_millis(off), on: Micros::from_millis(on) };
             Fault::Flap(place, rhythm)
         };
-        let help = "The connection goes off and on, over and over";
+        let help = "Takes the connection down and up repeatedly";
         let steps = [(50, 150), (200, 800), (2_000, 2_000)];
-        let steps = steps.map(|(off, on)| (format!("{off} ms off, {on} ms on"), flap(off, on)));
+        let steps = steps.map(|(off, on)| (format!("{off} ms down, {on} ms up"), flap(off, on)));
         self.in_steps(self.offer("flap", "Flap".to_owned(), flap(200, 800), help), steps)
     }
 
     pub(super) fn clog_offer(&self, place: Place) -> MenuAction {
         if self.active_faults().clogs.iter().any(|clog| clog.is(place)) {
-            let help = "What waited arrives at once, in its order";
+            let help = "Delivers the queued messages in order, in one burst";
             self.heals("clog", "Unclog".to_owned(), Fault::Unclog(place), help)
         } else {
-            let help = "Messages are held back until you unclog it";
+            let help = "Queues all messages until you unclog the connection";
             self.offer("clog", "Clog".to_owned(), Fault::Clog(place), help)
         }
     }
 
     fn link_delay_offer(&self, a: NodeId, b: NodeId) -> MenuAction {
         if self.active_faults().delay(a, b).is_some() {
-            let help = "Messages travel as long as elsewhere";
-            return self.heals("slow", "Usual delay".to_owned(), Fault::UsualDelay(a, b), help);
+            let help = "Restores the normal latency of this link";
+            return self.heals("slow", "Reset latency".to_owned(), Fault::UsualDelay(a, b), help);
         }
         let slow = |ms: u64| Fault::Delay(Some((a, b)), Delay::Constant { us: ms * 1_000 });
-        let help = "Messages travel this long, either way";
+        let help = "Sets the latency of this link in both directions";
         let offer = self.offer("slow", "Slow link".to_owned(), slow(100), help);
         self.in_steps(offer, [30, 100, 500].map(|ms| (format!("{ms} ms"), slow(ms))))
     }
@@ -208,31 +205,39 @@ impl dyn FaultContext {
     pub(super) fn packet_offers(&self, id: PacketId) -> Vec<MenuAction> {
         let state = self.packet(id).map(|(_, state)| state);
         let hold = match state {
-            Some(PacketState::Held(_)) => {
-                self.heals("hold", "Release".to_owned(), Fault::Release(id), "It goes on")
-            }
+            Some(PacketState::Held(_)) => self.heals(
+                "hold",
+                "Release".to_owned(),
+                Fault::Release(id),
+                "Lets the message continue",
+            ),
             _ => self.offer(
                 "hold",
                 "Hold".to_owned(),
                 Fault::Hold(id),
-                "It waits until you release it",
+                "Holds the message until you release it",
             ),
         };
         let offer =
             |verb, label: &str, fault, help| self.offer(verb, label.to_owned(), fault, help);
         vec![
-            offer("drop", "Drop", Fault::Drop(id), "It is lost"),
-            offer("duplicate", "Duplicate", Fault::Duplicate(id), "It arrives twice"),
+            offer("drop", "Drop", Fault::Drop(id), "Drops the message"),
+            offer("duplicate", "Duplicate", Fault::Duplicate(id), "Delivers the message twice"),
             self.replay_offer(id),
             self.swap_offer(id),
             hold,
-            offer("deliver", "Deliver now", Fault::DeliverNow(id), "It arrives at once"),
+            offer(
+                "deliver",
+                "Deliver now",
+                Fault::DeliverNow(id),
+                "Delivers the message immediately",
+            ),
         ]
     }
 
     fn replay_offer(&self, id: PacketId) -> MenuAction {
         let replay = |ms| Fault::Replay(id, Micros::from_millis(ms));
-        let help = "A copy of it arrives much later";
+        let help = "Delivers a copy of the message after a delay";
         let offer = self.offer("replay", "Replay later".to_owned(), replay(2_000), help);
         self.in_steps(offer, [200, 2_000, 20_000].map(|ms| (format!("{ms} ms"), replay(ms))))
     }
@@ -250,11 +255,12 @@ impl dyn FaultContext {
         let other = beside.min_by_key(|(_, due)| apart(*due)).map(|(other, _)| other);
         let label = match other {
             Some(other) => format!("Swap with {}", self.packet_name(other)),
-            None => "Swap with the next".to_owned(),
+            None => "Swap with the next message".to_owned(),
         };
-        let help = "Each arrives when the other would have";
+        let help = "Exchanges the arrival times of the two messages";
         let offer = self.offer("swap", label, Fault::Swap(id, other.unwrap_or(id)), help);
-        let alone = other.is_none().then(|| "No other message is on its way there".to_owned());
+        let alone =
+            other.is_none().then(|| "No other message is in flight on this link".to_owned());
         MenuAction { disabled: alone.or(offer.disabled), ..offer }
     }
 

@@ -33,7 +33,9 @@ impl<S: SystemView> RunController<S> {
     pub(super) fn record(&self, saved: &SavedRun) -> Result<Recorded, Refused> {
         if Self::RECORD_MAX < self.trail.len() {
             let limit = Self::RECORD_MAX;
-            return Err(Refused(format!("A run of more than {limit} steps makes no scenario")));
+            return Err(Refused(format!(
+                "Only a run of at most {limit} steps can become a scenario"
+            )));
         }
         let (whole, seen) = self.play_anew(saved)?;
         let digest = whole.world().digest();
@@ -43,8 +45,8 @@ impl<S: SystemView> RunController<S> {
             told = whole.outcome().told_as_script(saved, &seen, Late::Later)?;
             is_same = self.play_anew(&told)?.0.world().digest() == digest;
         }
-        let differs = "What you did came in the middle of a moment. The scenario does it a \
-                       microsecond later, and then other things may follow.";
+        let differs = "You intervened between two simultaneous events. The scenario acts one microsecond \
+             later, so the run may differ from there on.";
         Ok(Recorded { run: told, differs: (!is_same).then(|| differs.to_owned()) })
     }
 
@@ -104,7 +106,7 @@ impl Outcome<'_> {
             before += 1;
         }
         if ACTIONS_MAX < script.len() {
-            return Err(Refused(format!("A scenario holds no more than {ACTIONS_MAX} actions")));
+            return Err(Refused(format!("A scenario can have at most {ACTIONS_MAX} actions")));
         }
         let broken = self.violations.first();
         Ok(SavedRun {
@@ -136,7 +138,7 @@ impl Outcome<'_> {
                 (next.map_or(usize::MAX, |next| 2 * next), Trigger::At(at_us))
             }
             Some((Late::AtOnce, seen)) if let Some(last) = self.last_before(saved, at_us, seen) => {
-                (2 * last + 2, Trigger::When("at once".to_owned()))
+                (2 * last + 2, Trigger::When(Trigger::IMMEDIATELY.to_owned()))
             }
             Some((Late::AtOnce | Late::Later, _)) => (usize::MAX, Trigger::At(at_us + 1)),
         }

@@ -15,20 +15,20 @@ impl<S: SystemView> RunController<S> {
         match choice {
             Choice::Fault(fault) => self.fault_context().fault_sentence(fault),
             Choice::Start(node) => format!("{} starts.", name(node)),
-            Choice::Sync(node) => format!("The disk of {} finishes now.", name(node)),
+            Choice::Sync(node) => format!("{} completes its fsync now.", name(node)),
             Choice::Close(end, peer) => {
-                format!("{} notices that its stream to {} is broken.", name(end), name(peer))
+                format!("{} detects that its connection to {} is broken.", name(end), name(peer))
             }
             Choice::Deliver(id) => format!("Message {} arrives.", self.packet_name(*id)),
             Choice::Expire(node, timer) => {
                 let timer = S::timer(*timer);
-                format!("The {timer} timer of {} is made to expire.", name(node))
+                format!("The {timer} timer of {} is forced to expire.", name(node))
             }
             Choice::Command(node, _) => {
                 let (who, words) = (name(node), S::words(self.world(), choice));
                 let first = words.strip_prefix(&format!("{who} "));
                 let last = words.strip_suffix(&format!(" to {who}"));
-                format!("{who} is asked: {}.", first.or(last).unwrap_or(&words))
+                format!("{who} is given the command “{}”.", first.or(last).unwrap_or(&words))
             }
         }
     }
@@ -54,46 +54,48 @@ impl dyn FaultContext {
         let packet = |id: &sim::PacketId| self.packet_name(*id);
         match fault {
             Fault::Crash(node) if self.is_client(*node) => format!("{} crashes.", name(node)),
-            Fault::Crash(node) => format!("{} crashes; its disk is kept.", name(node)),
+            Fault::Crash(node) => format!("{} crashes; its disk survives.", name(node)),
             Fault::PowerLoss(node) if self.is_client(*node) => {
                 format!("{} loses power.", name(node))
             }
             Fault::PowerLoss(node) => {
-                format!("{} loses power: what was not yet durable is gone.", name(node))
+                format!("{} loses power, and with it all unsynced writes.", name(node))
             }
             Fault::LoseDisk(node) => {
-                format!("{} stops and its disk is lost: it is out for good.", name(node))
+                format!("{} fails permanently: its disk is wiped.", name(node))
             }
             Fault::Restart(node) => format!("{} restarts.", name(node)),
             Fault::Return(node) => {
-                format!("{} returns under its name, with an empty disk.", name(node))
+                format!("{} restarts under its old identity with an empty disk.", name(node))
             }
-            Fault::Pause(node) => format!("{} stands still.", name(node)),
-            Fault::Resume(node) => format!("{} goes on.", name(node)),
+            Fault::Pause(node) => format!("{} is paused.", name(node)),
+            Fault::Resume(node) => format!("{} resumes.", name(node)),
             Fault::Slow(node, factor) => {
-                format!("Messages of {} take {factor} times as long.", name(node))
+                format!("The network latency of {} rises by a factor of {factor}.", name(node))
             }
-            Fault::Normal(node) => format!("{} is as fast as the others again.", name(node)),
-            Fault::Delay(None, delay) => format!("From now on messages take {}.", delay.spoken()),
+            Fault::Normal(node) => {
+                format!("The network latency of {} returns to normal.", name(node))
+            }
+            Fault::Delay(None, delay) => format!("Network latency is now {}.", delay.spoken()),
             Fault::Delay(Some((a, b)), delay) => {
                 let delay = delay.spoken();
-                format!("From now on messages between {} and {} take {delay}.", name(a), name(b))
+                format!("The latency between {} and {} is now {delay}.", name(a), name(b))
             }
             Fault::UsualDelay(a, b) => {
-                format!("Messages between {} and {} take the usual time again.", name(a), name(b))
+                format!("The latency between {} and {} returns to normal.", name(a), name(b))
             }
-            Fault::Loss(0) => "From now on no message is lost by chance.".to_owned(),
-            Fault::Loss(1_000) => "From now on all messages are lost.".to_owned(),
+            Fault::Loss(0) => "The network stops dropping messages at random.".to_owned(),
+            Fault::Loss(1_000) => "The network now drops all messages.".to_owned(),
             Fault::Loss(permille) => {
-                format!("From now on {permille} of 1000 messages are lost.")
+                format!("The network now drops {} of all messages.", percent(*permille))
             }
             Fault::Lose(loss) if loss.permille == 0 => {
-                format!("From now on {} messages{} arrive again.", loss.kind, self.ends(loss))
+                format!("The network stops dropping {} messages{}.", loss.kind, self.ends(loss))
             }
-            Fault::Lose(loss) => format!("From now on {}.", self.loss(loss)),
-            Fault::Duplicates(0, _) => "From now on no message is doubled by chance.".to_owned(),
+            Fault::Lose(loss) => format!("The network now drops {}.", self.loss(loss)),
+            Fault::Duplicates(0, _) => "The network stops duplicating messages.".to_owned(),
             Fault::Duplicates(permille, _) => {
-                format!("From now on {permille} of 1000 messages arrive twice.")
+                format!("The network now duplicates {} of all messages.", percent(*permille))
             }
             Fault::Skew(..)
             | Fault::Jump(..)
@@ -104,14 +106,14 @@ impl dyn FaultContext {
             Fault::Drop(id) => format!("Message {} is dropped.", packet(id)),
             Fault::Duplicate(id) => format!("Message {} is duplicated.", packet(id)),
             Fault::Replay(id, after) => {
-                format!("A copy of message {} arrives in {}.", packet(id), show_us(after.0))
+                format!("A copy of message {} will arrive in {}.", packet(id), show_us(after.0))
             }
             Fault::Swap(one, other) => {
-                format!("Messages {} and {} change places.", packet(one), packet(other))
+                format!("Messages {} and {} are reordered.", packet(one), packet(other))
             }
-            Fault::Hold(id) => format!("Message {} is held back.", packet(id)),
-            Fault::Release(id) => format!("Message {} goes on.", packet(id)),
-            Fault::DeliverNow(id) => format!("Message {} arrives now.", packet(id)),
+            Fault::Hold(id) => format!("Message {} is held.", packet(id)),
+            Fault::Release(id) => format!("Message {} is released.", packet(id)),
+            Fault::DeliverNow(id) => format!("Message {} is delivered immediately.", packet(id)),
             _ => self.link_sentence(fault),
         }
     }
@@ -121,47 +123,47 @@ impl dyn FaultContext {
         let name = |node: &NodeId| self.name(*node);
         match fault {
             Fault::Partition(groups) => {
-                let named: u64 = groups.iter().map(|group| group.count()).sum();
-                let rest =
-                    if named < self.nodes().count() as u64 { " cut off from the rest" } else { "" };
-                format!("The network splits: {}{rest}.", self.groups(groups, "; "))
+                format!("A partition separates {}.", self.partition(groups))
             }
             Fault::Bridge(Bridge { sides, over }) => {
-                let sides = self.groups(sides, " and ");
-                format!("{sides} no longer hear each other; {} hears both.", name(over))
+                let sides = self.groups(sides, " from ");
+                format!("A partition separates {sides}; {} still reaches both sides.", name(over))
             }
-            Fault::EndBridge => "Both sides of the bridge hear each other again.".to_owned(),
+            Fault::EndBridge => "The bridge partition heals.".to_owned(),
             Fault::Ring(ring) => {
                 let ring: Vec<String> = ring.iter().map(name).collect();
-                format!("Each hears only its neighbours on a ring: {}.", ring.join(", "))
+                format!(
+                    "Each server now reaches only its neighbours in the ring {}.",
+                    ring.join(", ")
+                )
             }
-            Fault::EndRing => "The ring ends.".to_owned(),
+            Fault::EndRing => "The ring partition heals.".to_owned(),
             Fault::Flap(place, Rhythm { off, on }) => {
                 let (off, on) = (show_us(off.0), show_us(on.0));
-                format!("{} is off for {off}, on for {on}, over and over.", self.place(*place))
+                format!("{} starts flapping: down for {off}, up for {on}.", self.place(*place))
             }
-            Fault::Clog(place) => format!("{} is clogged: messages wait.", self.place(*place)),
+            Fault::Clog(place) => {
+                format!("{} is clogged, so messages queue up.", self.place(*place))
+            }
             Fault::Unclog(place) => {
-                format!("{} is free: what waited arrives at once.", self.place(*place))
-            }
-            Fault::EndPartition => "The partition ends.".to_owned(),
-            Fault::Isolate(node) => format!("{} is cut off.", name(node)),
-            Fault::Cut(a, b) => format!("The link between {} and {} is cut.", name(a), name(b)),
-            Fault::CutOneWay(a, b) => format!("{} is no longer heard by {}.", name(a), name(b)),
-            Fault::Heal(node) => {
                 format!(
-                    "The links of {} are neither cut nor clogged by themselves any more.",
-                    name(node)
+                    "{} is unclogged, and the queued messages arrive in a burst.",
+                    self.place(*place)
                 )
+            }
+            Fault::EndPartition => "The partition heals.".to_owned(),
+            Fault::Isolate(node) => format!("{} is isolated from all other nodes.", name(node)),
+            Fault::Cut(a, b) => format!("The link between {} and {} is cut.", name(a), name(b)),
+            Fault::CutOneWay(a, b) => {
+                format!("Messages from {} no longer reach {}.", name(a), name(b))
+            }
+            Fault::Heal(node) => {
+                format!("The link faults of {} are healed.", name(node))
             }
             Fault::HealLink(a, b) => {
-                format!(
-                    "The link between {} and {} is neither cut nor clogged by itself any more.",
-                    name(a),
-                    name(b)
-                )
+                format!("The faults on the link between {} and {} are healed.", name(a), name(b))
             }
-            Fault::HealAll => "Every cut heals.".to_owned(),
+            Fault::HealAll => "All partitions and cut links are healed.".to_owned(),
             _ => unreachable!("fault_sentence sends only faults of links here"),
         }
     }
@@ -170,7 +172,7 @@ impl dyn FaultContext {
     fn machine_sentence(&self, fault: &Fault) -> String {
         let name = |node: &NodeId| self.name(*node);
         match fault {
-            Fault::Skew(node, 0) => format!("The wall clock of {} is right again.", name(node)),
+            Fault::Skew(node, 0) => format!("The wall clock of {} is correct again.", name(node)),
             Fault::Skew(node, us) => {
                 let wrong = ahead(*us);
                 format!("The wall clock of {} is {wrong}. {}.", name(node), self.wall_clock())
@@ -179,32 +181,39 @@ impl dyn FaultContext {
                 let way = ahead(*us);
                 format!("The wall clock of {} jumps {way}. {}.", name(node), self.wall_clock())
             }
-            Fault::Drift(node, 0) => format!("The timers of {} run as usual again.", name(node)),
+            Fault::Drift(node, 0) => format!("The clock of {} stops drifting.", name(node)),
             Fault::Drift(node, ppm) => {
-                format!("From now on the timers of {} run {}.", name(node), fast(*ppm))
+                format!("The clock of {} now runs {}.", name(node), fast(*ppm))
             }
             Fault::Cpu(node, Some(factor)) => {
                 let takes = takes(*factor);
-                format!("{} handles one input after the other, each in {takes}.", name(node))
+                format!("The CPU of {} is throttled: each event takes {takes}.", name(node))
             }
-            Fault::Cpu(node, None) => format!("{} handles inputs at once again.", name(node)),
+            Fault::Cpu(node, None) => format!("The CPU of {} returns to full speed.", name(node)),
             Fault::Fsync(node, Some(delay)) => {
                 let (name, takes) = (name(node), delay.spoken());
-                format!("From now on the disk of {name} takes {takes}. {}.", self.slow_disk())
+                format!("The fsync latency of {name} is now {takes}. {}.", self.slow_disk())
             }
             Fault::Fsync(node, None) => {
-                format!("The disk of {} is as fast as the others again.", name(node))
+                format!("The fsync latency of {} returns to normal.", name(node))
             }
             Fault::Stall(node, Some(delay)) => format!(
-                "From now on the disk of {0} takes {1}, and all of {0} waits for it, heartbeats too.",
+                "{0} now stalls for {1} on each fsync, which also delays its heartbeats.",
                 name(node),
                 delay.spoken()
             ),
-            Fault::Stall(node, None) => format!("{} works on while its disk writes.", name(node)),
+            Fault::Stall(node, None) => format!("{} no longer stalls on fsync.", name(node)),
             _ => unreachable!(
                 "fault_sentence sends only faults of clocks, processors and disks here"
             ),
         }
+    }
+
+    /// The sides of a partition: `s1, s2 from the rest`.
+    pub(super) fn partition(&self, groups: &[NodeSet]) -> String {
+        let named: u64 = groups.iter().map(|group| group.count()).sum();
+        let rest = if named < self.nodes().count() as u64 { " from the rest" } else { "" };
+        self.groups(groups, " from ") + rest
     }
 
     fn groups(&self, groups: &[NodeSet], between: &str) -> String {
@@ -222,13 +231,13 @@ impl dyn FaultContext {
         }
     }
 
-    /// `1000 of 1000 append from s1 are lost`.
+    /// The messages that are dropped: `50% of append messages from s1`.
     pub(super) fn loss(&self, loss: &KindLoss) -> String {
         let share = match loss.permille {
             1_000 => "all".to_owned(),
-            permille => format!("{permille} of 1000"),
+            permille => format!("{} of", percent(permille)),
         };
-        format!("{share} {} messages{} are lost", loss.kind, self.ends(loss))
+        format!("{share} {} messages{}", loss.kind, self.ends(loss))
     }
 
     fn is_client(&self, node: NodeId) -> bool {
@@ -241,6 +250,14 @@ impl dyn FaultContext {
             node.map_or_else(String::new, |node| format!(" {word} {}", self.name(node)))
         };
         end("from", loss.from) + &end("to", loss.to)
+    }
+}
+
+/// Thousandths as a percentage: `10%`, `0.5%`.
+pub(super) fn percent(permille: u16) -> String {
+    match (permille / 10, permille % 10) {
+        (whole, 0) => format!("{whole}%"),
+        (whole, tenths) => format!("{whole}.{tenths}%"),
     }
 }
 

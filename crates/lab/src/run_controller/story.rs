@@ -41,16 +41,16 @@ impl<S: SystemView> RunController<S> {
                 (name(*node), said.text, said.rule, said.weight)
             }
             EventKind::Chosen(choice) => {
-                let rule = "Chosen by you or the script".to_owned();
+                let rule = "Manual or scripted action".to_owned();
                 (String::new(), self.sentence(choice), rule, Weight::Meaningful)
             }
             EventKind::Lost(id, why) => {
                 let rule = match why {
-                    Loss::Chance => "The network lost it",
-                    Loss::Cut => "The link was cut when it was due",
-                    Loss::Down => "Its receiver was down when it was due",
-                    Loss::Broken => "The stream that it was on broke",
-                    Loss::Dropped => "It was dropped by hand",
+                    Loss::Chance => "Random message loss",
+                    Loss::Cut => "The link was cut",
+                    Loss::Down => "The receiver was down",
+                    Loss::Broken => "The connection broke",
+                    Loss::Dropped => "Dropped by a manual or scripted action",
                 };
                 let text = format!("Message {} is lost.", fault_words::show_packet(*id, &name));
                 (String::new(), text, rule.to_owned(), Weight::Routine)

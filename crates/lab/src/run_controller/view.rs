@@ -84,7 +84,7 @@ impl<S: SystemView> RunController<S> {
             epoch_name: S::texts(world.config()).epoch_name,
             roles: S::texts(world.config()).roles,
             notice: S::flaw(world.config())
-                .map_or(String::new(), |flaw| format!("Rule broken on purpose: {}", flaw.label)),
+                .map_or(String::new(), |flaw| format!("Injected bug: {}", flaw.label)),
             panels: S::panels(world, self.run.seen(), window),
             tiers: S::roster(world.config()).tiers(),
             wires: self.wires().map(|(a, b)| (a.0, b.0)).collect(),
@@ -312,12 +312,23 @@ fn violated(violation: &verify::Violation) -> ViolationReport {
     }
 }
 
+/// When an action runs, as the plan shows it: `at 2s`, `when s1 leads`, `then`.
+fn trigger_text(trigger: &Trigger) -> String {
+    match trigger {
+        Trigger::At(us) => format!("at {}", show_us(*us)),
+        Trigger::When(condition) => match condition.as_str() {
+            Trigger::IMMEDIATELY => "then".to_owned(),
+            Trigger::VIOLATION => "when an invariant is violated".to_owned(),
+            "leader elected" => "when a leader is elected".to_owned(),
+            "no leader" => "when there is no leader".to_owned(),
+            other => format!("when {other}"),
+        },
+    }
+}
+
 fn plan_lines(script: &[Action], states: &[ActionState]) -> Vec<Plan> {
     let line = |(action, state): (&Action, &ActionState)| Plan {
-        trigger: match &action.trigger {
-            Trigger::At(us) => format!("at {}", show_us(*us)),
-            Trigger::When(words) => format!("when {words}"),
-        },
+        trigger: trigger_text(&action.trigger),
         words: action.words.clone(),
         caption: action.caption.clone(),
         pause_point: action.is_pause_point(),

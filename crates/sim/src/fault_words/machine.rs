@@ -27,7 +27,9 @@ pub(super) fn drift(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
     match rest {
         [name, "normal"] => Ok(Fault::Drift(named(name, node)?, 0)),
         [name, ppm] => Ok(Fault::Drift(named(name, node)?, number(ppm)?)),
-        _ => Err(BadWords::Usage("drift s1 50000, of a million, drift s1 -50000, drift s1 normal")),
+        _ => Err(BadWords::Usage(
+            "drift s1 50000 (parts per million), drift s1 -50000, drift s1 normal",
+        )),
     }
 }
 

@@ -346,20 +346,20 @@ impl fmt::Display for Place {
 impl fmt::Display for Fault {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Empty => f.write_str("it is empty"),
+            Self::Empty => f.write_str("must not be empty"),
             Self::TooLong { length, max } => {
-                write!(f, "it has {length} characters, {max} are allowed")
+                write!(f, "has {length} characters; enter at most {max}")
             }
-            Self::TooMany { count, max } => write!(f, "there are {count}, {max} are allowed"),
-            Self::Unprintable => f.write_str("it has characters that do not show"),
-            Self::Spaces => f.write_str("it has a space too many"),
-            Self::Twice => f.write_str("it is there twice"),
-            Self::TooHigh => f.write_str("it is more than 1000 of a thousand"),
-            Self::TooLate => f.write_str("it is later than 24 hours"),
-            Self::OutOfOrder => f.write_str("it comes before the one above it"),
-            Self::NoIntervention => f.write_str("there is no such intervention"),
+            Self::TooMany { count, max } => write!(f, "has {count} entries; the maximum is {max}"),
+            Self::Unprintable => f.write_str("contains unprintable characters; remove them"),
+            Self::Spaces => f.write_str("contains extra spaces; remove them"),
+            Self::Twice => f.write_str("appears twice; remove one"),
+            Self::TooHigh => f.write_str("must be at most 1000 (per 1000 messages)"),
+            Self::TooLate => f.write_str("must be at most 24 hours"),
+            Self::OutOfOrder => f.write_str("is out of order; list the entries chronologically"),
+            Self::NoIntervention => f.write_str("refers to an intervention that does not exist"),
             Self::AsksAndDoes => {
-                f.write_str("an action that asks does nothing; the one below it does")
+                f.write_str("cannot be combined with `do`; move `do` to the next action")
             }
             Self::Delay(why) => why.fmt(f),
         }

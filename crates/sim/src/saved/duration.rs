@@ -77,10 +77,10 @@ pub fn show_us(us: u64) -> String {
 impl fmt::Display for BadDuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Number => "a duration begins with a number, as in 10ms",
-            Self::Unit => "a duration ends with us, ms, s or min, as in 10ms",
-            Self::Comma => "the comma may mean decimals or thousands: write 1.5s or 1500s",
-            Self::TooFine => "the shortest duration is 1us, and every other is a multiple of it",
+            Self::Number => "enter a number and a unit, such as 10ms",
+            Self::Unit => "the unit must be us, ms, s or min, as in 10ms",
+            Self::Comma => "the comma is ambiguous; enter 1.5s or 1500s",
+            Self::TooFine => "the duration must be a whole number of microseconds",
             Self::TooLong => "the duration is too long",
         })
     }

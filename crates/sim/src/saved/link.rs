@@ -256,51 +256,51 @@ fn inflate(body: &[u8]) -> Result<Vec<u8>, BadLink> {
 impl fmt::Display for BadLink {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Empty => f.write_str("There is no link here. Paste the whole link."),
+            Self::Empty => f.write_str("The link is empty. Paste the whole link."),
             Self::NotALink(received) => write!(
                 f,
-                "These {received} characters are not a link to a run: its part #s=1.… is missing. \
-                 Ask for the whole link."
+                "These {received} characters are not a link to a run: the part #s=1.… is \
+                 missing. Ask for the whole link."
             ),
             Self::Cut { received, whole: Some(whole) } => write!(
                 f,
-                "The link was cut off: {received} of {whole} characters arrived. \
-                 Ask for the whole link."
+                "The link is truncated: it has {received} of {whole} characters. Ask for the \
+                 whole link."
             ),
             Self::Cut { received, whole: None } => write!(
                 f,
-                "The link was cut off near its beginning: {received} characters arrived. \
-                 Ask for the whole link."
+                "The link is truncated: it has only {received} characters. Ask for the whole \
+                 link."
             ),
             Self::Damaged(received) => write!(
                 f,
-                "The link was damaged on its way: {received} characters arrived, and some of them \
-                 are not as they were. Ask for the whole link, or for the run as a file."
+                "The link is corrupted: some of its {received} characters were changed. Ask for \
+                 the whole link, or for the run as a file."
             ),
             Self::Newer(version) => write!(
                 f,
-                "The link has form {version}, and this page reads up to form {VERSION}. \
-                 Open it with a newer version of Synod."
+                "The link has format version {version}, but this build supports only versions up \
+                 to {VERSION}. Open it with a newer version of Synod."
             ),
             Self::NewerWord => f.write_str(
-                "The link uses a word that this page does not know. \
-                 Open it with a newer version of Synod.",
+                "The link uses a keyword that this build does not support. Open it with a newer \
+                 version of Synod.",
             ),
             Self::TooLong(received) => write!(
                 f,
-                "The link has {received} characters, and {LINK_MAX} are allowed. \
-                 Ask for the run as a file."
+                "The link has {received} characters; the maximum is {LINK_MAX}. Ask for the run \
+                 as a file."
             ),
             Self::TooLarge => write!(
                 f,
-                "The link unpacks to more than {} KiB, which no run needs. It was not opened.",
+                "The link was not opened, because it decompresses to more than {} KiB.",
                 BODY_MAX / 1_024
             ),
-            Self::Malformed => f.write_str(
-                "The link arrived whole, but there is no run in it. Ask where it came from.",
-            ),
+            Self::Malformed => {
+                f.write_str("The link is complete, but does not contain a run. Ask for a new link.")
+            }
             Self::Refused(why) => {
-                write!(f, "The link arrived whole, but its run is refused. {why}")
+                write!(f, "The link is complete, but its run is invalid. {why}")
             }
         }
     }

@@ -1,6 +1,7 @@
 //! Words as people type them, in the form that the systems read: letter case never matters in words
 //! of Synod, and `200 ms` is one word.
 
+use super::alias::stored_fault;
 use super::duration::join_units;
 use super::{SavedRun, Trigger};
 
@@ -29,7 +30,7 @@ pub fn run(typed: &SavedRun) -> SavedRun {
 pub fn action(words: &str) -> String {
     let list = split_outside_quotes(words);
     let Some((name, told)) = list.split_first().filter(|(name, _)| is_client(name)) else {
-        return join_units(words).to_lowercase();
+        return stored_fault(join_units(words).to_lowercase());
     };
     let mut plain = name.to_lowercase();
     for (place, word) in told.iter().enumerate() {

@@ -128,7 +128,7 @@ mod tests {
     #[test]
     fn an_error_in_the_second_run_of_a_file_names_its_line() {
         let text = "lab = \"raft\"\n[with]\nlab = \"pbft\"\nseeds = 2\n";
-        let why = "Line 4: there is no field `seeds`".to_owned();
+        let why = "Line 4: unknown field `seeds`".to_owned();
         assert_eq!((read(text), second(text)), (Err(why.clone()), Some(Err(why))));
     }
 }

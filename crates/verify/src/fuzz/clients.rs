@@ -22,14 +22,17 @@ fn judge_history(record: &Record, bound: Bound) -> Option<Found> {
         Verdict::NotLinearizable(id) => {
             let call = history.call(id);
             let place = call.end.as_ref().map_or(call.began, |(end, _)| *end);
-            (place, format!("No order of what clients did explains {}", history.words(id)))
+            (
+                place,
+                format!(
+                    "The history is not linearizable: no valid order explains {}",
+                    history.words(id)
+                ),
+            )
         }
         Verdict::Unknown => {
-            let last = history.calls().last().expect("nothing is linearizable");
-            (
-                last.began,
-                "Too many orders of what clients did would have to be looked at".to_owned(),
-            )
+            let last = history.calls().last().expect("an empty history is linearizable");
+            (last.began, "The linearizability check exceeded its state limit".to_owned())
         }
     };
     let moment = record.moment(place);
@@ -69,7 +72,8 @@ mod tests {
             ]
         };
         assert_eq!(judge_history(&record(&said(Value::from(1))), Bound::USUAL), None);
-        let words = "No order of what clients did explains read gave null".to_owned();
+        let words = "The history is not linearizable: no valid order explains read returned null"
+            .to_owned();
         let found =
             Found { invariant: LINEARIZABILITY, words, at: Micros(40), step: 4, stall: None };
         assert_eq!(judge_history(&record(&said(Value::Null)), Bound::USUAL), Some(found));
@@ -85,6 +89,6 @@ mod tests {
         let said: Vec<(u8, Heard)> = many.chain(ends).chain(never).collect();
         let found = judge_history(&record(&said), Bound(1_000)).expect("there are too many orders");
         assert_eq!((found.invariant, found.step), (LINEARIZABILITY, 61));
-        assert!(found.words.starts_with("Too many orders"), "{}", found.words);
+        assert!(found.words.starts_with("The linearizability check exceeded"), "{}", found.words);
     }
 }

@@ -31,7 +31,7 @@ const OWN_PERMILLE: [u64; 4] = [0, 0, 50, 300];
 pub fn run<S: Fuzzed>(which: S::SystemRef, seed: u64, flaw: Option<&str>) -> Outcome {
     let mut rng = Rng::new(seed ^ 0x5_3eed);
     let (saved, rates) = begin::<S>(which, seed, flaw, &mut rng);
-    let config = S::read(which, &saved).expect("the settings of a sweep are valid");
+    let config = S::read(which, &saved).expect("fuzzed settings are valid");
     let plan = Plan::read(&saved, &config).expect("nothing is planned");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
     let usual = saved.network.delay.to_string();
@@ -297,7 +297,7 @@ impl<S: Fuzzed> Driver<S> {
         let Some(mut wait) = Wait::begin(self.run.world(), demand) else {
             // After a late membership change, too many disks may be lost for a majority.
             let left = core::left(self.run.world());
-            assert!(!S::deciding(self.run.world())(left), "what was mended is well");
+            assert!(!S::deciding(self.run.world())(left), "healing ends every fault");
             return None;
         };
         let length_us = wait.end.0 - begin.0;
@@ -350,7 +350,7 @@ impl<S: Fuzzed> Driver<S> {
 
     fn endless(&self) -> Found {
         let (at, step) = (self.run.world().now(), self.run.world().steps());
-        let words = "There is no end of steps".to_owned();
+        let words = "The run exceeded its step limit".to_owned();
         Found { invariant: PROGRESS, words, at, step, stall: None }
     }
 }

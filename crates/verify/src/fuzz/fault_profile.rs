@@ -76,7 +76,7 @@ pub(super) fn begin<S: Fuzzed>(
         FaultProfile::LeaderChanges => leader_changes(rng),
     };
     let mut run = SavedRun::new(S::lab(which));
-    run.title = format!("Seed {seed} of a sweep");
+    run.title = format!("Fuzz run, seed {seed}");
     run.config = S::draw(which, rng, profile);
     let more = &mut Rng::new(seed ^ 0x00de_5eed);
     let has_more = more.permille(550);

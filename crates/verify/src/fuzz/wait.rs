@@ -86,10 +86,10 @@ impl<S: Fuzzed> Wait<S> {
         let stall = self.stuck(world).stall;
         let StallCause { words, source, .. } = S::stall_causes(world.config())[stall];
         let who = match self.demand {
-            Demand::Core => "A majority is well",
-            Demand::All => "Everything is mended",
+            Demand::Core => "A majority is healthy",
+            Demand::All => "All faults are healed",
         };
-        let words = format!("{who}, and nothing new gets done: {words} ({source})");
+        let words = format!("{who}, but the cluster makes no progress: {words} ({source})");
         Found { invariant: PROGRESS, words, at: self.end, step: world.steps(), stall: Some(stall) }
     }
 }

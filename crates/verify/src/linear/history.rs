@@ -190,7 +190,7 @@ impl History {
             key @ (Value::Number(_) | Value::Text(_)) => format!(" {key}"),
         };
         let value = match (&call.operation, &call.end) {
-            (Operation::Read, Some((_, Ending::Ok(Some(read))))) => format!(" gave {read}"),
+            (Operation::Read, Some((_, Ending::Ok(Some(read))))) => format!(" returned {read}"),
             (Operation::Read | Operation::Acquire | Operation::Release, _) => String::new(),
             (Operation::Write(value) | Operation::Append(value), _) => format!(" {value}"),
             (Operation::CompareAndSet { from, to }, _) => format!(" {from} {to}"),
@@ -252,13 +252,15 @@ impl fmt::Display for Value {
 impl fmt::Display for Misuse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NotOfModel(model) => write!(f, "is no operation of a {model}"),
-            Self::Busy => f.write_str("begins something before it ended what it began before"),
+            Self::NotOfModel(model) => {
+                write!(f, "invokes an operation that the {model} model does not have")
+            }
+            Self::Busy => f.write_str("invokes an operation before its previous one has completed"),
             Self::Gone => f.write_str(
-                "ended as info and does nothing any more: what follows is another process's",
+                "continues after an `info` completion; use a new process for later operations",
             ),
-            Self::NothingBegun => f.write_str("ends what it did not begin"),
-            Self::NothingRead => f.write_str("does not say what it read"),
+            Self::NothingBegun => f.write_str("completes an operation that it did not invoke"),
+            Self::NothingRead => f.write_str("completes a read without a value"),
         }
     }
 }

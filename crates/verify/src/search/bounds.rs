@@ -113,17 +113,19 @@ impl fmt::Display for BadBounds {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Settings(why) | Self::Workload(why) => f.write_str(why),
-            Self::Property(name) => write!(f, "There is no promise “{name}” here"),
-            Self::Chance => f.write_str("A search knows no chance: the run must lose no messages"),
+            Self::Property(name) => write!(f, "Unknown invariant “{name}”"),
+            Self::Chance => {
+                f.write_str("A model check does not support random message loss; set loss to 0")
+            }
             Self::Timer(name, known) => {
-                write!(f, "There is no timer “{name}” here; there are {}", known.join(", "))
+                write!(f, "Unknown timer “{name}” (choose from {})", known.join(", "))
             }
             Self::Start => f.write_str(
-                "A search begins where a run with a stopped clock and no script has come to, once \
-                 every node has begun",
+                "The starting run must have a stopped clock and no script, and all its nodes \
+                 must have started",
             ),
-            Self::Step(words, why) => write!(f, "The start does not get past “{words}”: {why}"),
-            Self::Timers => write!(f, "At most {} timers have names", Timeouts::NAMES_MAX),
+            Self::Step(words, why) => write!(f, "The starting run fails at “{words}”: {why}"),
+            Self::Timers => write!(f, "Name at most {} timers", Timeouts::NAMES_MAX),
         }
     }
 }

@@ -116,7 +116,7 @@ pub(super) fn check_workload<S: Searched>(
         match S::choice(world, words) {
             Ok(Choice::Command(..)) | Err(ActionError::Waits(_)) => {}
             Ok(_) => {
-                return Err(BadBounds::Workload(format!("“{words}” is nothing to tell a client")));
+                return Err(BadBounds::Workload(format!("“{words}” is not a client command")));
             }
             Err(ActionError::Absent(why) | ActionError::Never(why)) => {
                 return Err(BadBounds::Workload(why));

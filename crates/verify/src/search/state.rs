@@ -107,7 +107,7 @@ impl<S: Searched> Moment<S> {
         let mut events = Vec::new();
         for node in (0..nodes).map(NodeId) {
             let broken = begun.make(&Choice::Start(node), &mut events);
-            assert!(broken.is_none(), "no promise is broken by beginning");
+            assert!(broken.is_none(), "starting a node violates no invariant");
         }
         begun.play(run, nodes, &mut events)?;
         moves::check_workload(&begun.world, bounds)?;
@@ -140,7 +140,7 @@ impl<S: Searched> Moment<S> {
             if let Some(Broken { invariant, words }) =
                 self.make_at(Micros(step.at_us), &choice, events)
             {
-                return Err(refused(format!("already broken there: {invariant}: {words}")));
+                return Err(refused(format!("{invariant} is already violated there: {words}")));
             }
         }
         Ok(())

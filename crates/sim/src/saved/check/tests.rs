@@ -183,9 +183,9 @@ fn a_broken_rule_is_told_in_a_sentence() {
     for (bad, words) in [
         (
             BadRun { place: Place::Caption(2), fault },
-            "caption of action 3: it has 201 characters, 200 are allowed",
+            "caption of action 3: has 201 characters; enter at most 200",
         ),
-        (BadRun { place: Place::Lab, fault: Fault::Empty }, "lab: it is empty"),
+        (BadRun { place: Place::Lab, fault: Fault::Empty }, "lab: must not be empty"),
     ] {
         assert_eq!(bad.to_string(), words);
     }

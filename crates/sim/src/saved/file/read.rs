@@ -11,6 +11,7 @@ use toml::de::{DeTable, DeValue};
 
 use self::fields::Fields;
 use crate::delay::BadDelay;
+use crate::saved::alias::{stored_condition, stored_key};
 use crate::saved::check::{ACTIONS_MAX, BadRun, Place, tidy_text, tidy_words, validate};
 use crate::saved::duration::BadDuration;
 use crate::saved::file::repair::repair;
@@ -49,7 +50,7 @@ pub enum BadFile {
         /// The name as it is written.
         name: String,
     },
-    /// A field is there twice, in other letters.
+    /// A field appears twice, in another letter case or under its alias.
     Twice {
         /// The line.
         line: usize,
@@ -209,7 +210,7 @@ fn read_clock(root: &Fields<'_>) -> Result<Option<ClockMode>, BadFile> {
 
 fn read_until(root: &Fields<'_>) -> Result<Option<u64>, BadFile> {
     match root.duration("until")? {
-        Some(0) => Err(root.wrong_type("until", "more than 0s")),
+        Some(0) => Err(root.wrong_type("until", "greater than 0s")),
         until => Ok(until),
     }
 }
@@ -218,12 +219,12 @@ fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, BadFile> {
     let Some(words) = root.string("expect")?.map(tidy_words) else { return Ok(None) };
     let expect = match words.split_once(' ') {
         None if words.eq_ignore_ascii_case("holds") => Some(Expect::Holds),
-        Some((breaks, invariant)) if breaks.eq_ignore_ascii_case("breaks") => {
+        Some((verb, invariant)) if matches!(&*verb.to_lowercase(), "violates" | "breaks") => {
             Some(Expect::Breaks(invariant.to_owned()))
         }
         None | Some(_) => None,
     };
-    let wanted = "\"holds\" or \"breaks\" and the name of a promise";
+    let wanted = "\"holds\", or \"violates\" followed by the name of an invariant";
     expect.map(Some).ok_or_else(|| root.wrong_type("expect", wanted))
 }
 
@@ -233,9 +234,9 @@ fn read_config(root: &Fields<'_>) -> Result<Vec<Setting>, BadFile> {
     };
     let setting = |(key, value): (&str, &DeValue<'_>)| {
         let value = setting_text(value).ok_or_else(|| {
-            config.wrong_type(key, "a whole number, text in quotes, true or false")
+            config.wrong_type(key, "a whole number, a quoted string, true or false")
         })?;
-        Ok(Setting { key: tidy_words(key), value: tidy_words(&value) })
+        Ok(Setting { key: stored_key(&tidy_words(key)).to_owned(), value: tidy_words(&value) })
     };
     config.in_order().into_iter().map(setting).collect()
 }
@@ -253,10 +254,12 @@ fn setting_text(value: &DeValue<'_>) -> Option<String> {
 }
 
 fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
-    action.allow(&["at", "when", "do", "say", "beat", "ask"])?;
+    action.allow(&["at", "when", "do", "say", "pause", "beat", "ask"])?;
     let trigger = match (action.duration("at")?, action.string("when")?) {
         (Some(us), None) => Trigger::At(us),
-        (None, Some(condition)) => Trigger::When(tidy_words(condition)),
+        (None, Some(condition)) => {
+            Trigger::When(stored_condition(&tidy_words(condition)).to_owned())
+        }
         (Some(_), Some(_)) | (None, None) => {
             return Err(BadFile::Trigger { line: action.line("when") });
         }
@@ -265,9 +268,19 @@ fn read_action(action: &Fields<'_>) -> Result<Action, BadFile> {
         trigger,
         words: action.string("do")?.map(tidy_words).unwrap_or_default(),
         caption: action.string("say")?.map(tidy_text).unwrap_or_default(),
-        pause_point: action.truth("beat")?.unwrap_or(false),
+        pause_point: read_pause(action)?,
         ask: action.string("ask")?.map(tidy_text).unwrap_or_default(),
     })
+}
+
+/// Reads `pause`, or its stored form `beat`.
+fn read_pause(action: &Fields<'_>) -> Result<bool, BadFile> {
+    match (action.truth("pause")?, action.truth("beat")?) {
+        (Some(_), Some(_)) => {
+            Err(BadFile::Twice { line: action.line("pause"), name: "pause".to_owned() })
+        }
+        (pause, beat) => Ok(pause.or(beat).unwrap_or(false)),
+    }
 }
 
 fn read_intervention(intervention: &Fields<'_>) -> Result<Intervention, BadFile> {
@@ -341,30 +354,30 @@ impl fmt::Display for BadFile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TooLong(bytes) => {
-                write!(f, "The file has {bytes} bytes, and {FILE_MAX} are allowed")
+                write!(f, "The file has {bytes} bytes; the maximum is {FILE_MAX}")
             }
-            Self::NotToml { line, message } => write!(f, "Line {line}: this is no TOML: {message}"),
+            Self::NotToml { line, message } => write!(f, "Line {line}: invalid TOML: {message}"),
             Self::Newer { line, format } => write!(
                 f,
-                "Line {line}: the file has format {format}, and this version of Synod reads format 1"
+                "Line {line}: unsupported format {format}; this version of Synod reads format 1"
             ),
-            Self::Empty => f.write_str(
-                "The file is empty. A run needs at least its system, such as lab = \"raft\"",
-            ),
+            Self::Empty => {
+                f.write_str("The file is empty. Enter at least a system, such as lab = \"raft\"")
+            }
             Self::UnknownField { line, name } => {
-                write!(f, "Line {line}: there is no field `{name}`")
+                write!(f, "Line {line}: unknown field `{name}`")
             }
             Self::Twice { line, name } => {
-                write!(f, "Line {line}: `{name}` is there already, in other letters")
+                write!(f, "Line {line}: duplicate field `{name}`; remove one")
             }
-            Self::Missing { line, name } => write!(f, "Line {line}: the field `{name}` is missing"),
+            Self::Missing { line, name } => write!(f, "Line {line}: missing field `{name}`"),
             Self::WrongType { line, name, wanted } => {
                 write!(f, "Line {line}: `{name}` must be {wanted}")
             }
             Self::Duration { line, why } => write!(f, "Line {line}: {why}"),
             Self::Delay { line, why } => write!(f, "Line {line}: {why}"),
             Self::Trigger { line } => {
-                write!(f, "Line {line}: an action has either `at` or `when`")
+                write!(f, "Line {line}: an action needs exactly one of `at` and `when`")
             }
             Self::Refused { line, why } => write!(f, "Line {line}: {why}"),
         }

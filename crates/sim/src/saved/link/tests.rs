@@ -289,13 +289,16 @@ fn text_is_tidied_on_the_way_in() {
 fn every_answer_says_what_to_do() {
     let refused = BadRun { place: Place::Title, fault: Fault::Empty };
     for (why, words) in [
-        (BadLink::Cut { received: 12, whole: Some(34) }, "12 of 34 characters arrived. Ask for"),
-        (BadLink::Cut { received: 2, whole: None }, "2 characters arrived. Ask for the whole"),
-        (BadLink::Damaged(77), "77 characters arrived"),
-        (BadLink::Newer(3), "form 3, and this page reads up to form 2. Open it with"),
-        (BadLink::TooLong(9_000), "9000 characters, and 8000 are allowed"),
+        (BadLink::Cut { received: 12, whole: Some(34) }, "12 of 34 characters. Ask for"),
+        (BadLink::Cut { received: 2, whole: None }, "only 2 characters. Ask for the whole"),
+        (BadLink::Damaged(77), "its 77 characters were changed"),
+        (
+            BadLink::Newer(3),
+            "version 3, but this build supports only versions up to 2. Open it with",
+        ),
+        (BadLink::TooLong(9_000), "9000 characters; the maximum is 8000"),
         (BadLink::TooLarge, "64 KiB"),
-        (BadLink::Refused(refused), "its run is refused. title: it is empty"),
+        (BadLink::Refused(refused), "its run is invalid. title: must not be empty"),
     ] {
         assert!(why.to_string().contains(words), "{why}");
     }

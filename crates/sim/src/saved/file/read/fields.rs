@@ -54,13 +54,13 @@ impl<'t> Fields<'t> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::String(string)) => Ok(Some(string.as_ref())),
-            Some(_) => Err(self.wrong_type(name, "text in quotes")),
+            Some(_) => Err(self.wrong_type(name, "a quoted string")),
         }
     }
 
     /// A list of texts; empty where there is none.
     pub(super) fn texts(&self, name: &str) -> Result<Vec<&'t str>, BadFile> {
-        let wrong = || self.wrong_type(name, "a list of texts in quotes");
+        let wrong = || self.wrong_type(name, "an array of quoted strings");
         let text = |item: &'t toml::Spanned<DeValue<'t>>| item.get_ref().as_str().ok_or_else(wrong);
         match self.value(name) {
             None => Ok(Vec::new()),
@@ -84,7 +84,7 @@ impl<'t> Fields<'t> {
     }
 
     pub(super) fn whole(&self, name: &str) -> Result<Option<u64>, BadFile> {
-        let wrong = || self.wrong_type(name, "a whole number that is not negative");
+        let wrong = || self.wrong_type(name, "a non-negative whole number");
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::Integer(number)) => to_u64(number).map(Some).ok_or_else(wrong),
@@ -127,7 +127,7 @@ impl<'t> Fields<'t> {
     }
 
     pub(super) fn tables(&self, name: &str) -> Result<Vec<Self>, BadFile> {
-        let wrong = || self.wrong_type(name, "a list of tables");
+        let wrong = || self.wrong_type(name, "an array of tables");
         let items = match self.value(name) {
             None => return Ok(Vec::new()),
             Some(DeValue::Array(items)) => items,

@@ -171,53 +171,50 @@ fn refusal(rest: &str) -> String {
 #[test]
 fn fields_are_refused_with_their_lines() {
     for (rest, words) in [
-        ("colour = 1", "Line 2: there is no field `colour`"),
-        ("\nseed = 1\nb = 1\n[zzz]\na = 1", "Line 4: there is no field `b`"),
-        ("[network]\nlag = 1", "Line 3: there is no field `lag`"),
-        (
-            "[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\nif = 1",
-            "Line 6: there is no field `if`",
-        ),
-        ("title = 1", "Line 2: `title` must be text in quotes"),
-        ("seed = -1", "Line 2: `seed` must be a whole number that is not negative"),
-        ("seed = 1.5", "Line 2: `seed` must be a whole number that is not negative"),
-        (
-            "seed = 18446744073709551616",
-            "Line 2: `seed` must be a whole number that is not negative",
-        ),
-        ("questions = \"a\"", "Line 2: `questions` must be a list of texts in quotes"),
-        ("questions = [\n\"a\", 1]", "Line 2: `questions` must be a list of texts in quotes"),
+        ("colour = 1", "Line 2: unknown field `colour`"),
+        ("\nseed = 1\nb = 1\n[zzz]\na = 1", "Line 4: unknown field `b`"),
+        ("[network]\nlag = 1", "Line 3: unknown field `lag`"),
+        ("[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\nif = 1", "Line 6: unknown field `if`"),
+        ("title = 1", "Line 2: `title` must be a quoted string"),
+        ("seed = -1", "Line 2: `seed` must be a non-negative whole number"),
+        ("seed = 1.5", "Line 2: `seed` must be a non-negative whole number"),
+        ("seed = 18446744073709551616", "Line 2: `seed` must be a non-negative whole number"),
+        ("questions = \"a\"", "Line 2: `questions` must be an array of quoted strings"),
+        ("questions = [\n\"a\", 1]", "Line 2: `questions` must be an array of quoted strings"),
         (
             "expect = \"breaks\"",
-            "Line 2: `expect` must be \"holds\" or \"breaks\" and the name of a promise",
+            "Line 2: `expect` must be \"holds\", or \"violates\" followed by the name of an invariant",
         ),
         ("[[action]]\nat = \"1s\"\nbeat = 1", "Line 4: `beat` must be true or false"),
         ("clock = \"fast\"", "Line 2: `clock` must be \"runs\" or \"stopped\""),
-        ("until = \"0s\"", "Line 2: `until` must be more than 0s"),
-        ("seed = 1\nSeed = 2", "Line 3: `Seed` is there already, in other letters"),
-        ("until = 6", "Line 2: `until` must be text in quotes"),
-        ("until = \"6\"", "Line 2: a duration ends with us, ms, s or min, as in 10ms"),
-        ("fsync = \"uniform 2ms 1ms\"", "Line 2: the shortest delay comes first"),
+        ("until = \"0s\"", "Line 2: `until` must be greater than 0s"),
+        ("seed = 1\nSeed = 2", "Line 3: duplicate field `Seed`; remove one"),
+        ("until = 6", "Line 2: `until` must be a quoted string"),
+        ("until = \"6\"", "Line 2: the unit must be us, ms, s or min, as in 10ms"),
+        ("fsync = \"uniform 2ms 1ms\"", "Line 2: enter the minimum delay before the maximum"),
         ("network = 3", "Line 2: `network` must be a table"),
         ("[network]\n\nloss = 70000", "Line 4: `loss` must be a smaller whole number"),
         (
             "[config]\n\nservers = 1.5",
-            "Line 4: `servers` must be a whole number, text in quotes, true or false",
+            "Line 4: `servers` must be a whole number, a quoted string, true or false",
         ),
-        ("action = 3", "Line 2: `action` must be a list of tables"),
-        ("action = [3]", "Line 2: `action` must be a list of tables"),
-        ("[action]\nat = \"1s\"", "Line 2: `action` must be a list of tables"),
-        ("[[action]]\ndo = \"x\"", "Line 2: an action has either `at` or `when`"),
-        ("[[action]]\nat = \"1s\"\nwhen = \"x\"", "Line 4: an action has either `at` or `when`"),
-        ("[[intervention]]\nat = \"1s\"", "Line 2: the field `do` is missing"),
-        ("[moment]\nat = \"1s\"", "Line 2: the field `digest` is missing"),
+        ("action = 3", "Line 2: `action` must be an array of tables"),
+        ("action = [3]", "Line 2: `action` must be an array of tables"),
+        ("[action]\nat = \"1s\"", "Line 2: `action` must be an array of tables"),
+        ("[[action]]\ndo = \"x\"", "Line 2: an action needs exactly one of `at` and `when`"),
+        (
+            "[[action]]\nat = \"1s\"\nwhen = \"x\"",
+            "Line 4: an action needs exactly one of `at` and `when`",
+        ),
+        ("[[intervention]]\nat = \"1s\"", "Line 2: missing field `do`"),
+        ("[moment]\nat = \"1s\"", "Line 2: missing field `digest`"),
         (
             "[moment]\nat = \"1s\"\ndigest = \"+fff\"",
             "Line 4: `digest` must be four hexadecimal digits in quotes",
         ),
         (
             "format = 2\nwhat = 1",
-            "Line 2: the file has format 2, and this version of Synod reads format 1",
+            "Line 2: unsupported format 2; this version of Synod reads format 1",
         ),
     ] {
         assert_eq!(refusal(rest), words, "{rest}");
@@ -253,27 +250,30 @@ fn rules_are_refused_with_their_lines() {
     let says =
         format!("[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\nat = \"1s\"\nsay = \"{long}\"");
     for (rest, words) in [
-        (&*says, "Line 7: caption of action 2: it has 201 characters, 200 are allowed"),
-        ("questions = [\n\"a\",\n\"\"]", "Line 4: question 2: it is empty"),
+        (&*says, "Line 7: caption of action 2: has 201 characters; enter at most 200"),
+        ("questions = [\n\"a\",\n\"\"]", "Line 4: question 2: must not be empty"),
         (
             "[[action]]\nat = \"1s\"\ndo = \"x\"\nask = \"y\"",
-            "Line 5: question of action 1: an action that asks does nothing; the one below it does",
+            "Line 5: question of action 1: cannot be combined with `do`; move `do` to the next action",
         ),
-        ("[[action]]\nat = \"1s\"\nbeat = true", "Line 2: action 1: it is empty"),
-        ("[network]\nloss = 1001", "Line 3: network loss: it is more than 1000 of a thousand"),
+        ("[[action]]\nat = \"1s\"\nbeat = true", "Line 2: action 1: must not be empty"),
+        (
+            "[network]\nloss = 1001",
+            "Line 3: network loss: must be at most 1000 (per 1000 messages)",
+        ),
         (
             "[config]\na = 1\n\"\\u0007\" = 2",
-            "Line 4: name of setting 2: it has characters that do not show",
+            "Line 4: name of setting 2: contains unprintable characters; remove them",
         ),
         (
             "[[action]]\nat = \"25000min\"\ndo = \"x\"",
-            "Line 3: time of action 1: it is later than 24 hours",
+            "Line 3: time of action 1: must be at most 24 hours",
         ),
         (
             "[[intervention]]\nat = \"1s\"\ndo = \"x\"\n[[landmark]]\nbefore = 1\ndigest = \"0\"",
-            "Line 6: landmark 1: there is no such intervention",
+            "Line 6: landmark 1: refers to an intervention that does not exist",
         ),
-        ("fsync = \"constant 61s\"", "Line 2: the longest delay is 1min"),
+        ("fsync = \"constant 61s\"", "Line 2: enter a delay of at most 1min"),
     ] {
         assert_eq!(refusal(rest), words);
     }
@@ -290,7 +290,7 @@ fn what_is_not_toml_is_refused_with_its_line() {
     for (rest, line) in [("seed = ", 2), ("\n\nseed = = 1", 4), ("seed = 1\nseed = 2", 3), ("]", 2)]
     {
         let words = refusal(rest);
-        assert!(words.starts_with(&format!("Line {line}: this is no TOML: ")), "{words}");
+        assert!(words.starts_with(&format!("Line {line}: invalid TOML: ")), "{words}");
     }
     let deep = format!("lab = {}", "[".repeat(100_000));
     assert!(matches!(read(&deep), Err(BadFile::NotToml { line: 1, .. })));

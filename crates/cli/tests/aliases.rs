@@ -1,0 +1,114 @@
+//! A standard term gives the same run, digest and link as the stored word that it stands for.
+
+use crate::common::synod;
+
+const STANDARD: &str = r#"
+lab = "pbft"
+until = "1s"
+expect = "violates Agreement"
+
+[config]
+bug = "none"
+view-change-timeout = "300ms"
+
+[[action]]
+at = "100ms"
+do = "isolate s1"
+pause = true
+
+[[action]]
+when = "immediately"
+do = "slow s2"
+
+[[action]]
+at = "600ms"
+do = "reconnect s1"
+
+[[action]]
+at = "700ms"
+do = "speed up s2"
+
+[[action]]
+at = "800ms"
+do = "power off s3"
+
+[[action]]
+when = "invariant violated"
+say = "Two replicas disagree."
+"#;
+
+const ALIASES: [(&str, &str); 9] = [
+    ("violates", "breaks"),
+    ("bug", "flaw"),
+    ("view-change-timeout", "patience"),
+    ("pause", "beat"),
+    ("immediately", "at once"),
+    ("reconnect", "heal"),
+    ("speed up", "normal"),
+    ("power off", "power"),
+    ("invariant violated", "promise broken"),
+];
+
+/// The output of a command that must succeed, without the line that has its wall-clock time.
+fn output(arguments: &[&str], input: &str) -> String {
+    let said = synod(arguments, input);
+    assert_eq!(said.status, 0, "{arguments:?}: {}", said.err);
+    said.out.lines().filter(|line| !line.starts_with("Time ")).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn a_file_with_aliases_has_the_digest_and_the_link_of_the_stored_words() {
+    let stored = ALIASES.iter().fold(STANDARD.to_owned(), |file, (standard, stored)| {
+        assert!(file.contains(standard), "{standard}");
+        file.replace(standard, stored)
+    });
+    let report = output(&["run", "-"], STANDARD);
+    assert!(report.contains("\nDigest ") && !report.contains("refused"), "{report}");
+    assert_eq!(report, output(&["run", "-"], &stored));
+    assert_eq!(output(&["link", "-"], STANDARD), output(&["link", "-"], &stored));
+}
+
+#[test]
+fn written_files_keep_the_stored_words() {
+    let file = output(&["show", "-"], STANDARD);
+    for (standard, stored) in ALIASES {
+        assert!(file.contains(stored) && !file.contains(standard), "{stored}: {file}");
+    }
+}
+
+#[test]
+fn an_alias_and_its_stored_word_cannot_both_be_set() {
+    for (both, error) in [
+        ("[config]\nbug = \"none\"\nflaw = \"none\"", "appears twice"),
+        ("[[action]]\nat = \"1s\"\nsay = \"x\"\npause = true\nbeat = false", "duplicate field"),
+    ] {
+        let said = synod(&["run", "-"], &format!("lab = \"raft\"\n{both}"));
+        assert!(said.status == 2 && said.err.contains(error), "{}", said.err);
+    }
+}
+
+#[test]
+fn commands_and_options_have_both_names() {
+    let bug = catalog::find("paxos").unwrap().flaws[0].name;
+    for (standard, stored) in [
+        ("help fuzz", "help sweep"),
+        ("help model-check", "help search"),
+        ("fuzz paxos --seeds 0..1 --bug BUG", "sweep paxos --seeds 0..1 --flaw BUG"),
+        (
+            "model-check paxos --max-depth 2 --bug BUG --invariant Agreement",
+            "search paxos --max-depth 2 --flaw BUG --promise Agreement",
+        ),
+        (
+            "model-check paxos --max-depth 2 --set bug=BUG",
+            "search paxos --max-depth 2 --set flaw=BUG",
+        ),
+    ] {
+        let [standard, stored] = [standard, stored]
+            .map(|line| output(&line.replace("BUG", bug).split(' ').collect::<Vec<_>>(), ""));
+        assert_eq!(standard, stored);
+    }
+    for all in ["--bugs", "--flaws"] {
+        let said = synod(&["fuzz", "paxos", all, "--bug", bug], "");
+        assert!(said.err.contains("either --bug or --bugs"), "{}", said.err);
+    }
+}
