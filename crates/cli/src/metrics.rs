@@ -5,7 +5,7 @@ use std::ffi::OsStr;
 use std::io::{self, Write};
 use std::path::Path;
 
-use lab::{Histogram, Series, Signal, Simulation, Unit};
+use lab::{Csv, Histogram, Series, Signal, Simulation, Unit, exact_seconds};
 
 /// The format of a file with metrics.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,32 +35,10 @@ impl MetricsFormat {
     /// Writes the metrics of a run that was played.
     pub(crate) fn write(self, run: &dyn Simulation, out: &mut dyn Write) -> io::Result<()> {
         match self {
-            Self::Csv => write_csv(&run.series(), out),
+            Self::Csv => write!(out, "{}", Csv(&run.series())),
             Self::Prometheus => write_text(&run.series(), &run.histograms(), out),
         }
     }
-}
-
-/// Everything in this file is a number or a name of Synod, so no spreadsheet takes it for a formula.
-fn write_csv(series: &Series, out: &mut dyn Write) -> io::Result<()> {
-    write!(out, "time_seconds")?;
-    for signal in &series.signals {
-        let percentile = if signal.unit == Unit::Time { "_p99" } else { "" };
-        write!(out, ",{}{percentile}", signal.name)?;
-    }
-    writeln!(out)?;
-    for (nth, at_us) in times(series) {
-        write!(out, "{}", seconds(at_us))?;
-        for signal in &series.signals {
-            match (signal.values[nth], signal.unit) {
-                (None, _) => write!(out, ",")?,
-                (Some(us), Unit::Time) => write!(out, ",{}", seconds(us))?,
-                (Some(value), _) => write!(out, ",{value}")?,
-            }
-        }
-        writeln!(out)?;
-    }
-    Ok(())
 }
 
 fn write_text(series: &Series, histograms: &[Histogram], out: &mut dyn Write) -> io::Result<()> {
@@ -82,9 +60,9 @@ fn write_values(series: &Series, signal: &Signal, out: &mut dyn Write) -> io::Re
     };
     writeln!(out, "# HELP {family} {}", signal.help.unwrap_or(signal.label))?;
     writeln!(out, "# TYPE {family} {kind}")?;
-    for (nth, at_us) in times(series) {
+    for (nth, at_us) in series.sample_times() {
         if let Some(value) = signal.values[nth] {
-            writeln!(out, "{} {value} {}", signal.name, seconds(at_us))?;
+            writeln!(out, "{} {value} {}", signal.name, exact_seconds(at_us))?;
         }
     }
     Ok(())
@@ -99,29 +77,15 @@ fn write_histogram(
     let name = &signal.name;
     writeln!(out, "# HELP {name} {}", signal.label)?;
     writeln!(out, "# TYPE {name} histogram")?;
-    for (nth, at_us) in times(series) {
-        let (times, at) = (&histogram.times[nth], seconds(at_us));
+    for (nth, at_us) in series.sample_times() {
+        let (times, at) = (&histogram.times[nth], exact_seconds(at_us));
         for bound in BUCKETS_US {
             let bucket = times.at_most(bound);
-            writeln!(out, "{name}_bucket{{le=\"{}\"}} {bucket} {at}", seconds(bound.into()))?;
+            writeln!(out, "{name}_bucket{{le=\"{}\"}} {bucket} {at}", exact_seconds(bound.into()))?;
         }
-        let (count, sum) = (times.count(), seconds(times.total_us()));
+        let (count, sum) = (times.count(), exact_seconds(times.total_us()));
         writeln!(out, "{name}_bucket{{le=\"+Inf\"}} {count} {at}")?;
         writeln!(out, "{name}_count {count} {at}\n{name}_sum {sum} {at}")?;
     }
     Ok(())
-}
-
-/// The number and the time of each value, in microseconds.
-fn times(series: &Series) -> impl Iterator<Item = (usize, u64)> {
-    let count = series.signals.first().map_or(0, |signal| signal.values.len());
-    let every_us = series.every_us;
-    (0..count).map(move |nth| (nth, nth as u64 * every_us))
-}
-
-/// A time in seconds, exact: `0.0105`.
-fn seconds(us: u64) -> String {
-    let text = format!("{}.{:06}", us / 1_000_000, us % 1_000_000);
-    let digits = text.trim_end_matches('0');
-    if digits.ends_with('.') { format!("{digits}0") } else { digits.to_owned() }
 }

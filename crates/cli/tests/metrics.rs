@@ -367,7 +367,7 @@ fn metrics_of_the_past_stay_when_the_run_takes_another_course() {
     go(&mut run, 5_000_000);
     let before = run.series();
     go(&mut run, 2_050_000);
-    assert_eq!(run.series(), before, "a look at the past changes nothing");
+    assert_eq!(lab::Csv(&run.series()).to_string(), lab::Csv(&before).to_string());
     run.intervene("crash s5").unwrap();
     go(&mut run, 5_000_000);
     let after = run.series();
@@ -376,6 +376,22 @@ fn metrics_of_the_past_stay_when_the_run_takes_another_course() {
         assert_eq!(one.values.len(), other.values.len());
     }
     assert_ne!(before, after);
+}
+
+#[test]
+fn current_values_agree_with_the_totals_between_two_samples() {
+    let mut run = (catalog::find("raft").unwrap().open)(&SavedRun::new("raft")).unwrap();
+    for at_us in [3_070_000, 1_290_000, 870_000] {
+        while run.travel(Travel::To(at_us), 100_000).stop == Stop::Budget {}
+        let (series, totals) = (run.series(), run.frame(lab::Window::default()).metrics);
+        let signal = |label| series.signals.iter().find(|it| it.label == label).unwrap();
+        let sent = signal("Messages sent");
+        assert_eq!(sent.current, Some(totals.sent.iter().map(|it| u64::from(it.1)).sum()));
+        assert!(sent.values[usize::try_from(at_us / series.every_us).unwrap()] < sent.current);
+        if at_us < series.window_us() {
+            assert_eq!(signal("Request latency").current, totals.requests.p99_us.map(u64::from));
+        }
+    }
 }
 
 #[test]
@@ -389,7 +405,7 @@ fn slow_disks_and_a_slow_network_are_alerts() {
     };
     assert_eq!(alerts("lab = \"raft\""), BTreeSet::new());
     let disk = "lab = \"raft\"\nfsync = \"uniform 11ms 12ms\"";
-    assert_eq!(alerts(disk), BTreeSet::from(["Disk write"]));
+    assert_eq!(alerts(disk), BTreeSet::from(["fsync latency"]));
     let network = "lab = \"raft\"\n[network]\ndelay = \"uniform 40ms 45ms\"";
-    assert_eq!(alerts(network), BTreeSet::from(["Round trip"]));
+    assert_eq!(alerts(network), BTreeSet::from(["Peer round-trip time"]));
 }

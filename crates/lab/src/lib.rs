@@ -30,8 +30,8 @@ pub use contract::{
 };
 pub use difference::{Difference, first_difference};
 pub use metrics::{
-    Alert, Counter, Histogram, Leadership, MetricRow, MetricTable, Metrics, RequestEvent, Requests,
-    Series, Signal, Times, Unit, spaced,
+    Alert, Counter, Csv, Histogram, Leadership, MetricRow, MetricTable, Metrics, RequestEvent,
+    Requests, Series, Signal, Times, Unit, exact_seconds, spaced,
 };
 pub use pace::{AtPausePoints, Companion, Pace};
 pub use run_controller::{RunController, open};

@@ -7,10 +7,12 @@ use serde::Serialize;
 use sim::saved::duration::show_us;
 
 mod counts;
+mod csv;
 mod series;
 mod times;
 
 pub(crate) use counts::Counts;
+pub use csv::{Csv, exact_seconds};
 pub use series::{Alert, Histogram, Series, Signal, Unit};
 pub(crate) use series::{Operated, Recorder};
 pub use times::Times;

@@ -151,7 +151,7 @@ impl App {
 
     fn beside(&self) -> Html {
         html! {
-            <Side tab={self.tab} frame={self.pane.shown.settled.clone()} series={self.pane.shown.series.clone()} story={self.pane.shown.story_of_one.as_ref().unwrap_or(&self.pane.shown.story).clone()}
+            <Side tab={self.tab} timeline={self.pane.shown.timeline.clone()} frame={self.pane.shown.settled.clone()} series={self.pane.shown.series.clone()} story={self.pane.shown.story_of_one.as_ref().unwrap_or(&self.pane.shown.story).clone()}
                 story_of_one={self.pane.shown.is_of_one}
                 inspection={self.pane.shown.inspection.clone()} console={self.pane.shown.console.clone()}
                 inbox={self.pane.shown.inbox.clone()} lesson={self.pane.run.saved.clone()}

@@ -1,82 +1,126 @@
-//! The metrics of the run over time, each as a small chart with its limit and the playhead.
+//! The metrics of a run as charts over the time range of the timeline, with export.
 
-use std::fmt::Write;
+mod axis;
+mod export;
+mod plot;
+mod text;
 
-use lab::{Series, Signal, Unit, spaced};
+use lab::{Csv, Series, Signal, Timeline, Unit};
 use scene::shapes::number;
-use yew::{Html, classes, html};
+use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 
-use crate::look::real;
+use crate::app::line_end_us;
+use crate::intent::Intent;
+use crate::look::{ByAddress, mark_sign, real, whole};
+use crate::ports::{events, files};
+use plot::{Context, Figure, MARKS, Plot};
 
-/// The height of a chart and the width of its drawing, which is stretched to the panel.
-const HEIGHT: f64 = 26.0;
-const WIDTH: f64 = 300.0;
+/// The width of a chart in its own coordinates. The style sheet scales it to the panel.
+const WIDTH: f64 = 350.0;
 
-/// All charts. Those who operate such a system find its names for them in the titles.
-pub(super) fn charts(series: &Series, at_us: u64) -> Html {
-    if series.signals.iter().all(|signal| signal.values.len() < 2) {
-        return Html::default();
-    }
-    let place = usize::try_from(at_us / series.every_us).unwrap_or(usize::MAX);
+/// See [`Charts`].
+#[derive(Properties, PartialEq)]
+pub(crate) struct ChartsProps {
+    /// The metrics, read while the playhead was at `at_us`.
+    pub(crate) series: ByAddress<Series>,
+    /// The timeline, which gives the time range and the fault marks.
+    pub(crate) timeline: ByAddress<Timeline>,
+    /// The time of the playhead.
+    pub(crate) at_us: u64,
+    /// Called with what the user asks for.
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// One chart per metric. A click on a chart seeks to that time.
+#[function_component]
+pub(crate) fn Charts(props: &ChartsProps) -> Html {
+    let failed = use_state(|| false);
+    let context = context(&props.series, &props.timeline, props.at_us);
+    let save_csv = {
+        let (series, failed) = (props.series.clone(), failed.clone());
+        move |_| failed.set(!files::save("metrics.csv", "text/csv", &Csv(&series).to_string()))
+    };
+    let save_svg = {
+        let (series, timeline, at_us) = (props.series.clone(), props.timeline.clone(), props.at_us);
+        let failed = failed.clone();
+        move |_| {
+            let svg = export::svg(&self::context(&series, &timeline, at_us));
+            failed.set(!files::save("metrics.svg", "image/svg+xml", &svg));
+        }
+    };
+    let (end_us, tip_us) = (context.end_us, props.timeline.tip_us);
+    let intent = props.intent.clone();
+    let seek = Callback::from(move |event: MouseEvent| {
+        if let Some(across) = events::across_target(&event) {
+            intent.emit(Intent::Seek(whole(across * real(end_us)).min(tip_us)));
+        }
+    });
     html! {
-        <>
-            <h2 class="panel-title">{ "Over time" }</h2>
-            <ul class="charts">{ for series.signals.iter().map(|signal| chart(signal, place)) }</ul>
-        </>
+        <section class="charts" aria-label="Charts">
+            <div class="charts-bar">
+                <p class="charts-legend" aria-hidden="true">
+                    { for MARKS.iter().map(|(kind, ink, label)| html! {
+                        <span><b class={ink.class()}>{ mark_sign(*kind).0 }</b>{ " " }{ *label }</span>
+                    }) }
+                </p>
+                <div class="charts-export">
+                    <button type="button" class="button small" id="export-csv" onclick={save_csv}>{ "Export CSV" }</button>
+                    <button type="button" class="button small" id="export-svg" onclick={save_svg}>{ "Export SVG" }</button>
+                </div>
+            </div>
+            if *failed { <p class="dialog-notice" role="alert">{ "The browser blocked the download." }</p> }
+            <p class="unseen">{ text::marks(&props.timeline) }</p>
+            <ul class="chart-list">
+                { for ordered(&props.series).into_iter().map(|signal| chart(signal, &context, &seek)) }
+            </ul>
+        </section>
     }
 }
 
-fn chart(signal: &Signal, place: usize) -> Html {
-    let last = signal.values.len().saturating_sub(1).max(1);
-    let highest = signal.values.iter().flatten().copied().max().unwrap_or(0);
-    // The limit is drawn once the values come near it, so that it never flattens them.
-    let limit = signal.limit.filter(|limit| *limit <= 3 * highest);
-    let top = highest.max(limit.unwrap_or(0)).max(1);
-    let x = |nth: usize| WIDTH * real(nth as u64) / real(last as u64);
-    let y = |value: u64| HEIGHT - 2.0 - (HEIGHT - 4.0) * real(value) / real(top);
-    let here = signal.values.get(place.min(last)).copied().flatten();
-    let is_alert = here.zip(signal.limit).is_some_and(|(value, limit)| limit < value);
-    let mut words = signal.name.clone();
-    if signal.unit == Unit::Time {
-        words.push_str(": 99 of 100 ended within this time");
-    }
-    if let Some(limit) = signal.limit {
-        let limit = shown(limit, signal.unit);
-        write!(words, "; alert above {limit}").expect("a text takes more text");
-    }
+fn context<'a>(series: &'a Series, timeline: &'a Timeline, at_us: u64) -> Context<'a> {
+    Context { series, timeline, at_us, end_us: line_end_us(timeline.tip_us) }
+}
+
+/// The metrics in the order of a dashboard: availability, latencies, then counts.
+fn ordered(series: &Series) -> Vec<&Signal> {
+    let mut signals: Vec<&Signal> = series.signals.iter().collect();
+    signals.sort_by_key(|signal| match signal.unit {
+        Unit::Truth => 0,
+        Unit::Time => 1,
+        Unit::Number | Unit::Total => 2,
+    });
+    signals
+}
+
+fn chart(signal: &Signal, context: &Context<'_>, seek: &Callback<MouseEvent>) -> Html {
+    let Plot { height, left, right, figures } = Plot::new(signal, context, WIDTH);
+    let is_alert = signal.current.zip(signal.limit).is_some_and(|(value, limit)| limit < value);
+    let tooltip = match signal.help {
+        Some(help) => format!("{}: {help}", signal.name),
+        None => signal.name.clone(),
+    };
     html! {
-        <li class={classes!("chart", is_alert.then_some("is-alert"))} title={words}>
-            <span class="chart-label">{ signal.label }</span>
-            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" aria-hidden="true" focusable="false">
-                <path class="chart-line" d={line(signal, &x, &y)} />
-                if let Some(limit) = limit {
-                    <path class="chart-limit" d={format!("M0 {}H{WIDTH}", number(y(limit)))} />
-                }
-                <path class="chart-now" d={format!("M{} 0V{HEIGHT}", number(x(place.min(last))))} />
+        <li class={classes!("chart", is_alert.then_some("is-alert"))}>
+            <p class="chart-head">
+                <span class="chart-label" title={tooltip}>{ signal.label }</span>
+                <span class="chart-note">{ text::aggregation(signal, context.series) }</span>
+                <span class="chart-value">{ text::value(signal.current, signal.unit) }</span>
+            </p>
+            <svg viewBox={format!("0 0 {} {}", number(WIDTH), number(height))} role="img" aria-label={text::summary(signal, context.series)}>
+                { for figures.into_iter().map(figure) }
+                <rect class="chart-seek" x={number(left)} width={number(right - left)} height={number(height)} onclick={seek} />
             </svg>
-            <span class="chart-value">{ here.map_or("–".to_owned(), |value| shown(value, signal.unit)) }</span>
         </li>
     }
 }
 
-/// The values as a line, with gaps where there are none.
-fn line(signal: &Signal, x: &impl Fn(usize) -> f64, y: &impl Fn(u64) -> f64) -> String {
-    let (mut path, mut is_open) = (String::new(), false);
-    for (nth, value) in signal.values.iter().enumerate() {
-        if let Some(value) = value {
-            path.push(if is_open { 'L' } else { 'M' });
-            let (x, y) = (number(x(nth)), number(y(*value)));
-            write!(path, "{x} {y}").expect("a text takes more text");
-        }
-        is_open = value.is_some();
-    }
-    path
-}
-
-fn shown(value: u64, unit: Unit) -> String {
-    match unit {
-        Unit::Truth => if value == 0 { "no" } else { "yes" }.to_owned(),
-        Unit::Number | Unit::Total => value.to_string(),
-        Unit::Time => spaced(value),
+fn figure(figure: Figure) -> Html {
+    match figure {
+        Figure::Stroke { ink, width, dashes, path } => html! {
+            <path class={ink.class()} d={path} stroke-width={number(width)} stroke-dasharray={dashes} />
+        },
+        Figure::Text { ink, at, anchor, text } => html! {
+            <text class={ink.class()} x={number(at.x)} y={number(at.y)} text-anchor={anchor}>{ text }</text>
+        },
     }
 }

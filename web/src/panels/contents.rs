@@ -1,16 +1,18 @@
 //! The state tab: the quorums, the contents of each server's state machine, and the numbers of the run.
 
-use lab::{Frame, MetricRow, Series};
+use lab::MetricRow;
 use scene::{Panel, Scene, TablePanel};
 use yew::{Html, html};
 
-use super::charts::charts;
+use super::SideProps;
+use super::charts::Charts;
 use super::grid::grid;
 use super::logs::has_logs;
 use super::quorum::quorum;
 
 /// All panels that do not stand below the stage, and the numbers.
-pub(super) fn contents(frame: &Frame, series: &Series) -> Html {
+pub(super) fn contents(side: &SideProps) -> Html {
+    let SideProps { frame, series, timeline, intent, .. } = side;
     let scene = &frame.scene;
     html! {
         <div class="contents">
@@ -25,7 +27,7 @@ pub(super) fn contents(frame: &Frame, series: &Series) -> Html {
                     Html::default()
                 }
             }) }
-            { charts(series, frame.position.at_us) }
+            <Charts series={series.clone()} timeline={timeline.clone()} at_us={frame.position.at_us} {intent} />
             { numbers("The run in numbers", &frame.metrics.rows()) }
             { numbers("Messages by kind", &frame.metrics.kinds()) }
         </div>

@@ -1,6 +1,6 @@
 //! The side panel: its tabs, and the invariants below them.
 
-use lab::{Frame, Inspection, MenuGroup, Selection, Series, Story};
+use lab::{Frame, Inspection, MenuGroup, Selection, Series, Story, Timeline};
 use sim::saved::SavedRun;
 use yew::{
     AttrValue, Callback, Html, KeyboardEvent, Properties, classes, function_component, html,
@@ -38,6 +38,8 @@ pub(crate) struct SideProps {
     pub(crate) frame: ByAddress<Frame>,
     /// The metrics over time.
     pub(crate) series: ByAddress<Series>,
+    /// The timeline of the run.
+    pub(crate) timeline: ByAddress<Timeline>,
     /// The events so far, as sentences.
     pub(crate) story: ByAddress<Story>,
     /// Are they only those of the selected node?
@@ -67,7 +69,7 @@ pub(crate) fn Side(props: &SideProps) -> Html {
         Tab::Inspect => inspect(props),
         Tab::Inbox => inbox(props),
         Tab::Faults => console(props),
-        Tab::State => contents(&frame, &props.series),
+        Tab::State => contents(props),
         Tab::Script => script(&frame, &props.lesson, &intent),
     };
     let beside = match props.tab {

@@ -69,6 +69,13 @@ pub(crate) fn seen(event: &MouseEvent) -> (f64, f64) {
     (event.client_x().into(), event.client_y().into())
 }
 
+/// The horizontal position of a click within its target, from 0 to 1.
+pub(crate) fn across_target(event: &MouseEvent) -> Option<f64> {
+    let bounds = event.target_dyn_into::<Element>()?.get_bounding_client_rect();
+    let across = (f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0);
+    Some(within(across, 0.0, 1.0))
+}
+
 /// Is the pointer a finger?
 pub(crate) fn is_touch(event: &PointerEvent) -> bool {
     event.pointer_type() == "touch"

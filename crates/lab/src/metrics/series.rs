@@ -1,7 +1,7 @@
-//! The metrics of a run over time, as those who operate such a system know them.
+//! The metrics of a run as time series.
 //!
-//! The names are those of etcd (<https://etcd.io/docs/v3.6/metrics/>), with the name of another system
-//! in place of `etcd`. etcd reports for each member; these are of the whole cluster.
+//! The names follow etcd's (<https://etcd.io/docs/v3.6/metrics/>), with each system's own prefix.
+//! etcd reports per member; these cover the whole cluster.
 
 use protocol::Micros;
 use serde::Serialize;
@@ -11,44 +11,45 @@ use super::{Counter, Counts, Times};
 /// The metrics of a run from its start to the furthest time that it was played to.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Series {
-    /// The first value is that of time zero, and each further one is so many microseconds later.
+    /// The sampling interval in microseconds. The first sample is at time zero.
     pub every_us: u64,
-    /// What was measured.
+    /// The metrics, all with the same number of samples.
     pub signals: Vec<Signal>,
 }
 
 /// One metric over time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Signal {
-    /// Its name for operators: `etcd_server_has_leader`.
+    /// Its name in exported files: `etcd_server_has_leader`.
     pub name: String,
-    /// Its name for everybody else: `Has a leader`.
+    /// Its label in charts: `Has leader`.
     pub label: &'static str,
     /// Its definition, if the label needs one.
     pub help: Option<&'static str>,
-    /// What its values are.
+    /// The unit of its values.
     pub unit: Unit,
-    /// Its value at each time.
+    /// Its samples. A latency has no value while nothing completes.
     pub values: Vec<Option<u64>>,
-    /// A higher value is an alert.
+    /// Its exact value at the playhead, which usually lies between two samples.
+    pub current: Option<u64>,
+    /// The alert threshold.
     pub limit: Option<u64>,
 }
 
-/// What the values of a metric are.
+/// The unit of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Unit {
     /// 1 for yes, 0 for no.
     Truth,
-    /// A number at that time.
+    /// A gauge.
     Number,
-    /// How often something has happened from the start of the run on.
+    /// A counter, cumulative from the start of the run.
     Total,
-    /// Microseconds: within this time, 99 of 100 ended that ended in the last second. If there is
-    /// less than one value a second, those since the value before.
+    /// A p99 latency in microseconds, over the last [`Series::window_us`].
     Time,
 }
 
-/// How long something took from the start of the run up to each time of a [`Series`].
+/// A cumulative latency histogram for each sample of a [`Series`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Histogram {
     /// The name of its [`Signal`].
@@ -57,7 +58,7 @@ pub struct Histogram {
     pub times: Vec<Times>,
 }
 
-/// A stretch of time in which a metric was above its limit.
+/// An interval in which a metric was above its threshold.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Alert {
     /// Its start, in microseconds.
@@ -71,40 +72,40 @@ pub struct Alert {
 /// What the metrics of a system depend on.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Operated {
-    /// What the names begin with: `etcd`.
+    /// The prefix of the names: `etcd`.
     pub(crate) prefix: &'static str,
     pub(crate) has_leader: bool,
-    /// How long a server waits for its leader at least, before it wants another one.
+    /// The minimum election timeout.
     pub(crate) election_timeout: Option<Micros>,
     pub(crate) counters: &'static [Counter],
 }
 
-/// Writes to the disk should end within 10 ms (<https://etcd.io/docs/v3.6/faq/>).
+/// The p99 fsync latency should stay below 10 ms (<https://etcd.io/docs/v3.6/faq/>).
 const FSYNC_US_MAX: u64 = 10_000;
-/// The time between two values of a short run.
+/// The sampling interval of a short run.
 const EVERY_US: u64 = 100_000;
-/// A longer run has its values further apart, so that it has no more than these.
+/// The interval doubles whenever a run would have more samples than this.
 const VALUES_MAX: usize = 600;
-/// Times are of what ended within the last second.
+/// The window of latency percentiles, before it is rounded up to whole sampling intervals.
 const WINDOW_US: u64 = 1_000_000;
 
-/// Keeps the counters of a run at equal distances of time.
+/// Samples the counters of a run at a fixed interval.
 #[derive(Clone, Debug)]
 pub(crate) struct Recorder {
     every_us: u64,
     counts: Vec<Counts>,
-    /// The values of [`TIMED`] at each time. The page asks for them again and again.
-    lately: Vec<[Option<u64>; 3]>,
+    /// The samples of [`TIMED`], cached because the page reads them several times a second.
+    p99s: Vec<[Option<u64>; 3]>,
 }
 
 impl Default for Recorder {
     fn default() -> Self {
-        Self { every_us: EVERY_US, counts: Vec::new(), lately: Vec::new() }
+        Self { every_us: EVERY_US, counts: Vec::new(), p99s: Vec::new() }
     }
 }
 
 impl Recorder {
-    /// Keeps the counters of all times before this one. Nothing has happened since they were `counts`.
+    /// Records `counts` for every sample before `now` that is still missing.
     pub(crate) fn pass(&mut self, now: Micros, counts: &Counts) {
         while self.next_us() < now.0 {
             self.counts.push(counts.clone());
@@ -112,12 +113,12 @@ impl Recorder {
                 let mut nth = 0..;
                 self.counts.retain(|_| nth.next().is_some_and(|nth| nth % 2 == 0));
                 self.every_us *= 2;
-                self.lately.clear();
+                self.p99s.clear();
             }
-            let new = self.lately.len()..self.counts.len();
-            let lately = |nth| TIMED.map(|(.., times)| self.lately(nth, times));
-            let lately: Vec<_> = new.map(lately).collect();
-            self.lately.extend(lately);
+            let new = self.p99s.len()..self.counts.len();
+            let p99s = |nth| TIMED.map(|(.., times)| self.p99(nth, &self.counts[nth], times));
+            let p99s: Vec<_> = new.map(p99s).collect();
+            self.p99s.extend(p99s);
         }
     }
 
@@ -125,22 +126,24 @@ impl Recorder {
         self.counts.len() as u64 * self.every_us
     }
 
-    /// Forgets this time and all later ones, because they belong to another plan.
+    /// Drops the samples from this time on, because they belong to another branch.
     pub(crate) fn cut_at(&mut self, at: Micros) {
         let kept = at.0.div_ceil(self.every_us);
         let kept = usize::try_from(kept).unwrap_or(usize::MAX);
         self.counts.truncate(kept);
-        self.lately.truncate(kept);
+        self.p99s.truncate(kept);
     }
 
-    /// The metrics over time.
-    pub(crate) fn series(&self, of: &Operated) -> Series {
+    /// The time series, with the current values taken from the counters at the playhead.
+    pub(crate) fn series(&self, of: &Operated, playhead: Micros, current: &Counts) -> Series {
+        let next = usize::try_from(playhead.0.div_ceil(self.every_us)).unwrap_or(usize::MAX);
         let signal = |name: &str, label, unit, limit, value: &dyn Fn(&Counts) -> u64| Signal {
             name: format!("{}_{name}", of.prefix),
             label,
             help: None,
             unit,
             values: self.counts.iter().map(|counts| Some(value(counts))).collect(),
+            current: Some(value(current)),
             limit,
         };
         let time = |place: usize, limit| Signal {
@@ -148,7 +151,8 @@ impl Recorder {
             label: TIMED[place].1,
             help: None,
             unit: Unit::Time,
-            values: self.lately.iter().map(|values| values[place]).collect(),
+            values: self.p99s.iter().map(|values| values[place]).collect(),
+            current: self.p99(next, current, TIMED[place].2),
             limit,
         };
         let half_election_timeout =
@@ -156,16 +160,16 @@ impl Recorder {
         let mut signals = Vec::new();
         if of.has_leader {
             let (leads, changes) = ("server_has_leader", "server_leader_changes_seen_total");
-            signals.push(signal(leads, "Has a leader", Unit::Truth, None, &|counts| {
+            signals.push(signal(leads, "Has leader", Unit::Truth, None, &|counts| {
                 u64::from(counts.leadership().0)
             }));
-            signals.push(signal(changes, "Changes of leader", Unit::Total, None, &|counts| {
+            signals.push(signal(changes, "Leader changes", Unit::Total, None, &|counts| {
                 counts.leadership().1.into()
             }));
         }
         if self.counts.last().is_some_and(|counts| counts.committed.is_some()) {
             let name = "server_proposals_committed_total";
-            signals.push(signal(name, "Committed", Unit::Total, None, &|counts| {
+            signals.push(signal(name, "Committed entries", Unit::Total, None, &|counts| {
                 counts.committed.unwrap_or(0)
             }));
         }
@@ -191,18 +195,18 @@ impl Recorder {
         Series { every_us: self.every_us, signals }
     }
 
-    /// The time within which 99 of 100 ended that ended shortly before this value.
-    fn lately(&self, nth: usize, times: fn(&Counts) -> &Times) -> Option<u64> {
+    /// The p99 of a latency in `counts`, over the window that ends at sample `nth`.
+    fn p99(&self, nth: usize, counts: &Counts, times: fn(&Counts) -> &Times) -> Option<u64> {
         let back = usize::try_from(WINDOW_US.div_ceil(self.every_us)).expect("a window is short");
-        let now = times(&self.counts[nth]);
+        let now = times(counts);
         let recent = match nth.checked_sub(back) {
-            Some(before) => now.since(times(&self.counts[before])).within(99),
+            Some(start) => now.since(times(self.counts.get(start)?)).within(99),
             None => now.within(99),
         };
         recent.map(u64::from)
     }
 
-    /// All durations over time.
+    /// The latency histograms.
     pub(crate) fn histograms(&self, of: &Operated) -> Vec<Histogram> {
         let histogram = |(name, _, times): Timed| Histogram {
             name: format!("{}_{name}", of.prefix),
@@ -212,17 +216,30 @@ impl Recorder {
     }
 }
 
-/// Something with a duration: its name for operators, its name for others, and the counter.
+/// A latency metric: its name, its label, and its histogram.
 type Timed = (&'static str, &'static str, fn(&Counts) -> &Times);
 
 const TIMED: [Timed; 3] = [
-    ("disk_wal_fsync_duration_seconds", "Disk write", |counts| &counts.fsyncs),
-    ("network_peer_round_trip_time_seconds", "Round trip", |counts| &counts.round_trips),
-    ("server_request_duration_seconds", "Time to answer", |counts| &counts.waits),
+    ("disk_wal_fsync_duration_seconds", "fsync latency", |counts| &counts.fsyncs),
+    ("network_peer_round_trip_time_seconds", "Peer round-trip time", |counts| &counts.round_trips),
+    ("server_request_duration_seconds", "Request latency", |counts| &counts.waits),
 ];
 
+impl Series {
+    /// The index and the time of each sample, in microseconds.
+    pub fn sample_times(&self) -> impl Iterator<Item = (usize, u64)> {
+        let count = self.signals.first().map_or(0, |signal| signal.values.len());
+        (0..count).map(|nth| (nth, nth as u64 * self.every_us))
+    }
+
+    /// The window of the latency percentiles, in microseconds.
+    pub const fn window_us(&self) -> u64 {
+        WINDOW_US.next_multiple_of(self.every_us)
+    }
+}
+
 impl Signal {
-    /// When it was above its limit, in order.
+    /// The intervals in which it was above its threshold, in order.
     pub fn alerts(&self, every_us: u64) -> Vec<Alert> {
         let Some(limit) = self.limit else { return Vec::new() };
         let mut alerts: Vec<Alert> = Vec::new();
@@ -274,6 +291,7 @@ mod tests {
             help: None,
             unit: Unit::Time,
             values,
+            current: None,
             limit: Some(8),
         };
         let spans = signal.alerts(100).into_iter().map(|alert| (alert.from_us, alert.to_us));

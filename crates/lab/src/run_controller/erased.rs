@@ -68,7 +68,7 @@ impl<S: SystemView> Simulation for RunController<S> {
     }
 
     fn series(&self) -> Series {
-        self.recorder.series(&self.operated())
+        self.recorder.series(&self.operated(), self.at, &self.counts)
     }
 
     fn histograms(&self) -> Vec<Histogram> {
