@@ -219,8 +219,6 @@ pub(crate) struct App {
     paused_by_dialog: PausedByDialog,
     /// The scenarios, read when the gallery opens.
     cards: ByAddress<Vec<Card>>,
-    /// How many of them have a thumbnail. Each frame adds one, so that nobody waits for all.
-    pictures: usize,
     /// The glossary, read when it opens, and the text that filters it.
     words: ByAddress<Vec<Word>>,
     filter: String,
@@ -319,7 +317,7 @@ impl Component for App {
         if !was_open && self.dialog.is_some() && self.player.playing {
             self.pause_for_dialog();
         }
-        if (self.is_busy() || self.lacks_pictures()) && !self.hidden {
+        if self.is_busy() && !self.hidden {
             self.frames.ask();
         } else {
             self.frames.rest();
@@ -392,14 +390,7 @@ impl App {
         self.frame_began = Some(frame.began_ms);
         // The layout of the last frame is still valid here; after rendering, scrolling forces one.
         self.follow_story();
-        let lacks = self.lacks_pictures();
-        self.pictures += usize::from(lacks);
-        self.pass(frame) || lacks
-    }
-
-    /// Is the gallery open, with a card that has no thumbnail yet?
-    fn lacks_pictures(&self) -> bool {
-        self.dialog == Some(Dialog::Gallery) && self.pictures < self.cards.len()
+        self.pass(frame)
     }
 
     /// Records the script time of this frame so far.

@@ -1,36 +1,57 @@
-//! The gallery: the scenarios of a system as the page shows them.
+//! The gallery: the scenarios as the page lists them, their thumbnails, and a search over them.
 
-use lab::{Frame, Scenario, Shows, Stop, SystemEntry, Travel, TreeLook, TreeView, Window};
+use lab::{Flaw, Frame, Scenario, Shows, Stop, SystemEntry, Travel, TreeLook, TreeView, Window};
 use sim::saved::{Expect, SavedRun, file, pair};
 
 /// A scenario of the gallery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Card {
-    /// The heading above it and others on the same subject, which stand together.
+    /// The title of its system; in a comparison, that of the first run.
+    pub system: &'static str,
+    /// The title of its section.
     pub section: &'static str,
+    /// Whether it belongs to the lesson of its system, which is the first section.
+    pub in_lesson: bool,
     /// Its title.
     pub title: String,
     /// Its description, which says what to watch.
     pub about: String,
-    /// How many questions it asks the user.
-    pub questions: usize,
-    /// Its source.
-    pub source: String,
-    /// The expected result: `holds`, `breaks …`, or empty.
-    pub expect: String,
-    /// The flaw: the name of the rule that is switched off; empty if there is none.
-    pub flaw: String,
+    /// The invariant that it is expected to violate.
+    pub violates: Option<String>,
+    /// The injected bug.
+    pub bug: Option<&'static Flaw>,
     /// Its run.
     pub run: SavedRun,
-    /// The run that stands beside it, in a comparison.
+    /// The second run of a comparison.
     pub with: Option<SavedRun>,
-    /// The moment of its thumbnail in microseconds, and the view that the thumbnail shows.
-    pub telling: (u64, Shows),
+    /// The time that its thumbnail shows, in microseconds.
+    pub thumbnail_us: u64,
+    /// The view in which it opens.
+    pub shows: Shows,
+}
+
+impl Card {
+    /// The title of its section, with the system in front unless the title names it.
+    pub fn heading(&self) -> String {
+        if self.with.is_some() || self.section.contains(self.system) {
+            self.section.to_owned()
+        } else {
+            format!("{}: {}", self.system, self.section)
+        }
+    }
+
+    fn searchable_text(&self) -> String {
+        let bug = self.bug.map_or("", |bug| bug.label);
+        let violates = self.violates.as_deref().unwrap_or_default();
+        let questions = self.run.questions.join(" ");
+        let Self { system, section, title, about, run, .. } = self;
+        [*system, section, title, about, &questions, &run.source, bug, violates].join(" ")
+    }
 }
 
 /// The content of a thumbnail: a run at one moment.
 #[derive(Debug)]
-pub struct Still {
+pub struct Thumbnail {
     /// The picture.
     pub frame: Frame,
     /// The tree, if the thumbnail shows that.
@@ -61,36 +82,48 @@ pub fn gallery(system: &SystemEntry) -> Vec<Card> {
 }
 
 fn card(scenario: &Scenario) -> Card {
-    let Ok(run) = file::read(scenario.toml) else {
-        unreachable!("every scenario of the catalog is a valid file");
+    let run = file::read(scenario.toml).expect("every scenario of the catalog is a valid file");
+    let system = crate::find(&run.lab).expect("every scenario names a system of the catalog");
+    let violates = match &run.expect {
+        Some(Expect::Breaks(invariant)) => Some(invariant.clone()),
+        Some(Expect::Holds) | None => None,
     };
-    let expect = match &run.expect {
-        None => String::new(),
-        Some(Expect::Holds) => "holds".to_owned(),
-        Some(Expect::Breaks(invariant)) => format!("breaks {invariant}"),
-    };
-    let flaw = run.config.iter().find(|it| it.key == "flaw" && it.value != "none");
+    let bug = run.config.iter().find(|setting| setting.key == "flaw");
     Card {
-        flaw: flaw.map(|it| it.value.clone()).unwrap_or_default(),
-        questions: run.questions.len(),
+        system: system.title,
         section: scenario.section,
+        in_lesson: system.scenarios.first().is_some_and(|first| first.section == scenario.section),
         title: run.title.clone(),
         about: run.about.clone(),
-        source: run.source.clone(),
-        expect,
-        telling: (scenario.at_us, scenario.shows),
+        violates,
+        bug: bug.and_then(|bug| system.flaws.iter().find(|flaw| flaw.name == bug.value)),
         with: pair::second(scenario.toml).and_then(Result::ok),
         run,
+        thumbnail_us: scenario.at_us,
+        shows: scenario.shows,
     }
 }
 
+/// The indices of the cards that contain every word of the query, those with all words in the title
+/// first. Case and hyphens are ignored: `prevote`, `pre-vote` and `Pre Vote` all find "Pre-vote".
+pub fn search<'a>(cards: impl IntoIterator<Item = &'a Card>, query: &str) -> Vec<usize> {
+    let query = query.to_lowercase().replace('-', " ");
+    let matches = |text: &str| {
+        let text = text.to_lowercase().replace('-', "");
+        query.split_whitespace().all(|word| text.contains(word))
+    };
+    let found = cards.into_iter().enumerate().filter(|(_, card)| matches(&card.searchable_text()));
+    let (in_title, elsewhere): (Vec<_>, Vec<_>) = found.partition(|(_, card)| matches(&card.title));
+    in_title.into_iter().chain(elsewhere).map(|(index, _)| index).collect()
+}
+
 /// Runs a scenario to the moment of its thumbnail, for a panel of this size.
-pub fn still(card: &Card, room: (f64, f64)) -> Still {
+pub fn thumbnail(card: &Card, room: (f64, f64)) -> Thumbnail {
     let opened = crate::find(&card.run.lab).and_then(|system| (system.open)(&card.run).ok());
     let Some(mut lab) = opened else { unreachable!("every scenario of the catalog opens") };
-    let (at_us, shows) = card.telling;
-    while matches!(lab.travel(Travel::To(at_us), STEPS).stop, Stop::Budget | Stop::Violation) {}
+    let target = Travel::To(card.thumbnail_us);
+    while matches!(lab.travel(target, STEPS).stop, Stop::Budget | Stop::Violation) {}
     let look = TreeLook { room, ..TreeLook::default() };
-    let tree = if shows == Shows::Tree { lab.tree(&look) } else { None };
-    Still { frame: lab.frame(Window::default()), tree }
+    let tree = if card.shows == Shows::Tree { lab.tree(&look) } else { None };
+    Thumbnail { frame: lab.frame(Window::default()), tree }
 }

@@ -13,7 +13,7 @@ mod model_check;
 use lab::SystemEntry;
 
 pub use counterpart::{Counterpart, counterpart, to_anybody};
-pub use gallery::{COMPARISONS, Card, Still, comparisons, gallery, still};
+pub use gallery::{COMPARISONS, Card, Thumbnail, comparisons, gallery, search, thumbnail};
 pub use model_check::ModelCheck;
 
 /// Every system, in the order of the page. The page opens with the first one.

@@ -1,22 +1,80 @@
-//! The cards and thumbnails of the gallery.
+//! The cards, thumbnails and search of the gallery.
 
 use lab::Shows;
 use sim::saved::file;
-use synod_catalog::{SYSTEMS, gallery, still};
+use synod_catalog::{Card, SYSTEMS, comparisons, gallery, search, thumbnail};
+
+fn all_cards() -> Vec<Card> {
+    SYSTEMS.iter().flat_map(gallery).chain(comparisons()).collect()
+}
 
 #[test]
-fn the_gallery_holds_every_scenario_and_each_stands_still_where_it_tells_most() {
+fn every_scenario_has_a_card_and_a_thumbnail() {
     for system in SYSTEMS {
         let all = gallery(system);
         assert_eq!(all.len(), system.scenarios.len());
         for (card, scenario) in all.iter().zip(system.scenarios) {
             let run = &card.run;
             assert_eq!(Ok(run), file::read(scenario.toml).as_ref());
-            assert_eq!(card.questions, run.questions.len());
             assert!(scenario.at_us <= run.until_us, "{}", scenario.slug);
-            let still = still(card, (480.0, 240.0));
-            assert_eq!(still.frame.position.at_us, scenario.at_us, "{}", scenario.slug);
-            assert_eq!(still.tree.is_some(), scenario.shows == Shows::Tree, "{}", scenario.slug);
+            let drawn = thumbnail(card, (480.0, 240.0));
+            assert_eq!(drawn.frame.position.at_us, scenario.at_us, "{}", scenario.slug);
+            assert_eq!(drawn.tree.is_some(), scenario.shows == Shows::Tree, "{}", scenario.slug);
+            assert_eq!(card.bug, drawn.frame.flaw, "{}", scenario.slug);
         }
     }
+}
+
+#[test]
+fn each_system_has_one_lesson_at_its_start() {
+    for system in SYSTEMS {
+        let mut in_lesson: Vec<bool> = gallery(system).iter().map(|card| card.in_lesson).collect();
+        in_lesson.dedup();
+        assert_eq!(in_lesson, [true, false], "{}", system.name);
+    }
+    assert!(comparisons().iter().all(|card| !card.in_lesson));
+}
+
+#[test]
+fn search_ignores_case_and_hyphens_and_needs_every_word() {
+    let template = gallery(&SYSTEMS[0]).remove(0);
+    let card = |title: &str, about: &str, question: &str| {
+        let mut card = Card { title: title.into(), about: about.into(), ..template.clone() };
+        card.run.questions = vec![question.into()];
+        card
+    };
+    let cards = [card("Disruption", "Without pre-vote", "Why a zebra?"), card("Pre-Vote", "", "")];
+    for query in ["prevote", "PRE-VOTE", " pre  vote "] {
+        assert_eq!(search(&cards, query), [1, 0], "{query}: a match in the title comes first");
+    }
+    assert_eq!(search(&cards, &format!("zebra {} disruption", template.system)), [0]);
+    assert_eq!(search(&cards, "prevote giraffe"), [0; 0]);
+}
+
+#[test]
+fn search_finds_a_scenario_by_its_injected_bug() {
+    let cards = all_cards();
+    let bugs: Vec<_> =
+        cards.iter().enumerate().filter_map(|(at, it)| Some((at, it.bug?))).collect();
+    assert!(!bugs.is_empty());
+    for (index, bug) in bugs {
+        assert!(search(&cards, bug.label).contains(&index), "{}", bug.label);
+    }
+}
+
+#[test]
+fn search_finds_the_textbook_terms() {
+    let cards = all_cards();
+    let terms = [
+        "Byzantine",
+        "equivocation",
+        "split brain",
+        "partition",
+        "livelock",
+        "backoff",
+        "quorum",
+        "fencing",
+    ];
+    let missing: Vec<_> = terms.iter().filter(|term| search(&cards, term).is_empty()).collect();
+    assert!(missing.is_empty(), "no scenario mentions {missing:?}");
 }

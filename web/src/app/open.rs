@@ -1,6 +1,5 @@
 //! Opens another run in place of this one: a scenario, a link, a file, other settings.
 
-use catalog::{SYSTEMS, comparisons, gallery};
 use lab::{Flaw, OpenError, OpensAt, Shows, Travel};
 use sim::saved::SavedRun;
 use sim::saved::check::Place;
@@ -9,7 +8,7 @@ use yew::AttrValue;
 use super::course::{Course, LECTURE};
 use super::point::PausedByDialog;
 use super::recall::Recall;
-use super::run::{self, Origin, Run, System};
+use super::run::{self, Origin, Run};
 use super::shown::Shown;
 use super::trees::view_of;
 use super::{App, Dialog, Notice};
@@ -31,7 +30,6 @@ pub(super) fn foreign(run: &Run) -> Notice {
 impl App {
     pub(super) fn show_gallery(&mut self) {
         self.find_cards();
-        self.pictures = 0;
         self.filter.clear();
         self.dialog = Some(Dialog::Gallery);
     }
@@ -42,16 +40,11 @@ impl App {
         self.dialog = Some(Dialog::Rules);
     }
 
-    /// Reads the scenarios of all systems, those of this one first.
+    /// Reads the scenarios on first use. They are kept, with their thumbnails.
     fn find_cards(&mut self) {
-        let now = self.pane.run.system.name;
-        let mut systems: Vec<System> = SYSTEMS.iter().collect();
-        systems.sort_by_key(|system| system.name != now);
-        let cards = systems.into_iter().flat_map(|system| {
-            gallery(system).into_iter().map(|it| Card { system: system.title, it })
-        });
-        let pairs = comparisons().into_iter().map(|it| Card { system: it.section, it });
-        self.cards = ByAddress::new(cards.chain(pairs).collect());
+        if self.cards.is_empty() {
+            self.cards = ByAddress::new(Card::all());
+        }
     }
 
     /// Opens the first run of another system.
@@ -69,7 +62,7 @@ impl App {
     /// Opens a scenario of the gallery, and shows its script with its questions.
     pub(super) fn open_scenario(&mut self, place: usize) {
         let Some(card) = self.cards.get(place) else { return };
-        let (saved, shows) = (card.it.run.clone(), card.it.telling.1);
+        let (saved, shows) = (card.it.run.clone(), card.it.shows);
         let with = card.it.with.clone();
         self.open_lesson(saved, shows);
         if let Some(Err(why)) = with.map(|with| self.stand_beside(with)) {

@@ -76,7 +76,6 @@ impl App {
             menu_at: Default::default(),
             paused_by_dialog: super::point::PausedByDialog::default(),
             cards: ByAddress::default(),
-            pictures: 0,
             words: ByAddress::default(),
             filter: String::new(),
             draft: Draft::default(),

@@ -205,8 +205,8 @@ impl App {
             ),
             Some(Dialog::Gallery) => {
                 let (cards, notice) = (self.cards.clone(), self.sentence());
-                let (pictures, filter) = (self.pictures, self.filter.clone());
-                let gallery = html! { <Gallery {cards} {pictures} {filter} {notice} {intent} /> };
+                let (system, filter) = (self.pane.run.system.title, self.filter.clone());
+                let gallery = html! { <Gallery {cards} {system} {filter} {notice} {intent} /> };
                 (title("Gallery"), "wide", gallery)
             }
             Some(Dialog::Editor) => {
@@ -222,7 +222,7 @@ impl App {
                 (
                     title("Inject a bug"),
                     "wide",
-                    html! { <Rules {flaws} {now} cards={self.cards.clone()} {intent} /> },
+                    html! { <Rules {flaws} {now} system={self.pane.run.system.title} cards={self.cards.clone()} {intent} /> },
                 )
             }
             Some(Dialog::Time) => {

@@ -1,41 +1,50 @@
-//! The gallery: the scenarios of every system, and other ways to open a run: a file, a link, the editor.
+//! The gallery: the lessons, all other scenarios, and a search over both.
 
-use yew::{AttrValue, Callback, Html, InputEvent, Properties, function_component, html};
+use std::cell::OnceCell;
 
-use super::thumbnail::Still;
+use yew::{
+    AttrValue, Callback, Html, InputEvent, MouseEvent, Properties, function_component, html,
+};
+
+use super::thumbnail::Thumbnail;
 use crate::intent::{Action, Intent};
 use crate::look::{ByAddress, button, opens_field};
 use crate::ports::events;
 
-/// The field for a link.
+/// The id of the field for a link.
 const LINK_FIELD: &str = "dialog-link";
 
-/// A scenario of a system.
-#[derive(PartialEq, Eq)]
+/// A scenario of the gallery.
 pub(crate) struct Card {
-    /// The title of the system.
-    pub(crate) system: &'static str,
     /// The scenario.
     pub(crate) it: catalog::Card,
+    /// Its thumbnail, once it has been on screen.
+    pub(super) thumbnail: OnceCell<Html>,
 }
 
 impl Card {
-    /// The heading above it and others on the same subject.
-    fn heading(&self) -> String {
-        let Self { system, it } = self;
-        if it.section.contains(system) {
-            it.section.to_owned()
-        } else {
-            format!("{system}: {}", it.section)
-        }
+    /// Reads the scenarios of all systems, and then the comparisons.
+    pub(crate) fn all() -> Vec<Self> {
+        let cards =
+            catalog::SYSTEMS.iter().flat_map(catalog::gallery).chain(catalog::comparisons());
+        cards.map(|it| Self { it, thumbnail: OnceCell::new() }).collect()
+    }
+}
+
+/// Consecutive scenarios under one heading.
+struct Section<'a> {
+    /// The index of its first card in the gallery.
+    start: usize,
+    cards: &'a [Card],
+}
+
+impl Section<'_> {
+    fn first(&self) -> &catalog::Card {
+        &self.cards[0].it
     }
 
-    /// Whether each of these words stands somewhere on the card.
-    fn fits(&self, words: &str) -> bool {
-        let catalog::Card { title, about, source, expect, .. } = &self.it;
-        let text =
-            [self.system, self.it.section, title, about, source, expect].join(" ").to_lowercase();
-        words.to_lowercase().split_whitespace().all(|word| text.contains(word))
+    fn indices(&self) -> impl Iterator<Item = usize> {
+        self.start..self.start + self.cards.len()
     }
 }
 
@@ -44,9 +53,9 @@ impl Card {
 pub(crate) struct GalleryProps {
     /// The scenarios.
     pub(crate) cards: ByAddress<Vec<Card>>,
-    /// How many of them have a thumbnail already.
-    pub(crate) pictures: usize,
-    /// The text that filters them.
+    /// The title of the current system, whose scenarios come first.
+    pub(crate) system: &'static str,
+    /// The search query.
     pub(crate) filter: String,
     /// The last notice, such as an error.
     pub(crate) notice: Option<AttrValue>,
@@ -57,76 +66,159 @@ pub(crate) struct GalleryProps {
 /// The dialog.
 #[function_component]
 pub(crate) fn Gallery(props: &GalleryProps) -> Html {
-    let intent = &props.intent;
-    let to = intent.clone();
-    let oninput = move |event: InputEvent| to.emit(Intent::Filter(events::typed(&event)));
-    let found = props.cards.iter().filter(|card| card.fits(&props.filter)).count();
+    let oninput = props.intent.reform(|event: InputEvent| Intent::Filter(events::typed(&event)));
+    let query = props.filter.trim();
+    let found = (!query.is_empty())
+        .then(|| catalog::search(props.cards.iter().map(|card| &card.it), query));
+    html! {
+        <div class="gallery">
+            <div class="gallery-search">
+                <input class="field" type="search" id="gallery-filter" aria-label="Search scenarios" autocomplete="off"
+                    placeholder="Search: split brain, Byzantine, fencing…" value={props.filter.clone()} {oninput} />
+                <span class="hint" role="status">{ count(found.as_ref().map_or(props.cards.len(), Vec::len)) }</span>
+            </div>
+            if let Some(notice) = &props.notice { <p class="dialog-notice" role="alert">{ notice.clone() }</p> }
+            { match found {
+                None => props.overview(),
+                Some(found) if found.is_empty() => html! {
+                    <p class="gallery-empty">{ format!("No scenario matches “{query}”. Try fewer words, or a term such as partition or quorum.") }</p>
+                },
+                Some(found) => props.grid(found.into_iter(), Eyebrow::System),
+            } }
+        </div>
+    }
+}
+
+/// The small line above the title of a card.
+#[derive(Clone, Copy)]
+enum Eyebrow {
+    None,
+    /// The position in its lesson.
+    Step,
+    /// The system, where cards of several systems are mixed.
+    System,
+}
+
+impl GalleryProps {
+    /// The lesson of the current system, the other lessons, and all other sections folded.
+    fn overview(&self) -> Html {
+        let mut sections = self.sections();
+        sections.sort_by_key(|section| {
+            section.first().system != self.system || section.first().with.is_some()
+        });
+        let (lessons, others): (Vec<_>, Vec<_>) =
+            sections.into_iter().partition(|section| section.first().in_lesson);
+        let Some((current, lessons)) = lessons.split_first() else { return Html::default() };
+        html! {
+            <>
+                <h3 class="gallery-heading">{ current.first().heading() }</h3>
+                { self.grid(current.indices(), Eyebrow::Step) }
+                <h3 class="gallery-heading">{ "Lessons on other systems" }</h3>
+                <ul class="gallery-lessons">{ for lessons.iter().map(|lesson| self.lesson(lesson)) }</ul>
+                <h3 class="gallery-heading">{ "More scenarios" }</h3>
+                <div>{ for others.iter().map(|section| self.folded(section)) }</div>
+                <h3 class="gallery-heading">{ "Your own scenario" }</h3>
+                { own_scenario(&self.intent) }
+            </>
+        }
+    }
+
+    fn sections(&self) -> Vec<Section<'_>> {
+        let same = |a: &Card, b: &Card| a.it.heading() == b.it.heading();
+        let mut end = 0;
+        let section = |cards| {
+            let section = Section { start: end, cards };
+            end += section.cards.len();
+            section
+        };
+        self.cards.chunk_by(same).map(section).collect()
+    }
+
+    /// A lesson as a numbered list of titles.
+    fn lesson(&self, lesson: &Section<'_>) -> Html {
+        let step = |(index, card): (usize, &Card)| {
+            html! {
+                <li><button type="button" class="gallery-step" title={card.it.about.clone()} onclick={self.opener(index)}>
+                    { card.it.title.clone() }
+                </button></li>
+            }
+        };
+        html! {
+            <li class="gallery-lesson">
+                <h4>{ lesson.first().heading() }</h4>
+                <ol>{ for lesson.indices().zip(lesson.cards).map(step) }</ol>
+            </li>
+        }
+    }
+
+    fn folded(&self, section: &Section<'_>) -> Html {
+        html! {
+            <details class="gallery-section">
+                <summary>{ section.first().heading() }{ " " }<span class="hint">{ count(section.cards.len()) }</span></summary>
+                { self.grid(section.indices(), Eyebrow::None) }
+            </details>
+        }
+    }
+
+    fn grid(&self, indices: impl Iterator<Item = usize>, eyebrow: Eyebrow) -> Html {
+        let card = |(nth, index): (usize, usize)| {
+            let eyebrow = match (eyebrow, nth) {
+                (Eyebrow::None, _) => None,
+                (Eyebrow::Step, 0) => Some("1 · Introduction".to_owned()),
+                (Eyebrow::Step, _) => Some((nth + 1).to_string()),
+                (Eyebrow::System, _) => Some(self.cards[index].it.heading()),
+            };
+            self.card(index, eyebrow)
+        };
+        html! { <ul class="cards">{ for indices.enumerate().map(card) }</ul> }
+    }
+
+    fn card(&self, index: usize, eyebrow: Option<String>) -> Html {
+        let card = &self.cards[index].it;
+        let warning = match (card.bug, &card.violates) {
+            (Some(bug), _) => Some(format!("Injected bug: {}", bug.label)),
+            (None, Some(invariant)) => Some(format!("Violates {invariant}")),
+            (None, None) => None,
+        };
+        html! {
+            <li key={index}>
+                <button type="button" class="gallery-card" onclick={self.opener(index)}>
+                    <Thumbnail cards={self.cards.clone()} {index} />
+                    <span class="card-text">
+                        if let Some(eyebrow) = eyebrow { <span class="card-eyebrow">{ eyebrow }</span> }
+                        <b>{ card.title.clone() }</b>
+                        <span class="card-about" title={card.about.clone()}>{ card.about.clone() }</span>
+                        if let Some(warning) = warning { <span class="card-warning">{ warning }</span> }
+                    </span>
+                </button>
+            </li>
+        }
+    }
+
+    fn opener(&self, index: usize) -> Callback<MouseEvent> {
+        self.intent.reform(move |_| Intent::Scenario(index))
+    }
+}
+
+fn count(scenarios: usize) -> String {
+    if scenarios == 1 { "1 scenario".to_owned() } else { format!("{scenarios} scenarios") }
+}
+
+/// The other ways to open a run: the editor, a file, a link.
+fn own_scenario(intent: &Callback<Intent>) -> Html {
     html! {
         <>
-            <label class="form-field wide gallery-filter">
-                <span class="unseen">{ "Find a scenario" }</span>
-                <input class="field" type="search" id="gallery-filter" value={props.filter.clone()} {oninput} autocomplete="off"
-                    placeholder="Find a scenario: a system, an idea, a paper" />
-                <span class="hint" role="status">{ match found { 1 => "1 scenario".to_owned(), found => format!("{found} scenarios") } }</span>
-            </label>
-            { for props.cards.chunk_by(|one, next| one.system == next.system && one.it.section == next.it.section).map(|cards| {
-                let before = props.cards.element_offset(&cards[0]).unwrap_or_default();
-                if !cards.iter().any(|card| card.fits(&props.filter)) {
-                    return Html::default();
-                }
-                html! {
-                    <>
-                        <h3 class="panel-title">{ cards[0].heading() }</h3>
-                        <ul class="cards">
-                            { for (before..).zip(cards).filter(|(_, card)| card.fits(&props.filter)).map(|(place, card)| props.shown(place, &card.it)) }
-                        </ul>
-                    </>
-                }
-            }) }
-            <h3 class="panel-title">{ "A run of your own" }</h3>
             <div class="button-row">
                 { button(Action::Editor, "", intent) }
                 { button(Action::OpenFile, "", intent) }
                 { button(Action::SaveFile, "", intent) }
             </div>
             <form class="link-form" onsubmit={opens_field(LINK_FIELD, intent)}>
-                <label class="form-field wide">{ "Or paste a link" }
+                <label class="form-field wide">{ "Link to a run" }
                     <input class="field" type="text" id={LINK_FIELD} autocomplete="off" spellcheck="false" />
                 </label>
                 <button type="submit" class="button">{ "Open" }</button>
             </form>
-            if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
         </>
-    }
-}
-
-impl GalleryProps {
-    fn shown(&self, place: usize, card: &catalog::Card) -> Html {
-        let (cards, intent) = (self.cards.clone(), self.intent.clone());
-        let onclick = move |_| intent.emit(Intent::Scenario(place));
-        let mut facts = match card.questions {
-            0 => String::new(),
-            1 => "1 question to discuss · ".to_owned(),
-            count => format!("{count} questions to discuss · "),
-        };
-        facts += &card.source;
-        let breaks = card.expect.strip_prefix("breaks ");
-        let why =
-            if card.flaw.is_empty() { "Expected violation: " } else { "A bug is injected here: " };
-        html! {
-            <li>
-                <button type="button" class="gallery-card" {onclick}>
-                    <span class="still">
-                        if place < self.pictures { { html! { <Still {cards} {place} /> } } }
-                    </span>
-                    <b>{ card.title.clone() }</b>
-                    <span class="card-about">{ card.about.clone() }</span>
-                    if let Some(invariant) = breaks {
-                        <span class="card-breaks">{ why }{ invariant.to_owned() }{ " fails" }</span>
-                    }
-                    <span class="card-facts">{ facts }</span>
-                </button>
-            </li>
-        }
     }
 }

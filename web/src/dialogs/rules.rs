@@ -20,7 +20,9 @@ pub(crate) struct RulesProps {
     pub(crate) flaws: &'static [Flaw],
     /// The rule that is switched off in this run.
     pub(crate) now: Option<&'static Flaw>,
-    /// The scenarios, those of this system first.
+    /// The title of the system.
+    pub(crate) system: &'static str,
+    /// The scenarios of all systems.
     pub(crate) cards: ByAddress<Vec<Card>>,
     /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
@@ -46,8 +48,9 @@ pub(crate) fn Rules(props: &RulesProps) -> Html {
 impl RulesProps {
     /// The scenario of this system with this rule switched off, if there is one.
     fn scenario(&self, flaw: &Flaw) -> Option<usize> {
-        let system = self.cards.first()?.system;
-        self.cards.iter().position(|card| card.system == system && card.it.flaw == flaw.name)
+        self.cards
+            .iter()
+            .position(|card| card.it.system == self.system && card.it.bug == Some(flaw))
     }
 }
 

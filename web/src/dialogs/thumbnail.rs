@@ -1,31 +1,56 @@
-//! Gallery thumbnails: each scenario at its most telling moment, drawn as the page draws a run.
+//! Gallery thumbnails: each scenario at a characteristic moment, drawn as the page draws a run.
 
 use scene::layout::{Layout, arrange};
 use scene::shapes::number;
 use scene::{Packet, PacketKind, Scene};
-use yew::{Callback, Html, Properties, classes, function_component, html};
+use yew::{
+    Callback, Html, Properties, classes, function_component, html, use_effect_with,
+    use_force_update, use_mut_ref, use_node_ref,
+};
 
 use super::Card;
 use crate::look::{ByAddress, tone_class};
 use crate::panels;
+use crate::ports::later::Later;
+use crate::ports::visibility::VisibilityWatch;
 use crate::stage::{Picture, Slot, cluster, zoom};
 
 /// The size at which it is laid out. The card shows it smaller.
 const ROOM: (f64, f64) = (552.0, 282.0);
 
-/// See [`Still`].
+/// See [`Thumbnail`].
 #[derive(Properties, PartialEq)]
-pub(super) struct StillProps {
+pub(super) struct ThumbnailProps {
     /// The cards of the gallery.
     pub(super) cards: ByAddress<Vec<Card>>,
     /// The index of the card.
-    pub(super) place: usize,
+    pub(super) index: usize,
 }
 
-/// The thumbnail of a gallery card.
+/// The thumbnail of a card. Drawing it means running the scenario, so that waits until the card is
+/// on screen, and the card keeps the result.
 #[function_component]
-pub(super) fn Still(props: &StillProps) -> Html {
-    let catalog::Still { frame, tree } = catalog::still(&props.cards[props.place].it, ROOM);
+pub(super) fn Thumbnail(props: &ThumbnailProps) -> Html {
+    let (node, redraw, pending) = (use_node_ref(), use_force_update(), use_mut_ref(|| None));
+    let (cards, watched) = (props.cards.clone(), node.clone());
+    use_effect_with(props.index, move |&index| {
+        let is_missing = cards[index].thumbnail.get().is_none();
+        let fill = Callback::from(move |()| {
+            cards[index].thumbnail.get_or_init(|| draw(&cards[index].it));
+            redraw.force_update();
+        });
+        // Each thumbnail gets its own task, so that the page handles input between two of them.
+        let shown =
+            Callback::from(move |()| *pending.borrow_mut() = Some(Later::after(0, fill.clone())));
+        let element = watched.cast().filter(|_| is_missing);
+        let watch = element.map(|element| VisibilityWatch::new(&element, shown));
+        move || drop(watch)
+    });
+    html! { <span class="thumbnail" ref={node}>{ props.cards[props.index].thumbnail.get().cloned() }</span> }
+}
+
+fn draw(card: &catalog::Card) -> Html {
+    let catalog::Thumbnail { frame, tree } = catalog::thumbnail(card, ROOM);
     let (width, height) =
         tree.as_ref().map_or(ROOM, |tree| (tree.drawing.width, tree.drawing.height));
     let body = match &tree {

@@ -20,6 +20,7 @@ pub(crate) mod model_check;
 pub(crate) mod shell;
 pub(crate) mod size;
 pub(crate) mod storage;
+pub(crate) mod visibility;
 mod worker;
 
 /// Does this program run in a page? Otherwise it runs in a worker, as the model checker.

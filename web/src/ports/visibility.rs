@@ -1,0 +1,35 @@
+//! Watches whether an element is on screen.
+
+use js_sys::Array;
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
+use yew::Callback;
+
+/// Watches one element.
+pub(crate) struct VisibilityWatch {
+    observer: IntersectionObserver,
+    _callback: Closure<dyn FnMut(Array)>,
+}
+
+impl VisibilityWatch {
+    /// Calls `shown` whenever the element comes into view, also if it is in view already.
+    pub(crate) fn new(element: &Element, shown: Callback<()>) -> Self {
+        let callback = Closure::wrap(Box::new(move |entries: Array| {
+            let latest = entries.at(-1).unchecked_into::<IntersectionObserverEntry>();
+            if latest.is_intersecting() {
+                shown.emit(());
+            }
+        }) as Box<dyn FnMut(Array)>);
+        let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref())
+            .expect("every browser that runs this page has an intersection observer");
+        observer.observe(element);
+        Self { observer, _callback: callback }
+    }
+}
+
+impl Drop for VisibilityWatch {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
+}
