@@ -3,7 +3,7 @@
 use lab::fuzz::Fuzzer;
 use lab::search::ModelChecker;
 use lab::{Scenario, Shows, SystemEntry};
-use sim::saved::{Action, SavedRun, Setting, Trigger};
+use sim::saved::{Action, SavedRun, Trigger};
 
 use crate::checks::FUZZ;
 use crate::flaws::FLAWS;
@@ -51,51 +51,50 @@ pub const ENTRY: SystemEntry = SystemEntry {
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = scenarios![
     "ZooKeeper in 20 minutes":
-        "server-election" at 60_000: Cluster,
-        "election" at 3_295_480: Tree,
+        "first-write" at 647_000: Tree,
+        "server-election" at 19_000: Cluster,
+        "election" at 3_240_000: Tree,
         "lock" at 986_360: Tree,
-        "session-expiry" at 2_526_552: Cluster,
-        "missed-watch" at 1_950_491: Cluster,
+        "session-expiry" at 2_442_000: Tree,
+        "missed-watch" at 1_943_000: Tree,
         "leader-crash-in-write" at 655_874: Cluster,
         "task-third-in-line" at 2_000_000: Tree;
     "Recipes and watches":
-        "herd" at 3_295_480: Tree,
+        "herd" at 3_229_000: Tree,
         "two-leaders" at 2_703_918: Tree,
         "lost-create-reply" at 779_612: Tree,
-        "list-then-watch" at 4_000_000: Cluster,
-        "ignore-owner" at 608_778: Cluster,
-        "act-while-suspended" at 3_000_000: Cluster;
-    "What clients see":
+        "list-then-watch" at 4_000_000: Tree,
+        "ignore-owner" at 608_778: Tree,
+        "act-while-suspended" at 3_000_000: Tree;
+    "Consistency and sessions":
         "stale-read" at 1_367_942: Cluster,
         "minority-client" at 2_612_082: Cluster,
         "serve-ahead-client" at 2_799_873: Cluster,
-        "follower-expiry" at 2_403_034: Cluster,
+        "follower-expiry" at 2_403_034: Tree,
         "observer" at 604_928: Cluster;
-    "How a server catches up":
-        "diff" at 453_099: Cluster,
-        "trunc" at 788_893: Cluster,
-        "snap" at 499_526: Cluster,
+    "Follower synchronisation":
+        "diff" at 352_000: Cluster,
+        "trunc" at 691_000: Cluster,
+        "snap" at 458_000: Cluster,
         "no-trunc" at 725_727: Cluster;
-    "Why each rule is there":
+    "Edge cases and injected bugs":
         "counter-overflow" at 443_989: Cluster,
         "ack-before-disk" at 292_170: Cluster,
         "counter-only" at 1_029_376: Cluster,
         "serve-without-quorum" at 646_048: Cluster,
-        "global-sequence" at 420_669: Cluster;
+        "global-sequence" at 420_669: Tree;
 ];
 
-/// The first run on the page: three servers, and five clients that elect a leader among themselves.
+/// The first run on the page: the ensemble elects a leader, and notifies a client of a write.
 pub fn first() -> SavedRun {
     let mut run = SavedRun::new("zookeeper");
-    "Five clients elect a leader".clone_into(&mut run.title);
+    "A write and a watch".clone_into(&mut run.title);
     run.seed = 7;
-    run.config.push(Setting { key: "clients".to_owned(), value: "5".to_owned() });
     let steps = [
-        ("all connected", "c1 elect /election"),
-        ("c1 acts", "c2 elect /election"),
-        ("c2 waits", "c3 elect /election"),
-        ("c3 waits", "c4 elect /election"),
-        ("c4 waits", "c5 elect /election"),
+        ("all connected", "c1 create /config v1"),
+        ("c1 answered", "c2 get -w /config"),
+        ("c2 answered", "c1 set /config v2"),
+        ("c2 told", "c2 get -w /config"),
     ];
     let action =
         |(when, words): (&str, &str)| Action::new(Trigger::When(when.to_owned()), words, "");
