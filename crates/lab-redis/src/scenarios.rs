@@ -4,7 +4,7 @@ use lab::fuzz::Fuzzer;
 use lab::kit::AsFacts;
 use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
-use sim::saved::SavedRun;
+use sim::saved::{Action, SavedRun, Setting, Trigger};
 
 use crate::flaws::FLAWS;
 use crate::fuzzing::FUZZ;
@@ -32,6 +32,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
     "One Redis server":
+        "first-lock" at 1_000_000,
         "five-workers" at 600_000,
         "holder-crash" at 5_000_000,
         "paused-holder" at 13_015_000,
@@ -66,9 +67,14 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "wait-ignored" at 9_500_000;
 ];
 
-/// The run that the page starts with: one server, two clients, and no script.
+/// The run that the page starts with: one server, and two clients that use the lock in turn.
 pub fn first() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
-    "Two clients share a lock".clone_into(&mut run.title);
+    "Two clients take the lock in turn".clone_into(&mut run.title);
+    run.config.push(Setting { key: "think".to_owned(), value: "off".to_owned() });
+    run.script = vec![
+        Action::new(Trigger::At(100_000), "c1 acquire", ""),
+        Action::new(Trigger::At(4_000_000), "c2 acquire", ""),
+    ];
     run
 }
