@@ -1,153 +1,207 @@
-//! The lies in words: as orders for a replica, in its menu and in scripts.
+//! Byzantine behaviours as commands, in menus and in scripts.
+//!
+//! Each has a standard command, `byzantine equivocate`, which menus show, and a stored one,
+//! `lie two-stories`, which traces contain. Both parse to the same behaviour.
 
+use lab::kit::Roster;
 use pbft::{Behaviour, Config};
 use protocol::{NodeId, NodeSet};
 
-use lab::kit::Roster;
+/// One behaviour of each kind.
+fn all() -> [Behaviour; 15] {
+    [
+        Behaviour::Silent,
+        Behaviour::Omit(NodeSet::default()),
+        Behaviour::Delay,
+        Behaviour::Equivocate(NodeSet::default()),
+        Behaviour::Twins,
+        Behaviour::WrongDigest,
+        Behaviour::WrongSequence,
+        Behaviour::WrongView,
+        Behaviour::Impersonate,
+        Behaviour::Replay,
+        Behaviour::InvalidCertificate,
+        Behaviour::StaleViewChange,
+        Behaviour::InvalidNewView,
+        Behaviour::WrongCheckpoint,
+        Behaviour::WrongReply,
+    ]
+}
 
-/// The lies that need no further words.
-const PLAIN: &[(&str, Behaviour)] = &[
-    ("silent", Behaviour::Silent),
-    ("slow", Behaviour::Delay),
-    ("two-copies", Behaviour::Twins),
-    ("wrong-digest", Behaviour::WrongDigest),
-    ("wrong-number", Behaviour::WrongSequence),
-    ("wrong-view", Behaviour::WrongView),
-    ("wrong-name", Behaviour::Impersonate),
-    ("old-messages", Behaviour::Replay),
-    ("thin-certificate", Behaviour::InvalidCertificate),
-    ("old-view-change", Behaviour::StaleViewChange),
-    ("wrong-new-view", Behaviour::InvalidNewView),
-    ("wrong-checkpoint", Behaviour::WrongCheckpoint),
-    ("wrong-answer", Behaviour::WrongReply),
+/// The commands of a replica: text, label and help. The fuzzer draws from them by position.
+pub(crate) const COMMANDS: &[(&str, &str, &str)] = &[
+    (
+        "change-view",
+        "Start a view change",
+        "Sends VIEW-CHANGE without waiting for a timeout (Castro and Liskov §4.4)",
+    ),
+    ("byzantine silent", "Byzantine: stay silent", "Receives messages but sends none"),
+    (
+        "byzantine omit half",
+        "Byzantine: omit messages",
+        "Sends nothing to half of the other replicas",
+    ),
+    (
+        "byzantine delay",
+        "Byzantine: delay messages",
+        "Holds its messages back for three quarters of the view-change timeout",
+    ),
+    (
+        "byzantine equivocate",
+        "Byzantine: equivocate",
+        "As primary, assigns one sequence number to two requests and sends each to half of the backups",
+    ),
+    (
+        "byzantine equivocate together",
+        "Byzantine: collude to equivocate",
+        "Apply this to each of the first f + 1 replicas: one fault more than PBFT tolerates (Castro and Liskov §3)",
+    ),
+    (
+        "byzantine twins",
+        "Byzantine: run as twins",
+        "Runs two copies with the same identity and key, each connected to half of the other nodes",
+    ),
+    (
+        "byzantine wrong-digest",
+        "Byzantine: send wrong digests",
+        "Proposes and votes for a digest that matches no request",
+    ),
+    (
+        "byzantine wrong-sequence",
+        "Byzantine: send wrong sequence numbers",
+        "Proposes and votes for sequence numbers far above the high watermark",
+    ),
+    (
+        "byzantine wrong-view",
+        "Byzantine: send wrong view numbers",
+        "Proposes and votes in the next view before it has started",
+    ),
+    (
+        "byzantine impersonate",
+        "Byzantine: impersonate a replica",
+        "Votes in the name of another replica, whose signature it cannot forge",
+    ),
+    (
+        "byzantine replay",
+        "Byzantine: replay messages",
+        "Keeps resending messages that it received earlier",
+    ),
+    (
+        "byzantine invalid-certificate",
+        "Byzantine: send an invalid certificate",
+        "Its VIEW-CHANGE claims that a request is prepared, with only its own PREPARE as proof",
+    ),
+    (
+        "byzantine stale-view-change",
+        "Byzantine: hide prepared requests",
+        "Its VIEW-CHANGE is valid but omits its checkpoints and prepared certificates",
+    ),
+    (
+        "byzantine invalid-new-view",
+        "Byzantine: send an invalid NEW-VIEW",
+        "As the next primary, omits requests that may be committed, or a VIEW-CHANGE",
+    ),
+    (
+        "byzantine wrong-checkpoint",
+        "Byzantine: corrupt checkpoints",
+        "Signs a wrong state digest, and sends a corrupt state to lagging replicas",
+    ),
+    (
+        "byzantine wrong-reply",
+        "Byzantine: send wrong replies",
+        "Sends clients a wrong result, the same as every other replica with this behaviour",
+    ),
+    (
+        "honest",
+        "Follow the protocol again",
+        "Ends its Byzantine behaviour. It still counts as one of the f faulty replicas",
+    ),
 ];
 
-/// The orders for a replica: their words, the label of their button, and what they do.
-pub(crate) const ORDERS: &[(&str, &str, &str)] = &[
-    ("change-view", "want the next view", "It gives up its primary (OSDI 1999, 4.4)"),
-    ("lie silent", "lie: stay silent", "It sends nothing, but hears everything"),
-    (
-        "lie silent-towards half",
-        "lie: stay silent towards some",
-        "It sends nothing to half of the others",
-    ),
-    (
-        "lie slow",
-        "lie: be slow on purpose",
-        "It keeps everything back for three quarters of the time that the others wait",
-    ),
-    (
-        "lie two-stories",
-        "lie: tell two stories",
-        "As the primary, it gives two requests one number, and tells each half of the others another one",
-    ),
-    (
-        "lie two-stories together",
-        "lie: tell two stories, with accomplices",
-        "The first f + 1 replicas agree on this lie if each gets this order. That is one liar too many (OSDI 1999, 3)",
-    ),
-    (
-        "lie two-copies",
-        "lie: run as two copies",
-        "Both copies have its name and its key, and each talks to one half of the others",
-    ),
-    (
-        "lie wrong-digest",
-        "lie: vote for a wrong digest",
-        "It proposes and votes for a request that does not exist",
-    ),
-    (
-        "lie wrong-number",
-        "lie: use a wrong number",
-        "It proposes and votes for a sequence number that is far too high",
-    ),
-    (
-        "lie wrong-view",
-        "lie: use a wrong view",
-        "It proposes and votes in the next view, before that begins",
-    ),
-    (
-        "lie wrong-name",
-        "lie: vote in the name of another",
-        "It has no other signature than its own, so nobody believes it",
-    ),
-    (
-        "lie old-messages",
-        "lie: repeat old messages",
-        "It sends again and again what it has heard from others",
-    ),
-    (
-        "lie thin-certificate",
-        "lie: show a certificate with too few signers",
-        "When the view changes, it shows a request as prepared with no other vote than its own",
-    ),
-    (
-        "lie old-view-change",
-        "lie: hide what is prepared",
-        "When the view changes, it shows valid proofs that are too old",
-    ),
-    (
-        "lie wrong-new-view",
-        "lie: begin a view wrongly",
-        "As the next primary, it leaves out requests that may be committed, or a view change",
-    ),
-    (
-        "lie wrong-checkpoint",
-        "lie: sign a wrong checkpoint",
-        "It signs a wrong digest of its state, and sends a wrong state to those behind",
-    ),
-    ("lie wrong-answer", "lie: give clients wrong answers", "All liars give the same wrong answer"),
-    ("honest", "be honest again", "From now on it tells the truth. What it told before stays told"),
-];
+/// The standard word, the stored word and the summary of a behaviour.
+const fn names(behaviour: Behaviour) -> (&'static str, &'static str, &'static str) {
+    match behaviour {
+        Behaviour::Silent => ("silent", "silent", "stays silent"),
+        Behaviour::Omit(_) => ("omit", "silent-towards", "omits messages"),
+        Behaviour::Delay => ("delay", "slow", "delays messages"),
+        Behaviour::Equivocate(_) => ("equivocate", "two-stories", "equivocates"),
+        Behaviour::Twins => ("twins", "two-copies", "runs as twins"),
+        Behaviour::WrongDigest => ("wrong-digest", "wrong-digest", "sends wrong digests"),
+        Behaviour::WrongSequence => ("wrong-sequence", "wrong-number", "misnumbers requests"),
+        Behaviour::WrongView => ("wrong-view", "wrong-view", "uses the wrong view"),
+        Behaviour::Impersonate => ("impersonate", "wrong-name", "impersonates others"),
+        Behaviour::Replay => ("replay", "old-messages", "replays messages"),
+        Behaviour::InvalidCertificate => {
+            ("invalid-certificate", "thin-certificate", "fakes certificates")
+        }
+        Behaviour::StaleViewChange => {
+            ("stale-view-change", "old-view-change", "hides certificates")
+        }
+        Behaviour::InvalidNewView => ("invalid-new-view", "wrong-new-view", "falsifies NEW-VIEW"),
+        Behaviour::WrongCheckpoint => {
+            ("wrong-checkpoint", "wrong-checkpoint", "corrupts checkpoints")
+        }
+        Behaviour::WrongReply => ("wrong-reply", "wrong-answer", "sends wrong replies"),
+    }
+}
 
-/// Reads the words after `lie`. None if this replica cannot tell such a lie.
+/// Parses the words after `byzantine` or `lie`. None if this replica has no such behaviour.
 pub(crate) fn read(
     roster: &Roster,
     config: &Config,
-    adversary: NodeId,
+    node: NodeId,
     words: &[&str],
 ) -> Option<Behaviour> {
     let replica = |name: &&str| roster.node(name).filter(|node| config.is_replica(*node));
     let named = |names: &[&str]| names.iter().map(replica).collect::<Option<NodeSet>>();
-    match words {
-        ["silent-towards", "half"] => {
-            let others: Vec<_> =
-                config.replicas().iter().filter(|node| *node != adversary).collect();
+    let (word, arguments) = words.split_first()?;
+    let behaviour = all().into_iter().find(|it| {
+        let (standard, stored, _) = names(*it);
+        [standard, stored].contains(word)
+    })?;
+    match (behaviour, arguments) {
+        (Behaviour::Omit(_), []) => None,
+        (Behaviour::Omit(_), ["half"]) => {
+            let others: Vec<_> = config.replicas().iter().filter(|it| *it != node).collect();
             Some(Behaviour::Omit(others[others.len() / 2..].iter().copied().collect()))
         }
-        ["silent-towards", names @ ..] if !names.is_empty() => named(names).map(Behaviour::Omit),
-        ["two-stories"] => Some(Behaviour::Equivocate(NodeSet::default())),
-        ["two-stories", "together"] => {
+        (Behaviour::Omit(_), names) => named(names).map(Behaviour::Omit),
+        (Behaviour::Equivocate(_), ["together"]) => {
             let together = config.excess_faulty();
-            together.contains(adversary).then_some(Behaviour::Equivocate(together))
+            together.contains(node).then_some(Behaviour::Equivocate(together))
         }
-        ["two-stories", "with", names @ ..] if !names.is_empty() => {
+        (Behaviour::Equivocate(_), ["with", names @ ..]) if !names.is_empty() => {
             named(names).map(Behaviour::Equivocate)
         }
-        [word] => PLAIN.iter().find(|(known, _)| known == word).map(|(_, behaviour)| *behaviour),
+        (_, []) => Some(behaviour),
         _ => None,
     }
 }
 
-/// The words of a lie; [`read`] reads them back.
+/// The stored words of a behaviour; [`read`] reads them back.
 pub(crate) fn words(roster: &Roster, behaviour: Behaviour) -> String {
-    let names =
+    let (_, word, _) = names(behaviour);
+    let list =
         |nodes: NodeSet| nodes.iter().map(|node| roster.name(node)).collect::<Vec<_>>().join(" ");
     if let Behaviour::Omit(nodes) = behaviour {
-        format!("silent-towards {}", names(nodes))
+        format!("{word} {}", list(nodes))
     } else if let Behaviour::Equivocate(nodes) = behaviour
         && !nodes.is_empty()
     {
-        format!("two-stories with {}", names(nodes))
+        format!("{word} with {}", list(nodes))
     } else {
-        short(behaviour).replace(' ', "-")
+        word.to_owned()
     }
 }
 
-/// A lie in two or three words: `two stories`.
-pub(crate) fn short(behaviour: Behaviour) -> String {
-    let plain = PLAIN.iter().find(|(_, known)| *known == behaviour).map(|(word, _)| *word);
-    let is_silence = matches!(behaviour, Behaviour::Omit(_));
-    let word = plain.unwrap_or(if is_silence { "silent-towards-some" } else { "two-stories" });
-    word.replace('-', " ")
+/// What a replica with this behaviour does, in at most 20 characters: `equivocates`.
+pub(crate) const fn summary(behaviour: Behaviour) -> &'static str {
+    names(behaviour).2
+}
+
+/// A behaviour as the value of a trace field: `two stories`.
+pub(crate) fn traced(behaviour: Behaviour) -> String {
+    let (_, word, _) = names(behaviour);
+    let suffix = if matches!(behaviour, Behaviour::Omit(_)) { " some" } else { "" };
+    word.replace('-', " ") + suffix
 }

@@ -1,102 +1,117 @@
-//! The panels: how far each replica is with the latest request, and who decides.
+//! The panels: the phase of the current sequence number at each replica, and its quorums.
 
 use lab::kit::Cluster;
-use pbft::{Number, Phase, Progress};
-use protocol::{NodeSet, reached_by};
+use pbft::{Digest, Flaw, Number, Phase, Progress};
+use protocol::{NodeId, NodeSet, reached_by};
 use scene::{GridCell, GridPanel, GridRow, Panel, QuorumPanel, QuorumPart, Tone, VoteMark};
 use sim::World;
 
-use crate::note::short;
-use crate::system::{Replica, byzantine, nodes, replicas};
+use crate::deviations::{self, Equivocation};
+use crate::labels::{name_of, tone_of};
+use crate::system::{Replica, adversary, byzantine, nodes, replica, replicas};
 
-/// The number that is decided now: the first one that less than a quorum has executed, or the last one
-/// before if nobody has accepted a request for that.
+/// The phases with a column of their own.
+const PHASES: [Phase; 4] = [Phase::PrePrepared, Phase::Prepared, Phase::Committed, Phase::Executed];
+
+/// The sequence number being decided: the first that fewer than a quorum have executed, or the one
+/// before it if no replica has a PRE-PREPARE for that one yet.
 pub(crate) fn current(world: &World<Cluster>) -> Number {
     let quorum = usize::try_from(nodes(world.config()).quorum()).expect("replicas are few");
     let mut executed: Vec<Number> =
         replicas(world).map(|(_, replica)| replica.state().executed).collect();
     let last = reached_by(&mut executed, quorum).unwrap_or_default();
-    let is_proposed = |(_, replica): (_, &Replica)| {
-        progress(replica, last.next()).is_some_and(|progress| progress.proposal.is_some())
-    };
+    let is_proposed = |(_, replica): (_, &Replica)| request_at(replica, last.next()).is_some();
     if replicas(world).any(is_proposed) { last.next() } else { last }
 }
 
-/// How far a replica is with a number. None before it has heard of that, and once it is discarded.
-pub(crate) fn progress(replica: &Replica, number: Number) -> Option<Progress> {
-    replica.log().find(|(known, _)| *known == number).map(|(_, progress)| progress)
+/// The request that a replica has committed for a sequence number, or else accepted in its view.
+pub(crate) fn request_at(replica: &Replica, number: Number) -> Option<Digest> {
+    let progress = replica.progress(number)?;
+    progress.committed.or(progress.proposal.map(|it| it.digest))
 }
 
-/// What a replica has reached for a number. No request has number 0.
-fn phase(replica: &Replica, number: Number) -> Phase {
-    let is_executed = number.0 != 0 && number <= replica.state().executed;
-    match progress(replica, number) {
-        _ if is_executed => Phase::Executed,
-        Some(progress) => progress.phase,
-        None => Phase::Empty,
+/// The phase of a sequence number at a replica. No request has number 0.
+pub(crate) fn phase(world: &World<Cluster>, replica: &Replica, number: Number) -> Phase {
+    let is_passed = number.0 != 0 && number <= replica.state().executed;
+    let may_skip = nodes(world.config()).breaks(Flaw::OutOfOrder);
+    match replica.progress(number) {
+        Some(progress) if may_skip || !is_passed => progress.phase,
+        None if !is_passed => Phase::Empty,
+        Some(_) | None => Phase::Executed,
     }
 }
 
-/// The panels beside the stage.
-pub(crate) fn panels(world: &World<Cluster>) -> Vec<Panel> {
-    vec![Panel::Grid(table(world)), Panel::Quorum(quorums(world))]
+/// A phase in the words of the paper.
+pub(crate) const fn phase_name(phase: Phase) -> &'static str {
+    match phase {
+        Phase::Empty => "not proposed",
+        Phase::PrePrepared => "pre-prepared",
+        Phase::Prepared => "prepared",
+        Phase::Committed => "committed",
+        Phase::Executed => "executed",
+    }
 }
 
-/// A row for each replica, a column for each phase, and a mark for each message that counts.
-fn table(world: &World<Cluster>) -> GridPanel {
-    let (number, all) = (current(world), nodes(world.config()).replicas());
-    let row = |node| {
-        let replica = replicas(world).find(|(known, _)| *known == node).map(|(_, replica)| replica);
-        let tone = replica.map_or(Tone::Plain, |replica| Tone::Term(replica.view().0));
-        let is_byzantine = byzantine(world).any(|adversary| adversary == node);
-        let role = match replica {
-            None => " is down",
-            _ if is_byzantine => " lies",
-            Some(replica) if replica.is_primary() && replica.is_active() => " is primary",
-            Some(_) => "",
-        };
-        let cells = replica.map_or_else(Vec::new, |replica| cells(world, replica, number, tone));
-        GridRow { name: format!("{}{role}", world.name(node)), tone, cells }
+/// The panels of the picture.
+pub(crate) fn panels(world: &World<Cluster>) -> Vec<Panel> {
+    let number = current(world);
+    vec![Panel::Grid(table(world, number)), Panel::Quorum(quorums(world, number))]
+}
+
+/// The running replicas that have reached a phase.
+fn reached(world: &World<Cluster>, number: Number, wanted: Phase) -> NodeSet {
+    let all = replicas(world).filter(|(_, replica)| wanted <= phase(world, replica, number));
+    all.map(|(node, _)| node).collect()
+}
+
+/// A row for each replica, a column for each phase, and a mark for each vote.
+fn table(world: &World<Cluster>, number: Number) -> GridPanel {
+    let config = nodes(world.config());
+    let column = |phase| {
+        let count = reached(world, number, phase).count();
+        format!("{}: {count} of {}", phase_name(phase), config.replicas)
     };
     GridPanel {
-        title: if number.0 == 0 {
-            "Certificates".to_owned()
-        } else {
-            format!("Number {}", number.0)
+        title: match number.0 {
+            0 => "Phases".to_owned(),
+            number => format!("Sequence number {number}"),
         },
-        columns: PHASES.iter().map(|phase| column(world, number, *phase)).collect(),
-        rows: all.iter().map(row).collect(),
-        rows_max: usize::from(nodes(world.config()).replicas),
+        columns: PHASES.map(column).into(),
+        rows: config.replicas().iter().map(|node| row(world, node, number)).collect(),
+        rows_max: usize::from(config.replicas),
         has_bands: true,
-        remark: None,
+        remark: Some(deviations::remark(world, number)),
     }
 }
 
-/// The phases with a column of their own.
-const PHASES: &[(&str, Phase)] = &[
-    ("proposed", Phase::PrePrepared),
-    ("prepared", Phase::Prepared),
-    ("committed", Phase::Committed),
-    ("executed", Phase::Executed),
-];
-
-/// How many replicas have reached a phase: `prepared: 3 of 4`.
-fn column(world: &World<Cluster>, number: Number, (name, wanted): (&str, Phase)) -> String {
-    let reached = replicas(world).filter(|(_, replica)| wanted <= phase(replica, number));
-    format!("{name}: {} of {}", reached.count(), nodes(world.config()).replicas)
+fn row(world: &World<Cluster>, node: NodeId, number: Number) -> GridRow {
+    let name = world.name(node);
+    let Some(replica) = replica(world, node) else {
+        return GridRow { name: format!("{name} down"), tone: Tone::Plain, cells: Vec::new() };
+    };
+    let mut cells = cells(world, replica, number);
+    let Some(adversary) = adversary(world, node) else {
+        let role = if replica.is_primary() && replica.is_active() { " primary" } else { "" };
+        return GridRow { name: name + role, tone: Tone::Term(replica.view().0), cells };
+    };
+    if let Some(it) = Equivocation::find(adversary, number).filter(|it| it.number == number) {
+        cells[0] = GridCell { text: it.requests(), tone: Tone::Bad, is_solid: true };
+    }
+    GridRow { name: format!("{name} Byzantine"), tone: Tone::Bad, cells }
 }
 
-fn cells(world: &World<Cluster>, replica: &Replica, number: Number, tone: Tone) -> Vec<GridCell> {
+fn cells(world: &World<Cluster>, replica: &Replica, number: Number) -> Vec<GridCell> {
     let config = nodes(world.config());
-    let reached = phase(replica, number);
+    let (reached, request) = (phase(world, replica, number), request_at(replica, number));
+    let tone = request.map_or(Tone::Plain, tone_of);
     let cell = |text, phase| GridCell { text, tone, is_solid: phase <= reached };
-    let Some(Progress { proposal, prepares, commits, contradictions, .. }) =
-        progress(replica, number)
+    let (Some(request), Some(Progress { prepares, commits, contradictions, .. })) =
+        (request, replica.progress(number))
     else {
-        let text = if reached == Phase::Executed { "discarded" } else { "" };
+        let text = if reached == Phase::Executed { "checkpointed" } else { "" };
         return [text; 4].map(|text| cell(text.to_owned(), Phase::Executed)).into();
     };
-    // Further votes come when there are enough.
+    let name = name_of(request);
     let votes = |votes: NodeSet, need: u64, phase: Phase| {
         let mark = |node| match (votes.contains(node), contradictions.contains(node)) {
             (true, _) => '●',
@@ -104,49 +119,43 @@ fn cells(world: &World<Cluster>, replica: &Replica, number: Number, tone: Tone) 
             (false, false) => '·',
         };
         let marks: String = config.replicas().iter().map(mark).collect();
-        let have = votes.count();
-        let enough = if phase <= reached {
-            "✓".to_owned()
+        let text = if phase <= reached {
+            format!("{name} ✓ {marks}")
         } else {
-            format!("{} of {need}", have.min(need))
+            format!("{} of {need} {marks}", votes.count().min(need))
         };
-        format!("{enough} {marks}")
+        cell(text, phase)
     };
-    let accepted = proposal.map_or("not yet".to_owned(), |it| short(it.digest));
-    let executed = if reached == Phase::Executed { "✓" } else { "not yet" };
+    let executed = if reached == Phase::Executed { format!("{name} ✓") } else { String::new() };
     vec![
-        cell(accepted, Phase::PrePrepared),
-        cell(votes(prepares, config.prepares_needed(), Phase::Prepared), Phase::Prepared),
-        cell(votes(commits, config.quorum(), Phase::Committed), Phase::Committed),
-        cell(executed.to_owned(), Phase::Executed),
+        cell(name.clone(), Phase::PrePrepared),
+        votes(prepares, config.prepares_needed(), Phase::Prepared),
+        votes(commits, config.quorum(), Phase::Committed),
+        cell(executed, Phase::Executed),
     ]
 }
 
-/// How many replicas have reached each phase.
-fn quorums(world: &World<Cluster>) -> QuorumPanel {
-    let (config, number) = (nodes(world.config()), current(world));
+/// The replicas that have prepared and committed.
+fn quorums(world: &World<Cluster>, number: Number) -> QuorumPanel {
+    let config = nodes(world.config());
     let part = |(name, wanted): (&str, Phase)| {
-        let has = |node| {
-            let replica = replicas(world).find(|(known, _)| *known == node);
-            replica.is_some_and(|(_, replica)| wanted <= phase(replica, number))
-        };
-        let mark = |node| if has(node) { VoteMark::Has } else { VoteMark::Asked };
-        let members: Vec<_> = config.replicas().iter().map(|node| (node.0, mark(node))).collect();
-        let have = members.iter().filter(|(_, mark)| *mark == VoteMark::Has).count() as u64;
-        QuorumPart { name: name.to_owned(), need: config.quorum(), have, members }
+        let have = reached(world, number, wanted);
+        let mark = |node| if have.contains(node) { VoteMark::Has } else { VoteMark::Asked };
+        let members = config.replicas().iter().map(|node| (node.0, mark(node))).collect();
+        QuorumPart { name: name.to_owned(), need: config.quorum(), have: have.count(), members }
     };
     let phases = [("Prepared", Phase::Prepared), ("Committed", Phase::Committed)];
     let faulty: Vec<_> = byzantine(world).map(|node| node.0).collect();
     QuorumPanel {
-        title: "Who decides".to_owned(),
+        title: "Quorums".to_owned(),
         about: format!(
-            "{} of {} replicas are a quorum. Two quorums share at least {}, and {} may lie.",
+            "A quorum is {} of {} replicas. Any two quorums share at least {}, and f is {}.",
             config.quorum(),
             config.replicas,
             2 * config.quorum() - u64::from(config.replicas),
             config.faults_max(),
         ),
         parts: phases.into_iter().map(part).collect(),
-        others: if faulty.is_empty() { Vec::new() } else { vec![("Lie".to_owned(), faulty)] },
+        others: if faulty.is_empty() { Vec::new() } else { vec![("Byzantine".to_owned(), faulty)] },
     }
 }

@@ -117,7 +117,7 @@ impl Fuzzing for Pbft {
         let byzantine: Vec<NodeId> = may_be_byzantine(world).iter().collect();
         let name = |node| world.name(node);
         let adversary = name(rng.pick(&byzantine)?);
-        let (order, ..) = rng.pick(behaviours::ORDERS)?;
+        let (order, ..) = rng.pick(behaviours::COMMANDS)?;
         let together: Vec<String> = byzantine.iter().copied().map(name).collect();
         Some(format!(
             "{adversary} {}",

@@ -14,15 +14,15 @@ impl CommandLine for Pbft {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
         &[
             ("put x 7", "sets a key"),
-            ("get x", "reads it"),
-            ("delete x", "removes it"),
-            ("cas x 7 8", "sets it to 8 if it is 7"),
-            ("append x 7", "appends to its value"),
+            ("get x", "reads a key"),
+            ("delete x", "deletes a key"),
+            ("cas x 7 8", "sets x to 8 if it is 7"),
+            ("append x 7", "appends to a value"),
         ]
     }
 
     fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
-        behaviours::ORDERS
+        behaviours::COMMANDS
     }
 
     fn parse(
@@ -53,7 +53,7 @@ fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {
     match (own.is_replica(node), words) {
         (true, ["change-view"]) => Some(Command::ChangeView),
         (true, ["honest"]) => Some(Command::Honest),
-        (true, ["lie", behaviour @ ..]) => {
+        (true, ["byzantine" | "lie", behaviour @ ..]) => {
             behaviours::read(&config.roster, own, node, behaviour).map(Command::Byzantine)
         }
         (true, _) => None,

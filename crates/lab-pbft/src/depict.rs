@@ -1,130 +1,184 @@
-//! Appearance of replicas and clients. Colours stand for views.
+//! How replicas and clients look, and the narration of the current state.
 
 use lab::kit::{Cluster, Config, Value};
 use lab::{Narration, NodeView};
-use pbft::{Adversary, Behaviour, Client, Phase};
+use pbft::{Adversary, Behaviour, Client, Disk, Phase, Request};
 use protocol::NodeId;
-use scene::Tone;
+use scene::{StateLine, Tally, Tone};
 use sim::World;
 
-use crate::certificates::{current, progress};
-use crate::service::{Store, answer};
+use crate::behaviours;
+use crate::certificates::{current, phase, phase_name, request_at};
+use crate::deviations::{Equivocation, compact};
+use crate::labels::{clip, letter, numbered, tone, tone_of};
+use crate::service::{Operation, Store, answer};
 use crate::system::{Node, Replica, byzantine, nodes, replicas};
-use crate::{behaviours, facts};
 
-/// Appearance of a node, running or not.
+/// See [`StateLine::text`].
+const LINE_MAX: usize = 20;
+
+/// How a node looks, running or not.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let config = world.config();
-    match world.process(node).map(Value::get) {
-        Some(Node::Replica(replica, adversary)) => {
-            let view = of_replica(world, replica);
-            let Some(behaviour) = adversary.behaviour() else { return view };
-            let role = format!("{} that lies", view.role);
-            let caption = faces(world, behaviour, adversary);
-            NodeView { role, caption, ..view }
-        }
+    let mut view = match world.process(node).map(Value::get) {
+        Some(Node::Replica(replica, adversary)) => match adversary.behaviour() {
+            Some(behaviour) => of_byzantine(world, replica, adversary, behaviour),
+            None => of_replica(world, replica),
+        },
         Some(Node::Client(client)) => of_client(config, client),
-        None if nodes(config).is_replica(node) => {
-            let host = world.host(node).expect("every node has a machine");
-            NodeView::plain(if host.boots == 0 { "Starting" } else { "Down" })
-        }
+        None if nodes(config).is_replica(node) => of_stopped(world, node),
         None => NodeView::plain("Client"),
-    }
-}
-
-/// Its two faces: what it has told whom about the current number if it contradicts itself. Else its
-/// lie, and the last one that it told each node.
-fn faces(world: &World<Cluster>, behaviour: Behaviour, adversary: &Adversary<Store>) -> String {
-    let (config, number) = (world.config(), current(world));
-    let sent = adversary.sent().filter(|((_, known), _)| *known == number).last();
-    let parts = if let Some((_, proposals)) = sent.filter(|(_, proposals)| 1 < proposals.len()) {
-        facts::digests_sent(config, proposals)
-    } else {
-        let behaviours = facts::untruths(adversary).into_iter();
-        let behaviours = behaviours.map(|it| facts::whom(config, &it.sent, it.to));
-        std::iter::once(behaviours::short(behaviour)).chain(behaviours).collect()
     };
-    parts.join(" · ")
+    let texts: Vec<&str> = view.state.iter().map(|line| line.text.as_str()).collect();
+    view.caption = texts.join(" · ");
+    for line in &mut view.state {
+        line.text = clip(std::mem::take(&mut line.text), LINE_MAX);
+    }
+    view
 }
 
 fn of_replica(world: &World<Cluster>, replica: &Replica) -> NodeView {
     let role = match (replica.is_active(), replica.is_primary()) {
-        (false, _) => "Between views",
+        (false, _) => "View change",
         (true, true) => "Primary",
         (true, false) => "Backup",
     };
-    let caption = standing(world, replica);
-    NodeView { caption, ..NodeView::plain(role) }
+    let (state, tally) = (vec![phase_line(world, replica)], quorum(world, replica));
+    NodeView { state, tally, ..NodeView::plain(role) }
 }
 
-/// The phase of a replica with the current number, and what it still needs.
-fn standing(world: &World<Cluster>, replica: &Replica) -> String {
-    let (config, number) = (nodes(world.config()), current(world));
-    let executed = format!("executed {}", replica.state().executed.0);
-    let Some(it) = progress(replica, number) else { return executed };
-    let (prepares, commits) = (it.prepares.count(), it.commits.count());
+/// The phase of the current sequence number at a replica.
+fn phase_line(world: &World<Cluster>, replica: &Replica) -> StateLine {
+    if !replica.is_active() {
+        return StateLine::plain(format!("moving to view {}", replica.view().0));
+    }
+    let number = current(world);
+    if let Some(digest) = request_at(replica, number) {
+        let phase = phase_name(phase(world, replica, number));
+        return StateLine::strong(format!("{} {phase}", numbered(digest, number)), tone_of(digest));
+    }
+    StateLine::plain(match (replica.waiting().next(), replica.state().executed.0) {
+        (Some(request), _) => format!("waiting for {}", letter(request.id)),
+        (None, 0) => "nothing executed".to_owned(),
+        (None, last) => format!("executed #{last}"),
+    })
+}
+
+/// The messages that a replica needs for its next step.
+fn quorum(world: &World<Cluster>, replica: &Replica) -> Option<Tally> {
+    let config = nodes(world.config());
+    if !replica.is_active() {
+        let votes = replica.view_changes().filter(|it| it.view == replica.view());
+        return Some(tally("votes", votes.count() as u64, config.quorum()));
+    }
+    let it = replica.progress(current(world))?;
     match it.phase {
-        Phase::Empty | Phase::Executed => executed,
         Phase::PrePrepared => {
-            format!("prepares {prepares}/{}", config.prepares_needed())
+            Some(tally("PREPAREs", it.prepares.count(), config.prepares_needed()))
         }
-        Phase::Prepared => format!("commits {commits}/{}", config.quorum()),
-        Phase::Committed => "committed".to_owned(),
+        Phase::Prepared => Some(tally("COMMITs", it.commits.count(), config.quorum())),
+        Phase::Empty | Phase::Committed | Phase::Executed => None,
     }
 }
 
-fn of_client(config: &Config, client: &Client<Store>) -> NodeView {
-    let (caption, tone) = match (client.open(), client.last()) {
-        (Some(open), _) => (
-            format!("{} → {}", open.operation.0, config.roster.name(client.primary())),
-            Tone::Doubt,
-        ),
-        (None, Some((request, given))) => {
-            (format!("{}: {}", request.operation.0, answer(*given)), Tone::Good)
-        }
-        (None, None) => ("idle".to_owned(), Tone::Plain),
-    };
-    NodeView { caption, tone: Some(tone), ..NodeView::plain("Client") }
+fn tally(label: &'static str, have: u64, need: u64) -> Tally {
+    let small = |count: u64| usize::try_from(count).expect("replicas are few");
+    Tally { label, have: small(have.min(need)), need: small(need) }
 }
 
-/// Says so if more replicas lie than PBFT bears.
-fn excess_faulty(world: &World<Cluster>) -> Option<String> {
-    let config = nodes(world.config());
-    let (behaviour, bears) =
-        (byzantine(world).count() as u64, (u64::from(config.replicas) - 1) / 3);
-    (bears < behaviour).then(|| {
-        let names = world.config().roster.names(byzantine(world));
-        format!(
-            "More liars than PBFT bears: {names}. {} replicas bear {bears} (OSDI 1999, 3).",
-            config.replicas
+/// Its behaviour, and below that the recipients if it treats them differently.
+fn of_byzantine(
+    world: &World<Cluster>,
+    replica: &Replica,
+    adversary: &Adversary<Store>,
+    behaviour: Behaviour,
+) -> NodeView {
+    let (roster, number) = (&world.config().roster, current(world));
+    let equivocation = Equivocation::find(adversary, number).filter(|it| it.number == number);
+    let detail = if let Some(it) = equivocation {
+        let arrows = it.arrows(roster);
+        let fits = arrows.chars().count() <= LINE_MAX;
+        StateLine::plain(if fits { arrows } else { format!("sent {}", it.requests()) })
+    } else if let Behaviour::Omit(to) = behaviour {
+        StateLine::plain(format!("none to {}", compact(roster, to)))
+    } else {
+        phase_line(world, replica)
+    };
+    let is_primary = replica.is_active() && replica.is_primary();
+    NodeView {
+        tone: Some(Tone::Bad),
+        state: vec![StateLine::strong(behaviours::summary(behaviour), Tone::Bad), detail],
+        ..NodeView::plain(if is_primary { "Byzantine primary" } else { "Byzantine" })
+    }
+}
+
+/// A replica that is not running shows what is on its disk.
+fn of_stopped(world: &World<Cluster>, node: NodeId) -> NodeView {
+    let host = world.host(node).expect("every node has a machine");
+    if host.boots == 0 {
+        return NodeView::plain("Starting");
+    }
+    let disk: Disk<Store> = host.disk.get();
+    let mut state = vec![StateLine::plain(format!("on disk: view {}", disk.view.0))];
+    state.extend(disk.prepared.values().last().map(|certificate| {
+        let it = certificate.proposed.proposal();
+        StateLine::strong(
+            format!("{} prepared", numbered(it.digest, it.number)),
+            tone_of(it.digest),
         )
+    }));
+    NodeView { state, ..NodeView::plain("Down") }
+}
+
+fn of_client(config: &Config, client: &Client<Store>) -> NodeView {
+    let request = |it: &Request<Operation>| {
+        StateLine::strong(format!("{}: {}", letter(it.id), it.operation.0), tone(it.id))
+    };
+    let (state, tally, tone) = match (client.open(), client.last()) {
+        (Some(open), _) => {
+            let replies = || client.replies().values();
+            let matching = replies().map(|one| replies().filter(|other| one == *other).count());
+            let have = matching.max().unwrap_or(0) as u64;
+            let tally = tally("replies", have, nodes(config).replies_needed());
+            (vec![request(open), StateLine::plain("waiting")], Some(tally), Tone::Doubt)
+        }
+        (None, Some((last, result))) => {
+            let result = StateLine::plain(format!("result: {}", answer(*result)));
+            (vec![request(last), result], None, Tone::Good)
+        }
+        (None, None) => (vec![StateLine::plain("idle")], None, Tone::Plain),
+    };
+    NodeView { state, tally, tone: Some(tone), ..NodeView::plain("Client") }
+}
+
+/// A warning if more replicas are Byzantine than PBFT tolerates.
+fn too_many_faults(world: &World<Cluster>) -> Option<String> {
+    let replicas = nodes(world.config()).replicas;
+    let f = (usize::from(replicas) - 1) / 3;
+    (f < byzantine(world).count()).then(|| {
+        let names = world.config().roster.names(byzantine(world));
+        format!("Too many replicas are Byzantine: {names}, but {replicas} replicas tolerate {f}.")
     })
 }
 
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let config = nodes(world.config());
+    let (all, quorum) = (config.replicas, config.quorum());
     let running = replicas(world).count() as u64;
     let executed = replicas(world).map(|(_, replica)| replica.state().executed.0).max();
-    let (headline, section) = if let Some(byzantine) = excess_faulty(world) {
-        (byzantine, "3")
+    let (headline, section) = if let Some(warning) = too_many_faults(world) {
+        (warning, "3")
     } else if world.hosts().all(|(_, host)| host.boots == 0) {
-        (format!("{} replicas are about to agree on an order.", config.replicas), "4")
-    } else if running < config.quorum() {
-        (
-            format!(
-                "{running} of {} replicas run, and {} are needed.",
-                config.replicas,
-                config.quorum()
-            ),
-            "4",
-        )
+        (format!("{all} replicas will agree on the order of client requests."), "4")
+    } else if running < quorum {
+        (format!("No quorum: {running} of {all} replicas are up, and {quorum} are needed."), "4")
     } else {
-        let words = match executed {
-            None | Some(0) => "No request is executed yet.".to_owned(),
-            Some(last) => format!("The last executed number is {last}."),
+        let sentence = match executed {
+            None | Some(0) => "No request has been executed yet.".to_owned(),
+            Some(last) => format!("The highest executed sequence number is {last}."),
         };
-        (words, "4.2")
+        (sentence, "4.2")
     };
-    Narration { headline, detail: String::new(), rule: format!("OSDI 1999, {section}") }
+    Narration { headline, detail: String::new(), rule: format!("Castro and Liskov §{section}") }
 }

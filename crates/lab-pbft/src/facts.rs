@@ -9,7 +9,7 @@ use sim::World;
 use crate::note::short;
 use crate::service::{Store, answer};
 use crate::system::{Message, Node, Replica, nodes};
-use crate::{behaviours, message, status};
+use crate::{behaviours, status, trace};
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
 pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
@@ -78,7 +78,7 @@ fn of_replica(config: &Config, replica: &Replica) -> Fields {
 
 /// What it told whom: its votes for the last numbers, and its last lie to each node.
 fn of_adversary(config: &Config, behaviour: Behaviour, adversary: &Adversary<Store>) -> Fields {
-    let mut fields = vec![("Its lie", behaviours::short(behaviour))];
+    let mut fields = vec![("Its lie", behaviours::traced(behaviour))];
     let sent: Vec<_> = adversary.sent().collect();
     for ((view, number), proposals) in sent[sent.len().saturating_sub(4)..].iter().rev() {
         let proposals = digests_sent(config, proposals).join("; ");
@@ -115,7 +115,7 @@ pub(crate) struct Untruth {
 /// The last lie to each node. Where several nodes were told the same, they stand together.
 pub(crate) fn untruths(adversary: &Adversary<Store>) -> Vec<Untruth> {
     let label = |message: &Option<Message>| {
-        let label = message.as_ref().map(|message| message::text(message).view.label);
+        let label = message.as_ref().map(trace::label);
         label.map_or("nothing".to_owned(), |label| format!("“{label}”"))
     };
     let mut all: Vec<Untruth> = Vec::new();

@@ -1,22 +1,26 @@
-//! The PBFT lab: replicas that agree though some of them lie, their clients, their invariants, and the
-//! texts and pictures for them. It is described with [`lab::kit`].
+//! The PBFT lab: replicas that tolerate Byzantine faults, their clients and invariants, and the texts
+//! and pictures for them. It is described with [`lab::kit`].
 
 mod behaviours;
 mod certificates;
 mod checks;
 mod commands;
 mod depict;
+mod deviations;
 mod facts;
 mod flaws;
 mod invariants;
+mod labels;
 mod message;
 mod note;
+mod note_context;
 mod past;
 mod scenarios;
 mod service;
 mod settings;
 mod status;
 mod system;
+mod trace;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};
 pub use service::Store;

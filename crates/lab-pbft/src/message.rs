@@ -1,14 +1,16 @@
-//! The messages in words. Each has its kind, its look and its fields here and nowhere else.
+//! The kinds of messages, and how they look.
 
 use lab::MessageView;
-use lab::kit::{Fields, MessageText, fill};
-use pbft::{Proposal, View};
+use pbft::{Proposal, Proposed};
 use scene::PacketKind::{Granted, Request};
 use scene::Tone;
 
-use crate::note::{digest, number, numbers, proposal};
+use crate::labels::{clip, letter, list, name_of, numbered, tone, tone_of};
 use crate::service::answer;
 use crate::system::Message;
+
+/// See [`scene::Packet::tag`].
+const TAG_MAX: usize = 24;
 
 /// The kinds of messages, as a person types them: `lose prepare 1000`.
 pub(crate) const KINDS: &[&str] = &[
@@ -40,68 +42,66 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
     }
 }
 
-/// A message as people see it.
-pub(crate) fn text(message: &Message) -> MessageText {
-    let vote = |it: Proposal| (Some(it.view), proposal(it));
-    let view = |it: View| ("view", it.0.to_string());
-    let (letter, kind, label, (about, fields)): (_, _, _, (Option<View>, Fields)) = match message {
-        Message::Request(it) => {
-            let fields = vec![
-                ("operation", it.operation.0.to_string()),
-                ("timestamp", it.timestamp.0.to_string()),
-            ];
-            ('R', Request, "Request: {operation}", (None, fields))
-        }
-        Message::PrePrepare(it) => {
-            let operation = it.entry.as_ref().map(|entry| entry.request.operation.0.to_string());
-            let (about, mut fields) = vote(it.proposal());
-            fields.push(("operation", operation.unwrap_or_else(|| "nothing".to_owned())));
-            ('P', Request, "Pre-prepare {number} in view {view}: {operation}", (about, fields))
-        }
-        Message::Prepare(it) => {
-            ('P', Granted, "Prepare {number} in view {view}: {digest}", vote(it.0))
-        }
-        Message::Commit(it) => {
-            ('C', Granted, "Commit {number} in view {view}: {digest}", vote(it.0))
-        }
-        Message::Reply(it) => {
-            let fields = vec![
-                ("answer", answer(it.answer)),
-                ("timestamp", it.timestamp.0.to_string()),
-                view(it.view),
-            ];
-            ('A', Granted, "Reply: {answer}", (Some(it.view), fields))
-        }
-        Message::Checkpoint(it) => {
-            let fields = vec![number(it.number), digest(it.digest)];
-            ('K', Granted, "Checkpoint {number}: {digest}", (None, fields))
-        }
+/// How a message looks. Messages about a request have its colour, the others that of their view.
+pub(crate) fn view(message: &Message) -> MessageView {
+    let (letter, kind, tone) = match message {
+        Message::Request(it) => ('R', Request, tone(it.id)),
+        Message::PrePrepare(it) => ('P', Request, tone_of(it.proposal().digest)),
+        Message::Prepare(it) => ('P', Request, tone_of(it.0.digest)),
+        Message::Commit(it) => ('C', Request, tone_of(it.0.digest)),
+        Message::Reply(it) => ('A', Granted, tone(it.id)),
+        Message::Checkpoint(_) => ('K', Request, Tone::Plain),
+        Message::ViewChange(it) => ('V', Request, Tone::Term(it.view.0)),
+        Message::NewView(it) => ('N', Request, Tone::Term(it.view.0)),
+        Message::Status(_) => ('S', Request, Tone::Plain),
+        Message::State(..) => ('T', Granted, Tone::Plain),
+    };
+    MessageView { letter, kind, tone, label: label(message), tag: clip(tag(message), TAG_MAX) }
+}
+
+/// The name in the paper: `PRE-PREPARE`.
+fn name(message: &Message) -> String {
+    kind(message).to_ascii_uppercase()
+}
+
+/// The text on a message in the picture: `PREPARE A`.
+fn tag(message: &Message) -> String {
+    let name = name(message);
+    let ordering = |it: Proposal| format!("{name} {}", numbered(it.digest, it.number));
+    match message {
+        Message::Request(it) => format!("{name} {}", letter(it.id)),
+        Message::PrePrepare(it) => ordering(it.proposal()),
+        Message::Prepare(it) => ordering(it.0),
+        Message::Commit(it) => ordering(it.0),
+        Message::Reply(it) => format!("{name} {}: {}", letter(it.id), answer(it.answer)),
+        Message::Checkpoint(it) => format!("{name} #{}", it.number.0),
+        Message::ViewChange(it) => format!("{name} v{}", it.view.0),
+        Message::NewView(it) => format!("{name} v{}", it.view.0),
+        Message::Status(_) => name,
+        Message::State(stable, _) => format!("{name} #{}", stable.number.0),
+    }
+}
+
+/// A message in one line: `PREPARE A (#1, view 0)`.
+pub(crate) fn label(message: &Message) -> String {
+    let name = name(message);
+    let ordering = |it: Proposal| {
+        format!("{name} {} (#{}, view {})", name_of(it.digest), it.number.0, it.view.0)
+    };
+    match message {
+        Message::Request(it) => format!("{name} {}: {}", letter(it.id), it.operation.0),
+        Message::PrePrepare(it) => ordering(it.proposal()),
+        Message::Prepare(it) => ordering(it.0),
+        Message::Commit(it) => ordering(it.0),
         Message::ViewChange(it) => {
-            let prepared = it.prepared.iter().map(|one| one.proposed.proposal());
-            let fields = vec![
-                view(it.view),
-                ("stable", it.stable.number.0.to_string()),
-                ("prepared", numbers(prepared)),
-            ];
-            ('V', Request, "View change to {view}, prepared: {prepared}", (Some(it.view), fields))
+            let prepared = list(it.prepared.iter().map(|one| one.proposed.proposal()));
+            format!("{name} (view {}, prepared: {prepared})", it.view.0)
         }
         Message::NewView(it) => {
-            let proposals = it.proposals.iter().map(pbft::Proposed::proposal);
-            let fields = vec![view(it.view), ("proposals", numbers(proposals))];
-            ('N', Request, "New view {view}, proposes again: {proposals}", (Some(it.view), fields))
+            let proposals = list(it.proposals.iter().map(Proposed::proposal));
+            format!("{name} (view {}, carried over: {proposals})", it.view.0)
         }
-        Message::Status(it) => {
-            let fields = vec![view(it.view), ("executed", it.executed.0.to_string())];
-            ('S', Request, "Status: executed {executed}", (Some(it.view), fields))
-        }
-        Message::State(stable, _) => {
-            let fields = vec![number(stable.number), digest(stable.digest)];
-            ('T', Granted, "State after {number}: {digest}", (None, fields))
-        }
-    };
-    let tone = about.map_or(Tone::Plain, |view| Tone::Term(view.0));
-    MessageText {
-        view: MessageView { letter, kind, tone, label: fill(label, &fields), tag: String::new() },
-        fields,
+        Message::Status(it) => format!("{name} (view {}, executed {})", it.view.0, it.executed.0),
+        Message::Reply(_) | Message::Checkpoint(_) | Message::State(..) => tag(message),
     }
 }

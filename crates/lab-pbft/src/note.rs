@@ -1,4 +1,5 @@
-//! The fields of notes. Their sentences are in `notes.txt`.
+//! The codes and fields of notes, which are part of the trace format. Their sentences are in
+//! `notes.txt`.
 
 use lab::MarkKind;
 use lab::kit::{Fields, Roster};
@@ -7,12 +8,12 @@ use protocol::{NodeId, NodeSet};
 
 use crate::service::answer;
 use crate::system::{Message, Note};
-use crate::{behaviours, message};
+use crate::{behaviours, trace};
 
 /// A field of a note or a message.
 type Field = (&'static str, String);
 
-/// The first four digits of a digest tell the requests of a run apart.
+/// The first four hexadecimal digits of a digest.
 pub(crate) fn short(of: Digest) -> String {
     if of == Digest::NULL { "null".to_owned() } else { of.to_string().chars().take(4).collect() }
 }
@@ -25,7 +26,7 @@ pub(crate) fn number(it: Number) -> Field {
     ("number", it.0.to_string())
 }
 
-fn view(it: View) -> Field {
+pub(crate) fn view(it: View) -> Field {
     ("view", it.0.to_string())
 }
 
@@ -33,7 +34,7 @@ pub(crate) fn proposal(it: Proposal) -> Fields {
     vec![number(it.number), view(it.view), digest(it.digest)]
 }
 
-/// `3 and 4`, or `nothing`.
+/// `3 (ebe1), 4 (533f)`, or `nothing`.
 pub(crate) fn numbers(of: impl Iterator<Item = Proposal>) -> String {
     let all: Vec<String> = of.map(|it| format!("{} ({})", it.number.0, short(it.digest))).collect();
     if all.is_empty() { "nothing".to_owned() } else { all.join(", ") }
@@ -151,7 +152,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
         }
         Note::StillWaits { .. } => ("still-waits", vec![]),
         Note::BecameByzantine { behaviour } => {
-            ("began-to-lie", vec![("lie", behaviours::short(*behaviour))])
+            ("began-to-lie", vec![("lie", behaviours::traced(*behaviour))])
         }
         Note::BecameHonest => ("became-honest", vec![]),
         Note::KeepsBack { time } => {
@@ -186,7 +187,7 @@ fn deviated(
     correct: Option<&Message>,
     sent: Option<&Message>,
 ) -> (&'static str, Fields) {
-    let label = |message: &Message| format!("“{}”", message::text(message).view.label);
+    let label = |message: &Message| format!("“{}”", trace::label(message));
     let told_field = sent.map(|sent| ("told", label(sent)));
     let truth_field = correct.map(|correct| ("truth", label(correct)));
     let code = match (correct, sent) {

@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use lab::kit::{Cluster, Memory, Node, Roster};
+use lab::kit::{Cluster, Config, Memory, Node};
 use pbft::{Digest, Number, Prepare, Proposal, Signed, Timestamp};
 use protocol::{NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
 use sim::{Event, World, touched};
 
+use crate::labels::{letter, name_of};
 use crate::service::{Operation, Result, answer};
 use crate::system::{Message, Note, Output, nodes, replica};
 
@@ -60,18 +61,18 @@ pub(crate) struct Past {
 
 impl Memory for Past {
     fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
-        let roster = &world.config().roster;
+        let config = world.config();
         for event in events {
             if let Event::Note { node, note } = event {
-                self.hear(roster, *node, note.get());
+                self.hear(config, *node, note.get());
             } else if let Event::Output { node, output } = event {
-                self.see(roster, *node, output.get());
+                self.see(config, *node, output.get());
             } else if let Event::Sent(id) = event
                 && self.rule == Rule::Votes
                 && let Some(Message::Prepare(vote)) = world.packet(*id).map(|it| it.message.get())
                 && vote.signer() == id.from()
             {
-                self.count(roster, vote);
+                self.count(config, vote);
             }
         }
         if self.rule == Rule::Logs
@@ -87,7 +88,9 @@ impl Memory for Past {
 fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<String> {
     let (size, window) = (replica(world, node)?.log_size(), nodes(world.config()).window);
     let name = (window < size).then(|| world.name(node))?;
-    Some(format!("The log of {name} has {size} numbers, and {window} fit between its watermarks"))
+    Some(format!(
+        "The log of {name} holds {size} sequence numbers, but its watermarks allow {window}"
+    ))
 }
 
 impl Past {
@@ -117,7 +120,7 @@ impl Past {
     }
 
     /// Compares what a replica has in a place with what the first one had there.
-    fn compare(&mut self, roster: &Roster, place: Place, node: NodeId, has: Content) {
+    fn compare(&mut self, config: &Config, place: Place, node: NodeId, has: Content) {
         let (rule, number, ..) = place;
         if !self.keeps(rule) {
             return;
@@ -127,14 +130,7 @@ impl Past {
         if known.is_none() {
             self.first.insert_mut(place, (has, node));
         } else if first != has {
-            let (what, [first, has]) =
-                (named(roster, place), [first, has].map(|it| it.words(roster)));
-            let (by, node) = (roster.name(by), roster.name(node));
-            let words = if rule == Rule::Votes {
-                format!("{node} votes for {first} and for {has}: {what}")
-            } else {
-                format!("{what} is {first} at {by}, and {has} at {node}")
-            };
+            let words = conflict(config, place, (by, first), (node, has));
             self.violate(rule, words);
         }
         let begin = |number| (rule, number, 0, NodeId(0));
@@ -145,16 +141,16 @@ impl Past {
     }
 
     /// A replica has voted, or sends a vote again.
-    fn count(&mut self, roster: &Roster, vote: &Signed<Prepare>) {
+    fn count(&mut self, config: &Config, vote: &Signed<Prepare>) {
         let (node, Proposal { view, number, digest }) = (vote.signer(), vote.0);
         if !self.byzantine.contains(node) {
             let place = (Rule::Votes, number.0, view.0, node);
-            self.compare(roster, place, node, Content::Digest(digest));
+            self.compare(config, place, node, Content::Digest(digest));
         }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "few notes matter to an invariant")]
-    fn hear(&mut self, roster: &Roster, node: NodeId, note: &Note) {
+    fn hear(&mut self, config: &Config, node: NodeId, note: &Note) {
         let common = |rule, number: Number, view| (rule, number.0, view, NodeId(0));
         let (place, has) = match note {
             Note::BecameByzantine { .. } => {
@@ -172,69 +168,71 @@ impl Past {
                 (common(Rule::States, *number, 0), Content::Digest(*digest))
             }
             Note::Executed { client, timestamp, operation, answer, .. } => {
-                self.check_request(roster, node, (*client, *timestamp), *operation);
+                self.check_request(config, node, (*client, *timestamp), *operation);
                 (of_request(Rule::Result, *client, *timestamp), Content::Answer(*answer))
             }
             _ => return,
         };
-        self.compare(roster, place, node, has);
+        self.compare(config, place, node, has);
     }
 
     fn check_request(
         &mut self,
-        roster: &Roster,
+        config: &Config,
         node: NodeId,
         (client, timestamp): (NodeId, Timestamp),
         operation: Operation,
     ) {
         let asked = self.asked.get(&client);
         if !asked.is_some_and(|(last, asked, _)| timestamp < *last || *asked == operation) {
-            let (node, client) = (roster.name(node), roster.name(client));
+            let (node, client) = (config.roster.name(node), config.roster.name(client));
             let words =
-                format!("{node} executes {}, and {client} has not asked for it", operation.0);
+                format!("{node} executed “{}”, which {client} never requested", operation.0);
             self.violate(Rule::Requests, words);
         }
     }
 
-    fn see(&mut self, roster: &Roster, node: NodeId, output: &Output) {
+    fn see(&mut self, config: &Config, node: NodeId, output: &Output) {
         match output {
             Output::Executed { number, request: it, is_first }
                 if !self.byzantine.contains(node) =>
             {
                 let it = it.filter(|_| *is_first);
                 let place = (Rule::Order, number.0, 0, NodeId(0));
-                self.compare(roster, place, node, Content::Request(it));
+                self.compare(config, place, node, Content::Request(it));
                 if let Some((client, timestamp)) = it {
                     let place = of_request(Rule::Once, client, timestamp);
-                    self.compare(roster, place, node, Content::Number(*number));
-                    self.check_time(roster, client, timestamp, *number);
+                    self.compare(config, place, node, Content::Number(*number));
+                    self.check_time(config, client, timestamp, *number);
                 }
             }
             Output::Executed { .. } => {}
             Output::Invoked(timestamp, operation) => {
                 self.asked.insert(node, (*timestamp, *operation, self.answered));
             }
-            Output::Answered(timestamp, given) => self.believe(roster, node, *timestamp, *given),
+            Output::Answered(timestamp, given) => self.believe(config, node, *timestamp, *given),
         }
     }
 
     fn check_time(
         &mut self,
-        roster: &Roster,
+        config: &Config,
         client: NodeId,
         timestamp: Timestamp,
         number: Number,
     ) {
         let asked = self.asked.get(&client).filter(|(last, ..)| *last == timestamp);
         if let Some((.., before)) = asked.filter(|(.., before)| number < *before) {
-            let (it, before) = (request(roster, client, timestamp), before.0);
-            let words =
-                format!("Number {before} was answered before {it}, which is number {}", number.0);
+            let (it, before) = (request(config, client, timestamp), before.0);
+            let words = format!(
+                "Request {it} has sequence number {}, but was sent after number {before} had completed",
+                number.0
+            );
             self.violate(Rule::RealTime, words);
         }
     }
 
-    fn believe(&mut self, roster: &Roster, client: NodeId, timestamp: Timestamp, given: Result) {
+    fn believe(&mut self, config: &Config, client: NodeId, timestamp: Timestamp, given: Result) {
         let known = |rule| self.first.get(&of_request(rule, client, timestamp));
         let correct = known(Rule::Result).map(|(correct, _)| *correct);
         if let Some((Content::Number(number), _)) = known(Rule::Once) {
@@ -242,10 +240,14 @@ impl Past {
         }
         let given = Content::Answer(given);
         if correct != Some(given) {
-            let correct =
-                correct.map_or("not known yet".to_owned(), |correct| correct.words(roster));
-            let (client, given) = (roster.name(client), given.words(roster));
-            let words = format!("{client} believes {given}, and the true answer is {correct}");
+            let correct = correct.map_or(
+                "unknown: no correct replica has executed the request".to_owned(),
+                |correct| correct.words(config),
+            );
+            let (client, given) = (config.roster.name(client), given.words(config));
+            let words = format!(
+                "{client} accepted the result {given}, but the correct result is {correct}"
+            );
             self.violate(Rule::Answers, words);
         }
     }
@@ -255,39 +257,58 @@ const fn of_request(rule: Rule, client: NodeId, timestamp: Timestamp) -> Place {
     (rule, timestamp.0, client.0 as u64, NodeId(0))
 }
 
-/// The place at the beginning of a sentence.
-fn named(roster: &Roster, (rule, number, other, _): Place) -> String {
+/// The violation in words, when two replicas have different contents in one place.
+fn conflict(
+    config: &Config,
+    (rule, number, scope, _): Place,
+    (one, first): (NodeId, Content),
+    (other, second): (NodeId, Content),
+) -> String {
+    let (one, other) = (config.roster.name(one), config.roster.name(other));
+    let (first, second) = (first.words(config), second.words(config));
     let request = || {
-        let client = u8::try_from(other).expect("it is the client of a request");
-        request(roster, NodeId(client), Timestamp(number))
+        let client = u8::try_from(scope).expect("it is the client of a request");
+        request(config, NodeId(client), Timestamp(number))
     };
+    let at = format!("sequence number {number}");
     match rule {
-        Rule::Certificates | Rule::Votes => format!("Number {number} of view {other}"),
-        Rule::States => format!("The state after number {number}"),
-        Rule::Result => format!("The answer to {}", request()),
-        Rule::Once => format!("The number of {}", request()),
-        Rule::Logs
-        | Rule::Agreement
-        | Rule::Order
-        | Rule::Requests
-        | Rule::Answers
-        | Rule::RealTime => format!("Number {number}"),
+        Rule::Votes => {
+            format!("{other} sent PREPARE for both {first} and {second} at {at} in view {scope}")
+        }
+        Rule::Certificates => {
+            format!("{one} prepared {first} and {other} prepared {second} at {at} in view {scope}")
+        }
+        Rule::Agreement => {
+            format!("{one} committed {first} and {other} committed {second} at {at}")
+        }
+        Rule::States => format!("{one} and {other} have different states at checkpoint {number}"),
+        Rule::Result => {
+            format!("Request {} returned {first} at {one} and {second} at {other}", request())
+        }
+        Rule::Once => format!(
+            "Request {} was executed at sequence number {first} by {one} and at {second} by {other}",
+            request()
+        ),
+        Rule::Order | Rule::Logs | Rule::Requests | Rule::Answers | Rule::RealTime => {
+            format!("{one} executed {first} and {other} executed {second} at {at}")
+        }
     }
 }
 
 impl Content {
-    fn words(self, roster: &Roster) -> String {
+    fn words(self, config: &Config) -> String {
         match self {
             Self::Number(number) => number.0.to_string(),
-            Self::Digest(Digest::NULL) | Self::Request(None) => "nothing".to_owned(),
-            Self::Digest(digest) => digest.to_string(),
-            Self::Request(Some((client, timestamp))) => request(roster, client, timestamp),
+            Self::Digest(Digest::NULL) => "the null request".to_owned(),
+            Self::Digest(digest) => name_of(digest),
+            Self::Request(None) => "nothing".to_owned(),
+            Self::Request(Some((client, timestamp))) => request(config, client, timestamp),
             Self::Answer(given) => format!("“{}”", answer(given)),
         }
     }
 }
 
-/// `request 2 of c1`.
-fn request(roster: &Roster, client: NodeId, timestamp: Timestamp) -> String {
-    format!("request {} of {}", timestamp.0, roster.name(client))
+/// The letter of a request.
+fn request(config: &Config, client: NodeId, timestamp: Timestamp) -> String {
+    letter(nodes(config).request_id(client, timestamp))
 }

@@ -39,7 +39,7 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "prepared-request" at 110_000,
         "state-transfer" at 300_000,
         "thirteen-replicas" at 36_000;
-    "Why each rule is there":
+    "Why each rule is needed":
         "two-liars" at 36_000,
         "three-replicas" at 36_000,
         "three-liars" at 36_000,
@@ -51,9 +51,9 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "no-watermarks" at 60_000;
 ];
 
-/// The run that the page starts with: four replicas, a client, and no script.
+/// The run that the page opens with: four replicas, a client, and no script.
 pub fn first() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
-    "Four replicas agree, though one may lie".clone_into(&mut run.title);
+    "Four replicas order client requests".clone_into(&mut run.title);
     run
 }

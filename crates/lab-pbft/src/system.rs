@@ -18,10 +18,11 @@ use verify::{Monitor, Named};
 
 use crate::service::Store;
 use crate::{
-    certificates, checks, depict, facts, flaws, invariants, message, note, settings, status,
+    certificates, checks, depict, facts, flaws, invariants, message, note, note_context, settings,
+    status, trace,
 };
 
-/// Replicas of a key-value store, of which some may lie, and its clients.
+/// The replicas of a key-value store, some of which may be Byzantine, and its clients.
 #[derive(Debug)]
 pub struct Pbft;
 
@@ -36,29 +37,30 @@ impl Named for Pbft {
     const WHICH: SystemRef = &Self;
 }
 
-/// What the nodes of a run are started with.
+/// The configuration of the nodes of a run.
 pub(crate) fn nodes(config: &Config) -> &pbft::Config {
     config.nodes::<Rc<pbft::Config>>()
 }
 
-/// The replicas that run.
+/// The running replicas.
 pub(crate) fn replicas(world: &World<Cluster>) -> impl Iterator<Item = (NodeId, &Replica)> {
     let all = nodes(world.config()).replicas().iter();
     all.filter_map(|node| Some((node, replica(world, node)?)))
 }
 
-/// This replica, if it runs.
+/// This replica, if it is running.
 pub(crate) fn replica(world: &World<Cluster>, node: NodeId) -> Option<&Replica> {
     world.process(node)?.get::<Node>().replica()
 }
 
-/// The replicas that lie now.
+/// The adversary that controls this replica, if it is running and Byzantine.
+pub(crate) fn adversary(world: &World<Cluster>, node: NodeId) -> Option<&pbft::Adversary<Store>> {
+    world.process(node)?.get::<Node>().adversary().filter(|it| it.behaviour().is_some())
+}
+
+/// The replicas that are Byzantine now.
 pub(crate) fn byzantine(world: &World<Cluster>) -> impl Iterator<Item = NodeId> {
-    let behaviours = |node: &NodeId| {
-        let adversary = world.process(*node).and_then(|node| node.get::<Node>().adversary());
-        adversary.is_some_and(|adversary| adversary.behaviour().is_some())
-    };
-    nodes(world.config()).replicas().iter().filter(behaviours)
+    nodes(world.config()).replicas().iter().filter(|node| adversary(world, *node).is_some())
 }
 
 pub(crate) const SPEC: Spec = Spec {
@@ -67,19 +69,19 @@ pub(crate) const SPEC: Spec = Spec {
     texts: Texts {
         epoch_name: "view",
         roles: &[
-            (Shape::Hexagon, "Primary of its view"),
+            (Shape::Hexagon, "Primary"),
             (Shape::Circle, "Backup"),
-            (Shape::Diamond, "Between views: wants the next one"),
-            (Shape::Faces, "Lies: does not follow the protocol"),
+            (Shape::Diamond, "Changing view"),
+            (Shape::Faces, "Byzantine replica"),
         ],
         depends_on_wall_clock: false,
-        wall_clock: "This store never asks for the time of day: this changes nothing (OSDI 1999, 4.6)",
-        slow_disk: "The disks of 2f + 1 replicas are enough to commit a request (OSDI 1999, 4.2)",
+        wall_clock: "No effect: this store never reads the wall clock (Castro and Liskov §4.6)",
+        slow_disk: "A request commits once 2f + 1 replicas have written it to disk (Castro and Liskov §4.2)",
         assumptions: &[Texts::STABLE_STORAGE],
         counters: &[],
     },
-    lost_disk: "A replica without its disk must not return under its name: it may \
-        contradict what it has said, like one that lies (OSDI 1999, 4.2)",
+    lost_disk: "A replica that lost its disk must not rejoin under the same identity: it may \
+        contradict its earlier messages, which is a Byzantine fault (Castro and Liskov §4.2)",
     settings: settings::SETTINGS,
     kinds: message::KINDS,
     role_words: &[RoleWord::ANY_FOLLOWER],
@@ -208,16 +210,16 @@ impl ReplicatedLog for Pbft {
 
 impl Presentation for Pbft {
     fn message_view(&self, message: &kit::Message) -> MessageView {
-        message::text(message.get()).view
+        message::view(message.get())
     }
 
     fn message_data(&self, message: &kit::Message) -> Data {
-        texts(message::text(message.get()).fields)
+        texts(trace::fields(message.get()))
     }
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
         let (code, fields) = note::fields(&config.roster, note.get());
-        NoteData::new(code, texts(fields))
+        NoteData { code, fields: texts(fields), more: texts(note_context::of(config, note.get())) }
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {

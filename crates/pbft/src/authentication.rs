@@ -15,26 +15,45 @@ use protocol::NodeId;
 use sha2::{Digest as _, Sha256};
 
 use crate::encode::{Encode, Words};
+use crate::numbers::RequestId;
 
 /// The SHA-256 digest of a value.
+///
+/// It also records where it came from, for display. That follows from its bytes, so it affects no
+/// comparison, and it is not encoded.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Digest([u8; 32]);
+pub struct Digest {
+    bytes: [u8; 32],
+    request: Option<RequestId>,
+    is_falsified: bool,
+}
 
 impl Digest {
     /// The digest of the null request, which does nothing (4.4), and of the state before the first
     /// request.
-    pub const NULL: Self = Self([0; 32]);
+    pub const NULL: Self = Self { bytes: [0; 32], request: None, is_falsified: false };
 
     /// The digest of this value.
     pub fn of(value: &impl Encode) -> Self {
         let mut hash = Hashed(Sha256::new());
         value.encode(&mut hash);
-        Self(hash.0.finalize().into())
+        Self { bytes: hash.0.finalize().into(), ..Self::NULL }
     }
 
-    /// A digest of nothing in particular, for a replica that lies.
+    /// The digest of a log entry that holds this request.
+    pub(crate) fn of_request(request: RequestId, entry: &impl Encode) -> Self {
+        Self { request: Some(request), ..Self::of(entry) }
+    }
+
+    /// The request that it is the digest of, if any.
+    pub fn request(self) -> Option<RequestId> {
+        self.request.filter(|_| !self.is_falsified)
+    }
+
+    /// A digest that matches no value, for a Byzantine replica.
     pub(crate) fn falsified(mut self) -> Self {
-        self.0[0] ^= 0xff;
+        self.bytes[0] ^= 0xff;
+        self.is_falsified = !self.is_falsified;
         self
     }
 }
@@ -42,7 +61,7 @@ impl Digest {
 /// The first four bytes are enough to tell the requests of a run apart.
 impl fmt::Display for Digest {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.0[..4].iter().try_for_each(|byte| write!(f, "{byte:02x}"))
+        self.bytes[..4].iter().try_for_each(|byte| write!(f, "{byte:02x}"))
     }
 }
 
@@ -54,7 +73,7 @@ impl fmt::Debug for Digest {
 
 impl Encode for Digest {
     fn encode(&self, to: &mut impl Words) {
-        words_of(&self.0).for_each(|word| to.word(word));
+        words_of(&self.bytes).for_each(|word| to.word(word));
     }
 }
 

@@ -113,9 +113,7 @@ impl<S: Service> Falsifier<'_, S> {
                 Some(Message::State(Rc::clone(stable), Rc::new(wrong)))
             }
             (Behaviour::WrongReply, Message::Reply(correct)) => {
-                let Reply { view, client, timestamp, answer } = &**correct;
-                let (view, client, timestamp) = (*view, *client, *timestamp);
-                let wrong = Reply { view, client, timestamp, answer: S::falsify(answer) };
+                let wrong = Reply { answer: S::falsify(&correct.answer), ..**correct };
                 Some(Message::Reply(key.sign(wrong)))
             }
             _ => None,

@@ -106,7 +106,8 @@ impl<S: Service> Client<S> {
         out.persist(Record::Timestamp(timestamp));
         out.output(Output::Invoked(timestamp, operation.clone()));
         out.note(Note::Asked { timestamp, primary });
-        let request = Rc::new(self.key.sign(Request { timestamp, operation }));
+        let id = self.config.request_id(self.key.owner(), timestamp);
+        let request = Rc::new(self.key.sign(Request { id, timestamp, operation }));
         self.open = Some(Rc::clone(&request));
         out.send(primary, Message::Request(request));
         out.set_timer(Timer::Answer, Span::exactly(self.config.client_timeout));

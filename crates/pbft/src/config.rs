@@ -3,7 +3,7 @@
 use protocol::{Micros, NodeId, NodeSet, Span};
 
 use crate::flaw::Flaw;
-use crate::numbers::{Number, View};
+use crate::numbers::{Number, RequestId, Timestamp, View};
 
 /// The settings that a node starts with. Replicas have the lowest node numbers, clients the next.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -114,6 +114,13 @@ impl Config {
     /// Is this node a client?
     pub const fn is_client(&self, node: NodeId) -> bool {
         self.replicas <= node.0 && node.0 - self.replicas < self.clients
+    }
+
+    /// The id of a request. The first requests of all clients come first, then their second ones.
+    pub fn request_id(&self, client: NodeId, timestamp: Timestamp) -> RequestId {
+        let earlier = timestamp.0.saturating_sub(1) * u64::from(self.clients);
+        let id = earlier + u64::from(client.0 - self.replicas);
+        RequestId(u32::try_from(id).unwrap_or(u32::MAX))
     }
 
     /// Does a prepare of this replica count in this view? That of the primary does not (4.2).

@@ -69,7 +69,7 @@ impl<S: Service> Adversary<S> {
         entry: Option<&Rc<Entry<S::Operation>>>,
         out: &mut impl Effects<Node<S>>,
     ) {
-        let digest = entry.map_or(Digest::NULL, Digest::of);
+        let digest = entry.map_or(Digest::NULL, |entry| entry.digest());
         let proposal = Proposal { digest, ..correct.proposal() };
         let pre_prepare = self.key.sign(PrePrepare(proposal));
         let sent = Message::PrePrepare(Proposed { pre_prepare, entry: entry.cloned() });

@@ -91,7 +91,8 @@ impl<S: Service> Replica<S> {
         answer: S::Answer,
         out: &mut impl Effects<Node<S>>,
     ) {
-        let reply = Reply { view: self.view, client, timestamp, answer };
+        let id = self.config.request_id(client, timestamp);
+        let reply = Reply { id, view: self.view, client, timestamp, answer };
         out.send(client, Message::Reply(self.key.sign(reply)));
     }
 }

@@ -61,7 +61,7 @@ pub use message::{
 pub use new_view::{NewView, ViewChange};
 pub use node::{Command, Disk, Node, Output, Record, Timer};
 pub use note::{Note, Refusal, ViewChangeReason};
-pub use numbers::{Number, Timestamp, View};
+pub use numbers::{Number, RequestId, Timestamp, View};
 pub use proof::{Certificate, Stable};
 pub use replica::Replica;
 pub use service::Service;

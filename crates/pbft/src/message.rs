@@ -7,7 +7,7 @@ use protocol::{Canonical, Micros, NodeId};
 use crate::authentication::{Digest, Signed};
 use crate::encode::{Encode, Words};
 use crate::new_view::{NewView, ViewChange};
-use crate::numbers::{Number, Timestamp, View};
+use crate::numbers::{Number, RequestId, Timestamp, View};
 use crate::proof::Stable;
 use crate::service::Service;
 use crate::state::State;
@@ -41,6 +41,8 @@ pub enum Message<S: Service> {
 /// A request. The client is the one that has signed it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Request<O> {
+    /// Its id, for display.
+    pub id: RequestId,
     /// Grows from request to request of a client.
     pub timestamp: Timestamp,
     /// What the client wants.
@@ -91,6 +93,8 @@ pub struct Proposed<O> {
 /// A reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reply<A> {
+    /// The id of the request, for display.
+    pub id: RequestId,
     /// The view of the replica, by which the client knows the primary.
     pub view: View,
     /// The client.
@@ -121,6 +125,13 @@ pub struct Status {
     pub stable: Number,
     /// The last request that it has executed.
     pub executed: Number,
+}
+
+impl<O> Entry<O> {
+    /// The digest by which PRE-PREPARE, PREPARE and COMMIT refer to it.
+    pub(crate) fn digest(&self) -> Digest {
+        Digest::of_request(self.request.id, self)
+    }
 }
 
 impl<O> Proposed<O> {

@@ -15,6 +15,11 @@ pub struct Number(pub u64);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Timestamp(pub u64);
 
+/// Identifies a request among those of all clients, from 0, so that people can follow it by a short
+/// name. It is derived from the client and the timestamp; the protocol never reads, signs or hashes it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct RequestId(pub u32);
+
 impl View {
     /// The next view.
     #[must_use]

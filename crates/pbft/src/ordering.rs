@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use protocol::{Effects, Micros, NodeId, NodeSet};
 
-use crate::authentication::{Digest, Signed};
+use crate::authentication::Signed;
 use crate::flaw::Flaw;
 use crate::message::{Commit, Entry, Message, PrePrepare, Prepare, Proposal, Proposed, Request};
 use crate::node::{Node, Record};
@@ -99,7 +99,7 @@ impl<S: Service> Replica<S> {
         let (client, timestamp) = (request.signer(), request.timestamp);
         let time = if S::USES_TIME { self.clock } else { Micros(0) };
         let entry = Entry { request, time };
-        let digest = Digest::of(&entry);
+        let digest = entry.digest();
         let proposal = Proposal { view: self.view, number: self.last_number, digest };
         let pre_prepare = self.key.sign(PrePrepare(proposal));
         let proposed = Proposed { pre_prepare, entry: Some(Rc::new(entry)) };

@@ -42,7 +42,7 @@ impl<O: Encode> Proposed<O> {
     pub(crate) fn is_valid(&self, config: &Config) -> bool {
         let Proposal { view, digest, .. } = self.proposal();
         let digest_is_right = match &self.entry {
-            Some(entry) => Digest::of(entry) == digest && entry.is_valid(config),
+            Some(entry) => entry.digest() == digest && entry.is_valid(config),
             None => digest == Digest::NULL,
         };
         digest_is_right

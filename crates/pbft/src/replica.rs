@@ -116,6 +116,11 @@ impl<S: Service> Replica<S> {
         self.slots.iter().map(|(number, slot)| (number, slot.progress()))
     }
 
+    /// The progress of one sequence number. None if it is not in the log.
+    pub fn progress(&self, number: Number) -> Option<Progress> {
+        self.slots.get(number).map(Slot::progress)
+    }
+
     /// How many sequence numbers its log has: at most as many as there are between the watermarks.
     pub fn log_size(&self) -> u64 {
         self.slots.len() as u64

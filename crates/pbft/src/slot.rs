@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use protocol::NodeSet;
 
-use crate::authentication::Signed;
+use crate::authentication::{Digest, Signed};
 use crate::message::{Commit, Prepare, Proposal, Proposed};
 use crate::proof::Certificate;
 
@@ -28,6 +28,8 @@ pub(crate) struct Slot<O> {
 pub struct Progress {
     /// What it has accepted in its view.
     pub proposal: Option<Proposal>,
+    /// The digest that is committed, in this view or an earlier one.
+    pub committed: Option<Digest>,
     /// The replicas whose prepares count for that.
     pub prepares: NodeSet,
     /// The replicas whose commits count for that.
@@ -87,7 +89,8 @@ impl<O> Slot<O> {
             (prepares, commits, others)
         };
         let (prepares, commits, contradictions) = proposal.map_or_else(Default::default, votes);
-        Progress { proposal, prepares, commits, contradictions, phase: self.phase() }
+        let committed = self.committed.as_ref().map(|it| it.proposal().digest);
+        Progress { proposal, committed, prepares, commits, contradictions, phase: self.phase() }
     }
 
     fn phase(&self) -> Phase {
@@ -150,7 +153,7 @@ mod tests {
     use protocol::NodeId;
 
     use super::*;
-    use crate::authentication::{Digest, Key};
+    use crate::authentication::Key;
     use crate::numbers::{Number, View};
 
     #[test]

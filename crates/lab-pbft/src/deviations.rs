@@ -1,0 +1,107 @@
+//! What Byzantine replicas sent to whom, for the picture and the inspector.
+
+use lab::kit::{Cluster, Roster};
+use pbft::{Adversary, Digest, Number};
+use protocol::{NodeId, NodeSet, SortedMap};
+use sim::World;
+
+use crate::labels::name_of;
+use crate::message;
+use crate::service::Store;
+use crate::system::{Message, adversary, byzantine};
+
+/// Different requests that one replica sent for the same view and sequence number.
+pub(crate) struct Equivocation {
+    pub(crate) number: Number,
+    /// The name of each request and its recipients, in the order of the names.
+    sent: Vec<(String, NodeSet)>,
+}
+
+impl Equivocation {
+    /// The one for this sequence number, or else the latest one.
+    pub(crate) fn find(adversary: &Adversary<Store>, wanted: Number) -> Option<Self> {
+        let conflicts = adversary.sent().filter(|(_, sent)| 1 < sent.len());
+        let ((_, number), sent) = conflicts.max_by_key(|((_, number), _)| *number == wanted)?;
+        Some(Self::new(number, sent))
+    }
+
+    fn new(number: Number, sent: &SortedMap<Digest, NodeSet>) -> Self {
+        let mut sent: Vec<_> = sent.iter().map(|(digest, to)| (name_of(digest), *to)).collect();
+        sent.sort_by(|(one, _), (other, _)| one.cmp(other));
+        Self { number, sent }
+    }
+
+    /// `A and B`
+    pub(crate) fn requests(&self) -> String {
+        self.sent.iter().map(|(name, _)| name.as_str()).collect::<Vec<_>>().join(" and ")
+    }
+
+    /// `A→s2 B→s3,s4`
+    pub(crate) fn arrows(&self, roster: &Roster) -> String {
+        let arrow = |(name, to): &(String, NodeSet)| format!("{name}→{}", compact(roster, *to));
+        self.sent.iter().map(arrow).collect::<Vec<_>>().join(" ")
+    }
+
+    /// `A to s2, and B to s3 and s4`
+    pub(crate) fn phrase(&self, roster: &Roster) -> String {
+        let part =
+            |(name, to): &(String, NodeSet)| format!("{name} to {}", roster.names(to.iter()));
+        self.sent.iter().map(part).collect::<Vec<_>>().join(", and ")
+    }
+}
+
+/// `s3,s4`
+pub(crate) fn compact(roster: &Roster, nodes: NodeSet) -> String {
+    nodes.iter().map(|node| roster.name(node)).collect::<Vec<_>>().join(",")
+}
+
+/// The labels of a message that was sent, and of the one that a correct replica would have sent.
+pub(crate) fn labels(
+    sent: Option<&Message>,
+    correct: Option<&Message>,
+) -> (Option<String>, Option<String>) {
+    let (sent, correct) = (sent.map(message::label), correct.map(message::label));
+    if sent == correct {
+        // They differ in a signature, a proof or a state, which labels do not show.
+        return (sent.map(|it| format!("a falsified {it}")), correct);
+    }
+    (sent, correct)
+}
+
+/// The last deviation towards each node, as phrases whose subject is the replica. Nodes that were
+/// treated alike share a phrase.
+pub(crate) fn latest(roster: &Roster, adversary: &Adversary<Store>) -> Vec<String> {
+    let mut groups: Vec<(_, NodeSet)> = Vec::new();
+    for (node, it) in adversary.last_deviations().iter() {
+        let labels = labels(it.sent.as_ref(), it.correct.as_ref());
+        match groups.iter_mut().find(|(known, _)| *known == labels) {
+            Some((_, to)) => _ = to.insert(node),
+            None => groups.push((labels, [node].into_iter().collect())),
+        }
+    }
+    let phrase = |(labels, to): (_, NodeSet)| {
+        let to = roster.names(to.iter());
+        match labels {
+            (Some(sent), Some(correct)) => {
+                Some(format!("sent {sent} to {to} instead of {correct}"))
+            }
+            (Some(sent), None) => Some(format!("sent {sent} to {to}")),
+            (None, correct) => correct.map(|correct| format!("withheld {correct} from {to}")),
+        }
+    };
+    groups.into_iter().filter_map(phrase).collect()
+}
+
+/// One sentence about the first Byzantine replica that has deviated. Empty if none has.
+pub(crate) fn remark(world: &World<Cluster>, number: Number) -> String {
+    let roster = &world.config().roster;
+    let sentence = |node: NodeId| {
+        let (name, adversary) = (roster.name(node), adversary(world, node)?);
+        if let Some(it) = Equivocation::find(adversary, number) {
+            let (number, sent) = (it.number.0, it.phrase(roster));
+            return Some(format!("{name} equivocated on #{number}: it sent {sent}."));
+        }
+        latest(roster, adversary).first().map(|phrase| format!("{name} {phrase}."))
+    };
+    byzantine(world).find_map(sentence).unwrap_or_default()
+}

@@ -1,0 +1,49 @@
+//! The values that the sentences of notes need beyond the fields of a trace.
+
+use lab::kit::{Config, Fields};
+use pbft::{Refusal, ViewChangeReason, Watch};
+
+use crate::labels::{letter, list, name_of};
+use crate::system::{Note, nodes};
+use crate::{behaviours, deviations};
+
+/// Requests by their letters, and Byzantine behaviour in the words of the page.
+#[expect(clippy::wildcard_enum_match_arm, reason = "the other notes need only their own fields")]
+pub(crate) fn of(config: &Config, note: &Note) -> Fields {
+    let request = |client, timestamp| ("name", letter(nodes(config).request_id(client, timestamp)));
+    match note {
+        Note::TookRequest { client, timestamp }
+        | Note::Relayed { client, timestamp, .. }
+        | Note::RepeatedReply { client, timestamp }
+        | Note::Executed { client, timestamp, .. }
+        | Note::SkippedRepeated { client, timestamp, .. } => vec![request(*client, *timestamp)],
+        Note::Proposed { proposal, .. }
+        | Note::Accepted { proposal }
+        | Note::CountedPrepare { proposal, .. }
+        | Note::Prepared { proposal, .. }
+        | Note::CountedCommit { proposal, .. }
+        | Note::Committed { proposal, .. } => vec![("name", name_of(proposal.digest))],
+        Note::Refused { why: Refusal::OtherDigest { accepted, refused }, .. } => {
+            vec![("name", name_of(accepted.digest)), ("rejected", name_of(*refused))]
+        }
+        Note::WantsView { why, prepared, .. } => {
+            let mut fields = vec![("list", list(prepared.iter().copied()))];
+            if let ViewChangeReason::TimedOut(Watch::Request(client, timestamp)) = why {
+                fields.push(request(*client, *timestamp));
+            }
+            fields
+        }
+        Note::BeganView { proposals, .. } | Note::EnteredView { proposals, .. } => {
+            vec![("list", list(proposals.iter().copied()))]
+        }
+        Note::BecameByzantine { behaviour } => {
+            vec![("behaviour", behaviours::summary(*behaviour).to_owned())]
+        }
+        Note::Deviated { correct, sent, .. } => {
+            let (sent, correct) = deviations::labels(sent.as_deref(), correct.as_deref());
+            let fields = [sent.map(|it| ("sent", it)), correct.map(|it| ("correct", it))];
+            fields.into_iter().flatten().collect()
+        }
+        _ => Fields::new(),
+    }
+}

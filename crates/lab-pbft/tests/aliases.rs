@@ -1,0 +1,51 @@
+//! The standard commands for Byzantine behaviour are aliases of the stored ones.
+
+use lab::{PlanState, Travel, Window};
+use sim::saved::file;
+use synod_lab_pbft::ENTRY;
+
+/// The digest of a short run in which s1 gets this command. None if the command is not carried out.
+fn digest(command: &str) -> Option<String> {
+    let text = format!("lab = \"pbft\"\n[[action]]\nat = \"1ms\"\ndo = \"s1 {command}\"");
+    let mut lab = (ENTRY.open)(&file::read(&text).expect("it is valid")).ok()?;
+    lab.travel(Travel::To(300_000), u32::MAX);
+    let is_done = matches!(lab.frame(Window::default()).plan[0].state, PlanState::Done(_));
+    is_done.then(|| lab.position().digest)
+}
+
+#[test]
+fn a_standard_command_gives_the_digest_of_the_stored_one() {
+    let mut digests = Vec::new();
+    for (standard, stored) in [
+        ("silent", "silent"),
+        ("omit half", "silent-towards half"),
+        ("omit s2", "silent-towards s2"),
+        ("delay", "slow"),
+        ("equivocate", "two-stories"),
+        ("equivocate together", "two-stories together"),
+        ("equivocate with s3", "two-stories with s3"),
+        ("twins", "two-copies"),
+        ("wrong-digest", "wrong-digest"),
+        ("wrong-sequence", "wrong-number"),
+        ("wrong-view", "wrong-view"),
+        ("impersonate", "wrong-name"),
+        ("replay", "old-messages"),
+        ("invalid-certificate", "thin-certificate"),
+        ("stale-view-change", "old-view-change"),
+        ("invalid-new-view", "wrong-new-view"),
+        ("wrong-checkpoint", "wrong-checkpoint"),
+        ("wrong-reply", "wrong-answer"),
+    ] {
+        let expected = digest(&format!("lie {stored}")).expect(stored);
+        assert_eq!(digest(&format!("byzantine {standard}")).as_ref(), Some(&expected));
+        assert!(!digests.contains(&expected), "{standard} is a behaviour of its own");
+        digests.push(expected);
+    }
+}
+
+#[test]
+fn a_behaviour_with_wrong_arguments_is_refused() {
+    for words in ["", "omit", "omit c1", "equivocate with", "twins s2", "gossip"] {
+        assert_eq!(digest(&format!("byzantine {words}")), None, "{words}");
+    }
+}

@@ -1,0 +1,59 @@
+//! The picture shows requests by letter and colour, quorums as they fill, and Byzantine replicas.
+
+use lab::{Travel, Window};
+use scene::{Actor, Panel, Scene, Shape, Tally, Tone};
+use sim::saved::file;
+use synod_lab_pbft::ENTRY;
+
+fn scene_at(slug: &str, at_us: u64) -> Scene {
+    let scenario = ENTRY.scenarios.iter().find(|scenario| scenario.slug == slug);
+    let run = file::read(scenario.expect("it is listed").toml).expect("it is valid");
+    let mut lab = (ENTRY.open)(&run).expect("it opens");
+    lab.travel(Travel::To(at_us), u32::MAX);
+    lab.frame(Window::default()).scene
+}
+
+fn lines(actor: &Actor) -> Vec<&str> {
+    actor.state.iter().map(|line| line.text.as_str()).collect()
+}
+
+#[test]
+fn each_phase_has_its_messages_and_its_tally() {
+    for (at_us, tag, line, tally) in [
+        (27_000, "PRE-PREPARE A", "nothing executed", None),
+        (38_000, "PREPARE A", "A pre-prepared", Some(("PREPAREs", 1, 2))),
+        (49_000, "COMMIT A", "A prepared", Some(("COMMITs", 1, 3))),
+        (59_000, "REPLY A: done", "A executed", None),
+    ] {
+        let scene = scene_at("normal-case", at_us);
+        assert!(!scene.packets.is_empty(), "{tag}");
+        for packet in &scene.packets {
+            assert_eq!((packet.tag.as_str(), packet.tone), (tag, Tone::Value(0)));
+        }
+        let (backup, client) = (&scene.actors[1], &scene.actors[4]);
+        assert_eq!(lines(backup), [line]);
+        assert_eq!(backup.tally, tally.map(|(label, have, need)| Tally { label, have, need }));
+        assert_eq!(client.tally, Some(Tally { label: "replies", have: 0, need: 2 }));
+    }
+}
+
+#[test]
+fn a_byzantine_replica_stands_out_before_it_sends_anything() {
+    let scene = scene_at("two-stories", 11_000);
+    let primary = &scene.actors[0];
+    assert_eq!((primary.shape, primary.role.as_str()), (Shape::Faces, "Byzantine primary"));
+    assert_eq!(lines(primary)[0], "equivocates");
+}
+
+#[test]
+fn an_equivocation_shows_who_received_which_request() {
+    let scene = scene_at("two-stories", 39_000);
+    assert_eq!(lines(&scene.actors[0]), ["equivocates", "A→s2 B→s3,s4"]);
+    let tones: Vec<Tone> = scene.actors[1..4].iter().map(|it| it.state[0].tone).collect();
+    assert_eq!(tones, [0, 1, 1].map(Tone::Value));
+    let Panel::Grid(table) = &scene.panels[0] else { panic!("the table comes first") };
+    let accepted: Vec<&str> = table.rows.iter().map(|row| row.cells[0].text.as_str()).collect();
+    assert_eq!(accepted, ["A and B", "A", "B", "B"]);
+    let remark = "s1 equivocated on #1: it sent A to s2, and B to s3 and s4.";
+    assert_eq!(table.remark.as_deref(), Some(remark));
+}
