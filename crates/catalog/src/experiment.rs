@@ -92,7 +92,7 @@ pub struct Spread {
 impl Experiment {
     /// Reads a request. Its parts are separated by tabs: `servers` or `timeouts`, the system, the name
     /// of a [`Place`] or `own`, for `own` the delay of messages and that of disks, and the number of
-    /// seeds. An empty figure is the usual one. The error is in the page's words.
+    /// seeds. An empty part has its default. The error is a message for the user.
     pub fn read(request: &str) -> Result<Self, String> {
         let mut parts = request.split('\t');
         let mut part = || parts.next().unwrap_or_default();

@@ -17,7 +17,7 @@ impl ModelCheck {
     /// Begins a search. The parts of the request are separated by tabs: the system, the flaw, the
     /// property to check, the number of servers, and the most crashes, lost messages and states. An
     /// empty part stands for the default of that flaw, an empty property for all properties. The
-    /// error is in the page's words.
+    /// error is a message for the user.
     pub fn new(request: &str) -> Result<Self, String> {
         let (checker, run, bounds) = read(request)?;
         (checker.begin)(&run, &bounds).map(Self).map_err(|bad| bad.to_string())
@@ -31,7 +31,7 @@ impl ModelCheck {
     /// Visits about this many more states and returns the progress, with tabs between the parts:
     /// the known states, the tried steps, the depth, the states that are not expanded yet, and
     /// `complete`, `bounded` or `found` if the search is over. After `found` come the property, the
-    /// violation, and the run, whose clock stands still: a line for each setting (key and value),
+    /// violation, and the run, whose clock is stopped: a line for each setting (key and value),
     /// and a line for each step (the time in microseconds, the place within it, the command).
     pub fn advance(&mut self, states: u32) -> String {
         let progress = self.0.advance(u64::from(states));

@@ -13,14 +13,14 @@ use sim::saved::duration::parse_us;
 use crate::Failure;
 use crate::check_history::{self, Asked};
 use crate::draw::{Drawing, theme};
-use crate::experiment::{self, ExperimentWords};
+use crate::experiment::{self, ExperimentOptions};
+use crate::fuzz::Fuzz;
 use crate::metrics::MetricsFormat;
+use crate::model_check::{self, ModelCheck, ModelCheckOptions};
+use crate::model_check_help;
 use crate::replay::Replay;
-use crate::search::{self, SearchWords, Wish};
-use crate::search_help;
 use crate::serve::{self, Serve};
 use crate::source::{self, is_dash};
-use crate::sweep::Sweep;
 
 /// A command with its arguments.
 pub(crate) enum Command {
@@ -44,13 +44,13 @@ pub(crate) enum Command {
     /// List the scenarios, or write one of them.
     Scenarios(Option<String>),
     /// Fuzz a system with many seeds.
-    Sweep(Sweep),
+    Fuzz(Fuzz),
     /// Check whether a history is linearizable.
     CheckHistory(Asked),
     /// Play a recording of a real server.
     Replay(Replay),
     /// Explore every state within bounds.
-    Search(Box<Wish>),
+    ModelCheck(Box<ModelCheck>),
     /// Shrink a run that violates an invariant.
     Shrink(OsString),
     /// Answer a question with many runs.
@@ -84,11 +84,11 @@ pub(crate) enum Topic {
     Show,
     Draw,
     Scenarios,
-    Sweep,
+    Fuzz,
     History,
     CheckHistory,
     Replay,
-    Search,
+    ModelCheck,
     Shrink,
     Experiment,
     Serve,
@@ -100,18 +100,18 @@ const TOPICS: [(&str, Topic, &str); 13] = [
     ("show", Topic::Show, SHOW),
     ("draw", Topic::Draw, DRAW),
     ("scenarios", Topic::Scenarios, SCENARIOS),
-    ("fuzz", Topic::Sweep, SWEEP),
+    ("fuzz", Topic::Fuzz, FUZZ),
     ("history", Topic::History, check_history::USAGE_HISTORY),
     ("check-history", Topic::CheckHistory, check_history::USAGE),
     ("replay", Topic::Replay, REPLAY),
-    ("model-check", Topic::Search, search::USAGE),
-    ("shrink", Topic::Shrink, search::USAGE_SHRINK),
+    ("model-check", Topic::ModelCheck, model_check::USAGE),
+    ("shrink", Topic::Shrink, model_check::USAGE_SHRINK),
     ("experiment", Topic::Experiment, experiment::USAGE),
     ("serve", Topic::Serve, serve::USAGE),
 ];
 
 /// Other names of commands, which the help does not list.
-const ALIASES: [(&str, Topic); 2] = [("sweep", Topic::Sweep), ("search", Topic::Search)];
+const ALIASES: [(&str, Topic); 2] = [("sweep", Topic::Fuzz), ("search", Topic::ModelCheck)];
 
 const ALL: &str = "\
 Usage: synod COMMAND
@@ -188,7 +188,7 @@ Usage: synod scenarios [NAME]
 Lists the built-in scenarios, or prints the file of one.
 ";
 
-const SWEEP: &str = "\
+const FUZZ: &str = "\
 Usage: synod fuzz SYSTEM [--seeds A..B] [--bug NAME] [--jobs NUMBER]
        synod fuzz SYSTEM --bugs [--write FILE] [--seeds A..B] [--jobs NUMBER]
 
@@ -214,8 +214,8 @@ Exit status: 0 if nothing differs, 1 if something does, 2 if the arguments or re
 
 /// The help of a command, or of the whole program.
 pub(crate) fn help(topic: Option<Topic>) -> &'static str {
-    if topic == Some(Topic::Search) {
-        return &search_help::SEARCH;
+    if topic == Some(Topic::ModelCheck) {
+        return &model_check_help::MODEL_CHECK;
     }
     let of = |topic| TOPICS.iter().find(|(_, known, _)| *known == topic).map(|(.., text)| *text);
     topic.and_then(of).unwrap_or(ALL)
@@ -281,9 +281,9 @@ struct Operands {
     metrics: Option<OsString>,
     model: Option<Model>,
     bound: Option<Bound>,
-    search: SearchWords,
+    search: ModelCheckOptions,
     port: Option<u16>,
-    experiment: ExperimentWords,
+    experiment: ExperimentOptions,
 }
 
 /// True if this command plays a run to its end.
@@ -348,21 +348,21 @@ impl Operands {
             Arg::Long("base") if topic == Some(Topic::Link) => {
                 self.base = Some(words.value()?.string()?);
             }
-            Arg::Long("seeds") if topic == Some(Topic::Sweep) => {
+            Arg::Long("seeds") if topic == Some(Topic::Fuzz) => {
                 self.seeds = Some(words.value()?.parse_with(read_seeds)?);
             }
-            Arg::Long("bug" | "flaw") if topic == Some(Topic::Sweep) => {
+            Arg::Long("bug" | "flaw") if topic == Some(Topic::Fuzz) => {
                 self.flaw = Some(words.value()?.string()?);
             }
-            Arg::Long("bugs" | "flaws") if topic == Some(Topic::Sweep) => self.all_flaws = true,
-            Arg::Long("write") if topic == Some(Topic::Sweep) => self.write = Some(words.value()?),
-            Arg::Long("jobs") if matches!(topic, Some(Topic::Sweep | Topic::Experiment)) => {
+            Arg::Long("bugs" | "flaws") if topic == Some(Topic::Fuzz) => self.all_flaws = true,
+            Arg::Long("write") if topic == Some(Topic::Fuzz) => self.write = Some(words.value()?),
+            Arg::Long("jobs") if matches!(topic, Some(Topic::Fuzz | Topic::Experiment)) => {
                 self.jobs = Some(words.value()?.parse_with(read_jobs)?);
             }
             Arg::Long("port") if topic == Some(Topic::Serve) => {
                 self.port = Some(words.value()?.parse_with(read_port)?);
             }
-            Arg::Long(name) if topic == Some(Topic::Search) && search::is_option(name) => {
+            Arg::Long(name) if topic == Some(Topic::ModelCheck) && model_check::is_option(name) => {
                 let name = name.to_owned();
                 self.search.take(&name, words)?;
             }
@@ -376,13 +376,13 @@ impl Operands {
     }
 
     fn command(self, topic: Topic) -> Result<Command, Failure> {
-        if topic == Topic::Sweep {
-            return self.sweep().map(Command::Sweep);
+        if topic == Topic::Fuzz {
+            return self.fuzz().map(Command::Fuzz);
         }
-        if topic == Topic::Search {
+        if topic == Topic::ModelCheck {
             let name = self.one()?.ok_or_else(|| self.wrong("Missing system name"))?;
-            let wish = self.search.clone().wish(&name.display().to_string());
-            return wish.map(|wish| Command::Search(Box::new(wish)));
+            let job = self.search.clone().prepare(&name.display().to_string());
+            return job.map(|job| Command::ModelCheck(Box::new(job)));
         }
         if topic == Topic::Replay {
             return self.replay().map(Command::Replay);
@@ -442,13 +442,13 @@ impl Operands {
                 Ok(Command::CheckHistory(Asked { file, model, bound }))
             }
             Topic::Shrink => Ok(Command::Shrink(run.ok_or_else(needed)?)),
-            Topic::Sweep | Topic::Search | Topic::Replay | Topic::Experiment | Topic::Serve => {
+            Topic::Fuzz | Topic::ModelCheck | Topic::Replay | Topic::Experiment | Topic::Serve => {
                 unreachable!("they have their own parsers")
             }
         }
     }
 
-    fn sweep(self) -> Result<Sweep, Failure> {
+    fn fuzz(self) -> Result<Fuzz, Failure> {
         let name = self.one()?.ok_or_else(|| self.wrong("Missing system name"))?;
         let name = name.display();
         let known = catalog::find(&name.to_string());
@@ -457,7 +457,7 @@ impl Operands {
             return Err(self.wrong(&source::unknown_system(&name.to_string())));
         };
         if let Some(name) = &self.flaw {
-            search::find_flaw(entry, name).map_err(|why| self.wrong(&why))?;
+            model_check::find_flaw(entry, name).map_err(|why| self.wrong(&why))?;
         }
         if self.all_flaws && self.flaw.is_some() {
             return Err(self.wrong("Use either --bug or --bugs, not both"));
@@ -469,7 +469,7 @@ impl Operands {
         let Self { seeds, flaw, jobs, all_flaws, write, .. } = self;
         let usual = if all_flaws { 0..20_000 } else { 0..1_000 };
         let (seeds, jobs) = (seeds.unwrap_or(usual), jobs.unwrap_or_else(all));
-        Ok(Sweep { entry, fuzzer, seeds, flaw, jobs, all_flaws, write })
+        Ok(Fuzz { entry, fuzzer, seeds, flaw, jobs, all_flaws, write })
     }
 
     fn replay(self) -> Result<Replay, Failure> {

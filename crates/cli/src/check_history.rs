@@ -46,7 +46,7 @@ and nothing on standard output.
 ";
 
 /// Checks a history, writes the verdict, and returns the exit status.
-pub(crate) fn judge(asked: &Asked, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn check_history(asked: &Asked, out: &mut dyn Write) -> Result<u8, Failure> {
     let mut from = open(asked)?;
     let lines = read(from.as_mut(), asked.model)
         .map_err(|why| Failure::Run(format!("{}: {why}", source::shown(&asked.file))))?;

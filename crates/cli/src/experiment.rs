@@ -36,7 +36,7 @@ each metric.
 
 /// The options of `synod experiment`.
 #[derive(Clone, Default)]
-pub(crate) struct ExperimentWords {
+pub(crate) struct ExperimentOptions {
     place: Option<String>,
     delay: Option<String>,
     fsync: Option<String>,
@@ -56,7 +56,7 @@ pub(crate) fn is_option(name: &str) -> bool {
     ["place", "delay", "fsync", "csv", "seeds"].contains(&name)
 }
 
-impl ExperimentWords {
+impl ExperimentOptions {
     /// Reads the value of an option.
     pub(crate) fn take(&mut self, name: &str, words: &mut Parser) -> Result<(), lexopt::Error> {
         let value = words.value()?;
@@ -70,7 +70,7 @@ impl ExperimentWords {
         Ok(())
     }
 
-    /// The experiment that these words ask for.
+    /// The experiment that these options ask for.
     pub(crate) fn wanted(self, plain: &[OsString], jobs: Option<usize>) -> Result<Wanted, Failure> {
         let wrong = |why: &str| Failure::Words(why.to_owned(), USAGE);
         let (question, system) = match plain {

@@ -12,19 +12,19 @@ use std::process::ExitCode;
 use crate::args::Command;
 
 mod args;
+mod bugs;
 mod check_history;
 mod draw;
 mod experiment;
-mod flaws;
+mod fuzz;
 mod metrics;
+mod model_check;
+mod model_check_help;
 mod play;
 mod replay;
 mod report;
-mod search;
-mod search_help;
 mod serve;
 mod source;
-mod sweep;
 
 /// The name of this build. Builds for other people set `SYNOD_BUILD`.
 const BUILD: &str = match option_env!("SYNOD_BUILD") {
@@ -64,8 +64,9 @@ fn carry_out(command: &Command) -> Result<u8, Failure> {
             } else {
                 report::report_both(&played, second.as_ref(), &mut out)?;
             }
-            let is_broken = played.is_broken() || second.is_some_and(|it| it.is_broken());
-            return Ok(u8::from(is_broken));
+            let has_violation =
+                played.has_violation() || second.is_some_and(|it| it.has_violation());
+            return Ok(u8::from(has_violation));
         }
         Command::Link { run, base } => {
             let (saved, second) = source::open_both(run)?;
@@ -83,10 +84,10 @@ fn carry_out(command: &Command) -> Result<u8, Failure> {
             write!(out, "{text}")?;
         }
         Command::Draw(wanted) => draw::draw(wanted, &mut out)?,
-        Command::Search(wish) => return Ok(u8::from(search::search(wish, &mut out)?)),
-        Command::Shrink(run) => search::shrink(run, &mut out)?,
-        Command::Sweep(wanted) => return Ok(u8::from(sweep::sweep(wanted, &mut out)?)),
-        Command::CheckHistory(asked) => return check_history::judge(asked, &mut out),
+        Command::ModelCheck(job) => return Ok(u8::from(model_check::check(job, &mut out)?)),
+        Command::Shrink(run) => model_check::shrink(run, &mut out)?,
+        Command::Fuzz(wanted) => return Ok(u8::from(fuzz::fuzz(wanted, &mut out)?)),
+        Command::CheckHistory(asked) => return check_history::check_history(asked, &mut out),
         Command::Replay(asked) => return replay::replay(asked, &mut out),
         Command::Experiment(wanted) => experiment::experiment(wanted, &mut out)?,
         Command::Serve(asked) => serve::serve(asked, &mut out)?,

@@ -27,7 +27,7 @@ pub(crate) struct Played {
 
 impl Played {
     /// True if an invariant was violated.
-    pub(crate) const fn is_broken(&self) -> bool {
+    pub(crate) const fn has_violation(&self) -> bool {
         self.frame.violation.is_some()
     }
 }

@@ -3,7 +3,7 @@
 use kv::{How, Output};
 use lab_store::{began, ending};
 use protocol::NodeId;
-use verify::linear::{Ending, Heard, Judged, Model};
+use verify::linear::{Ending, HasHistory, Heard, Model};
 
 use crate::config::ClusterConfig;
 use crate::system::Cluster;
@@ -11,7 +11,7 @@ use crate::system::Cluster;
 /// Writes the histories of this lab.
 pub const HISTORY: lab::history::HistoryFn = lab::history::write::<Cluster>;
 
-impl Judged for Cluster {
+impl HasHistory for Cluster {
     const MODEL: Model = Model::Kv;
 
     /// Without sessions, a request that the network duplicates is applied twice (thesis 6.3). Local

@@ -25,7 +25,7 @@ use crate::system_entry::Flaw;
 /// A running simulation with its history, as a trait object that hides the type of the system.
 pub trait Simulation {
     /// Plays the run until the given time. Stops earlier after `steps_max` steps, at a violation or
-    /// at a beat. Cheap to call again: the page calls it many times a frame.
+    /// at a pause point. Cheap to call again: the page calls it many times a frame.
     fn advance(&mut self, until_us: u64, steps_max: u32) -> Progress;
     /// Begins to tell the run to an audience, from the playhead on: everything is new to it.
     fn listen(&mut self);
@@ -41,7 +41,7 @@ pub trait Simulation {
     /// Moves the playhead. A long way takes several calls: while it returns [`Stop::Budget`], call
     /// it again with the same travel.
     fn travel(&mut self, travel: Travel, steps_max: u32) -> Progress;
-    /// Looks for the next beat, at most `steps_max` steps ahead. The playhead does not move.
+    /// Looks for the next pause point, at most `steps_max` steps ahead. The playhead does not move.
     fn next_pause_point(&self, steps_max: u32) -> NextPausePoint;
     /// Runs a command at the playhead: `crash s1`, `c1 put x 7`, `drop s1>s2#3`. If the playhead is
     /// in the past, this starts a new branch, and the old one is kept.
@@ -79,8 +79,8 @@ pub trait Simulation {
     fn saved(&mut self, opens_at: OpensAt) -> SavedRun;
     /// The run as a scenario: interventions become actions of the script.
     fn record(&mut self) -> Result<Recorded, Refused>;
-    /// The run as a story: interventions become a script in which every action is a beat. The
-    /// caption of an action says what it caused.
+    /// The run as a story: interventions become a script in which every action is a pause point.
+    /// The caption of an action says what it caused.
     fn narrated(&self) -> Result<SavedRun, Refused>;
     /// The position of the playhead.
     fn position(&self) -> Position;
@@ -146,8 +146,8 @@ pub enum Stop {
     /// An invariant was violated at this step, for the first time.
     #[serde(rename = "Breach")]
     Violation,
-    /// A beat, which is a pause point of the script. Only [`Simulation::advance`] and the travels
-    /// between beats stop there. To play on, call again.
+    /// A pause point of the script. Only [`Simulation::advance`] and the travels
+    /// between pause points stop there. To play on, call again.
     #[serde(rename = "Beat")]
     PausePoint,
     /// Nothing more will happen by itself.
@@ -163,7 +163,7 @@ pub enum Goal {
     Leader,
     /// Something is committed.
     Commit,
-    /// A client hears an answer.
+    /// A client receives a response.
     Answer,
     /// An invariant is violated for the first time. A run stops there whatever its goal is.
     Violation,
@@ -178,13 +178,14 @@ pub enum Travel {
     Step,
     /// One event back.
     Back,
-    /// To the next event with a mark (see [`MarkKind`]), or the next beat.
+    /// To the next event with a mark (see [`MarkKind`]), or the next pause point.
     NextMeaningful,
     /// To the previous event with a mark, or to the start.
     PreviousMeaningful,
-    /// To the next beat of the script, at most to the end of the run. Stays if no beat is left.
+    /// To the next pause point of the script, at most to the end of the run. Stays if no pause
+    /// point is left.
     NextPausePoint,
-    /// To the beat before the playhead, or to the start.
+    /// To the pause point before the playhead, or to the start.
     PreviousPausePoint,
     /// To this time, in microseconds; beyond the tip the run is played on.
     To(u64),
@@ -230,13 +231,13 @@ pub struct Frame {
     /// The invariants of the system, and whether they hold.
     #[serde(rename = "lamps")]
     pub invariants: Vec<InvariantStatus>,
-    /// The rule that is switched off in this run, if one is.
+    /// The bug injected in this run, if any.
     pub flaw: Option<&'static Flaw>,
     /// The faults in force, and how to end them.
     pub faults: Vec<FaultLine>,
     /// The actions of the script, planned and done.
     pub plan: Vec<Plan>,
-    /// The index in `plan` of the beat at which the playhead stands, if any.
+    /// The index in `plan` of the pause point at which the playhead stands, if any.
     #[serde(rename = "beat")]
     pub pause_point: Option<usize>,
     /// Interventions that could not be applied.
@@ -293,7 +294,7 @@ pub enum InvariantState {
     Broken,
 }
 
-/// A fault in force.
+/// An active fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FaultLine {
     /// The fault: `s1 is crashed`.
@@ -408,7 +409,7 @@ pub enum MarkKind {
     Violation,
     /// A fault was injected.
     Fault,
-    /// A fault was repaired.
+    /// A fault was healed.
     Mended,
     /// A role changed.
     Role,
@@ -468,7 +469,7 @@ pub struct Recorded {
     pub differs: Option<String>,
 }
 
-/// Why something was not done, in the page's words.
+/// Why something was not done, as shown to the user.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Refused(pub String);
 

@@ -15,7 +15,7 @@ pub struct Difference {
     pub sentences: [String; 2],
 }
 
-/// So many steps are played between two looks at the digests.
+/// The number of steps between two comparisons of the digests.
 const STRIDE: u64 = 1_000;
 
 /// Plays both runs, at most this many steps, and finds the first step that differs. Their playheads

@@ -6,7 +6,7 @@ use std::io::Write;
 use serde::Serialize;
 use sim::saved::SavedRun;
 use verify::Named;
-use verify::linear::{Call, Ending, Judged, Model, Operation, Record, Value};
+use verify::linear::{Call, Ending, HasHistory, Model, Operation, Record, Value};
 
 use crate::system_view::SystemView;
 use crate::trace::{End, TraceError, open};
@@ -19,7 +19,7 @@ pub use read::{BadLine, Lines, read};
 pub type HistoryFn = fn(&SavedRun, End, &mut dyn Write) -> Result<String, TraceError>;
 
 /// Plays a run and writes the history of its clients.
-pub fn write<N: Named<Subject: SystemView + Judged>>(
+pub fn write<N: Named<Subject: SystemView + HasHistory>>(
     saved: &SavedRun,
     end: End,
     out: &mut dyn Write,

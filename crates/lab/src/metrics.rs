@@ -49,24 +49,24 @@ pub struct Counter {
 /// How the requests of clients ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Requests {
-    /// So many got an answer.
+    /// Requests that succeeded.
     pub answered: u32,
-    /// So many were refused, and certainly had no effect.
+    /// Requests that were rejected, and certainly had no effect.
     pub refused: u32,
-    /// So many ended without an answer: they may have had their effect or not.
+    /// Requests without a response, which may or may not have taken effect.
     pub unknown: u32,
-    /// Half of the answers came within this time, in microseconds to two digits.
+    /// The median latency, in microseconds to two significant digits.
     pub median_us: Option<u32>,
-    /// 99 of 100 answers came within this time, in microseconds to two digits.
+    /// The p99 latency, in microseconds to two significant digits.
     pub p99_us: Option<u32>,
 }
 
-/// How steadily a system was led.
+/// The stability of leadership.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Leadership {
     /// How often another term of leadership followed on the first one.
     pub changes: u32,
-    /// How long no running leader heard a majority, in microseconds.
+    /// How long no running leader reached a majority, in microseconds.
     pub without_us: u64,
 }
 
@@ -86,7 +86,7 @@ pub enum RequestEvent {
 /// One line of the metrics, as a table shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MetricRow {
-    /// What was counted: `Disk writes`.
+    /// What was counted: `Leader changes`.
     pub label: String,
     /// The number with its unit.
     pub value: String,

@@ -132,8 +132,8 @@ impl Pace {
     }
 
     /// Plays for `passed_ms`, or for less if `has_time` says so. Returns why the run stopped, if
-    /// that matters. `at_beats` says what it does at a beat. With a companion, the slower of the two
-    /// sets the pace, so that the sentences of both can be read.
+    /// that matters. `at_pause_points` says what it does at a pause point. With a companion, the
+    /// slower of the two sets the pace, so that the sentences of both can be read.
     pub fn advance(
         &mut self,
         lab: &mut dyn Simulation,

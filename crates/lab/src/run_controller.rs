@@ -1,7 +1,7 @@
 //! Controls a run: its playhead, its history, and seeking in it.
 //!
 //! Invariant: `run` is the state after the first `run.world().steps()` steps of `trail`. `trail`,
-//! `checkpoints`, `beats` and `epochs` hold only what the current plan produces.
+//! `checkpoints`, `pause_points` and `epochs` hold only what the current plan produces.
 
 use protocol::Micros;
 use sim::saved::check::Place;
@@ -61,8 +61,8 @@ pub struct RunController<S: SystemView> {
     stepped: Option<(u64, String)>,
     recorded_digests: Vec<Option<u16>>,
     redo: Vec<sim::saved::Intervention>,
-    lines: Vec<SavedBranch>,
-    lines_opened: u32,
+    branches: Vec<SavedBranch>,
+    branches_opened: u32,
     violation_told: u64,
     drift: Option<String>,
     version: u64,
@@ -156,8 +156,8 @@ impl<S: SystemView> RunController<S> {
             narrator: Narrator::default(),
             stepped: None,
             redo: Vec::new(),
-            lines: Vec::new(),
-            lines_opened: 0,
+            branches: Vec::new(),
+            branches_opened: 0,
             violation_told: 0,
             drift: None,
             version: 0,
@@ -196,7 +196,7 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    /// Makes the next step due by `until`, or stops before it at a beat that makes no step.
+    /// Makes the next step due by `until`, or stops before it at a pause point that makes no step.
     fn turn(&mut self, until: Micros) -> Option<Turn<S>> {
         loop {
             let pause_points = self.run.pause_points().len();
@@ -251,7 +251,7 @@ impl<S: SystemView> RunController<S> {
         }
         let mut extras = None;
         let chosen = chosen_mark(&step.choice).is_some();
-        // Of several, the expected one is told, or else the one that the system names first.
+        // Of several, the expected one is reported, or else the one that the system names first.
         let expected = match &self.saved.expect {
             Some(Expect::Breaks(name)) => name,
             Some(Expect::Holds) | None => "",
@@ -292,7 +292,7 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
-    /// Ends the line here, because later steps belong to another plan.
+    /// Ends the current branch here, because later steps belong to another plan.
     fn cut_after(&mut self, steps: u64, at: Micros) {
         self.trail.truncate(steps);
         self.checkpoints.truncate(steps);
@@ -389,7 +389,7 @@ impl<S: SystemView> RunController<S> {
         Some(self.progress(Stop::Violation))
     }
 
-    /// Plays one event: a step, or a beat that only shows a caption or asks a question.
+    /// Plays one event: a step, or a pause point that only shows a caption or asks a question.
     fn one_step(&mut self) -> Progress {
         let Some(turn) = self.turn(World::<S>::TIME_MAX) else {
             return self.progress(Stop::Quiet);

@@ -27,7 +27,7 @@ pub struct SystemEntry {
     pub first: fn() -> SavedRun,
     /// Its scenario files, in the order of the gallery.
     pub scenarios: &'static [Scenario],
-    /// The rules of it that can be switched off, one at a time, by the setting `flaw`.
+    /// The bugs that can be injected, one at a time, with the setting `flaw`.
     pub flaws: &'static [Flaw],
     /// The sentences of its notes.
     pub sentences: Sentences,
@@ -48,7 +48,7 @@ pub struct SystemEntry {
     pub replay: Option<ReplayFn>,
 }
 
-/// A rule that can be switched off to see what it is for.
+/// An injected bug: it disables one rule of the protocol, to show why the rule is needed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Flaw {
     /// The value of the setting `flaw`: `old-term-commit`.

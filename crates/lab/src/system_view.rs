@@ -17,7 +17,7 @@ use crate::system_entry::Flaw;
 pub trait SystemView: Subject {
     /// The texts that no run changes.
     fn texts(config: &Self::Config) -> &'static Texts;
-    /// The rule that is switched off, if any.
+    /// The injected bug, if any.
     fn flaw(config: &Self::Config) -> Option<&'static Flaw>;
     /// The settings as a form.
     fn form(config: &Self::Config) -> Vec<SettingForm>;

@@ -96,7 +96,7 @@ pub fn write<N: Traced>(
 ) -> Result<String, TraceError> {
     let (run, plan) = open::<N::Subject>(N::WHICH, saved)?;
     let mut teller: Teller<'_, N> =
-        Teller { run, seen: Default::default(), under_way: BTreeMap::new(), out };
+        Teller { run, seen: Default::default(), in_flight: BTreeMap::new(), out };
     teller.line(&first::<N::Subject>(saved, teller.run.world(), task.build))?;
     let mut events = Vec::new();
     while !task.end.is_reached(teller.run.world())
@@ -131,7 +131,7 @@ pub fn json(value: &impl Serialize) -> Json {
 struct Teller<'a, N: Traced> {
     run: Run<N::Subject>,
     seen: N::LastTraced,
-    under_way: BTreeMap<PacketId, Json>,
+    in_flight: BTreeMap<PacketId, Json>,
     out: &'a mut dyn Write,
 }
 
@@ -206,7 +206,7 @@ impl<N: Traced> Teller<'_, N> {
                 if let Fault::DeliverNow(id) = &**fault {
                     self.begin_delivery(&mut line, *id);
                 } else if let Fault::Drop(id) = &**fault {
-                    self.under_way.remove(id);
+                    self.in_flight.remove(id);
                 }
             }
         }
@@ -218,7 +218,7 @@ impl<N: Traced> Teller<'_, N> {
         line.kind = "deliver";
         line.from = Some(world.name(id.from()));
         line.packet = Some(fault_words::show_packet(id, &|node| world.name(node)));
-        line.message = self.under_way.remove(&id);
+        line.message = self.in_flight.remove(&id);
     }
 
     fn add(&mut self, line: &mut Line, events: &[Event<NodeOf<N>>]) {
@@ -226,14 +226,14 @@ impl<N: Traced> Teller<'_, N> {
         for event in events {
             match event {
                 Event::Sent(id) => {
-                    let packet = world.packet(*id).expect("what was sent just now is under way");
+                    let packet = world.packet(*id).expect("what was sent just now is in flight");
                     let message = N::message(world, id.from(), &packet.message);
-                    self.under_way.insert(*id, message.clone());
+                    self.in_flight.insert(*id, message.clone());
                     let name = fault_words::show_packet(*id, &|node| world.name(node));
                     line.sent.push(Sent { to: world.name(id.to()), packet: name, message });
                 }
                 Event::Lost { packet, why } => {
-                    self.under_way.remove(packet);
+                    self.in_flight.remove(packet);
                     let packet = fault_words::show_packet(*packet, &|node| world.name(node));
                     let why = loss(*why);
                     if line.packet.as_ref() == Some(&packet) {

@@ -50,7 +50,7 @@ pub enum Input<P: Process> {
     Command(P::Command),
     /// Every write up to and with this one is durable.
     Synced(WriteId),
-    /// The stream to this peer is broken, and the messages under way on it are lost. The next
+    /// The stream to this peer is broken, and the messages in flight on it are lost. The next
     /// message of either side opens a new stream. Only where links are streams.
     Closed {
         /// The other end of the stream.

@@ -8,11 +8,11 @@ use crate::fault::{Bridge, Fault, KindLoss, Place, Rhythm, ordered};
 /// The faults of links, disks and processors that are in force at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct ActiveFaults {
-    /// The groups that do not hear each other; empty where there is no partition.
+    /// The groups that do not reach each other; empty where there is no partition.
     pub partition: Vec<NodeSet>,
-    /// Two sides that do not hear each other.
+    /// Two sides that do not reach each other.
     pub bridge: Option<Bridge>,
-    /// Nodes that hear only their neighbours, in the order of the ring.
+    /// Nodes that reach only their neighbours, in the order of the ring.
     pub ring: Vec<NodeId>,
     /// Nodes cut off from all others.
     pub isolated: NodeSet,
@@ -24,7 +24,7 @@ pub struct ActiveFaults {
     pub clogs: Vec<Place>,
     /// Kinds of messages that are lost.
     pub losses: Vec<KindLoss>,
-    /// How many of a thousand messages arrive twice, and the extra delay of the copy.
+    /// How many per thousand messages arrive twice, and the extra delay of the copy.
     pub duplicates: Option<(u16, Delay)>,
     /// Slow nodes and their factors.
     pub slow: SortedMap<NodeId, u32>,
@@ -53,8 +53,8 @@ impl ActiveFaults {
             })
     }
 
-    /// Are both on the ring, and not neighbours? Each hears equally many nodes on either side, just
-    /// enough to make up a majority with itself.
+    /// Are both on the ring, and not neighbours? Each reaches equally many nodes on either side,
+    /// just enough to make up a majority with itself.
     fn are_apart(&self, from: NodeId, to: NodeId) -> bool {
         let place = |node| self.ring.iter().position(|other| *other == node);
         let (Some(a), Some(b)) = (place(from), place(to)) else { return false };
@@ -67,7 +67,7 @@ impl ActiveFaults {
         self.clogs.iter().any(|place| place.covers(from, to))
     }
 
-    /// How many of a thousand messages of this kind are lost between the two.
+    /// How many per thousand messages of this kind are lost between the two.
     pub(crate) fn loses(&self, kind: &str, from: NodeId, to: NodeId) -> u16 {
         let hits = self.losses.iter().filter(|loss| {
             let whose = loss.from.is_none_or(|node| node == from);

@@ -128,7 +128,7 @@ impl<P: Process> Engine<P> {
     }
 
     fn deliver(&mut self, id: PacketId, events: &mut Vec<Event<P>>) {
-        let packet = self.packets.remove(id).expect("it was checked to be under way");
+        let packet = self.packets.remove(id).expect("it was checked to be pending");
         let why = if packet.will_be_lost {
             Some(Loss::Chance)
         } else if !self.fault_free && self.active_faults.blocks(id.from(), id.to(), self.now) {
@@ -150,11 +150,11 @@ impl<P: Process> Engine<P> {
         self.run(id.to(), input, cause(2, &[id.packed()]), events);
     }
 
-    /// Ends the write under way. Sends that waited for it leave, the node is informed, and the next
-    /// sync begins if more was written meanwhile.
+    /// Ends the write in progress. Sends that waited for it leave, the node is informed, and the
+    /// next sync begins if more was written meanwhile.
     fn sync(&mut self, node: NodeId, events: &mut Vec<Event<P>>) {
         let host = &mut self.hosts[usize::from(node.0)];
-        let syncing = host.syncing.take().expect("it was checked to be under way");
+        let syncing = host.syncing.take().expect("it was checked to be pending");
         host.settle(syncing.write);
         events.push(Event::Synced { node, write: syncing.write, began: syncing.began });
         self.release_outbox(node, events);

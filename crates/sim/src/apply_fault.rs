@@ -188,7 +188,7 @@ impl<P: Process> Engine<P> {
         self.launch(id.with_copy(copy), message, Micros(0), events);
     }
 
-    /// Sends a copy that the network kept. It is never lost by chance.
+    /// Sends a copy that the network kept. It is never lost at random.
     fn replay(&mut self, id: PacketId, after: Micros, events: &mut Vec<Event<P>>) {
         let copy = self.free_copy(id).expect("it was checked that there is one");
         let message = self.packets[id].message.clone();
@@ -214,8 +214,8 @@ impl<P: Process> Engine<P> {
     /// The number for a further duplicate of a message, or none if there are too many.
     pub(crate) fn free_copy(&self, id: PacketId) -> Option<u8> {
         let copies = (0..=PacketId::COPIES_MAX).map(|copy| id.with_copy(copy));
-        let under_way = copies.filter(|copy| self.packets.contains(*copy));
-        let used = under_way.map(PacketId::copy).max().unwrap_or(0);
+        let in_flight = copies.filter(|copy| self.packets.contains(*copy));
+        let used = in_flight.map(PacketId::copy).max().unwrap_or(0);
         (used < PacketId::COPIES_MAX).then_some(used + 1)
     }
 
@@ -235,7 +235,7 @@ impl<P: Process> Engine<P> {
 
     /// Releases a held message. It still travels as long as it had left when it was held.
     fn release(&mut self, id: PacketId) {
-        let packet = self.packets.get_mut(id).expect("it was checked to be under way");
+        let packet = self.packets.get_mut(id).expect("it was checked to be pending");
         let PacketState::Held(since) = packet.state else { return };
         let rest = Micros(packet.due.0.saturating_sub(since.0));
         packet.state = PacketState::Flying;

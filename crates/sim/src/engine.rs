@@ -114,7 +114,7 @@ impl<P: Process> Clone for Engine<P> {
 }
 
 impl<P: Process> Engine<P> {
-    /// The most messages under way at once. Further ones are lost.
+    /// The most messages in flight at once. Further ones are lost.
     pub const PACKETS_MAX: usize = 100_000;
     /// The longest run: 24 hours.
     pub const TIME_MAX: Micros = Micros(24 * 3_600 * 1_000_000);
@@ -204,13 +204,13 @@ impl<P: Process> Engine<P> {
         self.host(node)?.process.as_deref()
     }
 
-    /// The messages under way, by their names.
+    /// The messages in flight, by their names.
     pub fn packets(&self) -> impl Iterator<Item = (PacketId, &Packet<P::Message>)> {
         self.reads.network();
         self.packets.iter()
     }
 
-    /// The message of this name, if it is under way.
+    /// The message of this name, if it is in flight.
     pub fn packet(&self, id: PacketId) -> Option<&Packet<P::Message>> {
         self.packets.get(id)
     }
@@ -485,7 +485,7 @@ impl<P: Process> Engine<P> {
         }
     }
 
-    /// Starts a sync, unless one is under way, nothing is written or the node is down.
+    /// Starts a sync, unless one is in progress, nothing is written or the node is down.
     pub(crate) fn begin_sync(&mut self, node: NodeId) {
         let host = &self.hosts[usize::from(node.0)];
         let Some(last) = host.written.back() else { return };

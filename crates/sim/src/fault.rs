@@ -24,24 +24,24 @@ pub enum Fault {
     Pause(NodeId),
     /// A paused machine continues.
     Resume(NodeId),
-    /// Nodes of different groups no longer hear each other (N6); a node in no group belongs to
+    /// Nodes of different groups no longer reach each other (N6); a node in no group belongs to
     /// one more group, of all such nodes. A later partition replaces an earlier one.
     Partition(Vec<NodeSet>),
     /// Ends the partition.
     EndPartition,
-    /// Two sides no longer hear each other. Nodes on neither side still hear both (N8). A later
+    /// Two sides no longer reach each other. Nodes on neither side still reach both (N8). A later
     /// bridge replaces an earlier one.
     Bridge(Bridge),
     /// Ends the bridge.
     EndBridge,
-    /// Each of these hears only its neighbours on the ring, just enough for a majority (N9). A
+    /// Each of these reaches only its neighbours on the ring, just enough for a majority (N9). A
     /// later ring replaces an earlier one.
     Ring(Vec<NodeId>),
     /// Ends the ring.
     EndRing,
-    /// This node hears nobody, and nobody hears it.
+    /// All messages to and from this node are lost.
     Isolate(NodeId),
-    /// Two nodes no longer hear each other.
+    /// Two nodes no longer reach each other.
     Cut(NodeId, NodeId),
     /// The first is no longer heard by the second (N7).
     CutOneWay(NodeId, NodeId),
@@ -66,11 +66,11 @@ pub enum Fault {
     Delay(Option<(NodeId, NodeId)>, Delay),
     /// Messages between these two travel as long as between all others again.
     UsualDelay(NodeId, NodeId),
-    /// From now on this many of a thousand messages are lost (N2).
+    /// From now on this many per thousand messages are lost (N2).
     Loss(u16),
-    /// From now on this many of a thousand messages of a kind are lost (N15).
+    /// From now on this many per thousand messages of a kind are lost (N15).
     Lose(KindLoss),
-    /// From now on this many of a thousand messages arrive twice, the copy this much later (N3).
+    /// From now on this many per thousand messages arrive twice, the copy this much later (N3).
     Duplicates(u16, Delay),
     /// Sets how many microseconds the wall clock of a node is ahead. Negative: behind (D5).
     Skew(NodeId, i64),
@@ -105,7 +105,7 @@ pub enum Fault {
 
 impl Fault {
     /// Does it only repair earlier faults?
-    pub const fn mends(&self) -> bool {
+    pub const fn heals(&self) -> bool {
         match self {
             Self::Restart(_)
             | Self::Resume(_)
@@ -216,9 +216,9 @@ impl Place {
 /// Two sides, and a node that still connects them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Bridge {
-    /// The sides, which do not hear each other.
+    /// The sides, which do not reach each other.
     pub sides: [NodeSet; 2],
-    /// The node between. It hears both sides, like every other node on neither side.
+    /// The node between. It reaches both sides, like every other node on neither side.
     pub over: NodeId,
 }
 
@@ -265,7 +265,7 @@ pub struct KindLoss {
     pub from: Option<NodeId>,
     /// Only messages to this node, if given.
     pub to: Option<NodeId>,
-    /// How many of a thousand are lost.
+    /// How many per thousand are lost.
     pub permille: u16,
 }
 

@@ -379,17 +379,17 @@ mod tests {
     }
 
     #[test]
-    fn what_only_mends_is_told_from_what_breaks() {
-        let mends = |text| parse(text, &node).map(|fault| fault.mends());
-        let mending =
+    fn healing_actions_are_distinguished_from_faults() {
+        let heals = |text| parse(text, &node).map(|fault| fault.heals());
+        let healing =
             ["restart s1", "resume s1", "heal all", "heal s1 s2", "cpu s1 normal", "loss 0"];
-        for text in mending.into_iter().chain(["lose append 0 from s1", "skew s1 normal"]) {
-            assert_eq!(mends(text), Ok(true), "{text}");
+        for text in healing.into_iter().chain(["lose append 0 from s1", "skew s1 normal"]) {
+            assert_eq!(heals(text), Ok(true), "{text}");
         }
         let breaking =
             ["crash s1", "return s1", "pause s1", "cut s1 s2", "loss 1", "lose append 5"];
         for text in breaking.into_iter().chain(["skew s1 1s"]) {
-            assert_eq!(mends(text), Ok(false), "{text}");
+            assert_eq!(heals(text), Ok(false), "{text}");
         }
     }
 

@@ -95,7 +95,7 @@ impl Hasher for FixedHasher {
 }
 
 impl<P: Process> Host<P> {
-    /// Hashes what waits for the disk: how many writes the sync under way covers, and each send
+    /// Hashes what waits for the disk: how many writes the sync in progress covers, and each send
     /// with the number of writes that it waits for. The write numbers themselves are left out.
     fn waits(&self, into: &mut FixedHasher) {
         let up_to = |last: WriteId| {
@@ -115,7 +115,7 @@ impl<S: System> World<S> {
         of(&(self.fingerprint_without_messages(), self.fingerprint_of_messages()))
     }
 
-    /// The fingerprint of everything but the messages under way. It has the order of those on
+    /// The fingerprint of everything but the messages in flight. It has the order of those on
     /// streams.
     pub fn fingerprint_without_messages(&self) -> u64 {
         let mut all = FixedHasher::default();
@@ -132,8 +132,8 @@ impl<S: System> World<S> {
         of(&(node, self.hosts.fingerprints(Self::machine).nth(usize::from(node.0))))
     }
 
-    /// The same with the counters that a fingerprint leaves out. While time stands still, machines of
-    /// one identity do exactly the same with the same input.
+    /// The same with the counters that a fingerprint leaves out. While the clock is stopped,
+    /// machines of one identity do exactly the same with the same input.
     pub fn identity_of_machine(&self, node: NodeId) -> u64 {
         let host = &self.hosts[usize::from(node.0)];
         let mut all = FixedHasher::default();
@@ -159,12 +159,12 @@ impl<S: System> World<S> {
         all.finish()
     }
 
-    /// The fingerprint of the messages under way, whatever their order.
+    /// The fingerprint of the messages in flight, whatever their order.
     pub fn fingerprint_of_messages(&self) -> u64 {
         self.packets.fingerprints(Self::message).fold(0, u64::wrapping_add)
     }
 
-    /// The fingerprint of one message, which must be under way.
+    /// The fingerprint of one message, which must be in flight.
     pub fn fingerprint_of_message(&self, id: PacketId) -> u64 {
         Self::message(id, &self.packets[id])
     }

@@ -20,7 +20,7 @@ pub struct Host<P: Process> {
     pub returned: bool,
     /// Writes that are not durable yet, in order.
     pub written: VecDeque<Written<P::Record>>,
-    /// The sync under way, if there is one.
+    /// The sync in progress, if there is one.
     pub syncing: Option<Syncing>,
     /// The timers that are set.
     pub timers: Vec<Armed<P::Timer>>,
@@ -67,7 +67,7 @@ pub struct Written<R> {
     pub(crate) cause: u64,
 }
 
-/// A sync under way, which makes writes durable.
+/// A sync in progress, which makes writes durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Syncing {
     /// It covers every write up to this one.

@@ -1,4 +1,4 @@
-//! Messages under way.
+//! Messages in flight.
 
 use std::cell::Cell;
 use std::fmt;
@@ -73,7 +73,7 @@ impl fmt::Debug for PacketId {
     }
 }
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Packet<M> {
     /// Its content.
@@ -88,7 +88,7 @@ pub struct Packet<M> {
     pub state: PacketState,
 }
 
-/// The messages under way, in the order of their names.
+/// The messages in flight, in the order of their names.
 ///
 /// Invariant: `names` rises strictly. Each item is a packed name with the slot of its packet, and
 /// every other slot is free. So a search compares names alone, and packets never move. `last` is
@@ -233,14 +233,14 @@ impl<M> Index<PacketId> for Packets<M> {
     type Output = Packet<M>;
 
     fn index(&self, id: PacketId) -> &Packet<M> {
-        self.get(id).expect("whoever indexes packets knows that this one is under way")
+        self.get(id).expect("whoever indexes packets knows that this one is in flight")
     }
 }
 
 /// The state of a message on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PacketState {
-    /// It is under way.
+    /// It is in flight.
     Flying,
     /// A person has held it since then.
     Held(Micros),

@@ -13,7 +13,8 @@ use crate::engine::Engine;
 pub struct Reads {
     /// The machines, with their processes and disks.
     pub machines: NodeSet,
-    /// Whether the messages under way were listed. One that is looked up by its name does not count.
+    /// Whether the messages in flight were listed. One that is looked up by its name does not
+    /// count.
     pub network: bool,
 }
 

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// Why a step could not be made, in the page's words.
+/// Why a step could not be made, as shown to the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refused {
     /// Its time is in the past.
@@ -11,7 +11,7 @@ pub enum Refused {
     Over,
     /// There is no node of this number.
     NoNode,
-    /// There is no such message under way.
+    /// There is no such message in flight.
     NoPacket,
     /// This timer is not set.
     NoTimer,

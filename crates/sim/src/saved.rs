@@ -131,7 +131,7 @@ pub struct Setting {
 pub struct Network {
     /// How long a message travels, one way.
     pub delay: Delay,
-    /// How many of a thousand messages are lost, 0 to 1000.
+    /// How many per thousand messages are lost, 0 to 1000.
     pub loss_permille: u16,
 }
 

@@ -2,14 +2,14 @@
 //!
 //! A stream breaks when a message would have arrived but is lost, the link is cut or the receiver
 //! is down. It also breaks when a message is duplicated, or when a person drops, replays or
-//! exchanges one. Then all messages under way on it are lost, in both directions, and each end that
+//! exchanges one. Then all messages in flight on it are lost, in both directions, and each end that
 //! used it learns of the break at a time of its own ([`Input::Closed`]). Messages that an end sends
 //! before that are lost too. Those it sends afterwards open the next stream. An end learns of a
-//! break before it hears anything on the next stream.
+//! break before it receives anything on the next stream.
 //!
 //! There is one stream between two nodes at a time, so the names of messages need no number for it.
 //!
-//! Left out: half-closed streams, and limits on messages under way. A cut between two silent nodes
+//! Left out: half-closed streams, and limits on messages in flight. A cut between two silent nodes
 //! has no effect until a message is due.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -27,7 +27,7 @@ use crate::system::{Event, Link, Loss};
 /// The state of all streams. Empty if all links are datagrams.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Streams {
-    /// The messages under way from one node to another, in order.
+    /// The messages in flight from one node to another, in order.
     queues: BTreeMap<(NodeId, NodeId), VecDeque<PacketId>>,
     /// Messages that were due before their turn, and wait for it.
     behind: BTreeSet<PacketId>,
@@ -56,8 +56,8 @@ impl<P: Process> Engine<P> {
         self.has_streams && one != other && self.hooks.link(one, other) == Link::Stream
     }
 
-    /// When all messages now under way on streams between these nodes have arrived, and the nodes
-    /// have learned of all breaks. Later messages arrive later. None if nothing is under way.
+    /// When all messages now in flight on streams between these nodes have arrived, and the nodes
+    /// have learned of all breaks. Later messages arrive later. None if nothing is in flight.
     /// Messages that a person holds have no time, and do not count.
     pub fn streams_settle(&self, nodes: NodeSet) -> Option<Micros> {
         let between = |(from, to): &(NodeId, NodeId)| nodes.contains(*from) && nodes.contains(*to);
@@ -174,7 +174,7 @@ impl<P: Process> Engine<P> {
         self.streams.closing.contains_key(&(id.to(), id.from()))
     }
 
-    /// Loses everything under way between two nodes. Each end learns of it at a time of its own.
+    /// Loses everything in flight between two nodes. Each end learns of it at a time of its own.
     pub(crate) fn break_stream(&mut self, one: NodeId, other: NodeId, events: &mut Vec<Event<P>>) {
         self.streams.breaks += 1;
         for link in [(one, other), (other, one)] {

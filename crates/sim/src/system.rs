@@ -99,7 +99,7 @@ pub struct Step<P: Process> {
 /// One effect of a step. The effects of a step are in order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Event<P: Process> {
-    /// A message left; it is under way.
+    /// A message left; it is in flight.
     Sent(PacketId),
     /// A message will not arrive.
     Lost {
@@ -182,7 +182,7 @@ pub fn touched<P: Process>(events: &[Event<P>]) -> Option<NodeId> {
 /// Why a message will not arrive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Loss {
-    /// The network lost it by chance.
+    /// The network lost it at random.
     Chance,
     /// The link was cut when it was due.
     Cut,

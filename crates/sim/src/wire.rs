@@ -48,7 +48,7 @@ impl<P: Process> Engine<P> {
         twice.then(|| Micros(extra.draw(bits(Purpose::DuplicateDelay))))
     }
 
-    /// Puts a message under way, with this much extra travel time.
+    /// Sends a message, with this much extra travel time.
     pub(crate) fn launch(
         &mut self,
         id: PacketId,

@@ -64,7 +64,7 @@ impl<S: System> World<S> {
         events: &mut Vec<Event<S::Node>>,
     ) -> Result<(), Refused> {
         self.engine.check_step(step)?;
-        // Messages that come by then wait where they must, and later ones are under way again.
+        // Messages that come by then wait where they must, and later ones are in flight again.
         self.engine.next_due();
         self.engine.take_back(step.at);
         self.engine.check_flies(&step.choice)?;

@@ -12,7 +12,7 @@ use crate::echo::{self, Echo};
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
-/// Calls leave every 10 ms and arrive 3 ms later: now some are under way.
+/// Calls leave every 10 ms and arrive 3 ms later: now some are in flight.
 const T: u64 = 51_000;
 /// Now they have arrived and are being written.
 const WRITING: u64 = 53_500;
@@ -27,10 +27,10 @@ fn until(us: u64) -> World<Echo> {
     world
 }
 
-/// The message under way from A to B.
+/// The message in flight from A to B.
 fn call(world: &World<Echo>) -> PacketId {
     let mut all = world.packets().map(|(id, _)| id);
-    all.find(|id| (id.from(), id.to()) == (A, B)).expect("a call is under way")
+    all.find(|id| (id.from(), id.to()) == (A, B)).expect("a call is in flight")
 }
 
 fn set(nodes: &[NodeId]) -> NodeSet {

@@ -356,7 +356,7 @@ fn any_weather_keeps_the_contract_and_plays_the_same_again() {
         |_| Fault::Slow(A, 20),
         |seed| Fault::Drift(A, i32::try_from(seed).expect("a small seed") * 1_000),
     ];
-    let mends: [Fault; 5] = [
+    let heals: [Fault; 5] = [
         Fault::Restart(B),
         Fault::Resume(A),
         Fault::HealAll,
@@ -370,7 +370,7 @@ fn any_weather_keeps_the_contract_and_plays_the_same_again() {
         {
             let at_ms = 500 * (nth + 1);
             run(&mut world, at_ms, &mut seen, FaultFree::No);
-            for fault in mends.iter().cloned().chain([weather(seed)]) {
+            for fault in heals.iter().cloned().chain([weather(seed)]) {
                 if world.check(&Choice::Fault(Box::new(fault.clone()))).is_ok() {
                     apply_fault(&mut world, at_ms, fault, &mut seen);
                 }
@@ -443,7 +443,7 @@ fn what_comes_later_can_be_held_though_somebody_looked_ahead() {
             apply_fault(&mut world, 100, fault, &mut seen);
             world.next_due();
             let waits = |id: &PacketId| {
-                let packet = world.packet(*id).expect("it is under way");
+                let packet = world.packet(*id).expect("it is in flight");
                 packet.state == PacketState::Waiting && world.now() < packet.due
             };
             if let Some(id) = from_a_to_b(&world).into_iter().find(waits) {
@@ -460,10 +460,10 @@ fn streams_settle_when_all_that_was_under_way_has_arrived() {
     let (mut world, mut seen) = (world(7, 0), Seen::default());
     run(&mut world, 1_000, &mut seen, FaultFree::Yes);
     let all: NodeSet = (0..NODES).map(NodeId).collect();
-    let under_way: Vec<PacketId> = world.packets().map(|(id, _)| id).collect();
-    let settled = world.streams_settle(all).expect("something is under way");
+    let in_flight: Vec<PacketId> = world.packets().map(|(id, _)| id).collect();
+    let settled = world.streams_settle(all).expect("something is in flight");
     let last = |world: &World<Counters>| {
-        let known = under_way.iter().filter_map(|id| world.packet(*id));
+        let known = in_flight.iter().filter_map(|id| world.packet(*id));
         known.map(|packet| packet.due).max()
     };
     assert_eq!(last(&world), Some(settled));
@@ -474,7 +474,7 @@ fn streams_settle_when_all_that_was_under_way_has_arrived() {
     assert_eq!(last(&world), None, "all of it has arrived");
     let cut =
         Step { at: settled, choice: Choice::Fault(Box::new(Fault::Drop(from_a_to_b(&world)[0]))) };
-    world.apply(&cut, &mut Vec::new()).expect("it is under way");
+    world.apply(&cut, &mut Vec::new()).expect("it is in flight");
     let told = world.streams_settle([A, B].into_iter().collect()).expect("both are to be told");
     assert!(settled < told);
 }

@@ -15,7 +15,7 @@ use protocol::{Digest, Micros, NodeId, NodeSet, Span, majority};
 use sim::saved::{SavedRun, Setting};
 use sim::{Event, World};
 
-use crate::linear::Judged;
+use crate::linear::HasHistory;
 use crate::plan::{Named, Subject};
 use crate::rng::Rng;
 
@@ -38,7 +38,7 @@ pub use shrink::shrink;
 pub use wait::StallCause;
 
 /// A system that can be fuzzed.
-pub trait Fuzzed: Subject + Judged {
+pub trait Fuzzed: Subject + HasHistory {
     /// True if servers take orders. Otherwise [`Fuzzed::order`] and [`Fuzzed::rival_orders`] return
     /// none, and a report does not list orders as missing.
     const ORDERS: bool = true;

@@ -18,7 +18,7 @@ mod search;
 pub use draw::{Shape, draw};
 pub use history::{Call, CallId, Ending, History, Key, Misuse, Operation, Place, Process, Value};
 pub use model::Model;
-pub use record::{Heard, Judged, Moment, Record};
+pub use record::{HasHistory, Heard, Moment, Record};
 
 /// The search limit: the most configurations to visit for each key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,11 +1,11 @@
 //! Model checker: visits every state that a system can reach within bounds, in any order of events,
 //! and checks every property in each (in the manner of TLC and Murphi).
 //!
-//! Time stands still. A message in flight may arrive at any time, a timer that is set may expire at
-//! any time, and a disk may finish writing at any time. [`Bounds`] limits how often timers expire
-//! and faults happen. States are visited layer by layer, so the first violation found is one of the
-//! shortest. It becomes a run with a stopped clock, in the commands that a user types. A search may
-//! also begin at the end of such a run; then the run that it finds begins with that one.
+//! The clock is stopped. A message in flight may arrive at any time, a timer that is set may expire
+//! at any time, and a disk may finish writing at any time. [`Bounds`] limits how often timers
+//! expire and faults happen. States are visited layer by layer, so the first violation found is one
+//! of the shortest. It becomes a run with a stopped clock, in the commands that a user types. A
+//! search may also begin at the end of such a run; then the run that it finds begins with that one.
 //!
 //! Two states are the same if the fingerprint of the world, the bounds that are left, and the
 //! memory of every monitor ([`Monitor::remember`](crate::Monitor::remember)) are the same.
@@ -14,8 +14,8 @@
 //! Invariant: the result and every count depend only on the run and the bounds, not on the slices
 //! in which a search advances, nor on the machine.
 //!
-//! A message that would change nothing does not arrive. It stays under way, since it may still change
-//! something later.
+//! A message that would change nothing does not arrive. It stays in flight, since it may still
+//! change something later.
 //!
 //! Left out: any other partial order reduction, symmetry reduction, liveness, and rules about elapsed time. While
 //! time stands still, every message from the leader is recent, so a lease never expires.
@@ -64,7 +64,7 @@ pub trait Searched: Fuzzed {
     /// The names of all timers.
     fn timer_names(config: &Self::Config) -> Vec<&'static str>;
     /// The reason why a search with these settings says nothing, if it does: a rule depends on the
-    /// clock, and the clock stands still.
+    /// clock, and the clock is stopped.
     fn needs_clock(_: &Self::Config) -> Option<&'static str> {
         None
     }
@@ -117,7 +117,7 @@ pub struct Counterexample {
     pub invariant: &'static str,
     /// A description of the violation.
     pub words: String,
-    /// The run: its clock stands still, and its interventions are the steps.
+    /// The run: its clock is stopped, and its interventions are the steps.
     pub run: SavedRun,
 }
 

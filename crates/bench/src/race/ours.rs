@@ -10,7 +10,7 @@ use protocol::{Canonical, Digest, Micros, NodeId, NodeSet, Process, Span};
 use sim::saved::{SavedRun, Setting};
 use sim::{Choice, Event, OutputOf, System, World};
 use verify::fuzz::{Diagnosis, FaultProfile, Fuzzed, StallCause};
-use verify::linear::{Heard, Judged, Model};
+use verify::linear::{HasHistory, Heard, Model};
 use verify::search::{Bounds, End, ModelChecker, Searched, Timeouts};
 use verify::{ActionError, ChangeSet, Monitor, Rng, Subject};
 
@@ -90,7 +90,7 @@ impl<P: Small> Subject for Of<P> {
     }
 }
 
-impl<P: Small> Judged for Of<P> {
+impl<P: Small> HasHistory for Of<P> {
     const MODEL: Model = Model::Register;
 
     fn guarantees_linearizability(_: &u8) -> bool {

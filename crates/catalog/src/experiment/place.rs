@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use sim::saved::{Action, SavedRun, Trigger};
 
-/// Where servers stand, and what that costs.
+/// A placement of servers, with its latencies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
     /// Its name in requests: `zones`.
@@ -47,7 +47,7 @@ pub const PLACES: [Place; 3] = [
 ];
 
 impl Place {
-    /// A network with the reader's own figures, in the words of a scenario file.
+    /// A network with custom latencies, in the syntax of a scenario file.
     pub(super) fn own(delay: &str, fsync: &str) -> Result<Self, String> {
         let [delay, fsync] = [(delay, "uniform 10ms 15ms"), (fsync, "uniform 1ms 2ms")]
             .map(|(text, usual)| if text.is_empty() { usual } else { text });
@@ -59,7 +59,7 @@ impl Place {
         Ok(Self { name: "", title: "Custom latencies", sites: 1, near, far, fsync })
     }
 
-    /// Lets a run with this many servers stand here.
+    /// Applies these latencies to a run with this many servers.
     pub(super) fn apply(&self, run: &mut SavedRun, servers: u8) {
         let delay = |text: &str| text.parse().expect("it was checked, or stands in this file");
         (run.network.delay, run.fsync) = (delay(&self.near), delay(&self.fsync));

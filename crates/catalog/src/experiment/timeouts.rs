@@ -9,7 +9,7 @@ const SERVERS: u8 = 5;
 const HEARTBEATS_MS: [u64; 5] = [10, 25, 50, 100, 200];
 /// The shortest election timeouts. The longest are twice as long.
 const ELECTIONS_MS: [u64; 6] = [50, 100, 200, 400, 800, 1_600];
-/// No real network delivers everything: without losses, one heartbeat a timeout would do.
+/// No real network delivers everything: without losses, one heartbeat per timeout would do.
 const LOSS_PERMILLE: u16 = 10;
 /// When the leader crashes, and how long a run is.
 const CRASH_US: u64 = 6_000_000;

@@ -1,15 +1,16 @@
-//! The result of looking ahead for the next beat.
+//! The result of looking ahead for the next pause point.
 
-/// The position of the next beat of the script.
+/// The position of the next pause point of the script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NextPausePoint {
-    /// The run pauses at this time, in microseconds: at the beat, or at a violation before it.
+    /// The run pauses at this time, in microseconds: at the pause point, or at a violation before
+    /// it.
     At(u64),
     /// It is further away than the search went.
     Far,
     /// The run does not reach it within the time of its script. This can happen with another seed,
     /// or after an intervention.
     Never,
-    /// No beat is left.
+    /// No pause point is left.
     Last,
 }

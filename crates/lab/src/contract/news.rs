@@ -1,4 +1,4 @@
-//! What an audience hears while a run is played for it.
+//! The narration that is new to an audience during playback.
 
 use super::Stop;
 
@@ -31,7 +31,7 @@ pub struct Followed {
 pub struct Outlook {
     /// When it comes. If there is none: how far the search went.
     pub at_us: u64,
-    /// When the message was under way at the latest that causes it.
+    /// The latest time at which the message that causes it was sent.
     pub from_us: u64,
     /// New or planned, or none if the search found nothing.
     pub news: News,

@@ -8,7 +8,7 @@ use protocol::{Micros, NodeId};
 use scene::{Panel, Scene, Window};
 use sim::saved::SavedRun;
 use sim::{Choice, Event, Link, System, World};
-use verify::linear::{Heard, Judged, Model};
+use verify::linear::{HasHistory, Heard, Model};
 use verify::{ActionError, ChangeSet, Monitor, Subject};
 
 use super::value::Encoded;
@@ -296,7 +296,7 @@ impl SystemView for Cluster {
     }
 }
 
-impl Judged for Cluster {
+impl HasHistory for Cluster {
     const MODEL: Model = Model::Kv;
 
     fn guarantees_linearizability(_: &Config) -> bool {

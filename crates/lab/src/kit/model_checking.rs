@@ -21,7 +21,7 @@ pub trait ModelChecking {
 /// A usual model check.
 #[derive(Clone, Copy, Debug)]
 pub struct Search {
-    /// The rule that is switched off; empty for none.
+    /// The injected bug; empty for none.
     pub flaw: &'static str,
     /// The settings, key and value.
     pub settings: &'static [(&'static str, &'static str)],

@@ -122,7 +122,7 @@ impl Settings {
         parse_us(self.text(key)).ok()
     }
 
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub fn flaw(&self) -> Option<&'static Flaw> {
         self.specs.iter().zip(&self.values).find_map(|(spec, value)| {
             let Values::Flaw(flaws) = spec.values else { return None };

@@ -30,7 +30,7 @@ pub struct Sentences {
     /// - the rest of a sentence that begins with the name of the node;
     /// - the reason, with its source.
     pub lines: &'static str,
-    /// The notes that show a broken rule at work, by the name of the flaw, as a line begins. Then
+    /// The notes that show an injected bug at work, by the name of the flaw, as a line begins. Then
     /// what happens instead takes the place of their reason.
     pub of_flaws: &'static [(&'static str, &'static [&'static str])],
 }
@@ -69,7 +69,7 @@ impl Sentences {
         mistakes
     }
 
-    /// The sentence of a note while this rule is broken.
+    /// The sentence of a note while this bug is injected.
     ///
     /// # Panics
     /// If it has none, or its line has another form.

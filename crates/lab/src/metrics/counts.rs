@@ -173,7 +173,7 @@ impl Counts {
         u32::try_from(self.open.len()).expect("clients are few")
     }
 
-    /// Whether a running leader hears a majority, and how often leadership changed.
+    /// Whether a running leader reaches a majority, and how often leadership changed.
     pub(super) const fn leadership(&self) -> (bool, u32) {
         (self.leads, self.leaders.saturating_sub(1))
     }

@@ -8,7 +8,7 @@ use crate::contract::Refused;
 use crate::system_view::SystemView;
 
 impl<S: SystemView> RunController<S> {
-    const LINES_MAX: usize = 16;
+    const BRANCHES_MAX: usize = 16;
 
     /// Makes an intervention at the playhead. In the past this starts a new branch.
     pub(super) fn choose(&mut self, words: &str) -> Result<(), Refused> {
@@ -59,25 +59,25 @@ impl<S: SystemView> RunController<S> {
         self.version += 1;
     }
 
-    /// Keeps everything after the playhead as a branch, and ends the line here. `done` is the
+    /// Keeps everything after the playhead as a branch, and ends the run here. `done` is the
     /// number of interventions before the playhead.
     fn leave_future(&mut self, done: usize, reason: &str) {
         let steps = self.steps();
         if steps < self.trail.len() || done < self.plan.interventions.len() {
-            self.keep_line(format!("before {reason}"), self.at);
+            self.keep_branch(format!("before {reason}"), self.at);
         }
         self.plan.interventions.truncate(done);
         self.recorded_digests.truncate(done);
         self.cut_after(steps, self.at);
     }
 
-    fn keep_line(&mut self, label: String, from: Micros) {
-        self.lines_opened += 1;
-        if self.lines.len() == Self::LINES_MAX {
-            self.lines.remove(0);
+    fn keep_branch(&mut self, label: String, from: Micros) {
+        self.branches_opened += 1;
+        if self.branches.len() == Self::BRANCHES_MAX {
+            self.branches.remove(0);
         }
-        self.lines.push(SavedBranch {
-            number: self.lines_opened,
+        self.branches.push(SavedBranch {
+            number: self.branches_opened,
             interventions: self.plan.interventions.clone(),
             recorded_digests: self.recorded_digests.clone(),
             from,
@@ -106,7 +106,7 @@ impl<S: SystemView> RunController<S> {
         Ok(())
     }
 
-    /// Goes to the time just before an intervention, and ends the line there.
+    /// Goes to the time just before an intervention, and ends the current branch there.
     fn return_to(&mut self, anchor: &Intervention) {
         let at = Micros(anchor.at_us);
         let before = if at.0 == 0 { 0 } else { self.trail.until(Micros(at.0 - 1)) };
@@ -117,30 +117,30 @@ impl<S: SystemView> RunController<S> {
         self.version += 1;
     }
 
-    /// Switches to another branch. The current line is kept as a branch.
+    /// Switches to another branch. The current one is kept.
     pub(super) fn switch(&mut self, number: u32) -> Result<(), Refused> {
-        let place = self.lines.iter().position(|line| line.number == number);
+        let place = self.branches.iter().position(|branch| branch.number == number);
         let place = place.ok_or_else(|| Refused("This branch has been discarded".to_owned()))?;
-        let line = self.lines.remove(place);
+        let branch = self.branches.remove(place);
         let old = &self.plan.interventions;
-        let shared = old.iter().zip(&line.interventions).take_while(|(a, b)| a == b).count();
-        let leaves = [old.get(shared), line.interventions.get(shared)];
+        let shared = old.iter().zip(&branch.interventions).take_while(|(a, b)| a == b).count();
+        let leaves = [old.get(shared), branch.interventions.get(shared)];
         let fork = leaves.into_iter().flatten().map(|anchor| anchor.at_us).min();
-        let fork = Micros(fork.unwrap_or(self.tip.0.min(line.tip.0)));
+        let fork = Micros(fork.unwrap_or(self.tip.0.min(branch.tip.0)));
         let label = match self.plan.interventions.get(shared) {
             Some(anchor) => format!("with {}", anchor.words),
             None => "without the intervention".to_owned(),
         };
-        self.keep_line(label, fork);
+        self.keep_branch(label, fork);
         let before = if fork.0 == 0 { 0 } else { self.trail.until(Micros(fork.0 - 1)) };
         self.rewind(before.min(self.trail.len()));
         self.cut_after(self.steps(), fork);
-        self.plan.interventions = line.interventions;
-        self.recorded_digests = line.recorded_digests;
+        self.plan.interventions = branch.interventions;
+        self.recorded_digests = branch.recorded_digests;
         self.redo.clear();
         self.at = self.world().now();
         let told = std::mem::replace(&mut self.violation_told, u64::MAX);
-        self.play(line.tip, u32::MAX, End::Time);
+        self.play(branch.tip, u32::MAX, End::Time);
         self.violation_told = told.max(self.steps());
         // Stand where the two part, so that the difference can be watched.
         self.go_to_time(fork, u32::MAX);

@@ -64,7 +64,7 @@ impl<S: SystemView> Simulation for RunController<S> {
     }
 
     fn timeline(&self, marks_max: usize) -> Timeline {
-        self.line(marks_max)
+        self.build_timeline(marks_max)
     }
 
     fn series(&self) -> Series {

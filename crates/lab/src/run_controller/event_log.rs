@@ -54,7 +54,7 @@ pub(super) enum EventKind<'a, S: SystemView> {
     Note(NodeId, &'a NoteOf<S>),
     Chosen(&'a Choice<S::Node>),
     Lost(PacketId, Loss),
-    Broken(&'a str),
+    Violation(&'a str),
 }
 
 impl<S: SystemView> Default for EventLog<S> {
@@ -139,7 +139,7 @@ impl<S: SystemView> EventLog<S> {
         let told = self.parts.iter().filter_map(move |part| Some(part.of(part.find(step)?)));
         told.flatten().filter_map(|tale| match tale.what {
             EventKind::Note(node, note) => Some((node, note)),
-            EventKind::Chosen(_) | EventKind::Lost(..) | EventKind::Broken(_) => None,
+            EventKind::Chosen(_) | EventKind::Lost(..) | EventKind::Violation(_) => None,
         })
     }
 }
@@ -181,7 +181,7 @@ impl<S: SystemView> Part<S> {
         let end = self.steps.get(at + 1).map_or(self.events.len(), |next| next.first);
         let extras = told.extras.as_deref();
         let chosen = extras.and_then(|extras| extras.chosen.as_ref()).map(EventKind::Chosen);
-        let broken = extras.and_then(|extras| extras.broken.as_deref()).map(EventKind::Broken);
+        let broken = extras.and_then(|extras| extras.broken.as_deref()).map(EventKind::Violation);
         let events = self.events[told.first..end].iter().filter_map(|event| match event {
             Event::Note { node, note } => Some(EventKind::Note(*node, note)),
             Event::Lost { packet, why } => Some(EventKind::Lost(*packet, *why)),

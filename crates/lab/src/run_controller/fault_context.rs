@@ -21,7 +21,7 @@ pub(super) trait FaultContext {
     fn networks(&self) -> (Network, Network);
     /// The time at the playhead.
     fn at(&self) -> Micros;
-    fn under_way(&self) -> Vec<PacketId>;
+    fn in_flight(&self) -> Vec<PacketId>;
     /// The arrival time and the state of a message.
     fn packet(&self, id: PacketId) -> Option<(Micros, PacketState)>;
     /// Why a fault cannot be done now.
@@ -87,7 +87,7 @@ impl<S: SystemView> FaultContext for RunController<S> {
         self.at
     }
 
-    fn under_way(&self) -> Vec<PacketId> {
+    fn in_flight(&self) -> Vec<PacketId> {
         self.world().packets().map(|(id, _)| id).collect()
     }
 

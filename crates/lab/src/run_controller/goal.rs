@@ -11,7 +11,7 @@ use crate::system_view::SystemView;
 pub(super) enum End {
     /// Nothing: playback runs to its time limit.
     Time,
-    /// The next beat.
+    /// The next pause point.
     PausePoint,
     /// The next step that reaches this goal. The step at the playhead does not count, so that
     /// asking again finds the next one.

@@ -149,12 +149,12 @@ impl dyn FaultContext {
         let slower = if factor > 1 { format!("{delay}, × {factor}") } else { delay.to_string() };
         let on_it =
             |id: &PacketId| (id.from(), id.to()) == (a, b) || (id.from(), id.to()) == (b, a);
-        let under_way = self.under_way().iter().filter(|id| on_it(id)).count();
+        let in_flight = self.in_flight().iter().filter(|id| on_it(id)).count();
         let facts = vec![
             fact(format!("{from} to {to}"), passes(a, b)),
             fact(format!("{to} to {from}"), passes(b, a)),
             fact("One-way latency".to_owned(), slower),
-            fact("Messages in flight".to_owned(), under_way.to_string()),
+            fact("Messages in flight".to_owned(), in_flight.to_string()),
         ];
         Inspection {
             title: format!("Link {from} – {to}"),

@@ -18,7 +18,7 @@ pub(super) fn more_important(one: Option<MarkKind>, other: Option<MarkKind>) -> 
 pub(super) fn chosen_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
     match choice {
         Choice::Command(..) => Some(MarkKind::Request),
-        Choice::Fault(fault) if fault.mends() => Some(MarkKind::Mended),
+        Choice::Fault(fault) if fault.heals() => Some(MarkKind::Mended),
         Choice::Fault(_) => Some(MarkKind::Fault),
         Choice::Start(_)
         | Choice::Deliver(_)

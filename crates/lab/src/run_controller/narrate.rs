@@ -12,8 +12,8 @@ impl<S: SystemView> RunController<S> {
     /// The longest caption, in characters.
     const CAPTION_MAX: usize = 200;
 
-    /// Plays the run again and makes each intervention a beat. Each follows the one before at once,
-    /// so this works only for runs in which nothing happens by itself in between.
+    /// Plays the run again and makes each intervention a pause point. Each follows the one before
+    /// at once, so this works only for runs in which nothing happens by itself in between.
     pub(super) fn as_story(&self) -> Result<SavedRun, Refused> {
         let told = SavedRun {
             interventions: self.plan.interventions.clone(),

@@ -33,7 +33,7 @@ impl Narrator {
         if let Turn::Step(step) = turn {
             match &step.choice {
                 Choice::Fault(fault) => {
-                    if !fault.mends() {
+                    if !fault.heals() {
                         self.heard.clear();
                     }
                     news = News::New;
@@ -60,8 +60,8 @@ impl Narrator {
         if planned { News::Planned } else { news }
     }
 
-    /// Remembers a sentence, and judges it by its beginning: evidence and details follow a colon or
-    /// stand in brackets.
+    /// Remembers a sentence, and classifies it by its beginning: evidence and details follow a
+    /// colon or stand in brackets.
     fn say(&mut self, text: &str) -> News {
         let gist = text.split(['(', ':']).next().unwrap_or_default();
         let key = gist.chars().filter(|letter| !letter.is_ascii_digit()).collect();
@@ -124,7 +124,7 @@ impl<S: SystemView> RunController<S> {
         self.narrator.take_captions(&self.saved.script, self.run.actions());
     }
 
-    /// Plays until this time, and stops after each sentence and at each beat.
+    /// Plays until this time, and stops after each sentence and at each pause point.
     pub(super) fn play_and_tell(&mut self, until: Micros, steps_max: u32) -> Followed {
         let until = until.min(World::<S>::TIME_MAX);
         for _ in 0..steps_max {

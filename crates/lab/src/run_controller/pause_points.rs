@@ -1,7 +1,7 @@
-//! The beats of a script, which are its pause points, and the ways from one to the next.
+//! The pause points of a script, and navigation between them.
 //!
-//! Invariant: a beat changes nothing in the run. The steps are the same whether playback pauses or
-//! not.
+//! Invariant: a pause point changes nothing in the run. The steps are the same whether playback
+//! pauses or not.
 
 use protocol::Micros;
 use verify::ActionState;
@@ -10,7 +10,7 @@ use super::{End, RunController};
 use crate::contract::{NextPausePoint, Progress, Stop};
 use crate::system_view::SystemView;
 
-/// A beat that the run has reached.
+/// A pause point that the run has reached.
 pub(super) struct PausePoint {
     /// The number of steps before it.
     step: u64,
@@ -19,10 +19,10 @@ pub(super) struct PausePoint {
 }
 
 impl<S: SystemView> RunController<S> {
-    /// Without an end time, the search for a beat goes this far past the last timed action.
+    /// Without an end time, the search for a pause point goes this far past the last timed action.
     const SEARCH_US: u64 = 10_000_000;
 
-    /// Remembers the beats that were reached for the first time.
+    /// Remembers the pause points that were reached for the first time.
     pub(super) fn keep_pause_points(&mut self) {
         if self.run.pause_points().len() <= self.pause_points.len() {
             return;
@@ -41,7 +41,7 @@ impl<S: SystemView> RunController<S> {
         self.keep_pause_points();
     }
 
-    /// The action whose beat is at the playhead.
+    /// The action whose pause point is at the playhead.
     pub(super) fn pause_point_here(&self) -> Option<usize> {
         let (number, pause_point) = (
             self.run.pause_points().last()?,
@@ -50,7 +50,7 @@ impl<S: SystemView> RunController<S> {
         (pause_point.step == self.steps() && pause_point.at == self.at).then_some(*number)
     }
 
-    /// Has the run asked a question since it had reached this many beats?
+    /// Has the run asked a question since it had reached this many pause points?
     pub(super) fn has_asked(&self, pause_points: usize) -> bool {
         let new = self.run.pause_points().iter().skip(pause_points);
         new.into_iter().any(|number| !self.saved.script[*number].ask.is_empty())
@@ -111,7 +111,7 @@ impl<S: SystemView> RunController<S> {
         self.progress(Stop::Reached)
     }
 
-    /// Goes to a beat that was reached before.
+    /// Goes to a pause point that was reached before.
     fn go_to_pause_point(&mut self, number: usize) -> Progress {
         let PausePoint { step, at } = self.pause_points[number];
         self.rewind(step);

@@ -53,20 +53,20 @@ impl<S: SystemView> RunController<S> {
     /// Plays this run again up to the tip. Also returns, for each intervention, the last script
     /// action with an effect that ran before it at the same time.
     fn play_anew(&self, saved: &SavedRun) -> Result<(Self, Vec<Option<usize>>), Refused> {
-        let mut bench = Self::open_as(self.which, saved).map_err(|why| Refused(why.words))?;
+        let mut replayed = Self::open_as(self.which, saved).map_err(|why| Refused(why.words))?;
         let mut seen = vec![None; saved.interventions.len()];
         loop {
-            let number = bench.run.interventions_done();
-            let now = bench.world().now();
+            let number = replayed.run.interventions_done();
+            let now = replayed.world().now();
             if saved.interventions.get(number).is_some_and(|next| next.at_us == now.0) {
-                let mut states = bench.run.actions().iter().zip(&saved.script);
+                let mut states = replayed.run.actions().iter().zip(&saved.script);
                 seen[number] = states.rposition(|(state, action)| {
                     *state == ActionState::Done(now) && !action.words.is_empty()
                 });
             }
-            if bench.step(self.tip).is_none() {
-                bench.tip = self.tip;
-                return Ok((bench, seen));
+            if replayed.step(self.tip).is_none() {
+                replayed.tip = self.tip;
+                return Ok((replayed, seen));
             }
         }
     }

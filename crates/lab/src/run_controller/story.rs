@@ -55,7 +55,7 @@ impl<S: SystemView> RunController<S> {
                 let text = format!("Message {} is lost.", fault_words::show_packet(*id, &name));
                 (String::new(), text, rule.to_owned(), Weight::Routine)
             }
-            EventKind::Broken(words) => {
+            EventKind::Violation(words) => {
                 let text = format!("Invariant violated. {words}");
                 (String::new(), text, String::new(), Weight::Meaningful)
             }

@@ -194,7 +194,7 @@ impl<S: SystemView> RunController<S> {
                 let headline = self.sentence(choice);
                 Some((told.at, Narration { headline, ..Narration::default() }))
             }
-            EventKind::Broken(words) => {
+            EventKind::Violation(words) => {
                 let headline = "Invariant violated".to_owned();
                 let detail = format!("{words}.");
                 Some((told.at, Narration { headline, detail, ..Narration::default() }))
@@ -206,7 +206,7 @@ impl<S: SystemView> RunController<S> {
 
     /// The timeline of the whole run, in `marks_max` equal stretches of time. Each keeps only its
     /// most important mark.
-    pub(super) fn line(&self, marks_max: usize) -> Timeline {
+    pub(super) fn build_timeline(&self, marks_max: usize) -> Timeline {
         let tip = self.tip.0.max(1);
         let most = u64::try_from(marks_max.max(1)).expect("a page is not that wide");
         let mut marks: Vec<Mark> = Vec::new();
@@ -227,7 +227,7 @@ impl<S: SystemView> RunController<S> {
             tip_us: self.tip.0,
             bands: bands(&self.epochs, self.tip),
             marks,
-            branches: self.lines.iter().map(branch).collect(),
+            branches: self.branches.iter().map(branch).collect(),
         }
     }
 }
@@ -365,11 +365,11 @@ fn bands(epochs: &[Epoch], tip: Micros) -> Vec<Band> {
     epochs.iter().zip(ends).map(band).collect()
 }
 
-fn branch(line: &SavedBranch) -> Branch {
+fn branch(saved: &SavedBranch) -> Branch {
     Branch {
-        number: line.number,
-        from_us: line.from.0,
-        to_us: line.tip.0,
-        label: line.label.clone(),
+        number: saved.number,
+        from_us: saved.from.0,
+        to_us: saved.tip.0,
+        label: saved.label.clone(),
     }
 }

@@ -8,7 +8,7 @@ use crate::fault::{Bridge, Fault, KindLoss, Place, Rhythm};
 
 type Name<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
 
-/// Duplicates one message, or so many of a thousand.
+/// Duplicates one message, or this many per thousand.
 pub(super) fn duplicate(rest: &[&str], node: Name<'_>) -> Result<Fault, BadWords> {
     match rest {
         [id] if id.contains('#') => packet(id, node).map(Fault::Duplicate),

@@ -25,7 +25,7 @@ pub const RECORDED_DIGESTS_MAX: usize = 8;
 /// The latest moment of a run: 24 hours.
 pub const TIME_US_MAX: u64 = 86_400_000_000;
 
-/// A rule that a run breaks, and where.
+/// A rule that a run violates, and where.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BadRun {
     /// The part of the run.

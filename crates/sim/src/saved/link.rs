@@ -54,7 +54,7 @@ pub enum BadLink {
     TooLarge,
     /// Its checksum is right, but it does not contain a run.
     Malformed,
-    /// Its checksum is right, but its run breaks a rule.
+    /// Its checksum is right, but its run violates a rule.
     Refused(BadRun),
 }
 

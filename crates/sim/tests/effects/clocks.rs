@@ -321,7 +321,7 @@ fn what_stands_in_line_has_arrived_and_can_neither_be_held_nor_exchanged() {
     world.apply(&step(T, Fault::Cpu(B, Some(100))), &mut events).expect("B runs");
     let to_b: Vec<PacketId> = world.packets().map(|(id, _)| id).filter(|id| id.to() == B).collect();
     assert!(to_b.len() >= 2 && world.next_due().is_some(), "calls are under way");
-    let arrived = world.packet(to_b[0]).expect("it is under way").due.0 + 500;
+    let arrived = world.packet(to_b[0]).expect("it is in flight").due.0 + 500;
     for fault in [Fault::Swap(to_b[0], to_b[1]), Fault::Hold(to_b[0])] {
         let made = world.clone().apply(&step(arrived, fault.clone()), &mut events);
         assert!(made.is_err(), "{fault:?} of what stands in line");

@@ -20,7 +20,7 @@ const D: NodeId = NodeId(3);
 const TRAVEL_US: u64 = 3_000;
 const FSYNC_US: u64 = 1_000;
 const END: Micros = Micros::from_millis(300);
-/// Calls leave every 10 ms and arrive 3 ms later: now some are under way.
+/// Calls leave every 10 ms and arrive 3 ms later: now some are in flight.
 const T: u64 = 51_000;
 /// Now they have arrived and are being written.
 const WRITING: u64 = 53_500;
@@ -86,7 +86,7 @@ impl Seen {
     }
 }
 
-/// A fault at a moment; it may name a message that is under way then.
+/// A fault at a moment; it may name a message that is in flight then.
 type Planned = (u64, fn(&World<Echo>) -> Fault);
 
 fn play(faults: &[Planned]) -> Seen {
@@ -155,10 +155,10 @@ fn note(
     }
 }
 
-/// The message under way from A to B.
+/// The message in flight from A to B.
 fn call(world: &World<Echo>) -> PacketId {
     let mut all = world.packets().map(|(id, _)| id);
-    all.find(|id| (id.from(), id.to()) == (A, B)).expect("a call is under way")
+    all.find(|id| (id.from(), id.to()) == (A, B)).expect("a call is in flight")
 }
 
 fn set(nodes: &[NodeId]) -> NodeSet {

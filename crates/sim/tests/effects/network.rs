@@ -171,7 +171,7 @@ fn one_message_is_replayed_late() {
     });
 }
 
-/// The two calls from A to B that are under way, the older one first.
+/// The two calls from A to B that are in flight, the older one first.
 fn calls(world: &World<Echo>) -> [PacketId; 2] {
     let all = world
         .packets()

@@ -7,15 +7,15 @@ use crate::linear::{Bound, Record, Verdict, check};
 
 /// Returns a violation if the system guarantees linearizability and the history is not
 /// linearizable. A history that cannot be decided counts as a violation too.
-pub(super) fn judge<S: Fuzzed>(world: &World<S>, record: &Record) -> Option<Found> {
+pub(super) fn oracle<S: Fuzzed>(world: &World<S>, record: &Record) -> Option<Found> {
     if S::guarantees_linearizability(world.config()) {
-        judge_history(record, Bound::USUAL)
+        check_history(record, Bound::USUAL)
     } else {
         None
     }
 }
 
-fn judge_history(record: &Record, bound: Bound) -> Option<Found> {
+fn check_history(record: &Record, bound: Bound) -> Option<Found> {
     let history = record.history();
     let (place, words) = match check(history, bound) {
         Verdict::Linearizable => return None,
@@ -71,12 +71,12 @@ mod tests {
                 (2, began(Operation::Read)),
             ]
         };
-        assert_eq!(judge_history(&record(&said(Value::from(1))), Bound::USUAL), None);
+        assert_eq!(check_history(&record(&said(Value::from(1))), Bound::USUAL), None);
         let words = "The history is not linearizable: no valid order explains read returned null"
             .to_owned();
         let found =
             Found { invariant: LINEARIZABILITY, words, at: Micros(40), step: 4, stall: None };
-        assert_eq!(judge_history(&record(&said(Value::Null)), Bound::USUAL), Some(found));
+        assert_eq!(check_history(&record(&said(Value::Null)), Bound::USUAL), Some(found));
     }
 
     #[test]
@@ -87,7 +87,7 @@ mod tests {
         let never =
             [(31, began(Operation::Read)), (31, Heard::Ended(Ending::Ok(Some(Value::from(99)))))];
         let said: Vec<(u8, Heard)> = many.chain(ends).chain(never).collect();
-        let found = judge_history(&record(&said), Bound(1_000)).expect("there are too many orders");
+        let found = check_history(&record(&said), Bound(1_000)).expect("there are too many orders");
         assert_eq!((found.invariant, found.step), (LINEARIZABILITY, 61));
         assert!(found.words.starts_with("The linearizability check exceeded"), "{}", found.words);
     }

@@ -1,4 +1,4 @@
-//! The core: a majority of healthy servers that hear each other and the clients. This file repairs
+//! The core: a majority of healthy servers that reach each other and the clients. This file repairs
 //! one while everything outside of it stays broken, and finds the one that there is. It follows the
 //! liveness mode of `TigerBeetle`'s simulator, and the majority that Raft needs (5.1).
 
@@ -43,7 +43,7 @@ pub(super) fn draw<S: Fuzzed>(world: &World<S>, rng: &mut Rng) -> NodeSet {
 /// get this delay. All else stays broken, with two exceptions, since these faults cannot be limited
 /// to some links: a loss of all messages continues as losses of each kind, and random duplicates
 /// end.
-pub(super) fn mend<S: Fuzzed>(world: &World<S>, core: NodeSet, fault_free: Delay) -> Vec<String> {
+pub(super) fn heal<S: Fuzzed>(world: &World<S>, core: NodeSet, fault_free: Delay) -> Vec<String> {
     let nodes = || (0..S::nodes(world.config())).map(NodeId);
     let servers = S::servers(world.config());
     let is_well = |node: &NodeId| core.contains(*node) || servers <= node.0;
@@ -64,7 +64,7 @@ pub(super) fn mend<S: Fuzzed>(world: &World<S>, core: NodeSet, fault_free: Delay
     });
     faults.extend(held.map(|(id, _)| Fault::Release(id)));
     let name = |node| world.name(node);
-    let mut words = machines::mend(world, &|node| is_well(&node));
+    let mut words = machines::heal(world, &|node| is_well(&node));
     words.extend(faults.iter().map(|fault| fault_words::show(fault, &name)));
     words
 }
@@ -212,7 +212,7 @@ impl Border<'_> {
     }
 }
 
-/// The largest majority of healthy servers that hear each other and some client, all within this
+/// The largest majority of healthy servers that reach each other and some client, all within this
 /// delay. If there are several, it is the first one.
 pub(super) fn find<S: Fuzzed>(world: &World<S>, within: Micros) -> Option<NodeSet> {
     let (servers, nodes) = (S::servers(world.config()), S::nodes(world.config()));

@@ -10,7 +10,7 @@ use super::clients;
 use super::core;
 use super::count::Counts;
 use super::fault_profile::{FaultRates, On, begin};
-use super::injector::{Aim, FaultInjector, FaultWithRepair, after, choice, mend};
+use super::injector::{Aim, FaultInjector, FaultWithRepair, after, choice, heal};
 use super::kind::Kind;
 use super::wait::{self, Demand, Wait};
 use super::{Found, Fuzzed, Outcome, PROGRESS};
@@ -86,7 +86,7 @@ impl<S: Fuzzed> Driver<S> {
             return Some(self.endless());
         }
         let found = self.recovers().or_else(|| self.goes_on());
-        found.or_else(|| clients::judge(self.run.world(), &self.record))
+        found.or_else(|| clients::oracle(self.run.world(), &self.record))
     }
 
     fn is_broken(&self) -> bool {
@@ -241,7 +241,7 @@ impl<S: Fuzzed> Driver<S> {
             self.rng.between(election.min.0 / 100, wait::max_healthy_delay::<S>(self.config()).0);
         let fault_free = Delay::Uniform { min_us: most_us / 10, max_us: most_us };
         let core = core::draw(self.run.world(), &mut self.rng);
-        let mut words = core::mend(self.run.world(), core, fault_free);
+        let mut words = core::heal(self.run.world(), core, fault_free);
         if self.rng.permille(150) {
             words.extend(core::deafen(self.run.world(), core));
         }
@@ -251,7 +251,7 @@ impl<S: Fuzzed> Driver<S> {
 
     /// Phase 3: repairs everything, and checks that new work completes in time.
     fn goes_on(&mut self) -> Option<Found> {
-        self.do_all(&mend(self.run.world(), FAULT_FREE));
+        self.do_all(&heal(self.run.world(), FAULT_FREE));
         let left = core::left(self.run.world());
         self.settle(left).or_else(|| self.wait(Demand::All))
     }

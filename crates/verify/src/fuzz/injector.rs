@@ -93,9 +93,9 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
     }
 
     /// A fault of a node, and its repair a while later.
-    fn pair(&mut self, [verb, mending]: &[&str; 2], node: NodeId) -> Option<FaultWithRepair> {
+    fn pair(&mut self, [verb, healing]: &[&str; 2], node: NodeId) -> Option<FaultWithRepair> {
         let name = self.world.name(node);
-        self.for_a_while(format!("{verb} {name}"), format!("{mending} {name}"))
+        self.for_a_while(format!("{verb} {name}"), format!("{healing} {name}"))
     }
 
     #[expect(clippy::unnecessary_wraps, reason = "what calls it ends with it")]
@@ -257,15 +257,15 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 }
 
 /// The commands that repair all active faults of a fuzz run, except lost disks.
-pub(super) fn mend<S: Fuzzed>(world: &World<S>, fault_free: &str) -> Vec<String> {
-    let (mut words, active_faults) = (machines::mend(world, &|_| true), world.active_faults());
+pub(super) fn heal<S: Fuzzed>(world: &World<S>, fault_free: &str) -> Vec<String> {
+    let (mut words, active_faults) = (machines::heal(world, &|_| true), world.active_faults());
     words.push("heal all".to_owned());
     words.push("loss 0".to_owned());
     words.push(format!("delay all {fault_free}"));
     for ((a, b), _) in active_faults.delays.iter() {
         words.push(format!("delay {} {} normal", world.name(a), world.name(b)));
     }
-    words.extend(messages::mend(world));
+    words.extend(messages::heal(world));
     words
 }
 

@@ -6,7 +6,7 @@
 
 use sim::saved::{Intervention, SavedRun};
 
-use super::shrink::{Judge, Short};
+use super::shrink::{Oracle, Short};
 use super::vary::{FEWEST_SERVERS, SEEDS, hurry, leave_one_out, plain};
 use crate::rng::Rng;
 
@@ -14,7 +14,7 @@ use crate::rng::Rng;
 /// with one.
 const WHOLE_SEEDS: u32 = 2_000;
 /// The search ends after this many parts without success.
-const TRIES_IN_VAIN: u32 = 10_000;
+const FAILED_TRIES_MAX: u32 = 10_000;
 /// How many times a client repeats its request.
 const ASKED: u64 = 30;
 /// How long a run goes on at most after the last intervention.
@@ -26,11 +26,11 @@ pub(super) fn is_wordy(run: &SavedRun) -> bool {
 }
 
 /// Looks for a run with fewer interventions.
-pub(super) fn reorder(short: &Short, rng: &mut Rng, judge: &Judge<'_>) -> Short {
-    let whole = whole(short, rng, judge);
+pub(super) fn reorder(short: &Short, rng: &mut Rng, oracle: &Oracle<'_>) -> Short {
+    let whole = whole(short, rng, oracle);
     let mut best = short.clone();
     let mut tries = 0;
-    while tries < TRIES_IN_VAIN && !best.run.interventions.is_empty() {
+    while tries < FAILED_TRIES_MAX && !best.run.interventions.is_empty() {
         tries += 1;
         let of_whole = rng.permille(500);
         let mut other = if of_whole { whole.run.clone() } else { best.run.clone() };
@@ -45,7 +45,7 @@ pub(super) fn reorder(short: &Short, rng: &mut Rng, judge: &Judge<'_>) -> Short 
             continue;
         }
         if rng.permille(300) {
-            other_settings(&mut other, rng, judge);
+            other_settings(&mut other, rng, oracle);
         }
         if rng.permille(700) {
             other.seed = rng.below(SEEDS);
@@ -64,8 +64,8 @@ pub(super) fn reorder(short: &Short, rng: &mut Rng, judge: &Judge<'_>) -> Short 
             ask_often(&mut other, rng);
         }
         let steps_max = 2 * best.found.step + 1_000;
-        let Some(found) = judge.judge(&other, steps_max) else { continue };
-        let other = Short::new(other, found).ddmin(judge);
+        let Some(found) = oracle.oracle(&other, steps_max) else { continue };
+        let other = Short::new(other, found).ddmin(oracle);
         if other.size() < best.size() {
             if other.run.interventions.len() < best.run.interventions.len() {
                 tries = 0;
@@ -78,7 +78,7 @@ pub(super) fn reorder(short: &Short, rng: &mut Rng, judge: &Judge<'_>) -> Short 
 
 /// The whole run with few servers, one cut in place of many, and a repeated client request. Returns
 /// the run unchanged if that violates nothing.
-fn whole(short: &Short, rng: &mut Rng, judge: &Judge<'_>) -> Short {
+fn whole(short: &Short, rng: &mut Rng, oracle: &Oracle<'_>) -> Short {
     for servers in FEWEST_SERVERS..=FEWEST_SERVERS + 1 {
         for _ in 0..WHOLE_SEEDS {
             let seed = rng.below(SEEDS);
@@ -86,7 +86,7 @@ fn whole(short: &Short, rng: &mut Rng, judge: &Judge<'_>) -> Short {
             one_cut(&mut other, rng);
             ask_often(&mut other, rng);
             let steps_max = 2 * short.found.step + 1_000;
-            if let Some(found) = judge.judge(&other, steps_max) {
+            if let Some(found) = oracle.oracle(&other, steps_max) {
                 return Short::new(other, found);
             }
         }
@@ -137,9 +137,9 @@ fn ask_often(run: &mut SavedRun, rng: &mut Rng) {
 }
 
 /// Draws some settings again, as for a fuzz run. The number of servers stays.
-fn other_settings(run: &mut SavedRun, rng: &mut Rng, judge: &Judge<'_>) {
+fn other_settings(run: &mut SavedRun, rng: &mut Rng, oracle: &Oracle<'_>) {
     let kept_permille = rng.one([100, 300, 600]);
-    for drawn in judge.settings(rng) {
+    for drawn in oracle.settings(rng) {
         let there = run.config.iter_mut().find(|there| there.key == drawn.key);
         if let Some(there) = there.filter(|there| there.key != "servers")
             && !rng.permille(kept_permille)
@@ -257,11 +257,11 @@ mod tests {
     #[test]
     fn what_many_did_one_does_and_the_same_run_becomes_the_same_short_one() {
         let short = || {
-            let judge = Judge::new("Kindness", &play, &|_| Vec::new());
-            let found = judge.judge(&long(), u64::MAX).expect("it breaks");
-            let short = Short::new(long(), found).ddmin(&judge);
+            let oracle = Oracle::new("Kindness", &play, &|_| Vec::new());
+            let found = oracle.oracle(&long(), u64::MAX).expect("it breaks");
+            let short = Short::new(long(), found).ddmin(&oracle);
             assert_eq!(short.run.interventions.len(), 5, "nothing can be left out");
-            reorder(&short, &mut Rng::new(7), &judge).run
+            reorder(&short, &mut Rng::new(7), &oracle).run
         };
         let run = short();
         let mut words: Vec<&str> = run.interventions.iter().map(|one| &*one.words).collect();

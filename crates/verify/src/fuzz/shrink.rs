@@ -26,19 +26,19 @@ pub fn shrink<S: Fuzzed>(
         play::<S>(which, run, invariant, steps_max)
     };
     let draw = move |rng: &mut Rng| S::draw(which, rng, FaultProfile::Swarm);
-    let mut judge = Judge::new(invariant, &play, &draw);
-    let Some(found) = judge.judge(run, u64::MAX) else { return (run.clone(), None) };
+    let mut oracle = Oracle::new(invariant, &play, &draw);
+    let Some(found) = oracle.oracle(run, u64::MAX) else { return (run.clone(), None) };
     // A stall must keep its cause, since another cause would be another finding. It need not keep
     // its phase: a stall that nothing excuses is a violation whether a majority or everything is
     // repaired.
-    judge.stall = found.stall;
-    let mut short = Short::new(run.clone(), found).ddmin(&judge);
+    oracle.stall = found.stall;
+    let mut short = Short::new(run.clone(), found).ddmin(&oracle);
     if S::varies(which, invariant) {
         // A stall shows at the end of a run, so the times must stay.
         let moments = if invariant == PROGRESS { Moments::Kept } else { Moments::Free };
         loop {
             let before = short.size();
-            short = vary(&short, &judge, moments);
+            short = vary(&short, &oracle, moments);
             // With fixed times, each round makes few tries. It ends when a round finds nothing,
             // since the next one would repeat the same tries.
             if moments == Moments::Free || short.size() == before {
@@ -48,7 +48,7 @@ pub fn shrink<S: Fuzzed>(
     }
     // Cutting a run at its stall may move the stall to an earlier time, so repeat this until
     // nothing changes.
-    while let Some(found) = judge.judge(&short.run, u64::MAX) {
+    while let Some(found) = oracle.oracle(&short.run, u64::MAX) {
         let is_same = found == short.found;
         short = Short::new(short.run, found);
         if is_same {
@@ -79,12 +79,12 @@ impl Short {
     }
 
     /// Removes every intervention that the violation does not need.
-    pub(super) fn ddmin(self, judge: &Judge<'_>) -> Self {
+    pub(super) fn ddmin(self, oracle: &Oracle<'_>) -> Self {
         let Self { run, mut found } = self;
         let mut still = |interventions: &[Intervention]| {
             let interventions = interventions.to_vec();
             let without = SavedRun { interventions, until_us: found.at.0, ..run.clone() };
-            found = judge.judge(&without, u64::MAX)?;
+            found = oracle.oracle(&without, u64::MAX)?;
             Some(Self::new(without, found.clone()).run.interventions)
         };
         let mut interventions = run.interventions.clone();
@@ -106,7 +106,7 @@ type Play = dyn Fn(&SavedRun, &str, u64) -> Option<Found>;
 type Draw = dyn Fn(&mut Rng) -> Vec<Setting>;
 
 /// Decides whether a run violates a property.
-pub(super) struct Judge<'a> {
+pub(super) struct Oracle<'a> {
     invariant: &'a str,
     /// The cause that a stall must have, if it must have one. Another cause would be another
     /// finding.
@@ -115,8 +115,8 @@ pub(super) struct Judge<'a> {
     draw: &'a Draw,
 }
 
-impl<'a> Judge<'a> {
-    /// A judge that plays runs and draws settings with these functions.
+impl<'a> Oracle<'a> {
+    /// An oracle that plays runs and draws settings with these functions.
     pub(super) const fn new(invariant: &'a str, play: &'a Play, draw: &'a Draw) -> Self {
         Self { invariant, stall: None, play, draw }
     }
@@ -127,14 +127,14 @@ impl<'a> Judge<'a> {
     }
 
     /// The violation, if there is one within so many steps and this property is violated first.
-    pub(super) fn judge(&self, run: &SavedRun, steps_max: u64) -> Option<Found> {
+    pub(super) fn oracle(&self, run: &SavedRun, steps_max: u64) -> Option<Found> {
         let found = (self.play)(run, self.invariant, steps_max)?;
         let is_same = self.stall.is_none() || self.stall == found.stall;
         (found.invariant == self.invariant && is_same).then_some(found)
     }
 }
 
-/// Plays a run to its first violation of any property. Stalls are looked for only if `promise` is
+/// Plays a run to its first violation of any property. Stalls are looked for only if `invariant` is
 /// [`PROGRESS`].
 fn play<S: Fuzzed>(
     which: S::SystemRef,
@@ -208,6 +208,6 @@ impl<S: Fuzzed> Watch<S> {
         let mut stuck = self.waits.iter().filter(|wait| !wait.is_over);
         let stuck = stuck.find(|wait| wait.excuse(run.world()).is_none());
         let stuck = stuck.map(|wait| wait.found(run.world()));
-        stuck.or_else(|| clients::judge(run.world(), &self.record))
+        stuck.or_else(|| clients::oracle(run.world(), &self.record))
     }
 }

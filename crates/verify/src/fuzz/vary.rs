@@ -10,16 +10,16 @@ use sim::delay::Delay;
 use sim::saved::{Intervention, Network, SavedRun};
 
 use super::reorder::{is_wordy, reorder};
-use super::shrink::{Judge, Short};
+use super::shrink::{Oracle, Short};
 use crate::rng::Rng;
 use crate::search::parts;
 
 /// How often it begins again with the whole run, since a shortened run may allow no further step.
 const STARTS: u32 = 4;
 /// How many tries may fail before it begins again.
-const TRIES_IN_VAIN: u32 = 1_000;
+const FAILED_TRIES_MAX: u32 = 1_000;
 /// The same for a run whose times must stay: it is long, and needs little luck.
-const LONG_TRIES_IN_VAIN: u32 = 150;
+const LONG_FAILED_TRIES_MAX: u32 = 150;
 /// With this many interventions or fewer, one or two are removed at a time.
 const FEW: usize = 4;
 /// With more interventions than this, the time between them is always shortened. A long past is
@@ -46,19 +46,19 @@ pub(super) enum Moments {
 }
 
 /// Looks for a run with fewer interventions.
-pub(super) fn vary(short: &Short, judge: &Judge<'_>, moments: Moments) -> Short {
+pub(super) fn vary(short: &Short, oracle: &Oracle<'_>, moments: Moments) -> Short {
     let mut rng = Rng::new(short.run.seed ^ 0x0ca5_7e12);
     let mut best = short.clone();
     let starts = if moments == Moments::Kept { 1 } else { STARTS };
     for _ in 0..starts {
-        let other = shorten(short.clone(), &mut rng, judge, moments);
+        let other = shorten(short.clone(), &mut rng, oracle, moments);
         if other.size() < best.size() {
             best = other;
         }
     }
     let few = if moments == Moments::Kept { 0 } else { FEW };
     if few < best.run.interventions.len() {
-        let plain = plainer(&best, &mut rng, judge, moments);
+        let plain = plainer(&best, &mut rng, oracle, moments);
         if plain.size() < best.size() {
             best = plain;
         }
@@ -67,23 +67,23 @@ pub(super) fn vary(short: &Short, judge: &Judge<'_>, moments: Moments) -> Short 
     if moments == Moments::Kept || !(many || is_wordy(&best.run)) {
         return best;
     }
-    let other = reorder(&best, &mut rng, judge);
+    let other = reorder(&best, &mut rng, oracle);
     if other.size() < best.size() { other } else { best }
 }
 
 /// Tries fewer servers, and a fast network without loss, where many interventions are not needed
 /// any more. Interventions on removed servers go to the remaining ones, and those that are then
 /// double can be removed.
-fn plainer(short: &Short, rng: &mut Rng, judge: &Judge<'_>, moments: Moments) -> Short {
+fn plainer(short: &Short, rng: &mut Rng, oracle: &Oracle<'_>, moments: Moments) -> Short {
     let mut best = short.clone();
     for servers in FEWEST_SERVERS..=FEWEST_SERVERS + 1 {
         for seeds in 0..PLAIN_SEEDS {
             let seed = if seeds == 0 { short.run.seed } else { rng.below(SEEDS) };
             let Some(plain) = plain(&short.run, servers, seed, rng) else { break };
             let steps_max = 2 * short.found.step + 1_000;
-            let Some(found) = judge.judge(&plain, steps_max) else { continue };
-            let other = Short::new(plain, found).ddmin(judge);
-            let other = shorten(other, rng, judge, moments);
+            let Some(found) = oracle.oracle(&plain, steps_max) else { continue };
+            let other = Short::new(plain, found).ddmin(oracle);
+            let other = shorten(other, rng, oracle, moments);
             if other.size() < best.size() {
                 best = other;
             }
@@ -116,16 +116,16 @@ pub(super) fn plain(run: &SavedRun, servers: u64, seed: u64, rng: &mut Rng) -> O
 
 /// Tries random parts of the run. It continues with one that violates the property with fewer
 /// interventions, or with as many in fewer steps, which makes further tries faster.
-fn shorten(short: Short, rng: &mut Rng, judge: &Judge<'_>, moments: Moments) -> Short {
+fn shorten(short: Short, rng: &mut Rng, oracle: &Oracle<'_>, moments: Moments) -> Short {
     let mut short = short;
     let mut tries = 0;
-    let tries_max = if moments == Moments::Kept { LONG_TRIES_IN_VAIN } else { TRIES_IN_VAIN };
+    let tries_max = if moments == Moments::Kept { LONG_FAILED_TRIES_MAX } else { FAILED_TRIES_MAX };
     while !short.run.interventions.is_empty() && tries < tries_max {
         tries += 1;
         let other = draw(&short.run, rng, moments);
         let steps_max = 2 * short.found.step + 1_000;
-        let Some(found) = judge.judge(&other, steps_max) else { continue };
-        let other = Short::new(other, found).ddmin(judge);
+        let Some(found) = oracle.oracle(&other, steps_max) else { continue };
+        let other = Short::new(other, found).ddmin(oracle);
         if other.size() < short.size() {
             if other.run.interventions.len() < short.run.interventions.len() {
                 tries = 0;
@@ -260,11 +260,11 @@ mod tests {
     #[test]
     fn what_only_luck_needs_goes_and_the_same_run_becomes_the_same_short_one() {
         let short = || {
-            let judge = Judge::new("Kindness", &play, &|_| Vec::new());
-            let found = judge.judge(&long(), u64::MAX).unwrap();
-            let short = Short::new(long(), found).ddmin(&judge);
+            let oracle = Oracle::new("Kindness", &play, &|_| Vec::new());
+            let found = oracle.oracle(&long(), u64::MAX).unwrap();
+            let short = Short::new(long(), found).ddmin(&oracle);
             assert_eq!(short.run.interventions.len(), 42, "nothing can be left out");
-            vary(&short, &judge, Moments::Free).run
+            vary(&short, &oracle, Moments::Free).run
         };
         let run = short();
         let words: Vec<&str> = run.interventions.iter().map(|one| &*one.words).collect();

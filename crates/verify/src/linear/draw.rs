@@ -24,7 +24,7 @@ pub struct Shape {
     /// The chance in a thousand that an operation ends as [`Ending::Info`], each time its process
     /// goes on.
     pub info_permille: u64,
-    /// How many of a thousand answers are falsified.
+    /// How many per thousand answers are falsified.
     pub false_permille: u64,
 }
 

@@ -9,7 +9,7 @@ use super::history::{Ending, History, Key, Operation, Place, Process};
 use super::model::Model;
 
 /// A system whose client histories can be checked.
-pub trait Judged: System {
+pub trait HasHistory: System {
     /// The model that they are checked against.
     const MODEL: Model;
 
@@ -63,7 +63,7 @@ pub struct Moment {
 
 impl Record {
     /// The record of a run that has not begun.
-    pub fn new<S: Judged>(config: &S::Config) -> Self {
+    pub fn new<S: HasHistory>(config: &S::Config) -> Self {
         Self::of(S::MODEL, S::clients(config))
     }
 
@@ -74,7 +74,7 @@ impl Record {
     }
 
     /// Records the events of the last step of a world.
-    pub fn hear<S: Judged>(&mut self, world: &World<S>, events: &[Event<S::Node>]) {
+    pub fn hear<S: HasHistory>(&mut self, world: &World<S>, events: &[Event<S::Node>]) {
         let moment = Moment { at: world.now(), step: world.steps() };
         for event in events {
             match event {
@@ -117,7 +117,7 @@ impl Record {
         self.moments[place.0 as usize]
     }
 
-    fn process<S: Judged>(&self, config: &S::Config, node: NodeId) -> Process {
+    fn process<S: HasHistory>(&self, config: &S::Config, node: NodeId) -> Process {
         let known = self.processes.get(&node).copied();
         known.unwrap_or_else(|| {
             Process(S::client(config, node).expect("only clients speak of operations"))

@@ -48,25 +48,25 @@ pub(super) fn mutate_seed<S: Searched>(
             now = Varied::of(best.short.clone());
         }
         let Some(other) = now.variant(aim, &mut rng, &mut left) else { continue };
-        let (count, shortest) = (other.deeds.len(), best.short.deeds.len());
+        let (count, shortest) = (other.trace.len(), best.short.trace.len());
         if count < shortest {
             left = steps_max(&other);
             best = Varied::of(other.clone());
         }
         // A longer run is accepted now and then, since it may lead to shorter ones.
         let may_be_longer = count <= shortest + DETOUR_MAX && rng.permille(DETOUR_PERMILLE);
-        if (count <= now.short.deeds.len().max(shortest) || may_be_longer)
+        if (count <= now.short.trace.len().max(shortest) || may_be_longer)
             && other.settings.len() <= short.settings.len() + SETTINGS_MAX
         {
             now = Varied::of(other);
         }
     }
-    (best.short.deeds.len() < short.deeds.len()).then_some(best.short)
+    (best.short.trace.len() < short.trace.len()).then_some(best.short)
 }
 
 /// How many steps are made to find a run that is shorter than this one.
 fn steps_max<S: Searched>(short: &Short<S>) -> u64 {
-    let count = short.deeds.len() as u64;
+    let count = short.trace.len() as u64;
     STEPS_MAX.min(SQUARES_MAX * count * count)
 }
 
@@ -80,7 +80,7 @@ struct Varied<S: Searched> {
 struct Draft<S: Searched> {
     settings: Vec<Setting>,
     begun: Moment<S>,
-    deeds: Vec<RecordedStep<S>>,
+    trace: Vec<RecordedStep<S>>,
     is_changed: bool,
 }
 
@@ -89,9 +89,9 @@ impl<S: Searched> Varied<S> {
         let mut moment = short.begun.clone();
         let mut events: Vec<Event<S::Node>> = Vec::new();
         let mut moments = Vec::new();
-        for deed in &short.deeds {
+        for recorded in &short.trace {
             moments.push(moment.clone());
-            moment.make(&deed.choice, &mut events);
+            moment.make(&recorded.choice, &mut events);
         }
         Self { short, moments }
     }
@@ -99,36 +99,36 @@ impl<S: Searched> Varied<S> {
     /// Makes one attempt to find another run that violates the same property and from which no
     /// single step can be removed.
     fn variant(&self, aim: &Aim<S>, rng: &mut Rng, left: &mut u64) -> Option<Short<S>> {
-        let Short { settings, begun, deeds, .. } = &self.short;
+        let Short { settings, begun, trace, .. } = &self.short;
         let mut draft = Draft {
             settings: settings.clone(),
             begun: begun.clone(),
-            deeds: deeds.clone(),
+            trace: trace.clone(),
             is_changed: false,
         };
         // Removes a few steps in half of the attempts, so that other steps must replace them.
         if rng.permille(500) {
-            let at = below(rng, draft.deeds.len())?;
+            let at = below(rng, draft.trace.len())?;
             let end = at + 1 + below(rng, 3)?.min(below(rng, 3)?);
-            draft.deeds.drain(at..end.min(draft.deeds.len()));
+            draft.trace.drain(at..end.min(draft.trace.len()));
             draft.is_changed = true;
         }
         // Mostly one change, and more of them less often.
         let changes = 1 + rng.below(3).min(rng.below(3));
         for _ in 0..changes {
-            *left = left.saturating_sub(draft.deeds.len() as u64);
+            *left = left.saturating_sub(draft.trace.len() as u64);
             self.change(&mut draft, aim, rng)?;
             draft.is_changed = true;
         }
-        *left = left.saturating_sub(draft.deeds.len() as u64);
-        let Draft { settings, begun, deeds, is_changed: _ } = draft;
-        let (deeds, broken) = aim.breaks(&begun, &deeds)?;
-        if self.short.deeds.len() + LONGER_MAX < deeds.len() {
+        *left = left.saturating_sub(draft.trace.len() as u64);
+        let Draft { settings, begun, trace, is_changed: _ } = draft;
+        let (trace, broken) = aim.breaks(&begun, &trace)?;
+        if self.short.trace.len() + LONGER_MAX < trace.len() {
             return None;
         }
-        let mut other = Short { settings, begun, deeds, broken };
+        let mut other = Short { settings, begun, trace, broken };
         // Most of the new steps are not needed, so these are removed first.
-        let new = self.new_in(&other.deeds);
+        let new = self.new_in(&other.trace);
         singly(aim, &mut other, new, left);
         if self.is_same(&other) {
             return None;
@@ -138,48 +138,48 @@ impl<S: Searched> Varied<S> {
     }
 
     /// The range of the new steps: those between the common beginning and the common end.
-    fn new_in(&self, deeds: &[RecordedStep<S>]) -> Range<usize> {
-        let old = &self.short.deeds;
+    fn new_in(&self, trace: &[RecordedStep<S>]) -> Range<usize> {
+        let old = &self.short.trace;
         let same = |(one, other): &(&RecordedStep<S>, &RecordedStep<S>)| one.is(other);
-        let first = old.iter().zip(deeds).take_while(same).count();
-        let room = old.len().min(deeds.len()) - first;
-        let last = old.iter().rev().zip(deeds.iter().rev()).take(room).take_while(same).count();
-        first..deeds.len() - last
+        let first = old.iter().zip(trace).take_while(same).count();
+        let room = old.len().min(trace.len()) - first;
+        let last = old.iter().rev().zip(trace.iter().rev()).take(room).take_while(same).count();
+        first..trace.len() - last
     }
 
     fn is_same(&self, other: &Short<S>) -> bool {
-        let Short { settings, deeds, .. } = &self.short;
-        let mut pairs = deeds.iter().zip(&other.deeds);
-        deeds.len() == other.deeds.len()
+        let Short { settings, trace, .. } = &self.short;
+        let mut pairs = trace.iter().zip(&other.trace);
+        trace.len() == other.trace.len()
             && *settings == other.settings
             && pairs.all(|(one, other)| one.is(other))
     }
 
     /// Makes one random change. Returns none if it is not possible.
     fn change(&self, draft: &mut Draft<S>, aim: &Aim<S>, rng: &mut Rng) -> Option<()> {
-        let count = draft.deeds.len();
+        let count = draft.trace.len();
         let at = below(rng, count)?;
         let few = at..(at + 1 + below(rng, 5)?).min(count);
         match rng.below(20) {
             0..6 => {
                 let new = self.something(draft, at, rng)?;
-                draft.deeds.splice(at..at, new);
+                draft.trace.splice(at..at, new);
             }
             6..9 => {
                 let new = Self::told(draft, rng)?;
-                draft.deeds.insert(at, new);
+                draft.trace.insert(at, new);
             }
             9 => {
-                draft.deeds.splice(at..at, Self::restarted(draft, rng)?);
+                draft.trace.splice(at..at, Self::restarted(draft, rng)?);
             }
             10..13 => {
-                let deed = draft.deeds.remove(at);
-                draft.deeds.insert(below(rng, count)?, deed);
+                let recorded = draft.trace.remove(at);
+                draft.trace.insert(below(rng, count)?, recorded);
             }
             13..15 => {
-                let copied = draft.deeds[few].to_vec();
+                let copied = draft.trace[few].to_vec();
                 let to = below(rng, count)?;
-                draft.deeds.splice(to..to, copied);
+                draft.trace.splice(to..to, copied);
             }
             15 | 16 => Self::other_roles(draft, at..count, rng)?,
             17 => Self::other_roles(draft, few, rng)?,
@@ -198,7 +198,7 @@ impl<S: Searched> Varied<S> {
         let known = self.moments.get(at).filter(|_| !draft.is_changed);
         let mut moment = known.unwrap_or(&draft.begun).clone();
         if known.is_none() {
-            steps::go_on(&mut moment, &draft.deeds[..at]);
+            steps::go_on(&mut moment, &draft.trace[..at]);
         }
         let mut events = Vec::new();
         let mut new = Vec::new();
@@ -231,9 +231,9 @@ impl<S: Searched> Varied<S> {
         let node = any_server(draft, rng)?;
         let ends = if rng.permille(500) { Fault::Crash(node) } else { Fault::PowerLoss(node) };
         let fault = |fault| Choice::Fault(Box::new(fault));
-        let deed =
+        let recorded =
             |fault: Choice<S::Node>| RecordedStep { at: Micros(0), choice: fault, message: None };
-        Some([ends, Fault::Restart(node)].map(fault).map(deed))
+        Some([ends, Fault::Restart(node)].map(fault).map(recorded))
     }
 
     /// Two servers exchange their roles in these steps, or one takes both roles.
@@ -247,8 +247,8 @@ impl<S: Searched> Varied<S> {
             name => name.to_owned(),
         };
         let begun = &draft.begun;
-        let renamed = roles::renamed([begun, begun], &draft.deeds[range.clone()], &rename);
-        draft.deeds.splice(range, renamed);
+        let renamed = roles::renamed([begun, begun], &draft.trace[range.clone()], &rename);
+        draft.trace.splice(range, renamed);
         Some(())
     }
 
@@ -302,12 +302,12 @@ impl<S: Searched> Varied<S> {
             roles.push((name, after.get(nth).filter(|_| stays).unwrap_or(other)));
         }
         let rename = |name: &str| roles::taken(&roles, name);
-        draft.deeds = roles::renamed([&draft.begun, &begun], &draft.deeds, &rename);
+        draft.trace = roles::renamed([&draft.begun, &begun], &draft.trace, &rename);
         (draft.settings, draft.begun) = (settings, begun);
         // Instead of a server that never knew something, one may forget it in a crash.
         if after.len() < before.len() && rng.permille(500) {
-            let at = below(rng, draft.deeds.len())?;
-            draft.deeds.splice(at..at, Self::restarted(draft, rng)?);
+            let at = below(rng, draft.trace.len())?;
+            draft.trace.splice(at..at, Self::restarted(draft, rng)?);
         }
         Some(())
     }
@@ -321,26 +321,26 @@ fn singly<S: Searched>(
     range: Range<usize>,
     left: &mut u64,
 ) -> bool {
-    let before = short.deeds.len();
+    let before = short.trace.len();
     let mut moment = short.begun.clone();
-    steps::go_on(&mut moment, &short.deeds[..range.start]);
+    steps::go_on(&mut moment, &short.trace[..range.start]);
     let mut events: Vec<Event<S::Node>> = Vec::new();
     // The steps after the range stay.
     let after = before.saturating_sub(range.end).max(1);
     let mut at = range.start;
-    while at + after < short.deeds.len() {
-        let rest = &short.deeds[at + 1..];
+    while at + after < short.trace.len() {
+        let rest = &short.trace[at + 1..];
         *left = left.saturating_sub(rest.len() as u64);
         if let Some((rest, broken)) = aim.breaks(&moment, rest) {
-            short.deeds.truncate(at);
-            short.deeds.extend(rest);
+            short.trace.truncate(at);
+            short.trace.extend(rest);
             short.broken = broken;
         } else {
-            moment.make(&short.deeds[at].choice, &mut events);
+            moment.make(&short.trace[at].choice, &mut events);
             at += 1;
         }
     }
-    short.deeds.len() < before
+    short.trace.len() < before
 }
 
 fn any_server<S: Searched>(draft: &Draft<S>, rng: &mut Rng) -> Option<NodeId> {

@@ -16,16 +16,16 @@ pub(super) fn servers<S: Searched>(moment: &Moment<S>) -> Vec<String> {
 /// sense there are removed.
 pub(super) fn renamed<S: Searched>(
     [from, to]: [&Moment<S>; 2],
-    deeds: &[RecordedStep<S>],
+    trace: &[RecordedStep<S>],
     name: &dyn Fn(&str) -> String,
 ) -> Vec<RecordedStep<S>> {
-    let rename = |deed: &RecordedStep<S>| {
-        let words = S::said(&from.world, &deed.choice);
+    let rename = |recorded: &RecordedStep<S>| {
+        let words = S::said(&from.world, &recorded.choice);
         let words: String = parts(&words).map(name).collect();
         let choice = S::choice(&to.world, &words).ok()?;
-        Some(RecordedStep { at: deed.at, choice, message: deed.message.clone() })
+        Some(RecordedStep { at: recorded.at, choice, message: recorded.message.clone() })
     };
-    deeds.iter().filter_map(rename).collect()
+    trace.iter().filter_map(rename).collect()
 }
 
 /// Splits a command so that each name is a part of its own.

@@ -25,7 +25,7 @@ pub(super) fn shortest<S: Searched>(
     let idle = with_idle::<S>(aim, &short.settings).into_iter();
     let idle = idle.flat_map(|settings| (0..aim.servers).map(move |turn| (settings.clone(), turn)));
     for (settings, turn) in usual.chain(idle) {
-        let steps = found.as_ref().unwrap_or(short).deeds.len();
+        let steps = found.as_ref().unwrap_or(short).trace.len();
         let Some(begun) = aim.begin(&settings) else { continue };
         let bounds = Bounds {
             depth: u32::try_from(steps).ok()?,
@@ -46,13 +46,13 @@ pub(super) fn shortest<S: Searched>(
             continue;
         }
         let words = search.found()?.run.interventions.iter();
-        let deeds = words.filter_map(|step| S::choice(&begun.world, &step.words).ok());
-        let deeds: Vec<RecordedStep<S>> = deeds
+        let trace = words.filter_map(|step| S::choice(&begun.world, &step.words).ok());
+        let trace: Vec<RecordedStep<S>> = trace
             .map(|choice| RecordedStep { at: protocol::Micros(0), choice, message: None })
             .collect();
         // The search checked this property alone, so another one may be violated earlier.
-        let other = aim.fewer(settings, begun, &deeds);
-        found = other.filter(|other| other.deeds.len() < steps).or(found);
+        let other = aim.fewer(settings, begun, &trace);
+        found = other.filter(|other| other.trace.len() < steps).or(found);
     }
     found
 }
@@ -112,8 +112,8 @@ fn with_idle<S: Searched>(aim: &Aim<S>, settings: &[Setting]) -> Vec<Vec<Setting
 fn bounds<S: Searched>(short: &Short<S>, begun: &Moment<S>, turn: usize) -> Bounds {
     let mut each: Vec<(String, u8)> = Vec::new();
     let mut bounds = Bounds::default();
-    for deed in &short.deeds {
-        match &deed.choice {
+    for recorded in &short.trace {
+        match &recorded.choice {
             Choice::Expire(_, timer) => {
                 let name = S::timer_name(*timer);
                 match each.iter_mut().find(|(known, _)| known == name) {
@@ -121,7 +121,9 @@ fn bounds<S: Searched>(short: &Short<S>, begun: &Moment<S>, turn: usize) -> Boun
                     None => each.push((name.to_owned(), 1)),
                 }
             }
-            Choice::Command(..) => bounds.workload.push(S::said(&short.begun.world, &deed.choice)),
+            Choice::Command(..) => {
+                bounds.workload.push(S::said(&short.begun.world, &recorded.choice))
+            }
             Choice::Fault(fault) => {
                 let is_crash = matches!(**fault, Fault::Crash(_) | Fault::PowerLoss(_));
                 bounds.crashes += u8::from(is_crash);

@@ -44,26 +44,26 @@ pub struct Shrunk {
 
 /// Shrinks a run. Returns none if it violates no property.
 pub fn shrink<S: Searched>(which: S::SystemRef, run: &SavedRun) -> Option<Shrunk> {
-    let (deeds, broken) = untimed::deeds::<S>(which, run)?;
-    let steps_before = deeds.len() as u64;
+    let (trace, broken) = untimed::trace::<S>(which, run)?;
+    let steps_before = trace.len() as u64;
     let base = still(run);
     let servers = usize::from(S::servers(&S::read(which, &base).ok()?));
     let aim = Aim::<S> { which, base, servers, invariant: broken.invariant };
-    let short = aim.short(&at_once(&deeds)).or_else(|| {
+    let short = aim.short(&at_once(&trace)).or_else(|| {
         // The shorter run may no longer need time to pass, though the whole run did.
-        let timed = aim.short(&deeds)?;
-        let Short { settings, begun, deeds, .. } = timed.clone();
-        let untimed = aim.fewer(settings, begun, &at_once(&deeds));
+        let timed = aim.short(&trace)?;
+        let Short { settings, begun, trace, .. } = timed.clone();
+        let untimed = aim.fewer(settings, begun, &at_once(&trace));
         Some(untimed.and_then(|short| aim.simplest(short)).unwrap_or(timed))
     });
     let short = short.and_then(|short| aim.nearby(short));
-    let Some(Short { settings, begun, deeds, broken: Broken { invariant, words } }) = short else {
+    let Some(Short { settings, begun, trace, broken: Broken { invariant, words } }) = short else {
         let (run, found) = fuzz::shrink::<S>(which, run, broken.invariant);
         let words = found.map_or(broken.words, |found| found.words);
         return Some(Shrunk { invariant: broken.invariant, words, run, steps_before });
     };
     let base = SavedRun { config: settings, ..aim.base };
-    let run = steps::saved::<S>(&base, begun.world.config(), steps::told(&begun, &deeds));
+    let run = steps::saved::<S>(&base, begun.world.config(), steps::told(&begun, &trace));
     Some(Shrunk { invariant, words, run, steps_before })
 }
 
@@ -75,8 +75,8 @@ fn still(run: &SavedRun) -> SavedRun {
 }
 
 /// These steps, all at time 0.
-fn at_once<S: Searched>(deeds: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
-    deeds.iter().map(|deed| RecordedStep { at: Micros(0), ..deed.clone() }).collect()
+fn at_once<S: Searched>(trace: &[RecordedStep<S>]) -> Vec<RecordedStep<S>> {
+    trace.iter().map(|recorded| RecordedStep { at: Micros(0), ..recorded.clone() }).collect()
 }
 
 /// The goal of shrinking: a shorter run that violates the same property.
@@ -94,15 +94,15 @@ pub(super) struct Aim<S: Searched> {
 pub(super) struct Short<S: Searched> {
     pub(super) settings: Vec<Setting>,
     pub(super) begun: Moment<S>,
-    pub(super) deeds: Vec<RecordedStep<S>>,
+    pub(super) trace: Vec<RecordedStep<S>>,
     pub(super) broken: Broken,
 }
 
 impl<S: Searched> Aim<S> {
-    fn short(&self, deeds: &[RecordedStep<S>]) -> Option<Short<S>> {
+    fn short(&self, trace: &[RecordedStep<S>]) -> Option<Short<S>> {
         let settings = self.base.config.clone();
         let begun = self.begin(&settings)?;
-        self.simplest(self.fewer(settings, begun, deeds)?)
+        self.simplest(self.fewer(settings, begun, trace)?)
     }
 
     /// Simplifies settings and removes steps in turn, until nothing changes. Simpler settings may
@@ -110,13 +110,13 @@ impl<S: Searched> Aim<S> {
     fn simplest(&self, short: Short<S>) -> Option<Short<S>> {
         let mut short = short;
         loop {
-            let before = (short.settings.clone(), short.deeds.len());
+            let before = (short.settings.clone(), short.trace.len());
             short = self.simpler(short);
-            let mut still = |deeds: &[RecordedStep<S>]| Some(self.breaks(&short.begun, deeds)?.0);
-            let deeds = ddmin_together(short.deeds, &mut still);
-            let (deeds, broken) = self.breaks(&short.begun, &deeds)?;
-            short = Short { deeds, broken, ..short };
-            if before == (short.settings.clone(), short.deeds.len()) {
+            let mut still = |trace: &[RecordedStep<S>]| Some(self.breaks(&short.begun, trace)?.0);
+            let trace = ddmin_together(short.trace, &mut still);
+            let (trace, broken) = self.breaks(&short.begun, &trace)?;
+            short = Short { trace, broken, ..short };
+            if before == (short.settings.clone(), short.trace.len()) {
                 return Some(short);
             }
         }
@@ -125,11 +125,11 @@ impl<S: Searched> Aim<S> {
     /// Looks for shorter runs by mutation and by searches. Where time passes it does nothing, since
     /// each new step would need a time as well.
     fn nearby(&self, short: Short<S>) -> Option<Short<S>> {
-        if short.deeds.iter().any(|deed| Micros(0) < deed.at) {
+        if short.trace.iter().any(|recorded| Micros(0) < recorded.at) {
             return Some(short);
         }
         let begun = (0..SEEDS).map(|seed| self.varied(short.clone(), seed));
-        let mut short = begun.flatten().min_by_key(|short| short.deeds.len())?;
+        let mut short = begun.flatten().min_by_key(|short| short.trace.len())?;
         let mut left = STATES_MAX;
         while let Some(found) = shortest(self, &short, &mut left) {
             short = self.varied(self.simplest(found)?, 0)?;
@@ -141,9 +141,9 @@ impl<S: Searched> Aim<S> {
     fn varied(&self, short: Short<S>, seed: u64) -> Option<Short<S>> {
         let mut short = short;
         while let Some(varied) = mutate_seed(self, &short, seed) {
-            let count = varied.deeds.len();
+            let count = varied.trace.len();
             short = self.simplest(varied)?;
-            if short.deeds.len() == count {
+            if short.trace.len() == count {
                 break;
             }
         }
@@ -155,13 +155,13 @@ impl<S: Searched> Aim<S> {
         &self,
         settings: Vec<Setting>,
         begun: Moment<S>,
-        deeds: &[RecordedStep<S>],
+        trace: &[RecordedStep<S>],
     ) -> Option<Short<S>> {
-        let (deeds, _) = self.breaks(&begun, deeds)?;
-        let mut still = |deeds: &[RecordedStep<S>]| Some(self.breaks(&begun, deeds)?.0);
-        let deeds = ddmin(deeds, &mut still);
-        let (deeds, broken) = self.breaks(&begun, &deeds)?;
-        Some(Short { settings, begun, deeds, broken })
+        let (trace, _) = self.breaks(&begun, trace)?;
+        let mut still = |trace: &[RecordedStep<S>]| Some(self.breaks(&begun, trace)?.0);
+        let trace = ddmin(trace, &mut still);
+        let (trace, broken) = self.breaks(&begun, &trace)?;
+        Some(Short { settings, begun, trace, broken })
     }
 
     /// Removes settings, and reduces the numbers in the others.
@@ -171,8 +171,8 @@ impl<S: Searched> Aim<S> {
         while at < short.settings.len() {
             let simple = self.simpler_settings(&short.settings, at).into_iter();
             let simple = simple.filter_map(|settings| self.with(&short, &settings));
-            let count = short.deeds.len();
-            match { simple }.find(|simple| simple.deeds.len() <= count) {
+            let count = short.trace.len();
+            match { simple }.find(|simple| simple.trace.len() <= count) {
                 Some(simple) if simple.settings.len() < short.settings.len() => short = simple,
                 Some(simple) => (short, at) = (simple, at + 1),
                 None => at += 1,
@@ -185,8 +185,8 @@ impl<S: Searched> Aim<S> {
     fn with(&self, short: &Short<S>, settings: &[Setting]) -> Option<Short<S>> {
         let begun = self.begin(settings)?;
         let same = |name: &str| name.to_owned();
-        let deeds = roles::renamed([&short.begun, &begun], &short.deeds, &same);
-        let as_they_are = self.fewer(settings.to_vec(), begun.clone(), &deeds);
+        let trace = roles::renamed([&short.begun, &begun], &short.trace, &same);
+        let as_they_are = self.fewer(settings.to_vec(), begun.clone(), &trace);
         as_they_are.or_else(|| self.merged(short, settings, &begun))
     }
 
@@ -215,14 +215,14 @@ impl<S: Searched> Aim<S> {
             });
             let roles: Vec<(&String, &String)> = roles.collect();
             let rename = |name: &str| roles::taken(&roles, name);
-            let deeds = roles::renamed([&short.begun, begun], &short.deeds, &rename);
-            found.extend(self.breaks(begun, &deeds).map(|(deeds, _)| deeds));
+            let trace = roles::renamed([&short.begun, begun], &short.trace, &rename);
+            found.extend(self.breaks(begun, &trace).map(|(trace, _)| trace));
         }
         found.sort_by_key(Vec::len);
         found.truncate(MERGED_MAX);
         let short =
-            found.iter().filter_map(|deeds| self.fewer(settings.to_vec(), begun.clone(), deeds));
-        short.min_by_key(|short| short.deeds.len())
+            found.iter().filter_map(|trace| self.fewer(settings.to_vec(), begun.clone(), trace));
+        short.min_by_key(|short| short.trace.len())
     }
 
     /// The settings with a smaller number in this one, the smallest first, and the settings without
@@ -256,8 +256,8 @@ impl<S: Searched> Aim<S> {
 
     /// Makes those of these steps that are possible. Returns them if the first violation is of this
     /// property.
-    pub(super) fn breaks(&self, begun: &Moment<S>, deeds: &[RecordedStep<S>]) -> Option<Broke<S>> {
-        steps::breaks(begun, deeds, self.invariant)
+    pub(super) fn breaks(&self, begun: &Moment<S>, trace: &[RecordedStep<S>]) -> Option<Broke<S>> {
+        steps::breaks(begun, trace, self.invariant)
     }
 
     /// The original run with these settings instead.

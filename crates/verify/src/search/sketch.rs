@@ -24,7 +24,7 @@ pub(super) struct Machine {
     pub(super) can_lose_power: bool,
 }
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Message {
     /// Its sender and its receiver.
@@ -210,7 +210,7 @@ impl Sketch {
 }
 
 impl Step {
-    /// The place of the message that is no longer under way after it.
+    /// The place of the message that is no longer in flight after it.
     const fn takes(&self) -> Option<usize> {
         if let Kind::Deliver(at) | Kind::Drop(at) = self.kind { Some(at) } else { None }
     }

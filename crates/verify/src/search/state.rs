@@ -216,7 +216,7 @@ impl<S: Searched> Moment<S> {
 /// A state in fingerprints.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Parts {
-    /// Everything in the world but the messages under way.
+    /// Everything in the world but the messages in flight.
     pub(super) machines: u64,
     pub(super) messages: u64,
     /// What the monitors remember.

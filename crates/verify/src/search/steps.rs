@@ -57,36 +57,36 @@ impl<S: Searched> RecordedStep<S> {
 /// attempt the first one.
 pub(super) fn breaks<S: Searched>(
     begun: &Moment<S>,
-    deeds: &[RecordedStep<S>],
+    trace: &[RecordedStep<S>],
     invariant: &str,
 ) -> Option<Broke<S>> {
     let mut alike = Alike { which: Which::Last, had_choice: false };
-    let with_last = play(&mut begun.clone(), deeds, &mut alike, invariant);
+    let with_last = play(&mut begun.clone(), trace, &mut alike, invariant);
     if with_last.is_some() || !alike.had_choice {
         return with_last;
     }
     alike.which = Which::First;
-    play(&mut begun.clone(), deeds, &mut alike, invariant)
+    play(&mut begun.clone(), trace, &mut alike, invariant)
 }
 
 /// Makes those of these steps that are possible.
-pub(super) fn go_on<S: Searched>(moment: &mut Moment<S>, deeds: &[RecordedStep<S>]) {
+pub(super) fn go_on<S: Searched>(moment: &mut Moment<S>, trace: &[RecordedStep<S>]) {
     let mut alike = Alike { which: Which::Last, had_choice: false };
-    play(moment, deeds, &mut alike, "");
+    play(moment, trace, &mut alike, "");
 }
 
 fn play<S: Searched>(
     moment: &mut Moment<S>,
-    deeds: &[RecordedStep<S>],
+    trace: &[RecordedStep<S>],
     alike: &mut Alike,
     invariant: &str,
 ) -> Option<Broke<S>> {
     let mut events: Vec<Event<S::Node>> = Vec::new();
     let mut done = Vec::new();
-    for deed in deeds {
-        let Some(choice) = deed.choice(&moment.world, alike) else { continue };
-        done.push(RecordedStep::of(&moment.world, deed.at, &choice));
-        if let Some(broken) = moment.make_at(deed.at, &choice, &mut events) {
+    for recorded in trace {
+        let Some(choice) = recorded.choice(&moment.world, alike) else { continue };
+        done.push(RecordedStep::of(&moment.world, recorded.at, &choice));
+        if let Some(broken) = moment.make_at(recorded.at, &choice, &mut events) {
             return (broken.invariant == invariant).then_some((done, broken));
         }
     }
@@ -96,9 +96,9 @@ fn play<S: Searched>(
 /// These steps as commands, each with its time.
 pub(super) fn told<S: Searched>(
     begun: &Moment<S>,
-    deeds: &[RecordedStep<S>],
+    trace: &[RecordedStep<S>],
 ) -> impl Iterator<Item = (Micros, String)> {
-    deeds.iter().map(|deed| (deed.at, S::said(&begun.world, &deed.choice)))
+    trace.iter().map(|recorded| (recorded.at, S::said(&begun.world, &recorded.choice)))
 }
 
 /// The message to take if none has the same content: the first or the last of its kind on its link.

@@ -15,7 +15,7 @@ use crate::run::Run;
 const STEPS_MAX: usize = 200_000;
 
 /// The steps of a run up to its first violation, and that violation; none if there is none.
-pub(super) fn deeds<S: Searched>(
+pub(super) fn trace<S: Searched>(
     which: S::SystemRef,
     saved: &SavedRun,
 ) -> Option<(Vec<RecordedStep<S>>, Broken)> {
@@ -26,24 +26,24 @@ pub(super) fn deeds<S: Searched>(
     let until = if saved.until_us == 0 { World::<S>::TIME_MAX } else { Micros(saved.until_us) };
     let mut events = Vec::new();
     let mut heard = Heard::<S>::default();
-    while run.unexpected().is_none() && heard.deeds.len() < STEPS_MAX {
+    while run.unexpected().is_none() && heard.trace.len() < STEPS_MAX {
         let step = run.step(&plan, until, &mut events)?;
         heard.hear(run.world(), &step.choice, &events);
     }
     let violation = run.unexpected()?;
     let broken = Broken { invariant: violation.invariant.name, words: violation.words.clone() };
-    Some((heard.deeds, broken))
+    Some((heard.trace, broken))
 }
 
 /// The steps so far, and every message that was sent.
 struct Heard<S: Searched> {
-    deeds: Vec<RecordedStep<S>>,
+    trace: Vec<RecordedStep<S>>,
     sent: SortedMap<PacketId, MessageOf<S>>,
 }
 
 impl<S: Searched> Default for Heard<S> {
     fn default() -> Self {
-        Self { deeds: Vec::new(), sent: SortedMap::default() }
+        Self { trace: Vec::new(), sent: SortedMap::default() }
     }
 }
 
@@ -83,12 +83,12 @@ impl<S: Searched> Heard<S> {
 
     fn add(&mut self, world: &World<S>, choice: &Choice<S::Node>) {
         let message = packet(choice).and_then(|id| self.sent.get(id).cloned());
-        self.deeds.push(RecordedStep { at: world.now(), choice: choice.clone(), message });
+        self.trace.push(RecordedStep { at: world.now(), choice: choice.clone(), message });
     }
 }
 
-/// The choice to make instead while time stands still, if any. Nodes have already started, and most
-/// faults only decide when something happens, or to which messages.
+/// The choice to make instead while the clock is stopped, if any. Nodes have already started, and
+/// most faults only decide when something happens, or to which messages.
 fn untimed<P: Process>(choice: &Choice<P>) -> Option<Choice<P>> {
     match choice {
         Choice::Fault(fault) => untimed_fault(fault),

@@ -4,7 +4,7 @@ use sim::saved::Setting;
 
 use super::{Bounds, Timeouts};
 
-/// The defaults for a flaw, which is a rule that is switched off, or for the correct system: the
+/// The defaults for an injected bug, or for the correct system: the
 /// smallest cluster and the smallest bounds that show the purpose of the rule.
 #[derive(Clone, Copy, Debug)]
 pub struct Usual {

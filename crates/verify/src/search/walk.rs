@@ -31,8 +31,8 @@ pub fn walk<S: Searched>(
     let begun = Moment::<S>::begin(which, run, bounds)?;
     let mut rng = Rng::new(walk.seed);
     for _ in 0..walk.walks {
-        if let Some((deeds, broken)) = go(&begun, bounds, walk.steps, &mut rng) {
-            let way = steps::told(&begun, &deeds).map(|(_, words)| words);
+        if let Some((trace, broken)) = go(&begun, bounds, walk.steps, &mut rng) {
+            let way = steps::told(&begun, &trace).map(|(_, words)| words);
             let run = steps::after::<S>(run, begun.world.config(), way);
             let Broken { invariant, words } = broken;
             return Ok(Some(Counterexample { invariant, words, run }));
@@ -47,14 +47,14 @@ fn go<S: Searched>(
     steps: u32,
     rng: &mut Rng,
 ) -> Option<(Vec<RecordedStep<S>>, Broken)> {
-    let (mut moment, mut events, mut deeds) = (begun.clone(), Vec::new(), Vec::new());
+    let (mut moment, mut events, mut trace) = (begun.clone(), Vec::new(), Vec::new());
     for _ in 0..steps {
         let moves = moves::all(&moment, bounds);
         let nth = usize::try_from(rng.below(moves.len().max(1) as u64)).ok()?;
         let next = moves.get(nth)?;
-        deeds.push(RecordedStep::of(&moment.world, Micros(0), &next.choice));
+        trace.push(RecordedStep::of(&moment.world, Micros(0), &next.choice));
         if let Err(broken) = moment.take(next, &mut events) {
-            return Some((deeds, broken));
+            return Some((trace, broken));
         }
     }
     None

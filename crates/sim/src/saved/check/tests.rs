@@ -178,7 +178,7 @@ fn tidy_text_is_one_line_and_keeps_what_shows() {
 }
 
 #[test]
-fn a_broken_rule_is_told_in_a_sentence() {
+fn a_validation_error_names_its_place() {
     let fault = Fault::TooLong { length: 201, max: 200 };
     for (bad, words) in [
         (

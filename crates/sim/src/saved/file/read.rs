@@ -92,7 +92,7 @@ pub enum BadFile {
         /// The line.
         line: usize,
     },
-    /// The run breaks a rule.
+    /// The run violates a rule.
     Refused {
         /// The line.
         line: usize,

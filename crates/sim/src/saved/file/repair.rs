@@ -43,11 +43,11 @@ fn without_fence(mut lines: Vec<String>) -> Vec<String> {
 
 /// Quotation marks around a value are straight, and `True` is `true`. Marks within a value stay.
 fn straight(line: &str) -> String {
-    let mut mended = String::with_capacity(line.len());
+    let mut repaired = String::with_capacity(line.len());
     let mut inside = false;
     for (at, letter) in line.char_indices() {
         if !matches!(letter, '"' | '“' | '”' | '„' | '‟' | '«' | '»' | '″') {
-            mended.push(letter);
+            repaired.push(letter);
             continue;
         }
         let before = line[..at].trim_end().chars().next_back();
@@ -56,21 +56,21 @@ fn straight(line: &str) -> String {
         let closes = inside && after.is_none_or(|it| ",]}#=".contains(it));
         if opens || closes {
             inside = opens;
-            mended.push('"');
+            repaired.push('"');
         } else {
-            mended.push(letter);
+            repaired.push(letter);
         }
     }
     for (wrong, right) in
         [("True", "true"), ("False", "false"), ("TRUE", "true"), ("FALSE", "false")]
     {
-        if let Some((name, value)) = mended.split_once('=')
+        if let Some((name, value)) = repaired.split_once('=')
             && value.trim() == wrong
         {
             return format!("{name}= {right}");
         }
     }
-    mended
+    repaired
 }
 
 fn is_odd_space(c: char) -> bool {

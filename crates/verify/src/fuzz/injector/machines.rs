@@ -110,14 +110,14 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 }
 
 /// The commands that repair these machines, except lost disks.
-pub(in crate::fuzz) fn mend<S: Fuzzed>(
+pub(in crate::fuzz) fn heal<S: Fuzzed>(
     world: &World<S>,
     whose: &dyn Fn(NodeId) -> bool,
 ) -> Vec<String> {
     let (mut words, active_faults) = (Vec::new(), world.active_faults());
     for (node, host) in world.hosts().filter(|(node, _)| whose(*node)) {
         let name = world.name(node);
-        for (is_broken, mending) in [
+        for (is_broken, healing) in [
             (host.paused, format!("resume {name}")),
             (host.can_restart(), format!("restart {name}")),
             (active_faults.slow.contains(node), format!("normal {name}")),
@@ -128,7 +128,7 @@ pub(in crate::fuzz) fn mend<S: Fuzzed>(
             (host.clocks.skew_us != 0, format!("skew {name} normal")),
         ] {
             if is_broken {
-                words.push(mending);
+                words.push(healing);
             }
         }
     }

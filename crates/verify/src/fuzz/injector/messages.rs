@@ -73,7 +73,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         self.for_a_while(format!("delay {link} {longer}"), format!("delay {link} normal"))
     }
 
-    /// A random time, from a fraction of a beat up to 256 beats.
+    /// A random time, from a fraction of a heartbeat interval up to 256 intervals.
     fn long_us(&mut self) -> u64 {
         let most_us = self.rng.doubled(2 * self.rates.pause_point_us, 8);
         1 + self.rng.below(most_us)
@@ -91,7 +91,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
 }
 
 /// The commands that end losses of a kind and duplicates, and release held messages.
-pub(super) fn mend<S: Fuzzed>(world: &World<S>) -> Vec<String> {
+pub(super) fn heal<S: Fuzzed>(world: &World<S>) -> Vec<String> {
     let name = |node| world.name(node);
     let mut words = Vec::new();
     for loss in &world.active_faults().losses {

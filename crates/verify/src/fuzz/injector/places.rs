@@ -30,7 +30,7 @@ impl<S: Fuzzed> FaultInjector<'_, S> {
         self.apart(side)
     }
 
-    /// Splits the servers into two sides that hear each other through one server only.
+    /// Splits the servers into two sides that reach each other through one server only.
     pub(super) fn bridge(&mut self, over: NodeId) -> Option<FaultWithRepair> {
         let mut sides = [NodeSet::default(); 2];
         for server in (0..S::servers(self.world.config())).map(NodeId) {

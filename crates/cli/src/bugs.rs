@@ -1,4 +1,4 @@
-//! Finds a violation for each rule that can be switched off, and writes the document of a system:
+//! Finds a violation for each injected bug, and writes the document of a system:
 //! `docs/flaws.md` for Raft, `docs/flaws-zookeeper.md` for ZooKeeper, and so on.
 
 use std::fmt::Write as _;
@@ -8,7 +8,7 @@ use lab::Flaw;
 use lab::fuzz::Found;
 use sim::saved::duration::show_us;
 
-use crate::sweep::{Sweep, each};
+use crate::fuzz::{Fuzz, each};
 use crate::{Failure, source};
 
 /// A flaw, and the first seed whose run violates an invariant that the flaw should violate.
@@ -32,7 +32,7 @@ const VARIED: &str = "shrinking also tries parts of the run with other seeds, at
                       The link may then have another seed than the table.\n";
 
 /// Searches for every flaw. Returns true if one was not found.
-pub(crate) fn flaws(wanted: &Sweep, out: &mut dyn Write) -> Result<bool, Failure> {
+pub(crate) fn find_all(wanted: &Fuzz, out: &mut dyn Write) -> Result<bool, Failure> {
     let mut cases = Vec::new();
     for flaw in wanted.entry.flaws {
         let case = Case { flaw, hit: search(wanted, flaw)? };
@@ -52,8 +52,8 @@ pub(crate) fn flaws(wanted: &Sweep, out: &mut dyn Write) -> Result<bool, Failure
     Ok(cases.iter().any(|case| case.hit.is_none()))
 }
 
-fn search(wanted: &Sweep, flaw: &'static Flaw) -> Result<Option<Hit>, Failure> {
-    let wanted = Sweep { flaw: Some(flaw.name.to_owned()), ..wanted.clone() };
+fn search(wanted: &Fuzz, flaw: &'static Flaw) -> Result<Option<Hit>, Failure> {
+    let wanted = Fuzz { flaw: Some(flaw.name.to_owned()), ..wanted.clone() };
     let mut first = None;
     each(&wanted, &mut |outcome| {
         let found = outcome.found.as_ref();
@@ -73,7 +73,7 @@ fn search(wanted: &Sweep, flaw: &'static Flaw) -> Result<Option<Hit>, Failure> {
 }
 
 /// The remark [`VARIED`], for all runs or for those that violate certain invariants.
-fn varied(wanted: &Sweep, cases: &[Case]) -> String {
+fn varied(wanted: &Fuzz, cases: &[Case]) -> String {
     let invariants = cases.iter().filter_map(|case| Some(case.hit.as_ref()?.found.invariant));
     let (mut varied, others): (Vec<&str>, Vec<&str>) =
         invariants.partition(|invariant| (wanted.fuzzer.varies)(invariant));
@@ -86,7 +86,7 @@ fn varied(wanted: &Sweep, cases: &[Case]) -> String {
     }
 }
 
-fn document(wanted: &Sweep, cases: &[Case]) -> String {
+fn document(wanted: &Fuzz, cases: &[Case]) -> String {
     let (name, title) = (wanted.entry.name, wanted.entry.title);
     let seeds = &wanted.seeds;
     let path = wanted.write.as_deref().map_or("FILE".into(), |path| path.to_string_lossy());

@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use crate::search;
+use crate::model_check;
 
 /// The timer names that `--timeouts` accepts.
 const TIMERS: &str = "
@@ -25,4 +25,5 @@ Timer names for --timeouts:
 ";
 
 /// The help of `synod model-check`: the part for every system, then the timers of each.
-pub(crate) static SEARCH: LazyLock<String> = LazyLock::new(|| format!("{}{TIMERS}", search::USAGE));
+pub(crate) static MODEL_CHECK: LazyLock<String> =
+    LazyLock::new(|| format!("{}{TIMERS}", model_check::USAGE));

@@ -16,18 +16,18 @@ use lab::SystemEntry;
 use lab::fuzz::{Count, Found, Fuzzer, Outcome, Report};
 use sim::saved::duration::show_us;
 
-use crate::{Failure, flaws, source};
+use crate::{Failure, bugs, source};
 
 /// Options of `synod fuzz`.
 #[derive(Clone)]
-pub(crate) struct Sweep {
+pub(crate) struct Fuzz {
     /// The system.
     pub(crate) entry: &'static SystemEntry,
     /// The fuzzer of the system.
     pub(crate) fuzzer: Fuzzer,
     /// The seeds.
     pub(crate) seeds: Range<u64>,
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub(crate) flaw: Option<String>,
     /// Number of threads.
     pub(crate) jobs: usize,
@@ -42,9 +42,9 @@ const SILENCE: Duration = Duration::from_secs(2);
 
 /// Plays the seeds and writes the result. Returns true if an invariant was violated, or if a flaw
 /// that was searched for was not found.
-pub(crate) fn sweep(wanted: &Sweep, out: &mut dyn Write) -> Result<bool, Failure> {
+pub(crate) fn fuzz(wanted: &Fuzz, out: &mut dyn Write) -> Result<bool, Failure> {
     if wanted.all_flaws {
-        return flaws::flaws(wanted, out);
+        return bugs::find_all(wanted, out);
     }
     let mut report = Report::new(wanted.fuzzer.goals, wanted.fuzzer.stalls);
     let mut progress = Progress::begin(wanted.seeds.end - wanted.seeds.start);
@@ -63,7 +63,7 @@ pub(crate) fn sweep(wanted: &Sweep, out: &mut dyn Write) -> Result<bool, Failure
 
 /// Plays the seeds and passes their outcomes on in order, until `take` returns false.
 pub(crate) fn each(
-    wanted: &Sweep,
+    wanted: &Fuzz,
     take: &mut dyn FnMut(&Outcome) -> io::Result<bool>,
 ) -> Result<(), Failure> {
     let (next, enough) = (AtomicU64::new(wanted.seeds.start), AtomicBool::new(false));
@@ -109,7 +109,7 @@ fn in_order(
     Ok(())
 }
 
-/// The link to a run of a sweep.
+/// The link to a fuzz run.
 fn link(outcome: &Outcome) -> String {
     source::link(&outcome.run).unwrap_or_else(|| "The run is too long for a link.".to_owned())
 }

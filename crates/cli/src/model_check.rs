@@ -85,7 +85,7 @@ pub(crate) fn is_option(name: &str) -> bool {
 
 /// Options of `synod model-check`, as they were given.
 #[derive(Clone, Default)]
-pub(crate) struct SearchWords {
+pub(crate) struct ModelCheckOptions {
     from: Option<OsString>,
     flaw: Option<String>,
     invariant: Option<String>,
@@ -101,7 +101,7 @@ pub(crate) struct SearchWords {
 }
 
 /// A search that is ready to begin.
-pub(crate) struct Wish {
+pub(crate) struct ModelCheck {
     entry: &'static SystemEntry,
     flaw: Option<&'static Flaw>,
     checker: ModelChecker,
@@ -109,7 +109,7 @@ pub(crate) struct Wish {
     bounds: Bounds,
 }
 
-impl SearchWords {
+impl ModelCheckOptions {
     /// Reads the value of this option.
     pub(crate) fn take(&mut self, option: &str, words: &mut Parser) -> Result<(), lexopt::Error> {
         let value = words.value()?;
@@ -136,7 +136,7 @@ impl SearchWords {
     }
 
     /// Prepares the search of the system with this name.
-    pub(crate) fn wish(self, name: &str) -> Result<Wish, Failure> {
+    pub(crate) fn prepare(self, name: &str) -> Result<ModelCheck, Failure> {
         let wrong = |why: String| Failure::Words(why, USAGE);
         let known = catalog::find(name);
         let known = known.and_then(|entry| Some((entry, entry.search?)));
@@ -168,11 +168,11 @@ impl SearchWords {
         };
         // Reports everything that is wrong with the settings before the search begins.
         (checker.begin)(&run, &bounds).map_err(|why| wrong(why.to_string()))?;
-        Ok(Wish { entry, flaw, checker, run, bounds })
+        Ok(ModelCheck { entry, flaw, checker, run, bounds })
     }
 
-    /// Checks that a search of this system can begin at the end of this run. Returns the rule that
-    /// is switched off in the run, if any.
+    /// Checks that a search of this system can begin at the end of this run. Returns the bug that
+    /// is injected in the run, if any.
     fn check_start<'a>(
         &self,
         entry: &SystemEntry,
@@ -249,8 +249,8 @@ const SLICE: u64 = 20_000;
 const SILENCE: Duration = Duration::from_secs(2);
 
 /// Searches and writes the result. Returns true if an invariant is violated.
-pub(crate) fn search(wish: &Wish, out: &mut dyn Write) -> Result<bool, Failure> {
-    let Wish { entry, flaw, checker, run, bounds } = wish;
+pub(crate) fn check(job: &ModelCheck, out: &mut dyn Write) -> Result<bool, Failure> {
+    let ModelCheck { entry, flaw, checker, run, bounds } = job;
     let begun = (checker.begin)(run, bounds);
     let mut search = begun.map_err(|why| Failure::Run(why.to_string()))?;
     let (began, mut said) = (Instant::now(), Instant::now());
@@ -361,7 +361,7 @@ pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
     let checker = catalog::find(&run.lab)
         .and_then(|system| system.search)
         .ok_or_else(|| Failure::Run(format!("Shrinking is not supported for {}", run.lab)))?;
-    let Some(short) = (checker.shrink)(&run) else { return shrink_as_swept(&run, out) };
+    let Some(short) = (checker.shrink)(&run) else { return shrink_with_fuzzer(&run, out) };
     let (invariant, words, before) = (short.invariant, &short.words, short.steps_before);
     let count = short.run.interventions.len();
     match short.run.clock {
@@ -374,7 +374,7 @@ pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
 }
 
 /// Shrinks a run whose violation shows only at its end.
-fn shrink_as_swept(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure> {
+fn shrink_with_fuzzer(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure> {
     let fuzzer = catalog::find(&run.lab).and_then(|system| system.fuzz);
     let found = [PROGRESS, LINEARIZABILITY].iter().find_map(|invariant| {
         let (short, found) = (fuzzer?.shrink)(run, invariant);
