@@ -28,7 +28,7 @@ async function client(options) {
   return page;
 }
 
-const line = (page) => page.getByLabel("Command of c5");
+const line = (page) => page.getByLabel("Command for c5");
 const screen = (page) => page.locator(".facts", { hasText: "On its screen" }).locator(".fact").allInnerTexts();
 
 async function type(page, words) {
@@ -90,7 +90,7 @@ test("help opens the dialogs that it names, without a key", async () => {
 for (const [theme, size] of variants()) {
   test(`the command line, ${theme}, ${size}: an example is a click away, and axe finds nothing`, async () => {
     const page = await client({ theme, size: SIZES[size] });
-    await page.getByText("Commands", { exact: true }).click();
+    await page.getByText("Example commands", { exact: true }).click();
     await page.locator(".example", { hasText: "ls -w /" }).click();
     await eventually.equal(() => line(page).inputValue(), "ls -w /");
     await type(page, "ls -q /");

@@ -56,7 +56,7 @@ test("while two majorities decide both are shown, and one alone commits nothing"
     seen[2],
     [
       "Old voters: 3 of 3 have said yes, 2 are needed ✓ | s1 yes, s2 yes, s3 yes",
-      "New voters: 1 of 3 has said yes, 2 are needed | s1 yes, s4 not yet, s5 not yet",
+      "New voters: 1 of 3 has said yes, 2 are needed | s1 yes, s4 no reply, s5 no reply",
     ],
     "one of the two majorities is not enough",
   );

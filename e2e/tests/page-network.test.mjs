@@ -68,8 +68,8 @@ test("a message that is lost by hand is gone from the inbox", async () => {
 
 for (const [label, happened] of [
   [/leader is elected/, (state) => state.frame.scene.actors.some((actor) => actor.role === "Leader")],
-  [/Something is committed/, (state) => state.frame.scene.actors.some((actor) => actor.caption.startsWith("commit 1"))],
-  [/client is answered/, (state) => state.frame.scene.actors.some((actor) => actor.group === "Client" && actor.tone === "Good")],
+  [/operation is committed/, (state) => state.frame.scene.actors.some((actor) => actor.caption.startsWith("commit 1"))],
+  [/client gets a response/, (state) => state.frame.scene.actors.some((actor) => actor.group === "Client" && actor.tone === "Good")],
 ]) {
   test(`a run plays until ${label.source}`, async () => {
     const page = await synod.openPage();

@@ -20,14 +20,14 @@ async function search(page, { flaw = "", promise = "", crashes = "", drops = "",
   for (const [id, value] of Object.entries({ crashes, drops, states })) {
     await page.fill(`#seek-${id}`, value);
   }
-  await page.getByRole("button", { name: "Search" }).focus();
+  await page.getByRole("button", { name: "Check", exact: true }).focus();
   await page.keyboard.press("Enter");
 }
 
 test("a vote that is sent before it is durable gives two leaders: found within a minute, and told step by step", async () => {
   const page = await synod.openPage();
   await search(page, { flaw: "vote-not-durable", promise: "Election Safety" });
-  await page.waitForSelector("text=Election Safety breaks");
+  await page.waitForSelector("text=Election Safety is violated");
   await page.getByRole("button", { name: "Open the run" }).press("Enter");
   await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
   const { frame } = await api(page).state();
@@ -52,7 +52,7 @@ test("another system is searched by the same dialog, and the violation is told i
   await page.waitForFunction(() => document.getElementById("system-field").value === "zookeeper");
   await page.locator("#stage").focus();
   await search(page, { flaw: "global-sequence", promise: "Sequence numbers" });
-  await page.waitForSelector("text=Sequence numbers breaks");
+  await page.waitForSelector("text=Sequence numbers is violated");
   await page.getByRole("button", { name: "Open the run" }).press("Enter");
   await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
   const { plan } = (await api(page).state()).frame;
@@ -69,21 +69,21 @@ test("another system is searched by the same dialog, and the violation is told i
 test("without a flaw nothing is found, and the number of states is shown", async () => {
   const page = await synod.openPage();
   await search(page);
-  await page.waitForSelector("text=/Nothing found in \\d+ states: these are all within the bounds/");
+  await page.waitForSelector("text=/No violation in \\d+ states. The search is complete/");
   await search(page, { states: "3000", crashes: "1", drops: "1" });
-  await page.waitForSelector("text=/Nothing found in \\d+ states. There are more beyond the bounds/");
+  await page.waitForSelector("text=/No violation in \\d+ states. The search reached its/");
   await page.done();
 });
 
 test("a search is stopped, and the page goes on meanwhile", async () => {
   const page = await synod.openPage();
   await search(page, { crashes: "2", drops: "2" });
-  await page.waitForSelector("text=/\\d+ states a second/");
+  await page.waitForSelector("text=/\\d+ states.s/");
   const before = (await api(page).state()).step;
   await api(page).play();
   await eventually.ok(async () => (await api(page).state()).step > before, "the run plays on");
   await page.getByRole("button", { name: "Stop" }).press("Enter");
-  await page.waitForSelector("text=/Stopped. Nothing found in \\d+ states/");
+  await page.waitForSelector("text=/Stopped. No violation in \\d+ states/");
   await page.done();
 });
 
@@ -98,7 +98,7 @@ test("axe finds nothing in the dialog", async () => {
   for (const [theme, size] of variants()) {
     const page = await synod.openPage({ theme, size: SIZES[size] });
     await search(page, { flaw: "half-quorum" });
-    await page.waitForSelector("text=/breaks/");
+    await page.waitForSelector("text=/is violated/");
     assert.deepEqual(await axe(page), [], `${theme} ${size}`);
     await page.done();
   }

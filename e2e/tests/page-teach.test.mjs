@@ -136,8 +136,8 @@ test("an injected bug is shown with its cost, and is shown again when the link o
   await page.keyboard.press("r");
   const card = page.locator(".rule-card", { hasText: "figure 8" }).first();
   const label = await card.locator("h3").textContent();
-  await eventually.match(() => card.textContent(), /What it should cost/);
-  await card.getByRole("button", { name: "Break it" }).click();
+  await eventually.match(() => card.textContent(), /Consequence/);
+  await card.getByRole("button", { name: "Inject" }).click();
   await page.waitForSelector("dialog", { state: "detached" });
   await eventually.equal(() => page.textContent(".flaw-badge"), `Bug injected: ${label}`);
   const hash = await api(page).link(false);
@@ -147,7 +147,7 @@ test("an injected bug is shown with its cost, and is shown again when the link o
   await eventually.equal(() => other.textContent(".flaw-badge"), `Bug injected: ${label}`);
   await api(other).pause();
   await other.keyboard.press("r");
-  await other.click("dialog >> text=Keep every rule again");
+  await other.click("dialog >> text=Remove the bug");
   await other.waitForSelector("dialog", { state: "detached" });
   await eventually.equal(() => other.locator(".flaw-badge").count(), 0);
   await other.done();
@@ -157,8 +157,8 @@ test("the dialog of bugs opens a scenario with that bug", async () => {
   const page = await synod.openPage();
   await api(page).pause();
   await page.keyboard.press("r");
-  const button = page.getByRole("button", { name: "Watch a scenario: " }).last();
-  const rule = (await button.getAttribute("aria-label")).replace("Watch a scenario: ", "");
+  const button = page.getByRole("button", { name: "Open example: " }).last();
+  const rule = (await button.getAttribute("aria-label")).replace("Open example: ", "");
   await button.click();
   await page.waitForSelector("dialog", { state: "detached" });
   await eventually.equal(() => page.textContent(".flaw-badge"), `Bug injected: ${rule}`);

@@ -27,7 +27,7 @@ test("a program of which a part is missing is not started", async () => {
   const prepare = (page) => page.route("**/*.wasm*", (route) => route.fulfill({ body, contentType: "application/wasm" }));
   const page = await synod.openPage({ ready: false, prepare });
   await panel(page).waitFor();
-  await eventually.match(() => panel(page).innerText(), /did not arrive whole.* 8 of \d+ bytes/s);
+  await eventually.match(() => panel(page).innerText(), /failed to download.* 8 of \d+ bytes/s);
   await page.abandon();
 });
 

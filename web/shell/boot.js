@@ -1,4 +1,4 @@
-// Loads the program, and speaks where it cannot: before it runs, and after it has stopped.
+// Loads the Wasm module, and shows loading progress and failures while the module cannot.
 //
 // A file of its own, because the content policy allows no inline script. The addresses of what it loads stand as
 // data attributes on its own script element. Everything works with `data:` addresses too: `synod.html` has only these.
@@ -28,10 +28,10 @@ window.synodShell = {
   /** The page is dead: called by the panic hook, and by every uncaught error. */
   fail(message) {
     showFailure({
-      title: "Synod stopped",
+      title: "Synod crashed",
       text: fragment
-        ? "The page ran into a fault of its own. Your run is not lost: this link holds it."
-        : "The page ran into a fault of its own, before it had a run to keep.",
+        ? "An internal error stopped the page. Your run is saved in the link below."
+        : "An internal error stopped the page before a run started.",
       message: String(message),
       button: fragment ? "Reopen the run" : "Try again",
     });
@@ -64,12 +64,12 @@ async function start() {
   if (typeof WebAssembly !== "object") {
     showFailure({
       title: "This browser cannot run Synod",
-      text: "Synod needs WebAssembly, which is missing or switched off here. Every current browser has it; a strict security mode may switch it off.",
+      text: "Synod needs WebAssembly, which is unavailable or disabled. Update your browser, or exempt this page from its strict security mode.",
       button: "Try again",
     });
     return;
   }
-  const slow = setTimeout(() => say("Still loading. Once it is here, the page needs no network."), SLOW_AFTER_MS);
+  const slow = setTimeout(() => say("Still loading. Once loaded, the page works offline."), SLOW_AFTER_MS);
   try {
     const [glue, compiled] = await Promise.all([import(address(own.glue)), compile()]);
     program = compiled;
@@ -108,7 +108,7 @@ async function compile() {
   try {
     return await (WebAssembly.compileStreaming?.(typed) ?? WebAssembly.compile(await typed.arrayBuffer()));
   } catch (error) {
-    throw received === bytes ? error : new TypeError(`${response.url}: ${received} of ${bytes} bytes arrived`);
+    throw received === bytes ? error : new TypeError(`${response.url}: received ${received} of ${bytes} bytes`);
   }
 }
 
@@ -123,7 +123,7 @@ function seek(request, hear) {
       source = URL.createObjectURL(new Blob(scripts, { type: "text/javascript" }));
       worker = new Worker(source, { type: "module" });
       worker.onmessage = ({ data }) => hear(data);
-      worker.onerror = (event) => hear(`\t\t\t\t\twrong\t${event.message ?? "The search stopped"}`);
+      worker.onerror = (event) => hear(`\t\t\t\t\twrong\t${event.message ?? "The background worker failed"}`);
       worker.postMessage({ program, request });
     })
     .catch((error) => hear(`\t\t\t\t\twrong\t${error.message}`));
@@ -141,7 +141,7 @@ async function text(relative) {
 async function arrive(url) {
   const response = await fetch(url);
   if (!response.ok) {
-    throw new TypeError(`${url} answered ${response.status}`);
+    throw new TypeError(`${url} returned HTTP ${response.status}`);
   }
   return response;
 }
@@ -161,14 +161,14 @@ function showLoadFailure(error) {
   if (blocked) {
     showFailure({
       title: "This browser cannot run Synod",
-      text: "The browser refused the page's program: WebAssembly is blocked here, or the browser is too old for it.",
+      text: "The WebAssembly module did not compile. WebAssembly is blocked, or the browser is too old.",
       message: String(error.message),
       button: "Try again",
     });
   } else if (error instanceof TypeError) {
     showFailure({
       title: "Synod did not load",
-      text: "A file of the page did not arrive whole. Check the connection and try again.",
+      text: "A file failed to download. Check your connection and try again.",
       message: String(error.message),
       button: "Try again",
     });
@@ -214,7 +214,7 @@ function showFailure({ title, text, message, button }) {
 }
 
 function linkField() {
-  const label = element("label", "", "The run's link");
+  const label = element("label", "", "Link to the run");
   const link = element("input", "shell-panel-link");
   link.id = "shell-link";
   link.readOnly = true;
@@ -235,7 +235,7 @@ function buttons(name) {
     location.reload();
   });
   if (fragment) {
-    const fresh = row.appendChild(element("button", "", "Start afresh"));
+    const fresh = row.appendChild(element("button", "", "Start a new run"));
     fresh.type = "button";
     fresh.addEventListener("click", () => {
       location.replace(location.href.split("#")[0] + "#");

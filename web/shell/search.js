@@ -15,7 +15,7 @@ onmessage = ({ data: { program, request } }) => {
   }
 };
 
-/** One slice after the other, each about as long as the last one should have been; the rate stands in front. */
+/** Runs slices of about `SLICE_MS` each, and prefixes each progress line with the rate. */
 function search(began, states) {
   const before = performance.now();
   let line;

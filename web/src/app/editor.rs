@@ -26,7 +26,7 @@ impl App {
         self.tell(&saved);
     }
 
-    /// Fills the editor with a scenario that repeats what the user did by hand.
+    /// Fills the editor with a scenario that repeats the user's faults and commands.
     pub(super) fn record(&mut self) {
         match self.pane.run.lab.record() {
             Ok(recorded) => {

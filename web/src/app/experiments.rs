@@ -19,7 +19,7 @@ impl App {
         self.tried = Some(ByAddress::new(tried));
     }
 
-    /// Adds the runs that a line of the worker tells of.
+    /// Adds the results in a progress line of the worker.
     pub(super) fn tried(&mut self, line: &str) -> bool {
         let Some(Ok(tried)) = self.tried.as_deref().filter(|_| self.trying.is_some()) else {
             return false;

@@ -1,4 +1,4 @@
-//! A run that would outgrow the memory of the page stands still, so that nothing of it is lost.
+//! Pauses a run before it exhausts the memory of the page, so that it is not lost.
 
 use super::App;
 use super::act::said;
@@ -6,13 +6,13 @@ use super::answer::done;
 use super::player::PendingSeek;
 use crate::ports::memory_taken_mb;
 
-/// The most memory that a run takes by playing on. A browser gives a page no more than 4 GB, and the
-/// last lists to grow need room for two copies.
+/// The memory limit of a run. WebAssembly has at most 4 GB, and a growing vector briefly needs
+/// room for two copies.
 const TAKEN_MB_MAX: usize = 2_048;
 
 impl App {
-    /// Pauses the run if it has taken too much memory to play on. Returns whether it did. To go back
-    /// takes none.
+    /// Pauses the run at the memory limit, and returns whether it did. Replaying the past needs no
+    /// further memory.
     pub(super) fn stops_for_memory(&mut self) -> bool {
         if memory_taken_mb() < TAKEN_MB_MAX || !self.player.is_busy() {
             return false;
@@ -27,8 +27,7 @@ impl App {
         self.redraw();
         self.pause();
         self.notice = Some(said(
-            "The run has taken 2 GB of memory, so it stops here. All of it is kept: go back in it, \
-             share it or save it",
+            "The run stopped at the 2 GB memory limit. You can still rewind, share or save it",
         ));
         true
     }

@@ -34,7 +34,7 @@ impl App {
         self.dialog = Some(Dialog::Gallery);
     }
 
-    /// Shows the rules that can be switched off, with scenarios that do so.
+    /// Shows the bugs that can be injected, with their example scenarios.
     pub(super) fn show_rules(&mut self) {
         self.find_cards();
         self.dialog = Some(Dialog::Rules);
@@ -108,7 +108,7 @@ impl App {
         }
     }
 
-    /// Tells why a setting is refused, beside its field if that is open.
+    /// Shows why a setting is invalid, beside its field if that is open.
     fn refuse_setting(&mut self, key: &str, why: &str) {
         if self.dialog == Some(Dialog::Settings) {
             self.notice = Some(Notice::Setting(key.to_owned().into(), why.to_owned().into()));
@@ -120,7 +120,7 @@ impl App {
         }
     }
 
-    /// Restarts the script with this rule switched off, or with every rule on.
+    /// Restarts the script with this bug injected, or with none.
     pub(super) fn break_rule(&mut self, flaw: Option<&'static Flaw>) {
         let needs = flaw.map_or(&[][..], |flaw| flaw.needs);
         let name = flaw.map_or("none", |flaw| flaw.name);

@@ -11,7 +11,10 @@ pub(crate) type System = &'static SystemEntry;
 
 /// Finds the system of this name. The error is a message for the user.
 pub(super) fn find_system(name: &str) -> Result<System, String> {
-    catalog::find(name).ok_or_else(|| format!("This build has no system called “{name}”"))
+    catalog::find(name).ok_or_else(|| {
+        let known: Vec<&str> = catalog::SYSTEMS.iter().map(|system| system.name).collect();
+        format!("Unknown system “{name}” (choose from {})", known.join(", "))
+    })
 }
 
 /// A run that is open.
@@ -24,7 +27,7 @@ pub(crate) struct Run {
     pub(crate) saved: ByAddress<SavedRun>,
     /// Where it came from.
     pub(crate) origin: Origin,
-    /// The settings that differ from the usual ones.
+    /// The settings that differ from the defaults.
     pub(crate) unusual: ByAddress<Vec<SettingForm>>,
 }
 
@@ -88,7 +91,7 @@ impl Run {
 
     /// The title to show.
     pub(crate) fn title(&self) -> &str {
-        if self.saved.title.is_empty() { "A free run" } else { &self.saved.title }
+        if self.saved.title.is_empty() { "Untitled run" } else { &self.saved.title }
     }
 
     /// Is the clock stopped, so that the user picks each event?
@@ -97,8 +100,8 @@ impl Run {
     }
 }
 
-/// The settings of a run that differ from those of a new one. The seed always does, and a bug that
-/// is injected stands in the header.
+/// The settings of a run that differ from the defaults, except the seed and the injected bug,
+/// which the header shows.
 fn unusual(system: System, lab: &dyn Simulation) -> Vec<SettingForm> {
     let usual = (system.open)(&SavedRun::new(system.name)).map(|lab| lab.settings());
     let usual = usual.unwrap_or_default();
@@ -138,7 +141,7 @@ pub(crate) fn read(text: &str) -> Result<(SavedRun, Origin), Trouble> {
 }
 
 const TOO_LARGE: &str =
-    "The run in this file takes more than 64 KiB: the command line opens it, the page does not.";
+    "This run exceeds the page's limit of 64 KiB. Open it with the command line instead.";
 
 /// Reads the text of a file, or a link in it. The error is a message for the user.
 pub(crate) fn read_file(text: &str) -> Result<SavedRun, String> {
@@ -150,14 +153,14 @@ pub(crate) fn read_file(text: &str) -> Result<SavedRun, String> {
 pub(crate) fn set(saved: &mut SavedRun, key: &str, value: &str) -> Result<(), String> {
     let value = value.trim();
     match key {
-        "seed" => saved.seed = value.parse().map_err(|_| "write a whole number")?,
+        "seed" => saved.seed = value.parse().map_err(|_| "enter a whole number")?,
         "delay" => {
             saved.network.delay = value.parse().map_err(|why| format!("{why}"))?;
         }
         "fsync" => saved.fsync = value.parse().map_err(|why| format!("{why}"))?,
         "loss" => {
             let loss = value.parse::<u16>().ok().filter(|loss| *loss <= 1000);
-            saved.network.loss_permille = loss.ok_or("write a whole number from 0 to 1000")?;
+            saved.network.loss_permille = loss.ok_or("enter a whole number from 0 to 1000")?;
         }
         _ => match saved.config.iter_mut().find(|setting| setting.key == key) {
             Some(setting) => setting.value = value.to_lowercase(),

@@ -1,4 +1,4 @@
-//! What leaves the page: links, files, pictures.
+//! Exports the run as a link, a file or an image.
 
 use lab::{OpensAt, Window};
 use scene::layout::arrange;
@@ -12,11 +12,11 @@ use crate::look::seconds;
 use crate::ports::files::{self, Painting};
 use crate::ports::{address, media};
 
-/// The stage of a saved picture, in CSS pixels.
+/// The size of an exported picture, in CSS pixels.
 const PICTURE: (f64, f64) = (960.0, 540.0);
 
 const SAVED: &str = "Saved to your downloads";
-const NOT_SAVED: &str = "The browser did not take the file";
+const NOT_SAVED: &str = "The browser blocked the download";
 
 impl App {
     /// Opens the share dialog.
@@ -55,7 +55,7 @@ impl App {
         self.notice = Some(said(if was_saved { SAVED } else { NOT_SAVED }));
     }
 
-    /// Saves the stage as a drawing.
+    /// Saves the picture as SVG.
     pub(super) fn save_svg(&mut self) {
         let picture = self.picture();
         let name = self.file_name("svg");
@@ -63,7 +63,7 @@ impl App {
         self.notice = Some(said(if was_saved { SAVED } else { NOT_SAVED }));
     }
 
-    /// Saves the stage as a picture of pixels.
+    /// Saves the picture as PNG.
     pub(super) fn save_png(&mut self) {
         let picture = self.picture();
         self.painting = Painting::start(self.file_name("png"), &picture);
@@ -74,7 +74,7 @@ impl App {
         format!("{}.{ending}", slug(self.pane.run.title()))
     }
 
-    /// The stage as it stands, as an SVG document.
+    /// The current picture as an SVG document.
     fn picture(&mut self) -> String {
         let frame = self.pane.run.lab.frame(Window::default());
         let colours = match self.preferences.theme {

@@ -1,4 +1,4 @@
-//! The choice of a second run to stand beside this one.
+//! The compare dialog: chooses a second run to show beside this one.
 
 use catalog::SYSTEMS;
 use lab::{SettingForm, SettingKind, SystemEntry};
@@ -46,12 +46,12 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
         <>
             if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
             <h3 class="panel-title">{ "Another system" }</h3>
-            <p>{ "It gets the same network, the same clients, and the same faults at the same times, as far as it knows them." }</p>
+            <p>{ "The second system gets the same network, clients and fault schedule, where it supports them." }</p>
             <p class="button-row">{ for others.map(button) }</p>
-            <h3 class="panel-title">{ "The same, with one thing changed" }</h3>
+            <h3 class="panel-title">{ "Same system, one setting changed" }</h3>
             <OneSetting forms={props.forms.clone()} intent={props.intent.clone()} />
             <h3 class="panel-title">{ "Many runs" }</h3>
-            <p>{ "How many servers? Which timeouts? One run is luck; many runs have a spread." }</p>
+            <p>{ "A single run depends on its seed. Experiments compare cluster sizes or timeouts over many seeds." }</p>
             <p class="button-row">{ look::button(Action::Experiments, "", &props.intent) }</p>
         </>
     }
@@ -68,7 +68,7 @@ struct OneSettingProps {
 #[function_component]
 fn OneSetting(props: &OneSettingProps) -> Html {
     let forms = props.forms.clone();
-    // Another seed is the most usual wish.
+    // The most common comparison is with another seed.
     let first = forms.iter().position(|form| form.key == "seed").unwrap_or(0);
     let chosen = use_state(|| (first, another(&forms[first])));
     let (place, value) = (*chosen).clone();
@@ -101,20 +101,20 @@ fn OneSetting(props: &OneSettingProps) -> Html {
         <form class="rival-form" {onsubmit}>
             <select class="field" id="rival-key" aria-label="Setting" onchange={choose}>{ for forms.iter().enumerate().map(option) }</select>
             if let SettingKind::Choice(choices) = &form.kind {
-                <select class="field" id="rival-value" aria-label="Other value" {onchange}>
+                <select class="field" id="rival-value" aria-label="New value" {onchange}>
                     { for choices.iter().map(|(choice, label)| html! {
                         <option value={choice.clone()} selected={*choice == value}>{ label.clone() }</option>
                     }) }
                 </select>
             } else {
-                <input class="field" type="text" id="rival-value" aria-label="Other value" maxlength="60" {value} {oninput} />
+                <input class="field" type="text" id="rival-value" aria-label="New value" maxlength="60" {value} {oninput} />
             }
             <button type="submit" class="button primary">{ "Compare" }</button>
         </form>
     }
 }
 
-/// A value other than the present one: the next seed, the next choice. A text stays to be changed.
+/// Suggests a new value: the next number or another choice. Free text is left for the user to edit.
 fn another(form: &SettingForm) -> String {
     match &form.kind {
         SettingKind::Number(_, max) => {

@@ -1,4 +1,4 @@
-//! The editor: this run as the text of its file, with each error at its line.
+//! The editor: this run as a TOML scenario, with each error at its line.
 
 use yew::{AttrValue, Callback, Html, InputEvent, Properties, classes, function_component, html};
 
@@ -16,7 +16,7 @@ pub(crate) struct Draft {
     pub(crate) text: AttrValue,
     /// Has the user changed it?
     pub(crate) own: bool,
-    /// What is wrong, and in which line, from 1 on.
+    /// The line of an error, counted from 1, and its message.
     pub(crate) wrong: Option<(usize, AttrValue)>,
 }
 
@@ -46,7 +46,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                     { for (1..=rows).map(|line| number(line, wrong.as_ref())) }
                 </ol>
                 <textarea id={TEXT_ID} class="editor-text" rows={rows.to_string()} wrap="off" autofocus=true spellcheck="false"
-                    autocomplete="off" autocapitalize="off" aria-label="The file of this run" aria-invalid={invalid}
+                    autocomplete="off" autocapitalize="off" aria-label="Scenario in TOML" aria-invalid={invalid}
                     aria-describedby="editor-wrong" value={text.clone()} {oninput} />
             </div>
             <p id="editor-wrong" class={classes!("editor-wrong", wrong.is_none().then_some("unseen"))} role="alert">
@@ -58,7 +58,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                 { button(Action::Retell, "", &props.intent) }
             </div>
             if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
-            <p class="hint">{ "What you write here stays until you close the page, also while it is wrong." }</p>
+            <p class="hint">{ "Your draft is kept until you close the page, even if it has errors." }</p>
         </>
     }
 }

@@ -1,4 +1,4 @@
-//! The dialog "Experiments": a worker plays many runs, and their table fills as they end.
+//! The dialog "Experiments": a worker simulates many runs, and a table shows the results so far.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use crate::intent::{Action, Intent};
 use crate::look::{ByAddress, button, field, real};
 use crate::ports::events;
 
-/// An experiment, as far as its runs are over.
+/// An experiment and its results so far.
 #[derive(Clone)]
 pub(crate) struct Tried {
     experiment: Experiment,
@@ -65,7 +65,7 @@ impl PartialEq for ExperimentsProps {
 
 const QUESTIONS: [(&str, &str); 2] =
     [("servers", "How many servers?"), ("timeouts", "Which timeouts?")];
-/// The choice of a network with the reader's own figures.
+/// The choice of a custom network.
 const OWN: &str = "own";
 const QUESTION_ID: &str = "try-question";
 const PLACE_ID: &str = "try-place";
@@ -92,22 +92,22 @@ pub(crate) fn Experiments(props: &ExperimentsProps) -> Html {
     let runs = props.tried.as_deref().is_some_and(|it| it.as_ref().is_ok_and(|tried| tried.runs));
     html! {
         <>
-            <p class="about">{ format!("Plays many runs of {} in the background, and shows the median of what they gave. The line in a cell is where eight of ten runs lie.", props.system.title) }</p>
+            <p class="about">{ format!("Simulates {} with many seeds in the background. Each cell shows the median, and its line spans p10 to p90.", props.system.title) }</p>
             <form class="settings trial-form" {onsubmit}>
-                { field(QUESTION_ID, "Question", "Sizes under the same crashes, or heartbeats and election timeouts before and after a crash", html! {
+                { field(QUESTION_ID, "Question", "Compare cluster sizes under random crashes, or heartbeat intervals and election timeouts when the leader crashes", html! {
                     <select class="field" id={QUESTION_ID}>{ for QUESTIONS.iter().enumerate().map(|(nth, (value, label))| html! { <option value={*value} selected={nth == 0}>{ *label }</option> }) }</select>
                 }) }
-                { field(PLACE_ID, "Network", "Where the servers stand", html! {
+                { field(PLACE_ID, "Network", "Where the servers are deployed", html! {
                     <select class="field" id={PLACE_ID} {onchange}>
                         { for PLACES.iter().enumerate().map(|(nth, place)| html! { <option value={place.name} selected={nth == 0}>{ place.title }</option> }) }
-                        <option value={OWN}>{ "My own figures" }</option>
+                        <option value={OWN}>{ "Custom" }</option>
                     </select>
                 }) }
                 if *own {
-                    { field(DELAY_ID, "Messages travel", "One way, between all servers", html! { <input class="field" id={DELAY_ID} placeholder="uniform 10ms 15ms" maxlength="60" /> }) }
-                    { field(FSYNC_ID, "Disks write", "Until a write is durable", html! { <input class="field" id={FSYNC_ID} placeholder="uniform 1ms 2ms" maxlength="60" /> }) }
+                    { field(DELAY_ID, "Network latency", "One-way, between any two servers", html! { <input class="field" id={DELAY_ID} placeholder="uniform 10ms 15ms" maxlength="60" /> }) }
+                    { field(FSYNC_ID, "fsync latency", "Time until a write is durable", html! { <input class="field" id={FSYNC_ID} placeholder="uniform 1ms 2ms" maxlength="60" /> }) }
                 }
-                { field(SEEDS_ID, "Runs for each line", "More runs, steadier numbers", html! { <input class="field" type="number" id={SEEDS_ID} min="1" max="1000" placeholder="20" /> }) }
+                { field(SEEDS_ID, "Runs per row", "Each run uses a different seed; more runs reduce noise", html! { <input class="field" type="number" id={SEEDS_ID} min="1" max="1000" placeholder="20" /> }) }
                 <div class="button-row">
                     <button type="submit" class="button primary" id="try">{ "Run" }</button>
                     if runs { { button(Action::StopTrying, "", &props.intent) } }
@@ -131,7 +131,7 @@ fn progress(tried: &Result<Tried, String>) -> Html {
     };
     html! {
         <>
-            <progress max={all.to_string()} value={done.to_string()} aria-label="Runs that are over"></progress>
+            <progress max={all.to_string()} value={done.to_string()} aria-label="Completed runs"></progress>
             <span class="hint">{ words }</span>
         </>
     }
@@ -159,8 +159,7 @@ fn table(tried: &Tried) -> Html {
     }
 }
 
-/// Two factors as the sides of a grid, with the measure that the advice is about, and the recommended
-/// region in it.
+/// A grid of two factors, showing the measure behind the advice and the recommended region.
 fn region(factors: &[Measure], measures: &[Measure], rows: &[Row]) -> Html {
     let ([down, across], [_, measure, ..]) = (factors, measures) else { return Html::default() };
     let side = |place: usize| rows.iter().map(|row| row.values[place]).collect::<BTreeSet<u64>>();
@@ -175,7 +174,7 @@ fn region(factors: &[Measure], measures: &[Measure], rows: &[Row]) -> Html {
     html! {
         <div class="table-room" role="region" aria-label="Recommended settings" tabindex="0">
             <table class="table region">
-                <caption>{ format!("{}: recommended settings have a frame", measure.label) }</caption>
+                <caption>{ format!("{}: recommended settings are outlined", measure.label) }</caption>
                 <thead><tr>
                     <th scope="col">{ format!("{} ↓ {} →", down.label, across.label) }</th>
                     { for columns.iter().map(|value| html! { <th scope="col">{ across.unit.shown(*value) }</th> }) }

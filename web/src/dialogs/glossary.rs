@@ -1,4 +1,4 @@
-//! The glossary: every technical word of the page, with a sentence and its source.
+//! The glossary: the technical terms of the page, each with a definition and a source.
 
 use catalog::glossary::Word;
 use yew::{Callback, Html, InputEvent, Properties, function_component, html};
@@ -26,12 +26,12 @@ pub(crate) fn Words(props: &WordsProps) -> Html {
     let found = found(&props.all, &props.filter.to_ascii_lowercase());
     html! {
         <>
-            <label class="form-field wide">{ "Look for" }
+            <label class="form-field wide">{ "Search" }
                 <input class="field" type="text" id="words-filter" autofocus=true autocomplete="off" spellcheck="false"
                     value={props.filter.clone()} {oninput} />
             </label>
             <p class="hint" role="status">
-                { if found.is_empty() { "No such word here".to_owned() } else { format!("{} of {} words", found.len(), props.all.len()) } }
+                { if found.is_empty() { "No term matches".to_owned() } else { format!("{} of {} terms", found.len(), props.all.len()) } }
             </p>
             <dl class="words-list">
                 { for found.into_iter().map(|word| html! {
@@ -53,7 +53,7 @@ fn found<'a>(words: &'a [Word], text: &str) -> Vec<&'a Word> {
     found.extend(words.iter().filter(|word| holds(word) && !begins(word)));
     found.extend(words.iter().filter(|word| speaks(word) && !holds(word)));
     if found.is_empty() {
-        // `sessions` finds the session, `believes to lead` finds the leader.
+        // `sessions` finds the session, `stale lead` finds the leader.
         let akin = |term: &str, part: &str| {
             part.starts_with(term) || (3 < part.len() && term.starts_with(part))
         };

@@ -1,4 +1,4 @@
-//! The dialog "Model check": a worker searches every state within bounds for a violation.
+//! The dialog "Model check": a worker explores every state within bounds for a violation.
 
 use lab::{Flaw, InvariantStatus};
 use sim::saved::{ClockMode, Expect, Intervention, SavedRun, Setting};
@@ -74,7 +74,7 @@ impl Sought {
             Some(Intervention { at_us, nth, words: parts.next()?.to_owned() })
         };
         SavedRun {
-            title: format!("A shortest run that breaks {}", self.what),
+            title: format!("Counterexample to {}", self.what),
             about: self.seen.clone(),
             config: self.settings.lines().filter_map(setting).collect(),
             clock: ClockMode::Stopped,
@@ -90,9 +90,9 @@ impl Sought {
 pub(crate) struct SeekProps {
     /// The name of the system.
     pub(crate) lab: &'static str,
-    /// The rules that can be switched off.
+    /// The bugs that can be injected.
     pub(crate) flaws: &'static [Flaw],
-    /// The rule that is switched off in this run.
+    /// The bug that is injected in this run.
     pub(crate) now: Option<&'static Flaw>,
     /// The invariants of this run.
     pub(crate) invariants: Vec<InvariantStatus>,
@@ -113,7 +113,7 @@ pub(crate) fn Seek(props: &SeekProps) -> Html {
     };
     let mut invariants: Vec<&str> =
         props.invariants.iter().map(|invariant| invariant.name.as_str()).collect();
-    // A rule may need other settings, which add further invariants.
+    // A bug may need other settings, which add further invariants.
     let searched = props.flaws.iter().filter(|flaw| flaw.searched);
     for invariant in searched.flat_map(|flaw| flaw.breaks) {
         if !invariants.contains(invariant) {
@@ -124,14 +124,14 @@ pub(crate) fn Seek(props: &SeekProps) -> Html {
     let now = props.chosen();
     html! {
         <>
-            <p>{ "Looks at every state that a small cluster can reach, whoever chooses what happens next, and watches the promises in each. The first run found is one of the shortest." }</p>
+            <p>{ "Explores every order of events in a small cluster, within bounds, and checks the invariants in each state. The search is breadth-first, so it finds a shortest counterexample." }</p>
             <form class="settings" {onsubmit}>
-                { list(0, props.rules(), "None: the honest system", now) }
-                { list(1, choices(invariants, ""), "Any", "") }
+                { list(0, props.rules(), "None (correct protocol)", now) }
+                { list(1, choices(invariants, ""), "All", "") }
                 { number(2) }{ number(3) }{ number(4) }{ number(5) }
                 <div class="button-row">
                     if let Some(sought) = &props.sought { { told(sought, &props.intent) } }
-                    <button type="submit" class="button primary">{ "Search" }</button>
+                    <button type="submit" class="button primary">{ "Check" }</button>
                     if props.sought.as_ref().is_some_and(|sought| sought.runs) { { button(Action::StopSeek, "", &props.intent) } }
                 </div>
             </form>
@@ -141,26 +141,22 @@ pub(crate) fn Seek(props: &SeekProps) -> Html {
 
 /// The fields, in the order of a request.
 const FIELDS: [(&str, &str, &str); 6] = [
-    ("seek-flaw", "Rule left out", "Without one, nothing should be found"),
-    ("seek-promise", "Promise", "Which one to watch"),
-    (
-        "seek-servers",
-        "Servers",
-        "Empty for what is usual for the rule, mostly three; with more, a search gets less deep",
-    ),
-    ("seek-crashes", "Crashes", "At most so many; empty for what is usual for the rule"),
-    ("seek-drops", "Lost messages", "At most so many; empty for what is usual for the rule"),
-    ("seek-states", "States", "At most so many; empty for about ten million"),
+    ("seek-flaw", "Injected bug", "Without a bug, no violation is expected"),
+    ("seek-promise", "Invariant", "The property to check"),
+    ("seek-servers", "Servers", "Usually 3 by default; more servers reduce the depth reached"),
+    ("seek-crashes", "Crash limit", "Per run; the default depends on the bug"),
+    ("seek-drops", "Message loss limit", "Per run; the default depends on the bug"),
+    ("seek-states", "State limit", "About 10 million by default"),
 ];
 
 impl SeekProps {
-    /// The preselected rule: the one of this run, else one whose violation a search finds.
+    /// The preselected bug: the one in this run, or else the first that a model check finds.
     fn chosen(&self) -> &'static str {
         let first = self.flaws.iter().find(|flaw| flaw.searched);
         self.now.or(first).map_or("", |flaw| flaw.name)
     }
 
-    /// The rules that can be switched off, grouped by whether a search finds their violation.
+    /// The bugs, grouped by whether a model check finds them.
     fn rules(&self) -> Html {
         let now = self.chosen();
         let group = |searched: bool, label: &'static str| {
@@ -171,8 +167,8 @@ impl SeekProps {
         };
         html! {
             <>
-                { group(true, "A search finds what it costs") }
-                { group(false, "Found by sweeps; a search hardly gets there") }
+                { group(true, "Found by model checking") }
+                { group(false, "Found by fuzzing; usually too deep for model checking") }
             </>
         }
     }
@@ -200,7 +196,7 @@ fn list(place: usize, options: Html, none: &'static str, now: &str) -> Html {
 
 fn number(place: usize) -> Html {
     let (id, ..) = FIELDS[place];
-    field(place, html! { <input class="field" type="number" {id} min="0" placeholder="usual" /> })
+    field(place, html! { <input class="field" type="number" {id} min="0" placeholder="default" /> })
 }
 
 fn field(place: usize, input: Html) -> Html {
@@ -213,26 +209,24 @@ fn told(sought: &Sought, intent: &Callback<Intent>) -> Html {
     let so_far = if states.is_empty() {
         "Starting…".to_owned()
     } else {
-        format!(
-            "{states} states, up to {depth} steps from the start, {frontier} of them still to be looked at; {rate} states a second."
-        )
+        format!("{states} states found, {frontier} queued, depth {depth}, {rate} states/s.")
     };
     let verdict = match end.as_str() {
         "found" => html! {
             <>
-                <p class="rule-now">{ format!("{what} breaks: {seen}.") }</p>
+                <p class="rule-now">{ format!("{what} is violated: {seen}.") }</p>
                 <p>{ button(Action::OpenFound, "primary", intent) }</p>
             </>
         },
         "complete" => {
-            html! { <p><b>{ format!("Nothing found in {states} states: these are all within the bounds.") }</b></p> }
+            html! { <p><b>{ format!("No violation in {states} states. The search is complete within the bounds.") }</b></p> }
         }
         "bounded" => {
-            html! { <p><b>{ format!("Nothing found in {states} states. There are more beyond the bounds.") }</b></p> }
+            html! { <p><b>{ format!("No violation in {states} states. The search reached its state or depth limit, so it is incomplete.") }</b></p> }
         }
         "wrong" => html! { <p class="dialog-notice" role="alert">{ what.clone() }</p> },
         _ if sought.runs => Html::default(),
-        _ => html! { <p><b>{ format!("Stopped. Nothing found in {states} states.") }</b></p> },
+        _ => html! { <p><b>{ format!("Stopped. No violation in {states} states.") }</b></p> },
     };
     html! { <div class="sought" aria-live="polite">if end != "wrong" { <p class="hint">{ bounds.clone() }</p><p class="hint">{ so_far }</p> }{ verdict }</div> }
 }

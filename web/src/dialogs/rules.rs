@@ -1,4 +1,4 @@
-//! The dialog "Inject a bug": a new run of a system with one of its own rules switched off.
+//! The dialog "Inject a bug": restarts the run with one rule of the protocol disabled.
 
 use lab::Flaw;
 use lab::fuzz::PROGRESS;
@@ -8,17 +8,16 @@ use super::Card;
 use crate::intent::Intent;
 use crate::look::ByAddress;
 
-/// Added for the progress property. It has no status on the page, since no single moment shows that
-/// nothing will ever happen again.
-const UNSEEN: &str =
-    ", which no lamp can show: see whether anybody is elected and anything is still committed";
+/// Added for the liveness property. The page cannot check it, because no single state violates it.
+const LIVENESS_NOTE: &str =
+    ", a liveness property that the page does not check: watch for elections and commits to stall";
 
 /// See [`Rules`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct RulesProps {
-    /// The rules that can be switched off.
+    /// The bugs that can be injected.
     pub(crate) flaws: &'static [Flaw],
-    /// The rule that is switched off in this run.
+    /// The bug that is injected in this run.
     pub(crate) now: Option<&'static Flaw>,
     /// The title of the system.
     pub(crate) system: &'static str,
@@ -28,17 +27,16 @@ pub(crate) struct RulesProps {
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The dialog of rules.
+/// The dialog.
 #[function_component]
 pub(crate) fn Rules(props: &RulesProps) -> Html {
     html! {
         <>
-            <p>{ "Each bug leaves one rule of the protocol out, and restarts this run with the same script. \
-                The promises are still checked: see which one breaks, and when. Most rules matter only when \
-                something fails. So crash or cut something at the wrong time, or watch a scenario in which \
-                it happens." }</p>
+            <p>{ "Each bug disables one rule of the protocol and restarts this run. Most rules matter only \
+                during failures, so add a crash or a partition and see which invariant is violated, or open \
+                an example." }</p>
             if props.now.is_some() {
-                <p class="button-row">{ start(None, "Keep every rule again", &props.intent) }</p>
+                <p class="button-row">{ start(None, "Remove the bug", &props.intent) }</p>
             }
             <ul class="rules">{ for props.flaws.iter().map(|it| rule(it, props)) }</ul>
         </>
@@ -46,7 +44,7 @@ pub(crate) fn Rules(props: &RulesProps) -> Html {
 }
 
 impl RulesProps {
-    /// The scenario of this system with this rule switched off, if there is one.
+    /// The scenario of this system with this bug, if there is one.
     fn scenario(&self, flaw: &Flaw) -> Option<usize> {
         self.cards
             .iter()
@@ -56,16 +54,16 @@ impl RulesProps {
 
 fn rule(flaw: &'static Flaw, rules: &RulesProps) -> Html {
     let is_on = rules.now.is_some_and(|now| now.name == flaw.name);
-    let unseen = if flaw.breaks == [PROGRESS] { UNSEEN } else { "" };
+    let liveness = if flaw.breaks == [PROGRESS] { LIVENESS_NOTE } else { "" };
     html! {
         <li class={classes!("rule-card", is_on.then_some("is-on"))}>
             <h3>{ flaw.label }</h3>
             <p>{ flaw.instead }</p>
-            <p class="rule-cost">{ "What it should cost: " }{ flaw.cost }</p>
-            <p class="hint">{ flaw.source }{ " · breaks " }{ flaw.breaks.join(", ") }{ unseen }</p>
-            if is_on { <p class="rule-now">{ "Broken in this run" }</p> }
+            <p class="rule-cost"><b>{ "Consequence: " }</b>{ flaw.cost }</p>
+            <p class="hint">{ flaw.source }{ " · Can violate " }{ flaw.breaks.join(", ") }{ liveness }</p>
+            if is_on { <p class="rule-now">{ "Injected in this run" }</p> }
             <div class="button-row">
-                if !is_on { { start(Some(flaw), "Break it", &rules.intent) } }
+                if !is_on { { start(Some(flaw), "Inject", &rules.intent) } }
                 if let Some(place) = rules.scenario(flaw) {
                     { watch(place, flaw, &rules.intent) }
                 }
@@ -74,12 +72,12 @@ fn rule(flaw: &'static Flaw, rules: &RulesProps) -> Html {
     }
 }
 
-/// A button that opens a scenario with this rule switched off.
+/// A button that opens a scenario with this bug.
 fn watch(place: usize, flaw: &'static Flaw, intent: &Callback<Intent>) -> Html {
     let intent = intent.clone();
     let onclick = move |_| intent.emit(Intent::Scenario(place));
-    let name = format!("Watch a scenario: {}", flaw.label);
-    html! { <button type="button" class="button small" aria-label={name} {onclick}>{ "Watch a scenario" }</button> }
+    let name = format!("Open example: {}", flaw.label);
+    html! { <button type="button" class="button small" aria-label={name} {onclick}>{ "Open example" }</button> }
 }
 
 fn start(flaw: Option<&'static Flaw>, label: &'static str, intent: &Callback<Intent>) -> Html {

@@ -1,4 +1,4 @@
-//! Settings: a new run of the same script, with other servers, timers, network or seed.
+//! Settings: restarts the scenario with another cluster size, timeouts, network or seed.
 
 use lab::{SettingForm, SettingKind};
 use yew::{
@@ -17,7 +17,7 @@ pub(crate) struct SettingsProps {
     pub(crate) forms: ByAddress<Vec<SettingForm>>,
     /// The last notice, such as an error.
     pub(crate) notice: Option<AttrValue>,
-    /// The key of a setting that was refused, and why.
+    /// The key of an invalid setting, and the error.
     pub(crate) refused: Option<(AttrValue, AttrValue)>,
     /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
@@ -42,8 +42,8 @@ pub(crate) fn Settings(props: &SettingsProps) -> Html {
                 { for props.forms.iter().enumerate().map(|(place, form)| field(place, form, &values, props.refused.as_ref())) }
                 if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
                 <div class="button-row">
-                    <button type="submit" class="button primary">{ "Start a new run" }</button>
-                    <p class="hint">{ "The script stays, what you did by hand goes. You can return to this run." }</p>
+                    <button type="submit" class="button primary">{ "Apply and restart" }</button>
+                    <p class="hint">{ "The script is kept; your own faults and commands are discarded. You can return to the previous run." }</p>
                 </div>
             </form>
         </>

@@ -1,4 +1,4 @@
-//! The share dialog: the link, its length, and whether messengers keep it whole.
+//! The share dialog: the link, its length, and whether chat apps truncate it.
 
 use scene::svg::escape;
 use sim::saved::check::{TEXT_MAX, TITLE_MAX};
@@ -9,9 +9,9 @@ use crate::intent::{Action, Intent};
 use crate::look::button;
 use crate::ports::events;
 
-/// Every messenger keeps a link of this length whole.
+/// Chat apps do not truncate a link of this length.
 const SAFE: usize = 2_000;
-/// Most messengers keep a link of this length whole.
+/// Only some chat apps truncate a link of this length.
 const LONG: usize = 4_000;
 /// The name of this build.
 const BUILD: Option<&str> = option_env!("SYNOD_BUILD");
@@ -48,12 +48,12 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             <label class="form-field wide">{ "Title" }
                 <input class="field" type="text" id="share-title" maxlength={TITLE_MAX.to_string()} value={title} oninput={retitle} autocomplete="off" />
             </label>
-            <label class="form-field wide">{ "Note: what to look at, or what you ask" }
+            <label class="form-field wide">{ "Note for the reader" }
                 <input class="field" type="text" id="share-note" maxlength={TEXT_MAX.to_string()} value={note} oninput={annotate} autocomplete="off" />
             </label>
             <label class="switch">
                 <input type="checkbox" id="share-moment" checked={with_moment} {onchange} />
-                { "Open at this very moment" }
+                { "Open at the current time" }
             </label>
             <label class="form-field wide">{ "Link" }
                 <textarea class="field link-text" id="share-link" readonly=true rows="4" value={link.clone()} />
@@ -65,7 +65,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
                 <span class="copied" role="status">{ match copied {
                     None => "",
                     Some(true) => "✓ Copied",
-                    Some(false) => "The browser did not allow it: select the link and copy it yourself",
+                    Some(false) => "The browser blocked copying. Select the link and copy it manually.",
                 } }</span>
             </div>
             <div class="button-row">
@@ -73,32 +73,32 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
                 { button(Action::SaveSvg, "", &props.intent) }
                 <label class="switch">
                     <input type="checkbox" id="picture-logs" checked={picture_logs} onchange={with_logs} />
-                    { "With the logs" }
+                    { "Include the logs" }
                 </label>
             </div>
             <details class="embed">
-                <summary>{ "Lines for a web page" }</summary>
-                <textarea class="field link-text" id="share-embed" readonly=true rows="3" aria-label="Lines for a web page"
+                <summary>{ "Embed code" }</summary>
+                <textarea class="field link-text" id="share-embed" readonly=true rows="3" aria-label="Embed code"
                     value={format!("<iframe src=\"{}\" width=\"640\" height=\"400\" title=\"Synod\" allow=\"fullscreen\" loading=\"lazy\"></iframe>", escape(&link))} />
             </details>
-            <p class="hint">{ "Nothing leaves your browser: the whole run is in the link itself." }</p>
-            <p class="hint build">{ "Build " }<code>{ BUILD.unwrap_or("of a developer") }</code></p>
+            <p class="hint">{ "The link contains the whole run. Nothing is uploaded." }</p>
+            <p class="hint build">{ "Build " }<code>{ BUILD.unwrap_or("development") }</code></p>
         </>
     }
 }
 
 fn meter(length: usize) -> Html {
     let (class, words) = if length <= SAFE {
-        ("is-good", "short enough for every messenger")
+        ("is-good", "short enough for chat apps")
     } else if length <= LONG {
-        ("is-doubt", "some messengers cut links of this length")
+        ("is-doubt", "some chat apps truncate links this long")
     } else {
-        ("is-bad", "many messengers cut it: save it as a file instead")
+        ("is-bad", "many chat apps truncate links this long, so share a file instead")
     };
     html! {
         <div class={classes!("meter", class)}>
             <meter min="0" max={LONG.to_string()} low={SAFE.to_string()} high={(LONG - 1).to_string()} optimum="0"
-                value={length.min(LONG).to_string()} aria-label="Length of the link"></meter>
+                value={length.min(LONG).to_string()} aria-label="Link length"></meter>
             <span id="share-length">{ format!("{length} characters: {words}") }</span>
         </div>
     }

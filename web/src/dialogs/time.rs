@@ -1,4 +1,4 @@
-//! The time dialog: playing until something happens, and scheduling by hand.
+//! The time dialog: playing until an event, and manual scheduling.
 
 use lab::Goal;
 use yew::{Callback, Html, Properties, function_component, html};
@@ -8,8 +8,8 @@ use crate::look::button;
 
 const GOALS: [(Goal, &str); 4] = [
     (Goal::Leader, "A leader is elected"),
-    (Goal::Commit, "Something is committed"),
-    (Goal::Answer, "A client is answered"),
+    (Goal::Commit, "An operation is committed"),
+    (Goal::Answer, "A client gets a response"),
     (Goal::Violation, "An invariant is violated"),
 ];
 
@@ -35,14 +35,14 @@ pub(crate) fn Time(props: &TimeProps) -> Html {
     html! {
         <>
             if props.stopped {
-                <p>{ "The clock of this run stands still: nothing happens but what you pick." }</p>
+                <p>{ "The clock is stopped: you choose every event." }</p>
             } else {
                 <h3 class="panel-title">{ "Play until" }</h3>
                 <p class="button-row">{ for GOALS.iter().filter(|(goal, _)| props.has_leader || *goal != Goal::Leader).map(goal) }</p>
-                <p class="hint">{ "Esc stops on the way, and it stops by itself after ten simulated minutes or where a promise breaks." }</p>
+                <p class="hint">{ "The run also stops at an invariant violation, after 10 minutes of simulated time, or when you press Esc." }</p>
             }
             <h3 class="panel-title">{ row_of(Action::Network).label }</h3>
-            <p>{ row_of(Action::Network).help }{ ". Each node has an inbox: what is on its way to it, and what may happen there." }</p>
+            <p>{ row_of(Action::Network).help }{ ". Each node's inbox lists its in-flight messages and other pending events." }</p>
             <p class="button-row">{ button(Action::Network, "", &props.intent) }</p>
         </>
     }

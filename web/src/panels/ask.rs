@@ -1,5 +1,5 @@
-//! Commands of the user to a client: a form for a client of a key-value store, else its own command
-//! line. Beside it stands the reason for a refusal.
+//! Sends a command to a client: a form for a key-value client, a command line for any other. A
+//! rejected command shows its error below.
 
 use lab::Asks;
 use scene::{Actor, Panel};
@@ -96,7 +96,7 @@ const OPERATIONS: [(&str, &str); 5] = [
     ("append", "append"),
     ("get", "get"),
     ("delete", "delete"),
-    ("cas", "compare and set"),
+    ("cas", "compare-and-set"),
 ];
 
 /// A form for an operation that the client sends.
@@ -140,7 +140,7 @@ fn StoreForm(props: &StoreFormProps) -> Html {
             if draft.has_value() { { field("Value", &draft.value, kind(|draft| &mut draft.value)) } }
             <label class="form-field">{ "Server" }
                 <select class="field" onchange={choose(|draft| &mut draft.server)}>
-                    <option value="" selected={draft.server.is_empty()}>{ "its choice" }</option>
+                    <option value="" selected={draft.server.is_empty()}>{ "automatic" }</option>
                     { for props.servers.iter().map(|server| html! {
                         <option value={server.clone()} selected={draft.server == *server}>{ server.clone() }</option>
                     }) }

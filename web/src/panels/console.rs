@@ -1,5 +1,5 @@
-//! The fault console: every fault for the selected thing or for the whole cluster. It is beside the
-//! stage, so that the effect is seen at once. Its list replaces drawing a line around servers.
+//! The fault console: every fault for the selection or for the whole cluster. Its partition form
+//! is the keyboard alternative to drawing a line around nodes.
 
 use lab::Selection;
 use scene::Scene;
@@ -16,11 +16,11 @@ pub(super) fn console(side: &SideProps) -> Html {
     let SideProps { frame, intent, selected, .. } = side;
     html! {
         <div class="console">
-            <h2 class="unseen">{ "Everything that can go wrong" }</h2>
+            <h2 class="unseen">{ "Fault injection" }</h2>
             { targets(&frame.scene, selected.as_ref(), intent) }
             { groups(&side.console, intent) }
             if selected.is_none() {
-                <p class="offer-help">{ "One message or one link: select it on the stage, or under Inspect, for what can be done to it alone" }</p>
+                <p class="offer-help">{ "To target a single message or link, select it in the picture or in the inspector." }</p>
                 { partition(&frame.scene, intent) }
             }
             <div class="console-end">
@@ -43,7 +43,7 @@ fn targets(scene: &Scene, selected: Option<&Selection>, intent: &Callback<Intent
         }
     };
     html! {
-        <div class="targets" role="group" aria-label="What the faults are for">
+        <div class="targets" role="group" aria-label="Fault target">
             { target("All", None) }
             { for scene.actors.iter().map(|it| target(&it.name, Some(Selection::Actor(it.id)))) }
         </div>
@@ -59,13 +59,13 @@ fn partition(scene: &Scene, intent: &Callback<Intent>) -> Html {
     html! {
         <form class="partition" {onsubmit}>
             <fieldset>
-                <legend class="panel-title">{ "Cut these off from the rest" }</legend>
+                <legend class="panel-title">{ "Partition these nodes from the rest" }</legend>
                 { for scene.actors.iter().map(|it| html! {
                     <label class="tick"><input type="checkbox" value={it.name.clone()} />{ it.name.clone() }</label>
                 }) }
             </fieldset>
             <button type="submit" class="button small">{ "Partition" }</button>
-            <p class="offer-help">{ "Or draw a line around them on the stage" }</p>
+            <p class="offer-help">{ "You can also draw a line around them in the picture." }</p>
         </form>
     }
 }

@@ -32,7 +32,7 @@ pub(super) fn inspect(side: &SideProps) -> Html {
             // A single child for any number of groups. Otherwise the text typed above them is lost.
             <>{ for inspection.groups.iter().map(|it| group(it, &side.intent)) }</>
             if !inspection.offers.is_empty() {
-                { faults::section("What you can do", &inspection.offers, &side.intent) }
+                { faults::section("Actions", &inspection.offers, &side.intent) }
             }
             if let Some(actor) = actor { { links_of(actor, scene, &side.intent) } }
         </div>
@@ -71,7 +71,7 @@ fn links_of(actor: &Actor, scene: &Scene, intent: &Callback<Intent>) -> Html {
     html! {
         if others.peek().is_some() {
             <section class="choices">
-                <h3 class="panel-title">{ "Its links" }</h3>
+                <h3 class="panel-title">{ "Links" }</h3>
                 <ul class="choice-list">
                     { for others.map(|other| {
                         let ends = (actor.id.min(other.id), actor.id.max(other.id));
@@ -92,9 +92,9 @@ fn choices(side: &SideProps) -> Html {
     };
     html! {
         <div class="inspect">
-            <p class="empty">{ "Select a server, a client, a link or a message: on the stage, or here" }</p>
+            <p class="empty">{ "Select a node, link or message in the picture or below." }</p>
             <section class="choices">
-                <h2 class="panel-title">{ "Servers and clients" }</h2>
+                <h2 class="panel-title">{ "Nodes" }</h2>
                 <ul class="choice-list">
                     { for scene.actors.iter().map(|it| {
                         select(Selection::Actor(it.id), it.name.clone(), &side.intent)
@@ -102,7 +102,7 @@ fn choices(side: &SideProps) -> Html {
                 </ul>
             </section>
             <section class="choices">
-                <h2 class="panel-title">{ format!("Messages under way: {}", scene.packets.len()) }</h2>
+                <h2 class="panel-title">{ format!("Messages in flight: {}", scene.packets.len()) }</h2>
                 <ul class="choice-list">
                     { for scene.packets.iter().take(PACKETS_MAX).map(|it| {
                         let label = format!("{} {} → {}", it.letter, name(it.from), name(it.to));

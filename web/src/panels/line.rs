@@ -119,14 +119,14 @@ fn CommandLine(props: &LineProps) -> Html {
     html! {
         <form class="client-form" {onsubmit}>
             if let Some(console) = &props.console { { transcript(console) } }
-            <label class="form-field wide">{ format!("Command of {}", props.client) }
+            <label class="form-field wide">{ format!("Command for {}", props.client) }
                 <input class="field command" type="text" value={text} maxlength="200" autocomplete="off" autocapitalize="off" spellcheck="false" {placeholder}
                     aria-describedby={REFUSED_ID} aria-invalid={props.refused.is_some().to_string()} {oninput} {onkeydown} />
             </label>
             <button type="submit" class="button primary small">{ "Send" }</button>
             { refusal(props.refused.as_ref()) }
             <details class="examples">
-                <summary>{ "Commands" }</summary>
+                <summary>{ "Example commands" }</summary>
                 <ul>{ for props.commands.iter().map(example) }</ul>
             </details>
         </form>
@@ -144,7 +144,7 @@ fn transcript(console: &ConsolePanel) -> Html {
                 if let Some(output) = output {
                     <p><samp>{ output.clone() }</samp></p>
                 } else {
-                    <p class="pending">{ "No reply yet. Messages travel while the run plays." }</p>
+                    <p class="pending">{ "No reply yet. Messages are delivered only while the run plays." }</p>
                 }
             </>
         }

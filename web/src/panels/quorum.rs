@@ -27,7 +27,7 @@ fn part(part: &QuorumPart, scene: &Scene) -> Html {
             <ul>{ for part.members.iter().map(|(id, mark)| {
                 let (class, sign, word) = match mark {
                     VoteMark::Has => ("has", "✓", "yes"),
-                    VoteMark::Asked => ("asked", "", "not yet"),
+                    VoteMark::Asked => ("asked", "", "no reply"),
                     VoteMark::Refused => ("refused", "✕", "no"),
                 };
                 html! {

@@ -22,22 +22,22 @@ pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>
                 <ol class="questions">{ for lesson.questions.iter().map(|it| html! { <li>{ it.clone() }</li> }) }</ol>
             }
             if !lesson.source.is_empty() { <p class="hint">{ "Source: " }{ lesson.source.clone() }</p> }
-            <h2 class="panel-title">{ "Planned" }</h2>
+            <h2 class="panel-title">{ "Script" }</h2>
             if plan.is_empty() {
-                <p class="empty">{ "This run has no script: whatever happens, you do it" }</p>
+                <p class="empty">{ "This run has no script. You inject the faults yourself." }</p>
             }
             <ol class="plan">
                 { for plan[..told].iter().enumerate().map(|(at, it)| planned(at, it, (frame.pause_point == Some(at)).then_some(NOW_ID), intent)) }
                 if told < plan.len() {
                     <li class="planned is-ahead">
                         <span class="planned-sign" aria-hidden="true">{ "?" }</span>
-                        <span class="planned-words">{ "What happens after this question stands here once it has happened" }</span>
+                        <span class="planned-words">{ "Hidden until you continue" }</span>
                     </li>
                 }
             </ol>
             if !skipped.is_empty() {
                 <h2 class="panel-title">{ "Skipped" }</h2>
-                <p class="empty">{ "These no longer apply in this past" }</p>
+                <p class="empty">{ "These actions no longer apply, because earlier events changed." }</p>
                 <ul class="plan">{ for skipped.iter().map(skip) }</ul>
             }
         </div>
@@ -57,7 +57,7 @@ fn veiled(frame: &Frame) -> usize {
 
 fn planned(at: usize, plan: &Plan, id: Option<&'static str>, intent: &Callback<Intent>) -> Html {
     let (sign, class, state) = match &plan.state {
-        PlanState::Ahead => ("○", "is-ahead", "ahead".to_owned()),
+        PlanState::Ahead => ("○", "is-ahead", "upcoming".to_owned()),
         PlanState::Waits(why) => ("…", "is-waiting", why.clone()),
         PlanState::Done(at_us) => ("✓", "is-done", format!("done at {}", seconds(*at_us))),
         PlanState::Refused(why) => ("✕", "is-refused", why.clone()),
@@ -70,7 +70,7 @@ fn planned(at: usize, plan: &Plan, id: Option<&'static str>, intent: &Callback<I
     let go = there.map(|there| {
         let intent = intent.clone();
         let onclick = move |_| intent.emit(there.clone());
-        html! { <button type="button" class="button small" {onclick}>{ "Go there" }</button> }
+        html! { <button type="button" class="button small" {onclick}>{ "Jump" }</button> }
     });
     html! {
         <li class={format!("planned {class}")} {id} aria-current={id.map(|_| "step")}>

@@ -1,4 +1,4 @@
-//! The story: events as sentences, each with its rule. A click goes to that moment.
+//! The event log: one sentence per event, with its source. A click seeks to the event.
 
 use lab::{Story, StoryLine};
 use yew::{Callback, Html, KeyboardEvent, classes, html};
@@ -13,10 +13,10 @@ pub(crate) const STORY_ID: &str = "story";
 /// The list.
 pub(super) fn story(story: &Story, intent: &Callback<Intent>) -> Html {
     html! {
-        <ol class="story" id={STORY_ID} tabindex="0" aria-label="What happened: up and down arrows move among the lines"
+        <ol class="story" id={STORY_ID} tabindex="0" aria-label="Event log: use the up and down arrow keys to move between events"
             onkeydown={|event: KeyboardEvent| document::walk(&event, LINES)}>
             if story.lines.is_empty() {
-                <li class="empty">{ "Nothing has happened yet. Press play." }</li>
+                <li class="empty">{ "No events yet. Press Play." }</li>
             }
             <>{ for numbered(&story.lines).map(|(nth, line)| item(nth, line, intent)) }</>
         </ol>
@@ -42,7 +42,7 @@ fn item(nth: usize, line: &StoryLine, intent: &Callback<Intent>) -> Html {
     let current = if line.now { Some("step") } else { None };
     html! {
         <li key={format!("{step}.{nth}")}>
-            <button type="button" tabindex="-1" {class} {onclick} aria-current={current} title="Goes to this moment">
+            <button type="button" tabindex="-1" {class} {onclick} aria-current={current} title="Jump to this event">
                 <time>{ seconds(line.at_us).trim_end_matches(" s").to_owned() }</time>
                 <span class="story-words">
                     if !line.who.is_empty() { <b>{ line.who.clone() }</b>{ " " } }
