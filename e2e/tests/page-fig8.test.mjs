@@ -34,7 +34,7 @@ const stands = (page) =>
 async function openFromGallery(title, options) {
   const page = await synod.openPage(options);
   await page.keyboard.press("g");
-  await page.waitForSelector("dialog[open]");
+  await page.fill("#gallery-filter", title);
   await tabTo(page, title);
   await page.keyboard.press("Enter");
   await page.waitForSelector("dialog", { state: "detached" });

@@ -27,7 +27,7 @@ function sets(page) {
 async function fromGallery(title, options) {
   const page = await synod.openPage(options);
   await page.keyboard.press("g");
-  await page.waitForSelector("dialog[open]");
+  await page.fill("#gallery-filter", title);
   await page.locator("dialog button", { hasText: title }).first().focus();
   await page.keyboard.press("Enter");
   await page.waitForSelector("dialog", { state: "detached" });

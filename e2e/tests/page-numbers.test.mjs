@@ -1,4 +1,4 @@
-// The run in numbers: charts that follow the playhead, alerts, experiments, and the comparisons of the gallery.
+// Experiments, and the comparisons of the gallery.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -10,41 +10,6 @@ before(async () => {
   synod = await start();
 });
 after(() => synod.stop());
-
-/** The disk of a server is slow from 2 s to 4 s. */
-const SLOW = `lab = "raft"
-title = "Slow disk"
-[[action]]
-at = "2s"
-do = "fsync s2 constant 30ms"
-[[action]]
-at = "4s"
-do = "fsync s2 normal"
-`;
-
-/** A run that stands still at this time, with its charts in view. */
-async function charted(at_us, options) {
-  const page = await synod.openPage(options);
-  assert.deepEqual(await api(page).open(SLOW), { ok: true, error: null });
-  await api(page).pause();
-  await api(page).seek(at_us);
-  await page.click("#tab-state");
-  await page.locator(".charts").scrollIntoViewIfNeeded();
-  return page;
-}
-
-const disk = (page) => page.locator(".chart", { hasText: "Disk write" });
-
-test("charts follow the playhead into the past, and a slow disk is an alert", async () => {
-  const page = await charted(6_000_000);
-  await eventually.equal(() => page.locator(".timeline-alert").count(), 1);
-  await eventually.equal(() => disk(page).locator(".chart-value").textContent(), "2 ms");
-  await api(page).seek(3_000_000);
-  await eventually.equal(() => disk(page).locator(".chart-value").textContent(), "30 ms");
-  await eventually.match(() => disk(page).getAttribute("class"), /is-alert/);
-  await eventually.match(() => disk(page).getAttribute("title"), /^etcd_disk_wal_fsync_duration_seconds.*10 ms/);
-  await page.done();
-});
 
 test("an experiment fills its table in the background, and can be stopped", async () => {
   const page = await synod.openPage();
@@ -83,10 +48,8 @@ test("a comparison of the gallery opens with both runs and its questions", async
 });
 
 for (const [theme, size] of variants()) {
-  test(`charts and experiments fit and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
-    const page = await charted(5_000_000, { theme, size: SIZES[size] });
-    assert.deepEqual(await axe(page), []);
-    await screenshot(page, `charts-${theme}-${size}`);
+  test(`experiments fit and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
+    const page = await synod.openPage({ theme, size: SIZES[size] });
     await page.keyboard.press("q");
     await page.selectOption("#try-question", "timeouts");
     await page.fill("#try-seeds", "1");

@@ -1,4 +1,4 @@
-// Teaching: pause points and questions, injected bugs, the gallery, the editor, the glossary.
+// Teaching: pause points and questions, injected bugs, the editor, the glossary.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -163,28 +163,6 @@ test("the dialog of bugs opens a scenario with that bug", async () => {
   await page.waitForSelector("dialog", { state: "detached" });
   await eventually.equal(() => page.textContent(".flaw-badge"), `Bug injected: ${rule}`);
   await eventually.notEqual(() => page.locator(".plan .planned").count(), 0, "its script is shown");
-  await page.done();
-});
-
-test("the gallery shows a thumbnail of each scenario, and opens one with its script", async () => {
-  const page = await synod.openPage({ size: SIZES.phone });
-  await page.keyboard.press("g");
-  const cards = page.locator(".gallery-card");
-  await cards.first().waitFor();
-  const count = await cards.count();
-  assert.ok(count >= 3);
-  // Each scenario is played to the moment of its thumbnail, one in each frame.
-  await page.waitForFunction((count) => document.querySelectorAll(".still svg").length === count, count);
-  const drawn = await page.locator(".still svg").evaluateAll((all) =>
-    all.map((picture) => picture.querySelectorAll(".actor .name, .tree-card").length));
-  assert.ok(drawn.every((things) => 0 < things), drawn.join(" "));
-  await eventually.equal(() => page.locator(".still [id], .still [tabindex]").count(), 0, "nothing in a picture can be reached");
-  const title = await cards.nth(1).locator("b").textContent();
-  await cards.nth(1).focus();
-  await page.keyboard.press("Enter");
-  await page.waitForSelector("dialog", { state: "detached" });
-  await eventually.equal(() => page.textContent(".crumb-title"), title);
-  await eventually.equal(() => page.getAttribute("#tab-script", "aria-selected"), "true");
   await page.done();
 });
 

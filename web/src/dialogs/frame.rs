@@ -5,6 +5,9 @@ use yew::{AttrValue, Callback, Html, NodeRef, PointerEvent, classes, html};
 use crate::intent::{Action, Intent};
 use crate::ports::events;
 
+/// The id of the part of a dialog that scrolls.
+pub(super) const BODY_ID: &str = "dialog-body";
+
 /// A dialog with a heading and a close button. The caller opens it once it is in the document. One
 /// of the class `menu` also closes when the user points outside it.
 pub(crate) fn frame(
@@ -28,7 +31,7 @@ pub(crate) fn frame(
                 <h2 class="dialog-title" id="dialog-title">{ title }</h2>
                 <button type="button" class="button sign" aria-label="Close" title="Close (Esc)" onclick={close}>{ "✕" }</button>
             </div>
-            <div class="dialog-body">{ body }</div>
+            <div class="dialog-body" id={BODY_ID}>{ body }</div>
         </dialog>
     }
 }

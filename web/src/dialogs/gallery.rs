@@ -4,12 +4,14 @@ use std::cell::OnceCell;
 
 use yew::{
     AttrValue, Callback, Html, InputEvent, MouseEvent, Properties, function_component, html,
+    use_effect_with,
 };
 
+use super::frame::BODY_ID;
 use super::thumbnail::Thumbnail;
 use crate::intent::{Action, Intent};
 use crate::look::{ByAddress, button, opens_field};
-use crate::ports::events;
+use crate::ports::{document, events};
 
 /// The id of the field for a link.
 const LINK_FIELD: &str = "dialog-link";
@@ -67,6 +69,7 @@ pub(crate) struct GalleryProps {
 #[function_component]
 pub(crate) fn Gallery(props: &GalleryProps) -> Html {
     let oninput = props.intent.reform(|event: InputEvent| Intent::Filter(events::typed(&event)));
+    use_effect_with(props.filter.clone(), |_| document::scroll_up(&[BODY_ID]));
     let query = props.filter.trim();
     let found = (!query.is_empty())
         .then(|| catalog::search(props.cards.iter().map(|card| &card.it), query));

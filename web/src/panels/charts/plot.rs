@@ -15,7 +15,7 @@ pub(super) const MARKS: [(MarkKind, Ink, &str); 3] = [
 ];
 
 /// The margins around the plot area, which hold the axis labels and the signs of marks.
-const LEFT: f64 = 46.0;
+const LEFT: f64 = 48.0;
 const RIGHT: f64 = 12.0;
 const TOP: f64 = 14.0;
 const BOTTOM: f64 = 18.0;
