@@ -1,4 +1,4 @@
-//! What clients were told so far, and what became of it.
+//! The writes that were acknowledged to clients, and whether the servers still have them.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use crate::system::{Cluster, leader, log_of};
 /// How many writes of each client are remembered.
 const WRITES_MAX: usize = 3;
 
-/// The last writes that each client was told are done.
+/// The latest acknowledged writes of each client.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Told {
     /// The last answer to each client that it has not received yet.
@@ -24,7 +24,7 @@ pub(crate) struct Told {
     heard: SortedMap<NodeId, Vec<Write>>,
 }
 
-/// A write, and its place in the log of the server that called it done.
+/// A write, and its place in the log of the server that acknowledged it.
 #[derive(Clone, Debug)]
 struct Write {
     request: Request,
@@ -32,7 +32,7 @@ struct Write {
 }
 
 impl Told {
-    /// Looks at what a step of `server` said, or of a client if there is none.
+    /// Records the events of a step of `server`, or of a client if there is none.
     pub(crate) fn observe(
         this: &mut Rc<Self>,
         server: Option<&kv::Server>,
@@ -69,12 +69,12 @@ impl Told {
         let rows: Vec<_> = (self.heard.iter())
             .flat_map(|(client, writes)| writes.iter().map(move |write| row(client, write)))
             .collect();
-        let columns = ["Write", "What became of it"].map(str::to_owned).to_vec();
-        let title = "What clients were told is done".to_owned();
+        let columns = ["Write", "Status"].map(str::to_owned).to_vec();
+        let title = "Acknowledged writes".to_owned();
         (!rows.is_empty()).then_some(TablePanel { title, columns, rows })
     }
 
-    /// What one client was told.
+    /// The acknowledged writes of one client.
     pub(crate) fn facts(&self, world: &World<Cluster>, client: NodeId) -> Option<FactGroup> {
         let fact = |write: &Write| Fact {
             label: write.request.operation.to_string(),
@@ -82,29 +82,29 @@ impl Told {
             changed: false,
         };
         let facts = self.heard.get(client)?.iter().map(fact).collect();
-        Some(FactGroup { title: "Told that it is done, latest first".to_owned(), facts })
+        Some(FactGroup { title: "Acknowledged writes, latest first".to_owned(), facts })
     }
 }
 
-/// Who has a write now.
+/// The servers that have a write now.
 fn fate(world: &World<Cluster>, write: &Write) -> String {
     let has = |node: NodeId| {
         let (log, at) = (log_of(world, node), write.at);
-        // What is compacted was committed.
+        // Compacted entries were committed.
         at.index.0 <= log.start() || log::position(log, at.index) == Some(at)
     };
     let servers = world.config().servers;
     let count = (0..servers).map(NodeId).filter(|node| has(*node)).count();
     match leader(world) {
-        _ if count == 0 => "lost, no server has it".to_owned(),
+        _ if count == 0 => "lost: no server has it".to_owned(),
         Some((node, _)) if !has(node) => {
-            format!("lost, {} leads without it", name(world.config(), node))
+            format!("lost: leader {} lacks it", name(world.config(), node))
         }
         _ => format!("on {count} of {servers} servers"),
     }
 }
 
-/// The write that a server calls done in this step, and its index in the log, whose length is
+/// The write that a server acknowledges in this step, and its index in the log, whose length is
 /// `len`.
 pub(crate) fn answer(events: &[Event<Node>], len: u64) -> Option<(Request, u64)> {
     let mut answers = events.iter().filter_map(|event| {
@@ -126,7 +126,7 @@ pub(crate) fn answer(events: &[Event<Node>], len: u64) -> Option<(Request, u64)>
     Some((Rc::clone(request), applied.unwrap_or(len)))
 }
 
-/// The client that hears an answer in this step, and to which request.
+/// The client that receives a reply in this step, and to which request.
 pub(crate) fn heard(events: &[Event<Node>]) -> Option<(NodeId, Serial)> {
     events.iter().find_map(|event| {
         let Event::Output { node, output: Output::Answered { serial, .. } } = event else {

@@ -12,7 +12,7 @@ pub(crate) fn broken(world: &World<Cluster>) -> Option<String> {
     let returned = servers().find(|node| world.host(*node).is_some_and(|host| host.returned));
     if let Some(node) = returned {
         return Some(format!(
-            "This goes beyond what Raft bears: {} returned under its name without what its disk held, and may have forgotten a vote or an entry (thesis 3.8).",
+            "Raft does not tolerate this: {} rejoined under its old name with an empty disk, and may have forgotten a vote or an entry (Raft thesis §3.8).",
             world.name(node)
         ));
     }
@@ -20,7 +20,7 @@ pub(crate) fn broken(world: &World<Cluster>) -> Option<String> {
     let forced = servers().find(|node| world.host(*node).is_some_and(disk));
     if let Some(node) = forced {
         return Some(format!(
-            "This goes beyond what Raft bears: {} was made a cluster of its own without a majority, and may lack entries that were committed (etcd, --force-new-cluster).",
+            "Raft does not tolerate this: {} was forced into a new cluster without a majority, and may lack committed entries (etcd, --force-new-cluster).",
             world.name(node)
         ));
     }

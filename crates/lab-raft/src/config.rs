@@ -58,13 +58,13 @@ impl ClusterConfig {
         let [servers, spare, clients] =
             ["servers", "spare", "clients"].map(|key| settings.number(key));
         if servers + spare > SERVERS_MAX {
-            return Err(format!("Setting “spare”: at most {SERVERS_MAX} servers in all"));
+            return Err(format!("Setting “spare”: at most {SERVERS_MAX} servers in total"));
         }
         let (election, heartbeat) = timers(&settings);
         if election.min <= heartbeat {
             return Err(format!(
-                "Setting “election-timeout”: {} is not longer than the heartbeat interval, {}, so that no leader \
-                 stays (Raft 5.6)",
+                "Setting “election-timeout”: {} is not longer than the heartbeat interval, {}. Enter a \
+                 longer timeout, or no leader can last (Raft §5.6)",
                 show_us(election.min.0),
                 show_us(heartbeat.0)
             ));
@@ -72,11 +72,15 @@ impl ClusterConfig {
         let reads = settings.text("reads");
         if matches!(reads, "read-index" | "lease") && !settings.is_on("noop") {
             return Err(
-                "Setting “reads”: a new leader needs its no-op first (thesis 6.4)".to_owned()
+                "Setting “reads”: ReadIndex and leases need “noop” to be on (Raft thesis §6.4)"
+                    .to_owned(),
             );
         }
         if reads == "lease" && !settings.is_on("ignore-candidates") {
-            return Err("Setting “reads”: leases need ignore-candidates (thesis 6.4.1)".to_owned());
+            return Err(
+                "Setting “reads”: leases need “ignore-candidates” to be on (Raft thesis §6.4.1)"
+                    .to_owned(),
+            );
         }
         let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
         Ok(Self::build(settings, (byte(servers), byte(spare), byte(clients))))

@@ -9,13 +9,13 @@ use sim::World;
 
 use crate::config::ClusterConfig;
 use crate::config::name;
-use crate::depict::without_command;
+use crate::depict::{value_text, without_command};
 use crate::messages;
 use crate::system::Cluster;
 
 #[expect(
     clippy::needless_pass_by_value,
-    reason = "numbers and texts alike, without a sign before each"
+    reason = "callers pass numbers and strings without borrowing"
 )]
 fn fact(label: &str, value: impl ToString) -> Fact {
     Fact { label: label.to_owned(), value: value.to_string(), changed: false }
@@ -26,7 +26,7 @@ fn group(title: &str, facts: Vec<Fact>) -> FactGroup {
 }
 
 fn someone(config: &ClusterConfig, node: Option<NodeId>) -> String {
-    node.map_or("nobody".to_owned(), |node| name(config, node))
+    node.map_or("none".to_owned(), |node| name(config, node))
 }
 
 fn place(at: Position) -> String {
@@ -42,10 +42,10 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<Fact
             (subtitle, vec![of_disk(world, node), memory])
         }
         None if world.host(node).is_some_and(|host| host.lost.is_some()) => {
-            ("Gone: its disk is lost".to_owned(), Vec::new())
+            ("Down: its disk is lost".to_owned(), Vec::new())
         }
         None if node.0 < world.config().servers => {
-            ("Down: its memory is gone".to_owned(), vec![of_disk(world, node)])
+            ("Down: its volatile state is lost".to_owned(), vec![of_disk(world, node)])
         }
         None => ("Down".to_owned(), Vec::new()),
     }
@@ -66,7 +66,7 @@ fn of_disk(world: &World<Cluster>, node: NodeId) -> FactGroup {
         fact("votedFor", someone(world.config(), disk.voted_for)),
         fact("log", of_log(&disk.log)),
     ];
-    group("On disk: survives a crash", facts)
+    group("Persistent state (on disk)", facts)
 }
 
 fn of_memory(world: &World<Cluster>, server: &kv::Server) -> (String, FactGroup) {
@@ -75,11 +75,11 @@ fn of_memory(world: &World<Cluster>, server: &kv::Server) -> (String, FactGroup)
         fact("currentTerm", raft.term().0),
         fact("votedFor", someone(config, raft.voted_for())),
         fact("log", of_log(raft.log())),
-        fact("Entries on its own disk", raft.durable().0),
+        fact("Last index on disk", raft.durable().0),
         fact("commitIndex", raft.commit().0),
         fact("lastApplied", server.applied().0),
-        fact("Leader it knows", someone(config, raft.leader())),
-        fact("Clients that wait here", server.waiting()),
+        fact("Known leader", someone(config, raft.leader())),
+        fact("Pending client requests", server.waiting()),
     ];
     if config.may_change() || raft.is_forced() {
         let members = raft.configuration();
@@ -106,12 +106,12 @@ fn of_memory(world: &World<Cluster>, server: &kv::Server) -> (String, FactGroup)
         Role::Candidate { tally, .. } | Role::PreCandidate { tally } => {
             let names = |set: protocol::NodeSet| {
                 let list: Vec<String> = set.iter().map(|node| name(config, node)).collect();
-                if list.is_empty() { "nobody".to_owned() } else { list.join(", ") }
+                if list.is_empty() { "none".to_owned() } else { list.join(", ") }
             };
             let (_, need) = raft.voters_and_need();
-            facts.push(fact("Votes of", names(tally.granted())));
-            facts.push(fact("Refused by", names(tally.refused())));
-            facts.push(fact("Votes it needs", need));
+            facts.push(fact("Votes granted", names(tally.granted())));
+            facts.push(fact("Votes denied", names(tally.refused())));
+            facts.push(fact("Votes needed", need));
             match raft.role() {
                 Role::PreCandidate { .. } => "Pre-candidate",
                 Role::Candidate { .. } | Role::Follower | Role::Leader { .. } => "Candidate",
@@ -130,8 +130,8 @@ fn of_memory(world: &World<Cluster>, server: &kv::Server) -> (String, FactGroup)
             "Leader"
         }
     };
-    let title = "In memory: a crash leaves what is on disk";
-    (format!("{role} of term {}", raft.term().0), group(title, facts))
+    let title = "Volatile state (in memory)";
+    (format!("{role} in term {}", raft.term().0), group(title, facts))
 }
 
 /// Describes the flow control for a follower; empty if it gets one message at a time.
@@ -139,8 +139,8 @@ fn flow(flow: &Flow) -> String {
     match flow {
         Flow::OneByOne => String::new(),
         Flow::Probe => ", probing".to_owned(),
-        Flow::Replicate { under_way } => format!(", {} under way", under_way.len()),
-        Flow::Snapshot { last } => format!(", waits for the snapshot up to {}", last.0),
+        Flow::Replicate { under_way } => format!(", {} in flight", under_way.len()),
+        Flow::Snapshot { last } => format!(", installing the snapshot up to {}", last.0),
     }
 }
 
@@ -149,51 +149,51 @@ fn of_client(world: &World<Cluster>, client: &kv::Client) -> (String, Vec<FactGr
     let (subtitle, mut facts) = match client.phase() {
         Phase::Idle => ("Idle".to_owned(), Vec::new()),
         Phase::Asking { request, server, attempts, in_doubt } => {
-            let doubt = if *in_doubt { "yes, an earlier attempt had no answer" } else { "no" };
+            let doubt = if *in_doubt { "yes, an earlier attempt got no reply" } else { "no" };
             let facts = vec![
                 fact("Request", request.serial.0),
                 fact("Operation", request.operation),
-                fact("Server asked", name(config, *server)),
+                fact("Server", name(config, *server)),
                 fact("Attempts", attempts),
                 fact("In doubt", doubt),
             ];
-            ("Waits for an answer".to_owned(), facts)
+            ("Waiting for a reply".to_owned(), facts)
         }
     };
-    facts.push(fact("Server that it takes for the leader", name(config, client.favourite())));
-    facts.push(fact("Operations that wait", client.queued()));
+    facts.push(fact("Presumed leader", name(config, client.favourite())));
+    facts.push(fact("Queued operations", client.queued()));
     facts.extend(client.session().map(|session| fact("Session", session.0)));
     if let Some((operation, came)) = client.last() {
         facts.push(fact("Last operation", operation));
         facts.push(fact(
-            "What came of it",
-            came.map_or("nothing".to_owned(), |came| outcome(config, came)),
+            "Last result",
+            came.map_or("no reply".to_owned(), |came| outcome(config, came)),
         ));
     }
-    (subtitle, vec![group("In memory: lost in a crash", facts)])
+    (subtitle, vec![group("Volatile state (in memory)", facts)])
 }
 
 fn outcome(config: &ClusterConfig, outcome: Outcome) -> String {
     match outcome {
         Outcome::Applied(kv::Answer::Done) => "applied".to_owned(),
         Outcome::Applied(kv::Answer::Value(value)) => {
-            format!("applied: {}", value.map_or("unset".to_owned(), |value| value.to_string()))
+            format!("applied: {}", value_text(value))
         }
         Outcome::Applied(kv::Answer::Differs(value)) => {
-            let found = value.map_or("unset".to_owned(), |value| value.to_string());
-            format!("nothing changed: the value was {found}")
+            let found = value_text(value);
+            format!("not applied: the value was {found}")
         }
-        Outcome::Applied(kv::Answer::Full) => "nothing changed: it does not fit".to_owned(),
+        Outcome::Applied(kv::Answer::Full) => "not applied: the value would be too long".to_owned(),
         Outcome::Applied(kv::Answer::Registered(session)) => format!("session {}", session.0),
-        Outcome::Applied(kv::Answer::NoSession) => "its session is over".to_owned(),
-        Outcome::Applied(kv::Answer::Superseded) => "a later request was applied".to_owned(),
+        Outcome::Applied(kv::Answer::NoSession) => "session expired".to_owned(),
+        Outcome::Applied(kv::Answer::Superseded) => "superseded by a later request".to_owned(),
         Outcome::Read { value, how } => {
-            let value = value.map_or("unset".to_owned(), |value| value.to_string());
-            format!("read {how}: {value}")
+            let value = value_text(value);
+            format!("read {}: {value}", how.describe())
         }
-        Outcome::NotLeader(None) => "refused everywhere".to_owned(),
-        Outcome::NotLeader(Some(leader)) => format!("refused, sent on to {}", name(config, leader)),
-        Outcome::Unknown => "unknown: it may have happened or not".to_owned(),
+        Outcome::NotLeader(None) => "rejected: no known leader".to_owned(),
+        Outcome::NotLeader(Some(leader)) => format!("redirected to {}", name(config, leader)),
+        Outcome::Unknown => "unknown: it may or may not have taken effect".to_owned(),
     }
 }
 
@@ -216,7 +216,7 @@ pub(crate) fn of_message(config: &ClusterConfig, from: NodeId, message: &kv::Mes
         kv::Message::Raft(raft::Message::RequestVote(it) | raft::Message::PreVote(it))
             if !it.counts =>
         {
-            facts.push(fact("vote counts", "no, it goes to a learner"));
+            facts.push(fact("vote counts", "no, the receiver is a learner"));
         }
         kv::Message::Request(request) => {
             facts.extend(request.session.map(|session| fact("session", session.0)));

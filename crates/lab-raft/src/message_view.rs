@@ -30,9 +30,11 @@ pub(crate) fn of(message: &kv::Message) -> MessageView {
             let operation = request.operation.to_string();
             client(PacketKind::Request, format!("Request: {operation}"), operation)
         }
-        kv::Message::Read { key, how, .. } => {
-            client(PacketKind::Request, format!("Read {key} {how}"), format!("get {key}"))
-        }
+        kv::Message::Read { key, how, .. } => client(
+            PacketKind::Request,
+            format!("Read {key} {}", how.describe()),
+            format!("get {key}"),
+        ),
         kv::Message::Reply { outcome, .. } => {
             let (kind, label) = match outcome {
                 Outcome::Applied(_) => (PacketKind::Granted, "Reply: applied"),

@@ -176,11 +176,8 @@ fn of_raft(config: &ClusterConfig, note: &Note) -> Parts {
         }
         Note::InForce { joint, voters, learners } => {
             let learns = config.roster.names(learners.iter());
-            let learning = if learners.is_empty() {
-                String::new()
-            } else {
-                format!(" and {learns} as learners")
-            };
+            let learning =
+                if learners.is_empty() { String::new() } else { format!(" and learners {learns}") };
             let at_once = config.store.raft.effective == Effective::Appended;
             let more = data! { learning: learning, at_once: at_once };
             return ("configuration_in_force", data! { joint: joint, voters: voters }, more);
@@ -218,15 +215,15 @@ fn of_raft(config: &ClusterConfig, note: &Note) -> Parts {
 
 const fn why_asks(asks: Asks) -> &'static str {
     match asks {
-        Asks::TimedOut => "Its election timer expired. Raft 5.2",
+        Asks::TimedOut => "Its election timeout expired. Raft §5.2",
         Asks::Leaving => {
-            "A change takes its vote away, but may not be committed yet, and others may lack that entry. Thesis 4.2.2"
+            "The change that removes it may not be committed yet, and others may lack that entry. Raft thesis §4.2.2"
         }
         Asks::Needed => {
-            "By its own log it has no vote, but a candidate that counts its vote lacks its entries. Thesis 4.2.2"
+            "It is not a voter in its own configuration, but a candidate that needs its vote lacks its entries. Raft thesis §4.2.2"
         }
-        Asks::WouldWin => "A majority would vote for it. Thesis 9.6",
-        Asks::Told => "Its leader told it to. Thesis 3.10",
+        Asks::WouldWin => "A majority granted its PreVote. Raft thesis §9.6",
+        Asks::Told => "The leader sent it TimeoutNow. Raft thesis §3.10",
     }
 }
 
@@ -300,7 +297,7 @@ fn answered(answer: Answer) -> Datum {
 fn of_server(note: &ServerNote) -> Parts {
     let asks = |request: &Request| request.operation.to_string();
     let about =
-        |request: &Request, answer: Answer| data! { about: answer.about(request.operation) };
+        |request: &Request, answer: Answer| data! { about: answer.describe(request.operation) };
     let (code, fields) = match note {
         ServerNote::Accepted { request, index } => {
             let (client, operation) = (request.client, asks(request));
@@ -332,7 +329,7 @@ fn of_server(note: &ServerNote) -> Parts {
             let fields = data! {
                 client: *client, op: serial.0, key: key.to_string(), how: how(*way), index: index.0,
             };
-            return ("read", fields, data! { way: way.to_string() });
+            return ("read", fields, data! { way: way.describe() });
         }
         ServerNote::GaveUp { client, index } => {
             ("gave_up", data! { client: *client, index: index.0 })
@@ -356,13 +353,13 @@ fn of_client(config: &ClusterConfig, note: &ClientNote) -> Parts {
         }
         ClientNote::Heard { request, answer } => {
             let reads = request.operation.only_reads();
-            let more = data! { about: answer.about(request.operation), reads: reads };
+            let more = data! { about: answer.describe(request.operation), reads: reads };
             return ("heard", with(asks(request), data! { answer: answered(*answer) }), more);
         }
         ClientNote::HeardRead { request, value, how: way } => {
             let answer = Answer::Value(*value);
             let fields = data! { answer: answered(answer), how: how(*way) };
-            let more = data! { about: answer.about(request.operation), way: way.to_string() };
+            let more = data! { about: answer.describe(request.operation), way: way.describe() };
             return ("heard_read", with(asks(request), fields), more);
         }
         ClientNote::SentOn { by, to } => ("sent_on", data! { by: *by, to: *to }),

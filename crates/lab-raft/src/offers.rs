@@ -1,5 +1,5 @@
-//! Menu entries for a server that only Raft has: its election timer, and orders to the leader about
-//! it.
+//! Menu entries for a server that only Raft has: its election timer, and the admin commands that
+//! concern it.
 
 use kv::NodeCommand;
 use lab::{MenuAction, MenuGroup};
@@ -28,9 +28,9 @@ fn force_new_cluster(world: &World<Cluster>, node: NodeId) -> MenuAction {
     let choice = Choice::Command(node, Box::new(NodeCommand::ForceNewCluster));
     MenuAction {
         verb: "force-new-cluster".to_owned(),
-        label: format!("Make {} a cluster of its own", world.name(node)),
+        label: format!("Force a new cluster on {}", world.name(node)),
         words: script::words(world, &choice),
-        help: "For a majority that is lost for good: what only the others had is lost, committed or not, and they must not return (etcd, --force-new-cluster)".to_owned(),
+        help: "Recovers from the permanent loss of a majority. Entries that only other servers had are lost, even committed ones, and those servers must not rejoin (etcd, --force-new-cluster)".to_owned(),
         disabled: world.check(&choice).err().map(|refused| refused.to_string()),
         active: false,
         steps: Vec::new(),
@@ -43,7 +43,7 @@ fn time_out(world: &World<Cluster>, node: NodeId) -> MenuAction {
     let leads = server(world, node).is_some_and(|server| server.raft().leads());
     let refused = world.check(&Choice::Expire(node, timer)).err();
     let why = if leads {
-        Some("A leader has no election timer (Raft 5.2)".to_owned())
+        Some("A leader has no election timer (Raft §5.2)".to_owned())
     } else {
         refused.map(|refused| refused.to_string())
     };
@@ -51,15 +51,14 @@ fn time_out(world: &World<Cluster>, node: NodeId) -> MenuAction {
         verb: "timeout".to_owned(),
         label: format!("Time out {name} now"),
         words: format!("timeout {name} election"),
-        help: "Its election timer expires at once, as if it had heard no leader for long"
-            .to_owned(),
+        help: "Expires its election timeout immediately".to_owned(),
         disabled: why,
         active: false,
         steps: Vec::new(),
     }
 }
 
-/// The orders that the leader can get about this server.
+/// The admin commands that the leader can get about this server.
 fn orders(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
     let name = world.name(node);
     let leads = leader(world);
@@ -67,51 +66,56 @@ fn orders(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
         world,
         NodeCommand::Transfer(node),
         "transfer",
-        format!("Hand leadership over to {name}"),
-        "The leader brings it up to date and tells it to ask for votes at once (thesis 3.10)",
+        format!("Transfer leadership to {name}"),
+        "The leader brings its log up to date and sends it TimeoutNow (Raft thesis §3.10)",
         leads.and_then(|(leads, server)| match server.raft().configuration().is_voter(node) {
-            _ if leads == node => Some("It leads already".to_owned()),
+            _ if leads == node => Some("It is already the leader".to_owned()),
             true => None,
-            false => Some("It does not vote".to_owned()),
+            false => Some("It is not a voter".to_owned()),
         }),
     );
     if !world.config().may_change() {
         return vec![hand_over];
     }
-    let change = |change: Change, verb, label: &str, help| {
+    let change = |change: Change, verb, label: String, help| {
         let refused = leads.and_then(|(_, server)| {
             let (_, latest) = server.raft().membership().latest();
             latest.after(change).err().map(bad_change)
         });
         let refused = refused.map(sentence);
-        order(world, NodeCommand::Change(change), verb, format!("{label} {name}"), help, refused)
+        order(world, NodeCommand::Change(change), verb, label, help, refused)
     };
     let learns = leads.is_some_and(|(_, server)| {
         let (_, latest) = server.raft().membership().latest();
         latest.learners().contains(node)
     });
-    let (join, help) = if learns {
+    let (join, label, help) = if learns {
         (
             Change::Promote(node),
-            "It is counted from then on. It must have nine tenths of the log (etcd)",
+            format!("Promote {name} to voter"),
+            "It counts toward the quorum from then on. It must have 90% of the log (etcd)",
         )
     } else {
-        (Change::Add(node), "One server more is counted from then on (thesis 4.1)")
+        (
+            Change::Add(node),
+            format!("Add {name} as a voter"),
+            "It counts toward the quorum from then on (Raft thesis §4.1)",
+        )
     };
     vec![
         hand_over,
         change(
             Change::AddLearner(node),
             "member-learn",
-            "Add as learner",
-            "It gets the log and is not counted (thesis 4.2.1)",
+            format!("Add {name} as a learner"),
+            "It receives the log but does not count toward the quorum (Raft thesis §4.2.1)",
         ),
-        change(join, "member-add", if learns { "Promote to voter:" } else { "Add as voter" }, help),
+        change(join, "member-add", label, help),
         change(
             Change::Remove(node),
             "member-remove",
-            "Remove",
-            "One server less is counted; the leader may remove itself (thesis 4.2.2)",
+            format!("Remove {name}"),
+            "It no longer counts toward the quorum. The leader may remove itself (Raft thesis §4.2.2)",
         ),
     ]
 }
@@ -129,10 +133,10 @@ fn order(
         Some((node, _)) => {
             let choice = Choice::Command(node, Box::new(told));
             let stands = world.check(&choice).err();
-            let stands = stands.map(|why| format!("{}, which leads: {why}", world.name(node)));
+            let stands = stands.map(|why| format!("Leader {}: {why}", world.name(node)));
             (script::words(world, &choice), refused.or(stands))
         }
-        None => (String::new(), Some("No server leads".to_owned())),
+        None => (String::new(), Some("There is no leader".to_owned())),
     };
     let (verb, help) = (verb.to_owned(), help.to_owned());
     MenuAction { verb, label, words, help, disabled, active: false, steps: Vec::new() }

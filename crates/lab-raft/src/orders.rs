@@ -1,5 +1,5 @@
-//! Orders to a leader: membership changes and leadership transfers. A `to s1` at the end names the
-//! server that gets the order; without it, the leader gets it. `force-new-cluster` goes to any
+//! Admin commands: membership changes and leadership transfers. A `to s1` at the end names the
+//! server that gets the command; without it, the leader gets it. `force-new-cluster` goes to any
 //! server.
 
 use kv::NodeCommand;
@@ -11,7 +11,7 @@ use verify::ActionError;
 use crate::config::{ClusterConfig, name};
 use crate::system::{Cluster, leader};
 
-/// Reads an order.
+/// Parses an admin command.
 pub(crate) fn choice(
     world: &World<Cluster>,
     words: &[&str],
@@ -36,8 +36,8 @@ pub(crate) fn choice(
         ["member", "joint", voters, learners] => replace(world, voters, learners)?,
         ["transfer", name] => NodeCommand::Transfer(server(world, name)?),
         _ => {
-            let usage = "member add s4, member learn s4, member promote s4, member remove s1, member joint s1,s2,s4 or transfer s2, and then to s1 if you like; or force-new-cluster s1";
-            return Err(ActionError::Never(format!("It is said like this: {usage}")));
+            let usage = "member add s4, member learn s4, member promote s4, member remove s1, member joint s1,s2,s4 or transfer s2, optionally followed by “to s1”; or force-new-cluster s1";
+            return Err(ActionError::Never(format!("Enter a command such as {usage}")));
         }
     };
     Ok(Choice::Command(to, Box::new(told)))
@@ -84,9 +84,9 @@ pub(crate) fn change_words(config: &ClusterConfig, change: Change) -> String {
 /// The reason why a change is invalid.
 pub(crate) const fn bad_change(why: BadChange) -> &'static str {
     match why {
-        BadChange::Joint => "two configurations decide now",
-        BadChange::Already => "the members are like that already",
+        BadChange::Joint => "a joint configuration is still in effect",
+        BadChange::Already => "the configuration would not change",
         BadChange::NoMember => "that server is not a member",
-        BadChange::NoVoters => "nobody would vote any more",
+        BadChange::NoVoters => "no voter would remain",
     }
 }

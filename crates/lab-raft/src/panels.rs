@@ -1,4 +1,4 @@
-//! The panels beside the stage: the logs side by side, the quorum, and the contents of each server.
+//! The panels beside the stage: the logs side by side, the quorum, and the state machines.
 
 use protocol::{NodeId, SortedSet};
 use raft::{Entry, Index, Role};
@@ -78,7 +78,7 @@ fn contents(world: &World<Cluster>) -> TablePanel {
         (node.0, keys.iter().map(value).collect())
     };
     TablePanel {
-        title: "Contents".to_owned(),
+        title: "State machines".to_owned(),
         columns: keys.iter().map(|(key, ())| key.to_string()).collect(),
         rows: (0..world.config().servers).map(NodeId).map(row).collect(),
     }

@@ -1,4 +1,4 @@
-//! The quorum and the servers that agree: the votes for a candidate, or the copies of a leader's
+//! The quorum and the servers that agree: the votes for a candidate, or the replicas of a leader's
 //! next entry. A joint configuration needs two majorities (Raft 6).
 
 use protocol::{NodeId, NodeSet};
@@ -40,9 +40,9 @@ pub(crate) fn too_few(world: &World<Cluster>) -> Option<String> {
     };
     let (up, all) = (voters.intersection(up).count(), voters.count());
     let is_majority = need == protocol::majority(all);
-    let said = if is_majority { "a majority is" } else { "taken for a majority:" };
-    let run = if up == 1 { "runs" } else { "run" };
-    Some(format!("{up} of {all} {which}servers {run}; {said} {need}."))
+    let quorum = if is_majority { "a majority" } else { "the faulty quorum" };
+    let is = if up == 1 { "is" } else { "are" };
+    Some(format!("No quorum: {up} of {all} {which}servers {is} up, and {quorum} is {need}."))
 }
 
 /// The quorum that a server is collecting: a candidate's votes, or the replicas of a leader's oldest
@@ -76,9 +76,9 @@ fn replicas(raft: &Raft<kv::Request>, index: u64) -> NodeSet {
 
 /// The quorum panel, from the view of that server.
 pub(crate) fn panel(world: &World<Cluster>) -> QuorumPanel {
-    let title = "Who decides".to_owned();
+    let title = "Quorum".to_owned();
     let Some((node, server)) = speaker(world) else {
-        let about = "No server runs: nothing is decided.".to_owned();
+        let about = "All servers are down.".to_owned();
         return QuorumPanel { title, about, parts: Vec::new(), others: Vec::new() };
     };
     let (raft, name) = (server.raft(), world.name(node));
@@ -87,26 +87,25 @@ pub(crate) fn panel(world: &World<Cluster>) -> QuorumPanel {
             let (commit, last) = (raft.commit().0, raft.log().len());
             let index = (commit + 1).min(last);
             let about = match index {
-                0 => format!("{name} leads and has no entry to commit."),
+                0 => format!("{name} is leader and has no entry to commit."),
                 _ if commit < last => commits(world, index, raft.term()),
-                _ => format!("Entry {index} is committed. {name} knows who has it."),
+                _ => format!("Entry {index} is committed. {name} tracks its replicas."),
             };
             (about, replicas(raft, index), NodeSet::default())
         }
         Role::Candidate { tally, .. } => {
-            let about =
-                format!("{name} leads term {} once enough of these vote for it.", raft.term().0);
+            let about = format!("{name} wins term {} once a quorum votes for it.", raft.term().0);
             (about, tally.granted(), tally.refused())
         }
         Role::PreCandidate { tally } => {
             let about = format!(
-                "{name} begins term {} once enough of these would vote for it.",
+                "{name} starts term {} once a quorum grants its PreVote.",
                 raft.term().0 + 1
             );
             (about, tally.granted(), tally.refused())
         }
         Role::Follower => {
-            let about = "No server leads or asks for votes.".to_owned();
+            let about = "There is no leader and no candidate.".to_owned();
             (about, NodeSet::default(), NodeSet::default())
         }
     };
@@ -128,14 +127,14 @@ pub(crate) fn panel(world: &World<Cluster>) -> QuorumPanel {
     QuorumPanel { title, about, parts, others: others(world.config(), configuration) }
 }
 
-/// Entries of earlier terms are not committed by counting copies (Raft 5.4.2).
+/// Entries of earlier terms are not committed by counting replicas (Raft 5.4.2).
 fn commits(world: &World<Cluster>, index: u64, term: raft::Term) -> String {
     let entry = leader(world).and_then(|(_, server)| server.raft().log().get(index));
     match entry {
         Some(entry) if entry.term < term && world.config().store.raft.flaw.is_none() => format!(
-            "Entry {index} is of an earlier term: an entry of this term on enough of these disks commits both.",
+            "Entry {index} is from an earlier term: it is committed once a quorum stores an entry of the current term.",
         ),
-        _ => format!("Entry {index} is committed once it is on enough of these disks."),
+        _ => format!("Entry {index} is committed once a quorum has it on disk."),
     }
 }
 
@@ -155,8 +154,8 @@ fn others(config: &ClusterConfig, members: &Configuration) -> Vec<(String, Vec<u
     let outside = all.filter(|node| !members.members().contains(*node));
     let learners = members.learners().iter().map(|node| node.0).collect();
     let others = [
-        ("Learners, who get the log and are not counted", learners),
-        ("Not members", outside.map(|node| node.0).collect::<Vec<u8>>()),
+        ("Learners (non-voting)", learners),
+        ("Non-members", outside.map(|node| node.0).collect::<Vec<u8>>()),
     ];
     let named = others.into_iter().filter(|(_, who)| !who.is_empty());
     named.map(|(what, who)| (what.to_owned(), who)).collect()

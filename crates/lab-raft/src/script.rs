@@ -46,7 +46,7 @@ pub enum Condition {
 /// Reads a condition.
 pub(crate) fn condition(config: &ClusterConfig, words: &str) -> Result<Condition, String> {
     let list: Vec<&str> = words.split_whitespace().collect();
-    let unknown = || format!("“{words}” is no condition known here");
+    let unknown = || format!("“{words}” is not a known condition");
     let number = |text: &str| text.parse::<u64>().map_err(|_| unknown());
     Ok(match list.as_slice() {
         ["leader", "elected"] => Condition::LeaderElected,
@@ -70,7 +70,7 @@ pub(crate) fn condition(config: &ClusterConfig, words: &str) -> Result<Condition
                 _ => return Err(unknown()),
             }
         }
-        [] => return Err("A condition has at least one word".to_owned()),
+        [] => return Err("Enter a condition, such as “leader elected”".to_owned()),
     })
 }
 
@@ -131,7 +131,7 @@ pub(crate) fn choice(world: &World<Cluster>, words: &str) -> Result<Choice<kv::N
         [name, rest @ ..] if let Some(client) = config.roster.node(name) => {
             if client.0 < config.servers {
                 return Err(ActionError::Never(format!(
-                    "{name} is a server; only clients are told what to ask"
+                    "{name} is a server; enter a client, such as c1"
                 )));
             }
             Ok(Choice::Command(client, Box::new(command(world, rest)?.into())))

@@ -30,7 +30,7 @@ impl Searched for Cluster {
     fn needs_clock(config: &ClusterConfig) -> Option<&'static str> {
         let by_lease = config.store.workload.reads == kv::How::Lease;
         by_lease
-            .then_some("Setting “reads”: a lease runs by the clock, which stands still in a search")
+            .then_some("Setting “reads”: leases need a running clock, but time does not advance in a model check")
     }
 
     fn usual((): (), flaw: Option<&str>) -> (Vec<Setting>, Bounds) {

@@ -1,5 +1,5 @@
 //! The reasons why a healthy majority commits nothing new. They are derived from the events in the
-//! meantime and from the leader at the end, never guessed. Raft promises progress while broadcasts
+//! meantime and from the leader at the end, never guessed. Raft guarantees progress while broadcasts
 //! are much faster than elections (5.6), and less than expected if only some messages arrive
 //! (Howard and Abraham 2021, “Raft does not guarantee liveness in the face of network faults”;
 //! Jensen, Howard and Mortier 2021, “Examining Raft's behaviour during partial network failures”).
@@ -21,7 +21,7 @@ pub use progress::ProgressTracker;
 macro_rules! stalls {
     ($($stall:ident: $name:literal, $words:literal, $source:literal;)*) => {
         /// The reason why a healthy majority commits nothing new.
-        #[expect(missing_docs, reason = "its card says it")]
+        #[expect(missing_docs, reason = "its description documents it")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum StallCause { $($stall,)* }
 
@@ -35,53 +35,54 @@ macro_rules! stalls {
 }
 
 stalls! {
-    NobodyCampaigns: "nobody campaigns",
-        "no server of the majority hears a leader, and none asks to lead", "Raft 5.2";
-    VotesSplit: "votes split",
-        "its servers ask for votes at the same time, again and again", "Raft 5.2, 9.3";
-    LogsBehind: "logs behind",
-        "those of its servers that ask to lead lack entries that others have, and none with them asks",
-        "Raft 5.4.1";
+    NobodyCampaigns: "no election starts",
+        "its servers have no leader, and none of them starts an election", "Raft §5.2";
+    VotesSplit: "repeated split votes",
+        "its servers keep starting elections at the same time", "Raft §5.2, §9.3";
+    LogsBehind: "candidates out of date",
+        "its candidates have outdated logs, and no up-to-date server starts an election",
+        "Raft §5.4.1";
     CandidatesIgnored: "candidates ignored",
-        "its servers refuse each other, since they hear some leader", "thesis 4.2.3, 9.6";
+        "its servers ignore each other's vote requests, because they have a current leader",
+        "Raft thesis §4.2.3, §9.6";
     VotesUnanswered: "votes unanswered",
-        "its servers ask to lead, and nobody refuses or grants", "Raft 5.2";
-    LearnerRefuses: "learner refuses",
-        "one of its servers believes that it is a learner, and refuses its vote to another one",
+        "its servers request votes and get no replies", "Raft §5.2";
+    LearnerRefuses: "learner denies vote",
+        "one of its servers considers itself a learner and denies its vote",
         "etcd, campaign_learner_must_vote";
-    Disrupted: "disrupted from outside",
-        "a server outside the majority does not hear its leader and deposes it with ever later terms",
-        "thesis 4.2.3, 9.6";
-    RemovedDisrupts: "disrupted by one that does not count",
-        "a removed server that has not heard of its removal deposes its leader with ever later terms",
-        "thesis 4.2.3";
-    NoMajority: "no majority any more",
-        "a change of members that was still on its way left it without a majority",
-        "Raft 6";
-    Overruled: "change that was overruled",
-        "one of its servers uses a configuration that the others have replaced, and in which another one has no vote: it does not ask that one, and votes for itself",
-        "thesis 4.1, 9.6";
-    LeftBehind: "left by those that know",
-        "only removed servers have its last entry, from which the others would learn of the removal",
+    Disrupted: "disruptive server",
+        "a server outside the majority misses the heartbeats and keeps deposing the leader with higher terms",
+        "Raft thesis §4.2.3, §9.6";
+    RemovedDisrupts: "disruptive removed server",
+        "a server that never learned of its removal keeps deposing the leader with higher terms",
+        "Raft thesis §4.2.3";
+    NoMajority: "quorum lost by reconfiguration",
+        "a membership change that was in progress left it without a quorum", "Raft §6";
+    Overruled: "overwritten configuration",
+        "one of its servers uses an overwritten configuration that excludes another voter, so it never asks that voter and votes for itself",
+        "Raft thesis §4.1, §9.6";
+    LeftBehind: "last entry on removed servers",
+        "only removed servers have the last entry, from which the others would learn of the removal",
         "etcd raft, README: removing a member of two";
     LearnerAhead: "learner ahead of voters",
-        "only a learner has its last entry, one that was never committed, and does not ask to lead",
-        "thesis 4.2.1";
-    DeafLeader: "leader that hears nobody",
-        "it follows a leader outside that it hears and that does not hear a majority", "thesis 6.2";
-    LameLeader: "leader of little use",
-        "it follows a leader outside that hears a majority, but no new entry gets to it and to one in time",
+        "only a learner has the last, uncommitted entry, and it starts no election",
+        "Raft thesis §4.2.1";
+    DeafLeader: "leader cannot receive",
+        "it follows an outside leader whose heartbeats arrive, but which gets no replies from a majority",
+        "Raft thesis §6.2";
+    LameLeader: "leader partly connected",
+        "it follows an outside leader that reaches a majority, but replicates no new entry in time",
         "Howard and Abraham 2021";
-    OldEntriesWait: "old entries wait",
-        "its leader has entries of earlier terms only, and cannot commit them without a newer one",
-        "Raft 5.4.2, 8";
-    NothingAsked: "nothing asked of its leader",
-        "it has a leader, and clients wait for other servers", "thesis 6.2";
+    OldEntriesWait: "only old-term entries",
+        "its leader has only entries of earlier terms, which it cannot commit without a new one",
+        "Raft §5.4.2, §8";
+    NothingAsked: "no requests reach the leader",
+        "it has a leader, but the clients are waiting for other servers", "Raft thesis §6.2";
     FollowersBehind: "followers far behind",
-        "its leader sends a follower whose copy it needs all that this one lacks, and is not done in time",
-        "Raft 5.3, thesis 10.2";
+        "a follower that its leader needs for a quorum does not catch up in time",
+        "Raft §5.3; Raft thesis §10.2";
     NotCommitted: "entries not committed",
-        "its leader has a new entry and does not commit it", "Raft 5.3";
+        "its leader has a new entry and does not commit it", "Raft §5.3";
 }
 
 impl StallCause {

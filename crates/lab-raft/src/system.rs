@@ -40,8 +40,8 @@ impl System for Cluster {
 
     fn lost_disk(config: &ClusterConfig, node: NodeId) -> Option<&'static str> {
         (node.0 < config.servers).then_some(
-            "A server that lost its disk must not return under the same name: it may have forgotten \
-             a vote (Raft thesis 3.8)",
+            "A server that lost its disk must not rejoin under the same name: it may have forgotten \
+             a vote (Raft thesis §3.8)",
         )
     }
 

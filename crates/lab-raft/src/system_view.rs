@@ -18,10 +18,10 @@ const TEXTS: Texts = Texts {
     epoch_name: "term",
     roles: Texts::LEADER_ROLES,
     depends_on_wall_clock: false,
-    wall_clock: "Raft asks no clock for the time of day, its timers only count \
-         how long nothing was heard: this changes nothing (Raft 5.2, 5.6)",
-    slow_disk: "Heartbeats do not wait for it, and the disks of a majority are \
-         enough: a leader goes on leading (thesis 10.2.1)",
+    wall_clock: "This has no effect: Raft never reads the wall clock, and its timers \
+         measure only elapsed time (Raft §5.2, §5.6)",
+    slow_disk: "Heartbeats do not wait for fsync, and a commit needs only the disks \
+         of a majority (Raft thesis §10.2.1)",
     assumptions: &[Texts::STABLE_STORAGE, "No server is forced into a new cluster"],
     counters: &[],
 };
@@ -131,42 +131,52 @@ impl SystemView for Cluster {
                     if all == 1 { "server is" } else { "servers are" }
                 ),
                 "",
-                "Raft 5.2",
+                "Raft §5.2",
             );
         }
         if let Some(headline) = quorum::too_few(world) {
-            return narration(headline, "Nothing can be elected or committed.", "Raft 5.2, 5.3");
+            return narration(
+                headline,
+                "The cluster can neither elect a leader nor commit.",
+                "Raft §5.2, §5.3",
+            );
         }
         if let Some((node, server)) = leader(world) {
             let (name, raft) = (world.name(node), server.raft());
             let commit = raft.commit().0;
             let open = raft.log().len().saturating_sub(commit);
-            let rest = if open == 0 { String::new() } else { format!(", {open} more not yet") };
-            let known = match commit {
-                0 => "it knows of no entry yet that it is committed".to_owned(),
-                1 => format!("it knows entry 1 to be committed{rest}"),
-                _ => format!("it knows entries 1 to {commit} to be committed{rest}"),
+            let pending = match open {
+                0 => String::new(),
+                1 => " and 1 entry pending".to_owned(),
+                _ => format!(" and {open} entries pending"),
             };
-            let headline = format!("{name} leads term {}; {known}.", raft.term().0);
-            return narration(headline, "", "Raft 5.3");
+            let term = raft.term().0;
+            let headline =
+                format!("{name} leads term {term}, with commit index {commit}{pending}.");
+            return narration(headline, "", "Raft §5.3");
         }
         let names = |is: fn(&Role) -> bool| {
             let these = servers(world).filter(|(_, server)| is(server.raft().role()));
             these.map(|(node, _)| world.name(node)).collect::<Vec<String>>()
         };
-        let asking = names(|role| matches!(role, Role::Candidate { .. }));
-        let before = names(|role| matches!(role, Role::PreCandidate { .. }));
-        if asking.is_empty() && !before.is_empty() {
-            let asks = if before.len() == 1 { "asks" } else { "ask" };
-            let headline = format!("No leader: {} {asks} who would vote.", and(&before));
-            return narration(headline, "", "Thesis 9.6");
+        let candidates = names(|role| matches!(role, Role::Candidate { .. }));
+        let pre_candidates = names(|role| matches!(role, Role::PreCandidate { .. }));
+        if candidates.is_empty() && !pre_candidates.is_empty() {
+            let is = if pre_candidates.len() == 1 { "is" } else { "are" };
+            let headline =
+                format!("No leader: {} {is} requesting pre-votes.", and(&pre_candidates));
+            return narration(headline, "", "Raft thesis §9.6");
         }
-        if asking.is_empty() {
-            let headline = "No leader: each server waits for its election timer.".to_owned();
-            return narration(headline, "", "Raft 5.2");
+        if candidates.is_empty() {
+            let headline = "No leader: the servers are waiting for an election timeout.".to_owned();
+            return narration(headline, "", "Raft §5.2");
         }
-        let asks = if asking.len() == 1 { "asks" } else { "ask" };
-        narration(format!("No leader: {} {asks} for votes.", and(&asking)), "", "Raft 5.2")
+        let is = if candidates.len() == 1 { "is" } else { "are" };
+        narration(
+            format!("No leader: {} {is} requesting votes.", and(&candidates)),
+            "",
+            "Raft §5.2",
+        )
     }
 
     fn epoch(world: &World<Self>) -> Option<Epoch> {

@@ -67,7 +67,7 @@ impl fmt::Display for WordError {
         f.write_str(match self {
             Self::Empty => "is empty",
             Self::TooLong => "is longer than 15 characters",
-            Self::BadCharacter => "may hold letters, digits and signs without accents only",
+            Self::BadCharacter => "may contain only ASCII letters, digits and punctuation",
         })
     }
 }

@@ -9,7 +9,7 @@ use crate::word::Word;
 impl Operation {
     /// Reads an operation as people type it, and as it is displayed. An error says what is wrong.
     pub fn read(words: &[&str]) -> Result<Self, String> {
-        let usage = "put x 7, get x, delete x or cas x 7 8, and then to s1 if you like";
+        let usage = "put x 7, get x, delete x or cas x 7 8, optionally followed by “to s1”";
         let word = |text: &str| text.parse::<Word>().map_err(|why| format!("“{text}” {why}"));
         Ok(match words {
             ["put", key, value] => Self::Put { key: word(key)?, value: word(value)? },
@@ -21,7 +21,7 @@ impl Operation {
                 expected: word(expected)?,
                 value: word(value)?,
             },
-            _ => return Err(format!("It is said like this: {usage}")),
+            _ => return Err(format!("Enter an operation such as {usage}")),
         })
     }
 
@@ -39,7 +39,25 @@ impl Operation {
 }
 
 impl Answer {
-    /// What became of this operation: `put x 7 is done`.
+    /// The result of this operation: `put x 7 succeeded`.
+    pub fn describe(self, operation: Operation) -> String {
+        match self {
+            Self::Done => format!("{operation} succeeded"),
+            Self::Value(Some(value)) => format!("{operation} returned {value}"),
+            Self::Value(None) => format!("{operation} found no value"),
+            Self::Differs(Some(value)) => {
+                format!("{operation} failed because the value was {value}")
+            }
+            Self::Differs(None) => format!("{operation} failed because the key has no value"),
+            Self::Full => format!("{operation} failed because the value would be too long"),
+            Self::Registered(session) => format!("session {} is open", session.0),
+            Self::NoSession => format!("{operation} has no session"),
+            Self::Superseded => format!("{operation} was superseded by a later request"),
+        }
+    }
+
+    /// The result of this operation as Multi-Paxos traces store it: `put x 7 is done`. The wording
+    /// is part of that format.
     pub fn about(self, operation: Operation) -> String {
         match self {
             Self::Done => format!("{operation} is done"),
@@ -57,6 +75,19 @@ impl Answer {
     }
 }
 
+impl How {
+    /// The kind of read in a sentence: `with ReadIndex`.
+    pub const fn describe(self) -> &'static str {
+        match self {
+            Self::Log => "through the log",
+            Self::ReadIndex => "with ReadIndex",
+            Self::Lease => "under a lease",
+            Self::Local => "locally (may be stale)",
+        }
+    }
+}
+
+/// The kind of read as Multi-Paxos traces store it. The wording is part of that format.
 impl fmt::Display for How {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {

@@ -1,4 +1,4 @@
-//! Acknowledged writes last: a write that a client was told is done is in the log of every leader of
+//! Acknowledged writes last: a write that was acknowledged to a client is in the log of every leader of
 //! a later term than the one in which it was answered.
 //!
 //! This follows from Leader Completeness only if servers answer after they have applied the write
@@ -18,7 +18,7 @@ use super::{LEADERSHIP, LOG, OUTPUT, ServerLog, touched_server};
 use crate::acked_writes;
 use crate::system::Cluster;
 
-/// The writes that clients were told are done, and the last leader.
+/// The writes that were acknowledged to clients, and the last leader.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AcknowledgedWrites {
     /// The last answer to each client that it has not received yet.
@@ -29,7 +29,7 @@ pub(super) struct AcknowledgedWrites {
     leader: Option<(Term, NodeId, ServerLog)>,
 }
 
-/// A write that a server called done.
+/// A write that a server acknowledged.
 #[derive(Clone, Debug, Hash)]
 struct Acknowledged {
     request: Request,
@@ -74,8 +74,8 @@ impl Monitor<Cluster> for AcknowledgedWrites {
     fn property(&self) -> Property {
         Property {
             name: "Acknowledged writes last",
-            words: "What a client was told is done stays done: every later leader has it",
-            source: "Raft figure 2, 5.4",
+            words: "Every later leader has every write that was acknowledged to a client",
+            source: "Raft Figure 2, §5.4",
         }
     }
 
@@ -94,7 +94,7 @@ impl Monitor<Cluster> for AcknowledgedWrites {
         let (term, leader, _) = self.leader.as_ref()?;
         let [leader, client] = [*leader, request.client].map(|node| world.name(node));
         Some(format!(
-            "{leader} was elected in term {} without “{}”, and {client} was told that it is done",
+            "{leader} was elected in term {} without “{}”, which was acknowledged to {client}",
             term.0, request.operation
         ))
     }

@@ -43,7 +43,7 @@ impl Monitor<Cluster> for LeaderAppendOnly {
         Property {
             name: "Leader Append-Only",
             words: "A leader never overwrites or deletes entries of its log",
-            source: "Raft figure 3, 5.3",
+            source: "Raft Figure 3, §5.3",
         }
     }
 

@@ -74,7 +74,7 @@ impl Monitor<Cluster> for CommittedStays {
         Property {
             name: "Committed stays committed",
             words: "Committed entries are never lost or changed",
-            source: "Raft 5.3, 5.4",
+            source: "Raft §5.3, §5.4",
         }
     }
 
@@ -87,10 +87,10 @@ impl Monitor<Cluster> for CommittedStays {
         let name = world.name(node);
         Some(match lost {
             Lost::Fell { from, to } => {
-                format!("The commit index of {name} fell from {from} to {to}")
+                format!("The commit index of {name} decreased from {from} to {to}")
             }
             Lost::Differs { index } => {
-                format!("{name} no longer has the entry that was committed at {index}")
+                format!("{name} no longer has the entry that was committed at index {index}")
             }
         })
     }

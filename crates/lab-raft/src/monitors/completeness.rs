@@ -73,7 +73,7 @@ impl Monitor<Cluster> for LeaderCompleteness {
         Property {
             name: "Leader Completeness",
             words: "A new leader has every entry that was committed in an earlier term",
-            source: "Raft figure 3, 5.4",
+            source: "Raft Figure 3, §5.4",
         }
     }
 

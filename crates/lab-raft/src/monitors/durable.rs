@@ -60,7 +60,7 @@ impl Monitor<Cluster> for DurableOnMajority {
         Property {
             name: "Durable before committed",
             words: "A committed entry is on the disks of a majority",
-            source: "Raft 5.3, thesis 10.2.1",
+            source: "Raft §5.3; Raft thesis §10.2.1",
         }
     }
 
@@ -84,7 +84,9 @@ impl Monitor<Cluster> for DurableOnMajority {
         let TooFew { index, copies, servers } =
             self.committed(raft.commit().0, &log, &before, disks)?;
         let name = world.name(node);
-        Some(format!("{name} committed entry {index}, which {copies} of {servers} disks have"))
+        Some(format!(
+            "{name} committed entry {index}, which is on only {copies} of {servers} disks"
+        ))
     }
 
     /// A configuration comes into force with an entry of the log, or when that is committed.

@@ -34,7 +34,7 @@ impl Monitor<Cluster> for ElectionSafety {
         Property {
             name: "Election Safety",
             words: "At most one leader per term",
-            source: "Raft figure 3, 5.2",
+            source: "Raft Figure 3, §5.2",
         }
     }
 
@@ -42,7 +42,10 @@ impl Monitor<Cluster> for ElectionSafety {
         let (node, raft) = touched_server(world, events).filter(|(_, raft)| raft.leads())?;
         let first = self.leads(raft.term(), node)?;
         let (first, second) = (world.name(first), world.name(node));
-        Some(format!("{second} leads term {}, which {first} has led", raft.term().0))
+        Some(format!(
+            "{second} was elected in term {}, in which {first} was already elected",
+            raft.term().0
+        ))
     }
 
     fn looks_at(&self) -> ChangeSet {

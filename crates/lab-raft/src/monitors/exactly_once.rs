@@ -46,8 +46,8 @@ impl Monitor<Cluster> for ExactlyOnce {
     fn property(&self) -> Property {
         Property {
             name: "Exactly once",
-            words: "A request of a client takes effect once, however often it is sent",
-            source: "Thesis 6.3",
+            words: "A client request takes effect at most once, however often it is retried",
+            source: "Raft thesis §6.3",
         }
     }
 
@@ -60,7 +60,7 @@ impl Monitor<Cluster> for ExactlyOnce {
             let first = self.done(*index, command)?;
             let [name, client] = [*node, command.client].map(|node| world.name(node));
             Some(format!(
-                "{name} did “{}” of {client} at entry {}, though it was done at entry {}",
+                "{name} applied “{}” from {client} at index {}, although it was already applied at index {}",
                 command.operation, index.0, first.0
             ))
         })

@@ -90,7 +90,7 @@ impl Monitor<Cluster> for StateMachineSafety {
         Property {
             name: "State Machine Safety",
             words: "Every server applies the same entries in the same order",
-            source: "Raft figure 3, 5.4.3",
+            source: "Raft Figure 3, §5.4.3",
         }
     }
 
@@ -108,15 +108,15 @@ impl Monitor<Cluster> for StateMachineSafety {
             let (name, new, at) = (world.name(*node), said(entry), index.0);
             Some(match wrong {
                 Wrong::Differs(first) => {
-                    format!("{name} applied {new} at {at}, where {} was applied", said(&first))
+                    format!("{name} applied {new} at index {at}, where {} was applied", said(&first))
                 }
                 Wrong::Unlike(Did::Applied) => {
-                    format!("{name} did not apply {new} at {at}, which another server applied")
+                    format!("{name} did not apply {new} at index {at}, which another server applied")
                 }
                 Wrong::Unlike(Did::Repeated) => {
-                    format!("{name} applied {new} at {at}, which another server did not apply")
+                    format!("{name} applied {new} at index {at}, which another server did not apply")
                 }
-                Wrong::Skips => format!("{name} applied {new} at {at} and nobody the one before"),
+                Wrong::Skips => format!("{name} applied {new} at index {at}, but no server has applied the previous entry"),
             })
         })
     }

@@ -91,8 +91,8 @@ impl Monitor<Cluster> for LogMatching {
     fn property(&self) -> Property {
         Property {
             name: "Log Matching",
-            words: "Logs with the same entry are the same up to there",
-            source: "Raft figure 3, 5.3",
+            words: "Two logs with an entry of the same index and term are identical up to that index",
+            source: "Raft Figure 3, §5.3",
         }
     }
 
@@ -102,7 +102,7 @@ impl Monitor<Cluster> for LogMatching {
         let (name, other) = (world.name(node), world.name(other));
         let (index, term) = (at.index.0, at.term.0);
         Some(format!(
-            "{name} has entry {index} of term {term}, but not the same up to there as {other} had"
+            "{name} has entry {index} of term {term}, but its log differs from that of {other} up to that index"
         ))
     }
 

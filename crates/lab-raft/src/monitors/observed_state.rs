@@ -1,4 +1,4 @@
-//! Cached state of each server, and what clients were told. Most monitors run only if a part that
+//! Cached state of each server, and the acknowledged writes. Most monitors run only if a part that
 //! they check has changed.
 
 use std::rc::Rc;
@@ -37,7 +37,7 @@ pub(super) const LEADERSHIP: ChangeSet = ChangeSet::flag(2);
 pub(super) const OUTPUT: ChangeSet = ChangeSet::flag(3);
 
 impl ObservedState {
-    /// What clients were told.
+    /// The writes that were acknowledged to clients.
     pub(crate) fn told(&self) -> &Told {
         &self.told
     }

@@ -1,5 +1,5 @@
 //! Fresh reads (thesis 6.4): a read, except a local one, sees every write that any client knew to
-//! be done before the read began.
+//! be complete before the read began.
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "a few of many events are looked for")]
 
@@ -56,8 +56,8 @@ impl Monitor<Cluster> for FreshReads {
     fn property(&self) -> Property {
         Property {
             name: "Fresh reads",
-            words: "A read sees every write that somebody knew to be done before it began",
-            source: "Thesis 6.4",
+            words: "A read sees every write that completed before the read began",
+            source: "Raft thesis §6.4",
         }
     }
 
@@ -94,7 +94,7 @@ impl Monitor<Cluster> for FreshReads {
                 let floor = self.read(*client, *serial, *index).filter(|_| *how != How::Local)?;
                 let [name, client] = [*node, *client].map(|node| world.name(node));
                 Some(format!(
-                    "{name} read {key} for {client} with entries up to {} applied; one at {} was known to be done before",
+                    "{name} read {key} for {client} at applied index {}, although the operation at index {} had already completed",
                     index.0, floor.0
                 ))
             }

@@ -58,7 +58,7 @@ impl Monitor<Cluster> for OneVote {
         Property {
             name: "One vote per term",
             words: "A server votes for at most one candidate per term",
-            source: "Raft 5.2, figure 2",
+            source: "Raft §5.2, Figure 2",
         }
     }
 
@@ -69,7 +69,7 @@ impl Monitor<Cluster> for OneVote {
             let [voter, candidate, first] =
                 [vote.voter, vote.candidate, first].map(|node| world.name(node));
             let term = vote.term.0;
-            return Some(format!("{voter} votes for {candidate} in term {term}, after {first}"));
+            return Some(format!("{voter} voted for both {first} and {candidate} in term {term}"));
         }
         None
     }
