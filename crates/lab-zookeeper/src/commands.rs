@@ -10,28 +10,28 @@ use crate::system::{ZooKeeper, nodes};
 impl CommandLine for ZooKeeper {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
         &[
-            ("create /a 1", "a node with data"),
-            ("create -s -e /election/n-", "numbered, and gone with its session"),
-            ("ls -w /", "its children, and a watch on that list"),
-            ("get -w /a", "its data, and a watch on it"),
-            ("stat -w /a", "all about it, and a watch, even if it is not there"),
-            ("set /a 2", "new data; -v 1 only over version 1"),
-            ("delete /a", "if it has no children; -v as above"),
-            ("deleteall /a", "with everything below it"),
-            ("ls -R /", "everything below it, node by node"),
-            ("sync /", "its server catches up with the leader"),
-            ("multi create /b; set /a 3", "all of it or none"),
-            ("addWatch /", "a watch that stays, on all below"),
-            ("elect /election", "takes part, and watches who is before it"),
-            ("herd /election", "the same, and everyone watches the first"),
-            ("lock /lock", "as read-lock and write-lock"),
-            ("release", "gives back what it got"),
-            ("take /queue", "the oldest of a queue"),
-            ("await /barrier", "until that is gone"),
-            ("join /group name", "a member by this name"),
-            ("connect s2", "goes over to another server"),
-            ("renew", "a new session; the old one runs out"),
-            ("close", "ends its session"),
+            ("create /a 1", "create a znode with data"),
+            ("create -s -e /election/n-", "create a sequential ephemeral znode"),
+            ("ls -w /", "list and watch the children"),
+            ("get -w /a", "read and watch the data"),
+            ("stat -w /a", "read the metadata; watch even a missing znode"),
+            ("set /a 2", "write data; -v 1 requires version 1"),
+            ("delete /a", "delete a znode without children"),
+            ("deleteall /a", "delete a subtree"),
+            ("ls -R /", "list a subtree"),
+            ("sync /", "make its server catch up with the leader"),
+            ("multi create /b; set /a 3", "apply several writes atomically"),
+            ("addWatch /", "set a persistent recursive watch"),
+            ("elect /election", "join an election; watch the predecessor"),
+            ("herd /election", "join an election; watch the lowest znode"),
+            ("lock /lock", "acquire a lock; also read-lock, write-lock"),
+            ("release", "release the lock or leave the election"),
+            ("take /queue", "dequeue the oldest element"),
+            ("await /barrier", "wait until the barrier is deleted"),
+            ("join /group name", "join a group under this name"),
+            ("connect s2", "move to another server"),
+            ("renew", "open a new session; let the old one expire"),
+            ("close", "close the session"),
         ]
     }
 
@@ -48,7 +48,7 @@ impl CommandLine for ZooKeeper {
     ) -> Result<Box<kit::Message>, ActionError> {
         if nodes(config).zab.servers().contains(node) {
             let name = config.roster.name(node);
-            let why = format!("{name} is a server; only clients are told what to do");
+            let why = format!("{name} is a server; send commands to a client");
             return Err(ActionError::Never(why));
         }
         // The digests of saved runs rely on repeated spaces being collapsed, even within quotes.

@@ -1,4 +1,4 @@
-//! What a script can wait for, beyond what every system has.
+//! ZooKeeper's own script conditions.
 
 use std::rc::Rc;
 
@@ -53,10 +53,10 @@ fn not(test: Test) -> Test {
 /// Reads a condition.
 pub(crate) fn read(config: &Config, words: &str) -> Result<Test, String> {
     let list: Vec<&str> = words.split_whitespace().collect();
-    let node = |name: &str| {
-        config.roster.node(name).ok_or_else(|| format!("There is no node called “{name}”"))
-    };
-    let number = |text: &str| text.parse::<u32>().map_err(|_| format!("“{text}” is no number"));
+    let node =
+        |name: &str| config.roster.node(name).ok_or_else(|| format!("Unknown node “{name}”"));
+    let number =
+        |text: &str| text.parse::<u32>().map_err(|_| format!("Expected a number, found “{text}”"));
     Ok(match list.as_slice() {
         ["epoch", epoch] => {
             let epoch = number(epoch)?;
@@ -99,7 +99,7 @@ pub(crate) fn read(config: &Config, words: &str) -> Result<Test, String> {
             says(node(name)?, |it| matches!(it, Output::Answered { outcome: Ok(_), .. }))
         }
         [name, "told"] => says(node(name)?, |it| matches!(it, Output::Notified { .. })),
-        _ => return Err(format!("“{words}” is no condition; “leader elected” is one")),
+        _ => return Err(format!("Unknown condition “{words}”; try “leader elected”")),
     })
 }
 

@@ -15,7 +15,7 @@ use crate::words;
 
 #[expect(
     clippy::needless_pass_by_value,
-    reason = "numbers and texts alike, without a sign before each"
+    reason = "callers pass numbers and strings without borrowing"
 )]
 fn fact(label: &str, value: impl ToString) -> Fact {
     Fact { label: label.to_owned(), value: value.to_string(), changed: false }
@@ -38,7 +38,7 @@ pub(crate) fn of_node(
             if !lines.is_empty() {
                 // Newest first, so that the answer to the last command is on top.
                 lines.reverse();
-                groups.insert(0, group("On its screen, newest first", lines));
+                groups.insert(0, group("Console, newest first", lines));
             }
             (state, groups)
         }
@@ -49,10 +49,10 @@ pub(crate) fn of_node(
             (format!("{}, epoch {epoch}", depict::server::phase(server)), groups)
         }
         None if world.host(node).is_some_and(|host| host.lost.is_some()) => {
-            ("Gone: its disk is lost".to_owned(), Vec::new())
+            ("Down, disk lost".to_owned(), Vec::new())
         }
         None if config(world).zab.servers().contains(node) => {
-            ("Down: its memory is gone".to_owned(), vec![of_disk(world, node)])
+            ("Down, memory lost".to_owned(), vec![of_disk(world, node)])
         }
         None => ("Down".to_owned(), Vec::new()),
     }
@@ -74,43 +74,40 @@ fn of_disk(world: &World<Cluster>, node: NodeId) -> FactGroup {
 fn of_memory(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
     let (zab, loaded) = (server.zab(), server.loaded());
     let list = |set: protocol::NodeSet| world.config().roster.names(set.iter());
-    let told = |it| Datum::from(vote(it)).words(&|node| world.name(node));
+    let vote_text = |it| Datum::from(vote(it)).words(&|node| world.name(node));
     let mut facts = vec![
-        fact("Round of election (logicalclock)", zab.round().0),
+        fact("Election round (logicalclock)", zab.round().0),
         fact("Last zxid", zab.last_zxid()),
         fact("Last zxid processed", loaded.applied().max(zab.processed())),
     ];
     match zab.role() {
         Role::Looking(election) => {
-            let own = election.proposal.map_or("nobody".to_owned(), told);
-            facts.push(fact("Its vote (epoch, zxid, server)", own));
-            for (voter, heard) in election.received.iter() {
-                let label = format!("Vote of {}", world.name(voter));
-                facts.push(fact(&label, told(heard.vote)));
+            let own = election.proposal.map_or("none".to_owned(), vote_text);
+            facts.push(fact("Vote (epoch, zxid, server)", own));
+            for (voter, received) in election.received.iter() {
+                let label = format!("Vote from {}", world.name(voter));
+                facts.push(fact(&label, vote_text(received.vote)));
             }
-            facts.push(fact(
-                "A quorum votes like it",
-                if election.finalizing { "yes" } else { "no" },
-            ));
+            facts.push(fact("Quorum reached", if election.finalizing { "yes" } else { "no" }));
         }
         Role::Following(following) => {
-            facts.push(fact("Its leader", world.name(following.leader)));
-            facts.push(fact("The leader's epoch", following.epoch.0));
-            facts.push(fact("Told to be committed up to", following.committed));
-            facts.push(fact("Proposals not written yet", following.pending.len()));
+            facts.push(fact("Leader", world.name(following.leader)));
+            facts.push(fact("Leader's epoch", following.epoch.0));
+            facts.push(fact("Last COMMIT received", following.committed));
+            facts.push(fact("Proposals not yet logged", following.pending.len()));
         }
         Role::Leading(leading) => {
-            facts.push(fact("Its epoch", leading.epoch.0));
+            facts.push(fact("Epoch", leading.epoch.0));
             if leading.reign < Reign::Broadcast {
-                facts.push(fact("Told their accepted epoch", list(leading.connected)));
-                facts.push(fact("Accepted its epoch", list(leading.accepted)));
-                facts.push(fact("Have its history", list(leading.in_step)));
+                facts.push(fact("Accepted epoch reported by", list(leading.connected)));
+                facts.push(fact("New epoch accepted by", list(leading.accepted)));
+                facts.push(fact("NEWLEADER acknowledged by", list(leading.in_step)));
             } else {
                 facts.push(fact("Last zxid proposed", leading.proposed));
-                facts.push(fact("On its own disk up to", leading.durable));
+                facts.push(fact("Last zxid on disk", leading.durable));
             }
             for (learner, known) in leading.learners.iter() {
-                let label = format!("{} has acknowledged up to", world.name(learner));
+                let label = format!("Last ACK from {}", world.name(learner));
                 facts.push(fact(&label, known.acked));
             }
         }
@@ -119,11 +116,10 @@ fn of_memory(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
     let service = vec![
         fact("znodes", tree.nodes().count()),
         fact("Sessions", tree.sessions().count()),
-        fact("Clients here", list(server.clients().map(|(client, _)| client).collect())),
-        fact("Watches here", server.watches().all().count()),
+        fact("Connected clients", list(server.clients().map(|(client, _)| client).collect())),
+        fact("Watches", server.watches().all().count()),
     ];
-    let mut groups =
-        vec![group("In memory: lost in a crash", facts), group("What it serves", service)];
+    let mut groups = vec![group("In memory: lost in a crash", facts), group("Data tree", service)];
     groups.extend(sessions(world, server));
     groups
 }
@@ -136,36 +132,36 @@ fn sessions(world: &World<Cluster>, server: &Server) -> Option<FactGroup> {
     let facts = side.tracker.sessions().map(|(id, tracked)| {
         let left = tracked.deadline.0.saturating_sub(now.0) / 1_000;
         let value = if tracked.closing {
-            "its end is proposed".to_owned()
+            "closing".to_owned()
         } else {
-            format!("ends in {left} ms unless it is heard of")
+            format!("expires in {left} ms without a heartbeat")
         };
         fact(&words::session(id), value)
     });
-    Some(group("Sessions, as the leader's clock has them", facts.collect()))
+    Some(group("Session deadlines, by the leader's clock", facts.collect()))
 }
 
 fn of_client(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGroup>) {
     let state = match client.state() {
         SessionState::None => "No session yet",
         SessionState::Connected => "CONNECTED",
-        SessionState::Suspended => "SUSPENDED: its session may live or not",
-        SessionState::Lost => "LOST: its session is over",
+        SessionState::Suspended => "SUSPENDED: its session may have expired",
+        SessionState::Lost => "LOST: its session has expired",
         SessionState::Closed => "CLOSED",
     };
     let server = match client.link() {
         Link::Idle => "none".to_owned(),
-        Link::Connecting(server) => format!("asks {}", world.name(server)),
+        Link::Connecting(server) => format!("connecting to {}", world.name(server)),
         Link::Connected(server) => world.name(server),
     };
     let mut facts = vec![
         fact("Server", server),
-        fact("Has seen everything up to", client.seen()),
-        fact("Answers it waits for", client.waiting()),
+        fact("Last zxid seen", client.seen()),
+        fact("Outstanding requests", client.waiting()),
     ];
     if let Some(session) = client.session() {
         facts.push(fact("Session", words::session(session.id)));
-        facts.push(fact("Timeout", format!("{} ms, as negotiated", session.timeout_ms)));
+        facts.push(fact("Negotiated timeout", format!("{} ms", session.timeout_ms)));
     }
     let mut groups = vec![group("In memory: lost in a crash", facts)];
     groups.extend(client.recipe().map(|recipe| group("Recipe", of_recipe(&recipe.running))));
@@ -175,9 +171,9 @@ fn of_client(world: &World<Cluster>, client: &Client) -> (String, Vec<FactGroup>
 /// An operation of a client with its outcome, or a watch event.
 fn of_line(line: &Line) -> Fact {
     match line {
-        Line::Request(_, op, came) => {
-            let came = came.as_ref().map_or("no answer yet".to_owned(), words::outcome_in_full);
-            fact(&command::show_op(op), came)
+        Line::Request(_, op, result) => {
+            let result = result.as_ref().map_or("no reply yet".to_owned(), words::outcome_in_full);
+            fact(&command::show_op(op), result)
         }
         Line::Notification(event) => {
             fact("watch", format!("{} {}", words::event_type(event.kind), event.path))
@@ -189,29 +185,29 @@ fn of_recipe(running: &Running) -> Vec<Fact> {
     match running {
         Running::Contender(contender) => {
             let stage = match &contender.stage {
-                Stage::Idle => "has no session".to_owned(),
-                Stage::Rooting => "makes sure that the parent is there".to_owned(),
-                Stage::Creating => "creates its node".to_owned(),
-                Stage::Listing => "lists all nodes".to_owned(),
-                Stage::Watching(on) => format!("sets a watch on {}", on.name()),
-                Stage::Waiting(on) => format!("waits until {} goes", on.name()),
-                Stage::Verifying => "looks whether its node is its own session's".to_owned(),
-                Stage::Acting => "acts".to_owned(),
-                Stage::Releasing => "gives back what it had".to_owned(),
-                Stage::Released => "has nothing, and wants nothing".to_owned(),
+                Stage::Idle => "no session".to_owned(),
+                Stage::Rooting => "creating the parent".to_owned(),
+                Stage::Creating => "creating its znode".to_owned(),
+                Stage::Listing => "listing the contenders".to_owned(),
+                Stage::Watching(on) => format!("setting a watch on {}", on.name()),
+                Stage::Waiting(on) => format!("waiting for the deletion of {}", on.name()),
+                Stage::Verifying => "checking the owner of its znode".to_owned(),
+                Stage::Acting => "leader or lock holder".to_owned(),
+                Stage::Releasing => "releasing".to_owned(),
+                Stage::Released => "released".to_owned(),
             };
             let own = contender.own.as_ref().map_or("none", |path| path.as_str());
             vec![
-                fact("Below", contender.root.as_str()),
-                fact("Its node", own),
+                fact("Parent", contender.root.as_str()),
+                fact("Own znode", own),
                 fact("Stage", stage),
-                fact("Times it was woken", contender.woken),
+                fact("Watch notifications", contender.woken),
             ]
         }
         Running::Gatherer(gatherer) => {
             vec![
-                fact("At", gatherer.root.as_str()),
-                fact("Has what it wanted", if gatherer.done { "yes" } else { "no" }),
+                fact("Path", gatherer.root.as_str()),
+                fact("Done", if gatherer.done { "yes" } else { "no" }),
             ]
         }
     }

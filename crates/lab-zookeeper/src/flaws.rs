@@ -1,5 +1,5 @@
-//! Rules of Zab, ZooKeeper and its recipes that can be switched off. Each entry says what happens
-//! instead, the source of the rule, and the invariants that it violates.
+//! Bugs that can be injected into Zab, ZooKeeper and its recipes. Each entry has the faulty
+//! behaviour, the source of the correct rule, and the invariants that it violates.
 
 use lab::Flaw;
 
@@ -7,19 +7,19 @@ use lab::Flaw;
 pub(crate) const FLAWS: &[Flaw] = &[
     Flaw {
         name: "ack-before-disk",
-        label: "Acknowledge before the disk",
-        instead: "A server acknowledges what its disk still writes.",
-        cost: "After a power loss fewer servers have a transaction than the leader counted, and the next leader may lack it.",
-        source: "ZOOKEEPER-3911, 4646, 4785; Zab IV",
+        label: "ACK before fsync",
+        instead: "A server acknowledges a proposal before it is on disk.",
+        cost: "A power loss can leave a committed transaction on less than a quorum, so the next leader may lack it.",
+        source: "ZOOKEEPER-3911, ZOOKEEPER-4646, ZOOKEEPER-4785; Zab §IV",
         breaks: &["Durable on a quorum", "Primary integrity", "Total order"],
         needs: &[],
         searched: true,
     },
     Flaw {
         name: "counter-only",
-        label: "Votes compare the counter only",
-        instead: "Votes compare the counter of the last zxid and not its epoch, and a leader does not ask whether a follower is ahead of it.",
-        cost: "A server with a long tail of an old epoch wins over one that has what was committed later.",
+        label: "Votes ignore the epoch",
+        instead: "Votes compare only the zxid counter, and the leader does not check whether a follower is ahead of it.",
+        cost: "A server with many proposals from an old epoch can win, and later committed transactions are lost.",
         source: "FastLeaderElection.totalOrderPredicate, Leader.waitForEpochAck",
         breaks: &["Primary integrity", "Total order", "Primary order"],
         needs: &[],
@@ -27,9 +27,9 @@ pub(crate) const FLAWS: &[Flaw] = &[
     },
     Flaw {
         name: "no-trunc",
-        label: "Followers keep what the leader lacks",
-        instead: "A follower that has more than its leader keeps it.",
-        cost: "It delivers a transaction that nobody else has.",
+        label: "No TRUNC",
+        instead: "A follower keeps proposals that are not in its leader's history.",
+        cost: "It applies a transaction that was never committed.",
         source: "LearnerHandler.syncFollower (TRUNC)",
         breaks: &[
             "Durable on a quorum",
@@ -44,70 +44,70 @@ pub(crate) const FLAWS: &[Flaw] = &[
     },
     Flaw {
         name: "serve-without-quorum",
-        label: "A leader goes on without a quorum",
-        instead: "A leader does not count who still answers, and goes on.",
-        cost: "Its clients read what is old, even after the cut has healed.",
-        source: "Zab V; Leader.lead",
+        label: "Leader ignores a lost quorum",
+        instead: "The leader never checks that a quorum still follows it.",
+        cost: "Its clients read stale data, even after the partition heals.",
+        source: "Zab §V; Leader.lead",
         breaks: &["Live quorum"],
         needs: &[],
         searched: false,
     },
     Flaw {
         name: "global-sequence",
-        label: "One counter for all sequential nodes",
-        instead: "Sequential nodes are numbered by one counter for the whole tree.",
-        cost: "The numbers below one parent depend on what happens below another.",
-        source: "PrepRequestProcessor; programmer's guide, sequence nodes",
+        label: "Global sequence counter",
+        instead: "One counter numbers all sequential znodes in the tree.",
+        cost: "Sequence numbers under one parent depend on creates under another.",
+        source: "PrepRequestProcessor; ZooKeeper Programmer's Guide, Sequence Nodes",
         breaks: &["Sequence numbers"],
         needs: &[],
         searched: true,
     },
     Flaw {
         name: "list-then-watch",
-        label: "Watch without looking again",
-        instead: "A waiter watches the node before its own and does not look whether that is still there.",
-        cost: "Where the node went between the list and the watch, it waits for ever.",
-        source: "Recipes, locks, step 5",
+        label: "Watch without an existence check",
+        instead: "A client watches its predecessor without checking that it still exists.",
+        cost: "The client waits forever if that znode is deleted between the list and the watch.",
+        source: "ZooKeeper Recipes, Locks, step 5",
         breaks: &["No vain wait"],
         needs: &[],
         searched: false,
     },
     Flaw {
         name: "ignore-owner",
-        label: "Lead with any node",
-        instead: "Who finds its node lowest leads, whosever session that node belongs to.",
-        cost: "The node of its session before goes when that session ends, and another leads as well.",
-        source: "CURATOR-696; recipes, leader election",
+        label: "No ephemeral owner check",
+        instead: "A client leads with the lowest znode without checking that its current session owns it.",
+        cost: "The znode is deleted when the old session expires, and a second client leads.",
+        source: "CURATOR-696; ZooKeeper Recipes, Leader Election",
         breaks: &["Own session"],
         needs: &[],
         searched: false,
     },
     Flaw {
         name: "act-while-suspended",
-        label: "Lead on without a connection",
-        instead: "Who has lost its connection goes on leading, or keeps its lock, until it hears that its session is over.",
-        cost: "Its session ends while it is cut off, and another client leads as well.",
-        source: "Curator, LeaderSelector, error handling",
+        label: "Client leads while disconnected",
+        instead: "A disconnected client keeps leading, or using its lock, until it learns that its session has expired.",
+        cost: "Its session expires during the partition, and a second client leads.",
+        source: "Curator, LeaderSelector, Error Handling",
         breaks: &["Stops in doubt"],
         needs: &[],
         searched: false,
     },
     Flaw {
         name: "serve-ahead-client",
-        label: "Serve a client that has seen more",
-        instead: "A server takes in a client that has seen more than it.",
-        cost: "What the client sees goes back in time.",
-        source: "Hunt and others 4.4; ZooKeeperServer.processConnectRequest",
+        label: "No zxid check on connect",
+        instead: "A server accepts a client that has seen a later zxid than it has.",
+        cost: "The client's view goes back in time.",
+        source: "Hunt et al. §4.4; ZooKeeperServer.processConnectRequest",
         breaks: &["Single system image"],
         needs: &[],
         searched: false,
     },
     Flaw {
         name: "follower-expiry",
-        label: "Sessions end by any server's clock",
-        instead: "Whichever server has not heard a client for its timeout ends its session.",
-        cost: "A client that has moved to another server loses a session that it keeps alive.",
-        source: "Hunt and others 4.4; SessionTrackerImpl",
+        label: "Any server expires sessions",
+        instead: "Any server expires a session whose heartbeats no longer arrive at that server.",
+        cost: "A live client loses its session after it moves to another server.",
+        source: "Hunt et al. §4.4; SessionTrackerImpl",
         breaks: &["Never early"],
         needs: &[],
         searched: false,
@@ -158,7 +158,7 @@ mod tests {
     use crate::system::ZooKeeper;
 
     #[test]
-    fn every_rule_of_the_cores_has_its_card_and_names_promises_that_exist() {
+    fn every_injected_bug_is_described_and_names_existing_invariants() {
         assert_eq!(FLAWS.len(), KINDS.len());
         let monitors = crate::monitors::all();
         let invariants: Vec<&str> =

@@ -1,6 +1,6 @@
 //! Notes as data. A trace writes it, and `notes.txt` has a sentence for each, with the rule behind it
-//! and its source. There "Zab" is Junqueira and others, DSN 2011; "Hunt" is Hunt and others, USENIX
-//! ATC 2010; the rest are classes of ZooKeeper 3.8 and issues of its tracker. Other programs read codes
+//! and its source. There "Zab" is Junqueira et al., DSN 2011; "Hunt et al." is the ZooKeeper paper,
+//! USENIX ATC 2010; the rest are classes and issues of ZooKeeper 3.8. Other programs read codes
 //! and fields: once published, each keeps its meaning.
 
 use lab::kit::{Cluster, Data, Datum, NoteData};
@@ -49,8 +49,8 @@ pub(crate) fn of(note: &Note) -> NoteData {
     NoteData { code, fields, more }
 }
 
-/// Adds who says it, what a transaction does, if its server still has it in its log, and which kind
-/// of election or lock a client takes part in, if it still knows.
+/// Adds the reporting node, the content of a transaction that is still in the log, and the kind of
+/// recipe that a client runs.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes need more than they hold")]
 pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, more: &mut Data) {
     more.push(("self", node.into()));
@@ -226,13 +226,13 @@ fn of_server(note: &ServerNote) -> Parts {
         ServerNote::ExpiredHere { session: id } => {
             ("expired_here", data! { session: session(*id) })
         }
-        ServerNote::Applied { zxid, txn: made, outcome: came } => {
-            let fields = data! { zxid: at(*zxid), txn: txn(made), outcome: outcome(came) };
+        ServerNote::Applied { zxid, txn: made, outcome: result } => {
+            let fields = data! { zxid: at(*zxid), txn: txn(made), outcome: outcome(result) };
             return ("applied", fields, data! { what: words::body(&made.body) });
         }
-        ServerNote::Notified { client, event: told } => {
-            let fields = data! { client: *client, event: event(told) };
-            return ("notified", fields, data! { news: words::event(told) });
+        ServerNote::Notified { client, event: notification } => {
+            let fields = data! { client: *client, event: event(notification) };
+            return ("notified", fields, data! { news: words::event(notification) });
         }
         ServerNote::Read { client, cxid, zxid } => {
             ("read", data! { client: *client, cxid: cxid.0, zxid: at(*zxid) })
@@ -271,13 +271,13 @@ fn of_client(note: &ClientNote) -> Parts {
         ClientNote::GaveUp { session: id } => ("gave_session_up", data! { session: session(*id) }),
         ClientNote::Closed { session: id } => ("closed", data! { session: session(*id) }),
         ClientNote::Asked { cxid, op: asked } => ("asked", data! { cxid: cxid.0, op: op(asked) }),
-        ClientNote::Heard { cxid, outcome: came } => {
-            let fields = data! { cxid: cxid.0, outcome: outcome(came) };
-            return ("heard", fields, data! { came: words::outcome(came) });
+        ClientNote::Heard { cxid, outcome: result } => {
+            let fields = data! { cxid: cxid.0, outcome: outcome(result) };
+            return ("heard", fields, data! { result: words::outcome(result) });
         }
-        ClientNote::Watched { watcher, event: told } => {
-            let fields = data! { watcher: &**watcher, event: event(told) };
-            return ("watched", fields, data! { news: words::event(told) });
+        ClientNote::Watched { watcher, event: notification } => {
+            let fields = data! { watcher: &**watcher, event: event(notification) };
+            return ("watched", fields, data! { news: words::event(notification) });
         }
         ClientNote::WatchedAgain { seen } => ("watched_again", data! { zxid: at(*seen) }),
         ClientNote::LookedForOwn { guid } => ("looked_for_own", data! { guid: &**guid }),
@@ -310,16 +310,16 @@ fn of_client(note: &ClientNote) -> Parts {
     (code, fields, Data::new())
 }
 
-/// What the owner of a node with this name does once it is first.
+/// The verb phrase for a client whose znode with this name has become the lowest.
 fn acts(node: &str) -> &'static str {
     let is = |manner: Manner| node.contains(&format!("-{}-", manner.label()));
     if is(Manner::ReadLock) {
-        "holds the lock for reading"
+        "acquires the read lock"
     } else if is(Manner::WriteLock) {
-        "holds the lock for writing"
+        "acquires the write lock"
     } else if is(Manner::Lock) {
-        "holds the lock"
+        "acquires the lock"
     } else {
-        "leads"
+        "becomes leader"
     }
 }

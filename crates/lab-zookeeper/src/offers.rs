@@ -8,43 +8,39 @@ use sim::World;
 use crate::system::{client, config};
 
 /// Commands to a client that can be chosen without typing: the command, its label and its help.
-const TOLD: &[(&str, &str, &str)] = &[
+const COMMANDS: &[(&str, &str, &str)] = &[
     (
         "elect /election",
-        "Run for leader",
-        "It joins the election below /election; each watches the one before it",
+        "Join election",
+        "Joins the leader election at /election and watches its predecessor",
     ),
     (
         "herd /election",
-        "Run for leader, with the herd",
-        "The same, but everyone watches the lowest",
+        "Join election (herd)",
+        "Joins the election and watches the lowest znode, which causes a herd effect",
     ),
-    ("lock /lock", "Take the lock", "It takes or waits for the lock at /lock"),
-    ("release", "Give back", "It gives back what its recipe has"),
+    ("lock /lock", "Acquire lock", "Acquires the lock at /lock, or queues for it"),
+    ("release", "Release", "Releases its lock or leaves its election"),
     (
         "create -s -e /n-",
-        "Create a sequential, ephemeral node",
-        "It gets the next number below the root, and goes with its session",
+        "Create sequential ephemeral znode",
+        "The znode gets the next sequence number and is deleted with the session",
     ),
     (
         "ls -w /",
         "List and watch",
-        "It lists the children of the root, and is told when one is created or deleted next",
+        "Lists the children of / and watches for the next create or delete",
     ),
-    ("close", "Close the session", "Its ephemeral nodes go at once"),
-    (
-        "renew",
-        "Give up the session",
-        "It begins another, and the old one goes on until its timeout",
-    ),
+    ("close", "Close session", "Deletes its ephemeral znodes immediately"),
+    ("renew", "Abandon session", "Opens a new session and leaves the old one to expire"),
 ];
 
 /// The timers of servers that can be made to expire, and the labels for that.
 const TIMERS: &[(&str, &str)] = &[
-    ("finalize", "End the wait for better votes of"),
-    ("init", "Let the limit of a new leader run out at"),
-    ("tick", "End the tick of"),
-    ("leader-silence", "Let the silence be too long for"),
+    ("finalize", "Expire finalize wait on"),
+    ("init", "Expire initLimit on"),
+    ("tick", "Expire tick timer on"),
+    ("leader-silence", "Expire leader timeout on"),
 ];
 
 /// The actions for a node, in groups.
@@ -54,18 +50,18 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         let expire = |(timer, label): &(&str, &str)| {
             let words = format!("timeout {name} {timer}");
             let label = format!("{label} {name}");
-            offer(world, "timeout", words, label, "The timer expires at once")
+            offer(world, "timeout", words, label, "Fires the timer now")
         };
         let running = TIMERS.iter().map(expire).filter(|offer| offer.disabled.is_none());
         ("Timers", running.collect())
     } else {
         let is_down = client(world, node).is_none();
         let tell = |(words, label, help): &(&str, &str, &str)| {
-            let told = offer(world, "tell", format!("{name} {words}"), (*label).to_owned(), help);
-            let why = is_down.then(|| "It is down".to_owned());
-            MenuAction { disabled: why.or(told.disabled), ..told }
+            let action = offer(world, "tell", format!("{name} {words}"), (*label).to_owned(), help);
+            let why = is_down.then(|| format!("{name} is down"));
+            MenuAction { disabled: why.or(action.disabled), ..action }
         };
-        ("Client", TOLD.iter().map(tell).collect())
+        ("Client", COMMANDS.iter().map(tell).collect())
     };
     let group = MenuGroup { title: title.to_owned(), offers };
     (!group.offers.is_empty()).then_some(group).into_iter().collect()

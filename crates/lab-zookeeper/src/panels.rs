@@ -13,10 +13,10 @@ use crate::observed_state::ObservedState;
 
 /// All panels, the most important one first.
 pub(crate) fn all(world: &World<Cluster>, seen: &ObservedState, window: Window) -> Vec<Panel> {
-    let mut panels = Vec::new();
-    panels.extend(tree::panel(world, seen, window.tree_of).map(Panel::Tree));
-    panels.push(Panel::Quorum(quorum::panel(world)));
-    panels.push(Panel::Table(votes::panel(world)));
-    panels.push(Panel::Log(proposals::panel(world, window.log_first)));
-    panels
+    vec![
+        Panel::Tree(tree::panel(world, seen, window.tree_of)),
+        Panel::Quorum(quorum::panel(world)),
+        Panel::Table(votes::panel(world)),
+        Panel::Log(proposals::panel(world, window.log_first)),
+    ]
 }

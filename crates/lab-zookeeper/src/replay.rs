@@ -58,7 +58,7 @@ fn replay(text: &str) -> Result<Replayed, BadRecording> {
     let objects = (1..).zip(text.lines()).filter_map(|(at, line)| Some((at, object(line)?)));
     let lines = objects.map(|(number, line)| {
         let read = serde_json::from_str::<Value>(line);
-        read.map(|value| (number, value)).map_err(|why| bad(number, format!("no JSON: {why}")))
+        read.map(|value| (number, value)).map_err(|why| bad(number, format!("invalid JSON: {why}")))
     });
     let lines: Vec<(u64, Value)> = lines.collect::<Result<_, _>>()?;
     let Some(((_, first), rest)) = lines.split_first() else {
@@ -97,7 +97,8 @@ fn ensemble(first: &Value) -> Result<(u64, u64), BadRecording> {
     let number = |name: &str, min: u64, max: u64| {
         let number = first["ensemble"][name].as_u64();
         let number = number.filter(|number| (min..=max).contains(number));
-        number.ok_or_else(|| bad(1, format!("ensemble.{name} is a number from {min} to {max}")))
+        number
+            .ok_or_else(|| bad(1, format!("ensemble.{name} must be a number from {min} to {max}")))
     };
     Ok((number("servers", 1, SERVERS_MAX)?, number("tick_ms", TICK_MS.0, TICK_MS.1)?))
 }
@@ -108,13 +109,13 @@ fn step(
     first_client: u8,
     sessions: &mut BTreeMap<String, u8>,
 ) -> Result<Recorded, BadRecording> {
-    let fields = value.as_object().ok_or_else(|| bad(line, "a step is an object"))?;
+    let fields = value.as_object().ok_or_else(|| bad(line, "expected a JSON object"))?;
     if let Some(other) = fields.keys().find(|key| !FIELDS.contains(&key.as_str())) {
-        return Err(bad(line, format!("there is no field “{other}”")));
+        return Err(bad(line, format!("unknown field “{other}”")));
     }
     let text = |name: &str| {
         let text = fields.get(name).and_then(Value::as_str);
-        text.ok_or_else(|| bad(line, format!("{name} is a text")))
+        text.ok_or_else(|| bad(line, format!("{name} must be a string")))
     };
     let (session, words) = (text("session")?, text("command")?);
     let next = u8::try_from(sessions.len()).unwrap_or(u8::MAX);
@@ -124,19 +125,19 @@ fn step(
     }
     let wait_ms = match fields.get("wait_ms") {
         None => 0,
-        Some(wait) => wait.as_u64().ok_or_else(|| bad(line, "wait_ms is a whole number"))?,
+        Some(wait) => wait.as_u64().ok_or_else(|| bad(line, "wait_ms must be an integer"))?,
     };
     let told = command::parse(words, &|_| None);
     let mut told = told.map_err(|why| bad(line, format!("“{words}”: {why}")))?;
     let ClientCommand::Ask { watcher, .. } = &mut told else {
-        return Err(bad(line, format!("“{words}” is no command of zkCli that has a result")));
+        return Err(bad(line, format!("“{words}” is not a zkCli command with a result")));
     };
     if fields.contains_key("watcher") {
         *watcher = Some(Rc::from(text("watcher")?));
     }
     let events = fields.get("events").cloned();
     if events.as_ref().is_some_and(|events| !events.is_array()) {
-        return Err(bad(line, "events is a list"));
+        return Err(bad(line, "events must be an array"));
     }
     Ok(Recorded {
         line,

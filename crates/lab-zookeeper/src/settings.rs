@@ -23,119 +23,116 @@ const KEPT_MAX: u64 = 100_000;
 pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "servers",
-        "Servers that vote",
+        "Voting servers",
         Values::Number(1, SERVERS_MAX),
         "3",
-        "More than half of them decide; an even number tolerates no more crashes than the odd number below it",
+        "A majority forms a quorum, so an even number tolerates no more crashes than the odd number below it",
     ),
     SettingSpec::new(
         "observers",
         "Observers",
         Values::Number(0, SERVERS_MAX - 1),
         "0",
-        "They learn and serve clients, and neither vote nor acknowledge",
+        "Observers receive committed transactions and serve clients, but are not part of any quorum",
     ),
     SettingSpec::new(
         "clients",
         "Clients",
         Values::Number(0, 9),
         "3",
-        "Each has one session, and is told what to do",
+        "Each client has one session and runs the commands that you give it",
     ),
     SettingSpec::new(
         "tick",
         "Tick (tickTime)",
         Values::Duration(10_000, 10_000_000),
         "200ms",
-        "All limits are counted in it; ZooKeeper comes with 2 s. Session timeouts are 2 to 20 ticks",
+        "The unit of all timeouts. ZooKeeper's sample configuration uses 2 s",
     ),
     SettingSpec::new(
         "session",
         "Session timeout",
         Values::Duration(1_000, 600_000_000),
         "2s",
-        "What clients ask for; servers give them no less than 2 ticks and no more than 20",
+        "The timeout that clients request. Servers limit it to between 2 and 20 ticks",
     ),
     SettingSpec::new(
         "connects",
-        "Clients connect",
-        Values::Choice(&[
-            ("always", "At once, and always again"),
-            ("told", "When they are told to"),
-        ]),
+        "Client connections",
+        Values::Choice(&[("always", "Automatic"), ("told", "On command")]),
         "always",
-        "At once and again whenever their session is over, or when they are told to",
+        "Automatic clients connect at startup and open a new session after a session expiry",
     ),
     SettingSpec::new(
         "init-limit",
         "initLimit",
         Values::Number(1, TICKS_MAX),
         "10",
-        "Ticks for each step until a leader is established",
+        "Timeout for each step of discovery and synchronisation, in ticks",
     ),
     SettingSpec::new(
         "sync-limit",
         "syncLimit",
         Values::Number(1, TICKS_MAX),
         "5",
-        "After so many ticks in silence a leader and a follower give each other up",
+        "Heartbeat timeout between the leader and a follower, in ticks",
     ),
     SettingSpec::new(
         "finalize-wait",
-        "Wait for better votes",
+        "Election finalize wait",
         Values::DurationOr("preset", 1_000, 10_000_000),
         "preset",
-        "So long nothing better must come once a quorum votes alike (finalizeWait); preset for a tenth of a tick, but at least 40 ms",
+        "How long a server waits for a better vote after a quorum agrees (finalizeWait). The preset is a tenth of a tick, and at least 40 ms",
     ),
     SettingSpec::new(
         "committed-log",
-        "Transactions in memory",
+        "DIFF limit in memory",
         Values::Number(0, KEPT_MAX),
         "500",
-        "So many committed ones a leader keeps in memory for followers that lag (commitLogCount)",
+        "Committed transactions that the leader keeps in memory for lagging followers (commitLogCount)",
     ),
     SettingSpec::new(
         "disk-log",
-        "Transactions from the disk",
+        "DIFF limit on disk",
         Values::Number(0, KEPT_MAX),
         "10000",
-        "At most so many more come from its log on disk; beyond them a follower gets a snapshot",
+        "Further transactions that the leader reads from its log. A follower that lags more gets SNAP",
     ),
     SettingSpec::new(
         "snapshot-count",
-        "Transactions to a snapshot",
+        "Snapshot interval",
         Values::NumberOrOff(1, KEPT_MAX),
         "off",
-        "After how many a server saves a snapshot and shortens its log (snapCount); off for a log that only grows",
+        "Transactions between snapshots (snapCount). With off, the log is never compacted",
     ),
     SettingSpec::new(
         "counter-start",
-        "Counter of the first epoch",
+        "Initial zxid counter",
         Values::Number(0, u32::MAX as u64 - 2),
         "0",
-        "0, but for showing what happens when the counter of an epoch is used up (ZOOKEEPER-1277)",
+        "Normally 0. A value near 2^32 shows the counter overflow (ZOOKEEPER-1277)",
     ),
     SettingSpec::new(
         "container-check",
-        "Look for empty containers",
+        "Container check interval",
         Values::Duration(10_000, 600_000_000),
         "6s",
-        "How often the leader deletes containers that are empty, and nodes past their time",
+        "How often the leader deletes empty containers and expired TTL znodes",
     ),
     SettingSpec::new(
         "ttl-nodes",
-        "Nodes with a time to live",
-        Values::Choice(&[("on", "On"), ("off", "Off, as ZooKeeper comes")]),
+        "TTL znodes",
+        Values::Choice(&[("on", "On"), ("off", "Off (ZooKeeper's default)")]),
         // Runs from before this setting have them.
         "on",
-        "ZooKeeper comes without them and answers create -t with Unimplemented (zookeeper.extendedTypesEnabled)",
+        "When off, create -t fails with Unimplemented (zookeeper.extendedTypesEnabled)",
     ),
     SettingSpec::new(
         "flaw",
-        "Broken rule",
+        "Injected bug",
         Values::Flaw(FLAWS),
         "none",
-        "One rule that is broken on purpose, to see what it is for",
+        "A deliberate bug that shows what a rule is for",
     ),
 ];
 
@@ -150,7 +147,9 @@ pub(crate) fn complete(settings: &mut Settings) {
 pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
     let (voters, observers) = (settings.number("servers"), settings.number("observers"));
     if SERVERS_MAX < voters + observers {
-        return Err(format!("Setting “observers”: at most {SERVERS_MAX} servers in all"));
+        return Err(format!(
+            "Setting “observers”: at most {SERVERS_MAX} servers are allowed, including observers"
+        ));
     }
     let byte = |number: u64| u8::try_from(number).expect("node numbers fit in a byte");
     let ticks = |key| u32::try_from(settings.number(key)).expect("limits are small");

@@ -1,4 +1,4 @@
-//! ZooKeeper in the values of the kit.
+//! ZooKeeper in the traits of the kit.
 
 use std::hash::Hasher;
 
@@ -35,12 +35,12 @@ impl Named for ZooKeeper {
 /// The disk of a server.
 pub(crate) type Disk = <zookeeper::Node as Process>::Disk;
 
-/// What the nodes of a run are started with.
+/// The configuration that the nodes boot with.
 pub(crate) fn nodes(config: &Config) -> &zookeeper::Config {
     config.nodes()
 }
 
-/// The same of a world.
+/// The configuration of the nodes of a world.
 pub(crate) fn config(world: &World<Cluster>) -> &zookeeper::Config {
     nodes(world.config())
 }
@@ -81,7 +81,7 @@ pub(crate) fn host(world: &World<Cluster>, node: NodeId) -> &Host<Node> {
     world.host(node).expect("every node has a machine")
 }
 
-/// What the disk of a node holds.
+/// The contents of a node's disk.
 pub(crate) fn disk(world: &World<Cluster>, node: NodeId) -> Disk {
     host(world, node).disk.get()
 }
@@ -93,16 +93,16 @@ pub(crate) const SPEC: Spec = Spec {
         epoch_name: "epoch",
         roles: Texts::LEADER_ROLES,
         depends_on_wall_clock: false,
-        wall_clock: "Only the times of nodes, and the end of nodes with a time to \
-            live, are told by the leader's wall clock; sessions end by its monotonic one \
+        wall_clock: "The leader's wall clock affects only znode timestamps and TTL \
+            znodes; session expiry uses its monotonic clock \
             (SessionTrackerImpl, ContainerManager)",
-        slow_disk: "Pings do not wait for it, and the disks of a quorum are enough: \
-            a leader goes on leading (SyncRequestProcessor is a thread of its own)",
+        slow_disk: "Pings do not wait for fsync and a commit needs only a quorum of disks, \
+            so the leader keeps its role (SyncRequestProcessor)",
         assumptions: &[Texts::STABLE_STORAGE],
         counters: &[],
     },
-    lost_disk: "A server that lost its disk must not return under the same name: it may have forgotten \
-        an epoch that it accepted, and transactions that it acknowledged (Zab IV)",
+    lost_disk: "A server that lost its disk must not rejoin under the same id: it may have \
+        forgotten an accepted epoch and acknowledged transactions (Zab §IV)",
     settings: settings::SETTINGS,
     kinds: Message::KINDS,
     role_words: &[],
@@ -315,34 +315,36 @@ impl Presentation for ZooKeeper {
 fn state(world: &World<Cluster>) -> (String, &'static str) {
     let zab = &config(world).zab;
     if world.hosts().all(|(_, host)| host.boots == 0) {
-        return (format!("{} servers are about to start.", zab.servers().count()), "Zab IV");
+        return (format!("{} servers are about to start.", zab.servers().count()), "Zab §IV");
     }
     let up = servers(world).map(|(node, _)| node).collect();
     if !zab.is_quorum(up) {
         let (voters, need) = (zab.voters, zab.quorum());
         let up = up.intersection(voters).count();
-        let text = format!("{up} of {} servers that vote run; a quorum is {need}.", voters.count());
-        return (text, "Zab II");
+        let text =
+            format!("No quorum: {up} of {} voting servers up, {need} needed.", voters.count());
+        return (text, "Zab §II");
     }
     if let Some((node, server)) = leader(world) {
         let (name, core) = (world.name(node), server.zab());
-        let open = core.log().len() - core.delivered();
+        let pending = core.log().len() - core.delivered();
         let (epoch, processed) = (core.current().0, core.processed());
-        let rest = match open {
+        let rest = match pending {
             0 => String::new(),
-            1 => ", and one proposal is open".to_owned(),
-            _ => format!(", and {open} proposals are open"),
+            1 => "; one proposal is pending".to_owned(),
+            _ => format!("; {pending} proposals are pending"),
         };
-        let text = format!("{name} leads epoch {epoch}; it has applied up to {processed}{rest}.");
-        return (text, "Zab IV");
+        let text = format!("{name} leads epoch {epoch} and has applied up to {processed}{rest}.");
+        return (text, "Zab §IV");
     }
     let elected: Vec<String> = servers(world)
         .filter(|(_, server)| server.zab().standing() == Standing::Leading)
         .map(|(node, _)| world.name(node))
         .collect();
     if elected.is_empty() {
-        return ("No leader: servers vote.".to_owned(), "FastLeaderElection.lookForLeader");
+        return ("Leader election is in progress.".to_owned(), "FastLeaderElection.lookForLeader");
     }
-    let text = format!("{} is elected, and not yet established.", elected.join(" and "));
-    (text, "Zab IV, discovery and synchronisation")
+    let text =
+        format!("{} won the election, but no leader is established yet.", elected.join(" and "));
+    (text, "Zab §IV, discovery and synchronisation")
 }

@@ -159,7 +159,7 @@ fn play(run: &SavedRun) -> (Option<String>, usize) {
 }
 
 #[test]
-fn every_rule_has_a_script_that_breaks_a_promise_it_names() {
+fn every_injected_bug_has_a_script_that_violates_one_of_its_invariants() {
     assert!(BY_HAND.iter().map(|hand| hand.flaw).eq(ENTRY.flaws.iter().map(|flaw| flaw.name)));
     for (hand, flaw) in BY_HAND.iter().zip(ENTRY.flaws) {
         assert!(flaw.breaks.contains(&hand.invariant), "{}", flaw.name);
@@ -169,7 +169,7 @@ fn every_rule_has_a_script_that_breaks_a_promise_it_names() {
 }
 
 #[test]
-fn with_every_rule_kept_the_same_scripts_break_nothing() {
+fn the_same_scripts_violate_nothing_without_the_bug() {
     for hand in BY_HAND {
         let mut honest = hand.run();
         honest.config.retain(|setting| setting.key != "flaw");
@@ -190,7 +190,7 @@ fn nothing_of_a_script_can_be_left_out() {
 }
 
 #[test]
-fn what_a_sweep_finds_is_made_as_short_as_by_hand() {
+fn a_shrunk_fuzz_run_is_about_as_short_as_the_script() {
     let document = include_str!("../../../docs/flaws-zookeeper.md");
     for hand in BY_HAND {
         let (_, part) = document.split_once(&format!("\n## {}\n", hand.flaw)).expect("it is there");

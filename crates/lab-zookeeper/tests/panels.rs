@@ -52,14 +52,14 @@ fn two_trees_are_marked_where_one_has_what_the_other_lacks() {
     let said = |path: &str, words: &str| (path.to_owned(), words.to_owned());
     let [behind, ahead] = [1, 2].map(|server| differing(&tree(lab.as_mut(), server)));
     assert!(behind.contains(&said("/new", "s1 has it already, s3 has it already")), "{behind:?}");
-    assert!(behind.contains(&said("/old", "gone at s1, gone at s3")), "{behind:?}");
-    assert!(ahead.contains(&said("/new", "not at s2 yet")), "{ahead:?}");
+    assert!(behind.contains(&said("/old", "deleted on s1, deleted on s3")), "{behind:?}");
+    assert!(ahead.contains(&said("/new", "not on s2 yet")), "{ahead:?}");
     assert!(ahead.contains(&said("/old", "s2 still has it")), "{ahead:?}");
     assert!(![&behind, &ahead].iter().any(|all| all.iter().any(|(path, _)| path == "/both")));
 }
 
 #[test]
-fn a_server_that_comes_back_has_read_its_disk_before_anyone_brings_it_into_step() {
+fn a_restarted_server_has_read_its_disk_before_it_is_synchronised() {
     let script = [
         (500, "c1 create /a"),
         (600, "crash s2"),
@@ -122,4 +122,12 @@ fn a_client_shows_its_znode_and_its_server() {
     let holder = actor(played(&[(500, "c1 lock /lock")], 1_000).as_mut(), "c1");
     assert_eq!(holder.role, "Lock holder");
     assert_eq!(state(&holder), ["owns lock-0", "connected to s3"]);
+}
+
+#[test]
+fn the_tree_keeps_its_root_while_no_server_runs() {
+    let script = [(500, "c1 create /a"), (600, "crash s1"), (600, "crash s2"), (600, "crash s3")];
+    let tree = tree(played(&script, 700).as_mut(), 0);
+    let nodes: Vec<_> = tree.nodes.iter().map(|node| (&*node.path, &*node.words)).collect();
+    assert_eq!(nodes, [("/", "no server running")]);
 }

@@ -12,7 +12,7 @@ use sim::saved::{Action, Expect, duration::show_us, file, link};
 use synod_lab_zookeeper::{ENTRY, SCENARIOS, ZooKeeper};
 
 /// The scenarios that play by themselves. A task waits for the reader.
-fn told() -> impl Iterator<Item = &'static Scenario> {
+fn automatic() -> impl Iterator<Item = &'static Scenario> {
     let is_task =
         |toml| file::read(toml).expect("the file is valid").script.iter().any(Action::is_task);
     SCENARIOS.iter().filter(move |scenario| !is_task(scenario.toml))
@@ -33,7 +33,7 @@ fn story_of(toml: &str) -> String {
         .filter(|invariant| invariant.state == InvariantState::Broken)
         .map(|invariant| &*invariant.name)
         .collect();
-    match run.expect.as_ref().expect("a scenario says what becomes of the promises") {
+    match run.expect.as_ref().expect("a scenario has an expected result") {
         Expect::Holds => assert!(broken.is_empty(), "{broken:?}"),
         Expect::Breaks(invariant) => assert!(broken.contains(&&**invariant), "{broken:?}"),
     }
@@ -52,7 +52,7 @@ fn story_of(toml: &str) -> String {
 
 #[test]
 fn every_scenario_plays_to_its_end_and_tells_its_story() {
-    for scenario in told() {
+    for scenario in automatic() {
         let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("scenarios");
         let path = folder.join(format!("{}.story", scenario.slug));
         let story = story_of(scenario.toml);
@@ -89,7 +89,7 @@ fn every_scenario_can_be_taught_with() {
 /// The pause points come in order, both when playing and when jumping from one to the next.
 #[test]
 fn every_scenario_pauses_at_its_pause_points_in_order() {
-    for scenario in told() {
+    for scenario in automatic() {
         let run = file::read(scenario.toml).expect("the file is valid");
         let planned: Vec<usize> =
             (0..run.script.len()).filter(|number| run.script[*number].is_pause_point()).collect();
@@ -169,7 +169,7 @@ fn tree_of(slug: &str) -> scene::TreePanel {
 }
 
 #[test]
-fn the_herd_is_told_as_often_as_there_are_others_and_else_one_is() {
+fn a_herd_gets_four_notifications_and_a_chain_gets_one() {
     let (herd, chain) = (tree_of("herd"), tree_of("election"));
     assert_eq!((herd.told, chain.told), (4, 1));
     let watched = |tree: &scene::TreePanel| {
@@ -220,14 +220,14 @@ fn decides_at(us: u64) -> (String, u64) {
 fn an_epoch_in_which_nothing_is_proposed_is_only_established() {
     let (about, have) = decides_at(443_989);
     assert!(about.starts_with("Epoch 2 has no proposal yet"), "{about}");
-    assert_eq!(have, 2, "those in step");
+    assert_eq!(have, 2, "the synchronised servers");
     let (about, have) = decides_at(590_813);
     assert!(about.starts_with("Proposal 2:1 is committed"), "{about}");
     assert_eq!(have, 2);
 }
 
 #[test]
-fn stat_says_what_zk_cli_says() {
+fn stat_prints_the_fields_of_zk_cli() {
     let act = |ms: u64, words: &str| sim::saved::Intervention {
         at_us: ms * 1_000,
         nth: 0,
@@ -244,13 +244,13 @@ fn stat_says_what_zk_cli_says() {
     let client = lab.frame(Window::default()).scene.actors.last().expect("there is one").id;
     let groups = lab.inspect(&Selection::Actor(client)).groups;
     let mut screen = groups.iter().flat_map(|group| &group.facts);
-    let told = screen.find(|fact| fact.label == "stat /a").expect("it stands on its screen");
+    let stat = screen.find(|fact| fact.label == "stat /a").expect("it stands on its screen");
     assert_eq!(
-        told.value,
+        stat.value,
         "czxid 0x100000002, mzxid 0x100000002, pzxid 0x100000002, cversion 0, \
          dataVersion 0, ephemeralOwner 0x300000000000001, dataLength 3, numChildren 0"
     );
     let lines = lab.story(10_000).lines;
-    let heard = "hears of request 2: version 0, of session 0x300000000000001.";
-    assert!(lines.iter().any(|line| line.text == heard), "in few words");
+    let reply = "gets the result of request 2: version 0, owned by session 0x300000000000001.";
+    assert!(lines.iter().any(|line| line.text == reply), "in few words");
 }

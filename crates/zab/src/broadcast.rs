@@ -34,7 +34,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let entry = Entry { zxid, txn };
         for follower in self.targets().intersection(self.config.voters).iter() {
             // Sent while its own disk still writes: its copy counts only once it is durable
-            // (Zab IV).
+            // (Zab §IV).
             self.to_learner(follower, FromLeader::Proposal(entry.clone()), out);
         }
         self.append(vec![entry], out);

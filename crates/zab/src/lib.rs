@@ -1,6 +1,6 @@
 //! Zab, the atomic broadcast under ZooKeeper: "Zab: High-performance broadcast for primary-backup
 //! systems", Junqueira, Reed and Serafini, DSN 2011 (here "Zab"), and "ZooKeeper: Wait-free
-//! coordination for Internet-scale systems", Hunt and others, USENIX ATC 2010. Where the papers
+//! coordination for Internet-scale systems", Hunt et al., USENIX ATC 2010. Where the papers
 //! differ from ZooKeeper 3.8, this follows its code, and cites classes and methods by name.
 //!
 //! [`Zab`] is the process. It looks for a leader ([`vote`], `FastLeaderElection`), agrees on an

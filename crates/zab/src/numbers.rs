@@ -4,7 +4,7 @@ use std::fmt;
 
 use protocol::{Canonical, Digest};
 
-/// An epoch: a period with at most one leader (Zab III). Epoch 0 is before the first.
+/// An epoch: a period with at most one leader (Zab §III). Epoch 0 is before the first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Epoch(pub u32);
 

@@ -32,8 +32,8 @@ pub enum BadCommand {
     Number(String),
     /// This is not a server.
     Server(String),
-    /// This word is more than the command takes.
-    TooMuch(String),
+    /// The command takes no further argument.
+    Unexpected(String),
     /// A real server has this command, and this lab has not, for this reason.
     LeftOut(&'static str, &'static str),
     /// The command is refused, with the reason or an alternative.
@@ -41,20 +41,20 @@ pub enum BadCommand {
 }
 
 /// Reason to refuse a container with another mode.
-const CONTAINER: &str = "a container is neither ephemeral nor sequential, and has no time to live";
+const CONTAINER: &str = "a container cannot be ephemeral or sequential, or have a TTL";
 
 /// Reason to refuse an ephemeral node with a time to live.
-const EPHEMERAL: &str = "an ephemeral node has no time to live: it goes with its session";
+const EPHEMERAL: &str = "an ephemeral znode cannot have a TTL";
 
 /// Reason to refuse access rights.
-const ACCESS: &str = "this lab leaves access control out";
+const ACCESS: &str = "ACLs are not simulated";
 
 /// Reason to refuse a `set` without data.
-const NO_DATA: &str = "set needs data; set /a \"\" leaves the node empty";
+const NO_DATA: &str = "set needs data; set /a \"\" empties the znode";
 
-const CHANGES: &str = "the servers of this lab do not change";
-const QUOTAS: &str = "this lab leaves quotas out";
-const STORY: &str = "the story of the run shows it";
+const CHANGES: &str = "reconfiguration is not simulated";
+const QUOTAS: &str = "quotas are not simulated";
+const EVENT_LOG: &str = "here the event log lists past commands";
 
 /// Commands of `zkCli` that are not here, and why.
 const LEFT_OUT: &[(&str, &str)] = &[
@@ -66,12 +66,12 @@ const LEFT_OUT: &[(&str, &str)] = &[
     ("delquota", QUOTAS),
     ("config", CHANGES),
     ("reconfig", CHANGES),
-    ("rmr", "its name is deleteall now"),
-    ("getAllChildrenNumber", "the tree shows them"),
-    ("history", STORY),
-    ("redo", STORY),
-    ("printwatches", "watches that fire are always shown"),
-    ("quit", "close ends the session"),
+    ("rmr", "deleteall has replaced it"),
+    ("getAllChildrenNumber", "here the tree shows the children"),
+    ("history", EVENT_LOG),
+    ("redo", EVENT_LOG),
+    ("printwatches", "watch notifications are always shown here"),
+    ("quit", "here close ends the session"),
 ];
 
 /// Parses a command. `server` resolves the names of servers.
@@ -370,16 +370,16 @@ impl<'a> Options<'a> {
 impl fmt::Display for BadCommand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Empty => f.write_str("there is no command"),
-            Self::Unknown(name) => write!(f, "there is no command {name}"),
+            Self::Empty => f.write_str("enter a command"),
+            Self::Unknown(name) => write!(f, "unknown command {name}"),
             Self::Option(option) if option.len() > 2 && option.starts_with('-') => {
-                write!(f, "{option} is no option: each is a word of its own, as in -e -s")
+                write!(f, "unknown option {option}; write options separately, as in -e -s")
             }
             Self::Option(option) => write!(f, "this command has no option {option}"),
             Self::Missing(what) => write!(f, "a {what} is missing"),
-            Self::Number(word) => write!(f, "{word} is no number"),
-            Self::Server(word) => write!(f, "{word} is no server"),
-            Self::TooMuch(word) => write!(f, "{word} is too much"),
+            Self::Number(word) => write!(f, "expected a number, found {word}"),
+            Self::Server(word) => write!(f, "unknown server {word}"),
+            Self::Unexpected(word) => write!(f, "unexpected argument {word}"),
             Self::LeftOut(name, why) => write!(f, "ZooKeeper has {name}, but {why}"),
             Self::Refused(why) => f.write_str(why),
         }
@@ -499,11 +499,11 @@ mod tests {
             ("get", BadCommand::Missing("path")),
             ("get -e /a", BadCommand::Option("-e".to_owned())),
             ("set -v x /a", BadCommand::Number("x".to_owned())),
-            ("delete /a /b", BadCommand::TooMuch("/b".to_owned())),
+            ("delete /a /b", BadCommand::Unexpected("/b".to_owned())),
             ("create -es /n-", BadCommand::Option("-es".to_owned())),
             ("create /a b world:anyone:r", BadCommand::Refused(ACCESS)),
             ("getacl /a", BadCommand::LeftOut("getAcl", ACCESS)),
-            ("multi check /a 7; set /a b", BadCommand::TooMuch("7".to_owned())),
+            ("multi check /a 7; set /a b", BadCommand::Unexpected("7".to_owned())),
             ("create -s -c /cs", BadCommand::Refused(CONTAINER)),
             ("create -e -c /a", BadCommand::Refused(CONTAINER)),
             ("create -c -t 500 /a", BadCommand::Refused(CONTAINER)),

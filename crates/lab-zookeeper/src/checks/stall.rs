@@ -28,30 +28,30 @@ macro_rules! stalls {
 
 stalls! {
     NoVote: "nobody votes alike",
-        "its servers look for a leader, and no quorum votes for the same one",
+        "its servers are in leader election, and no candidate gets a quorum",
         "FastLeaderElection.lookForLeader";
     VotesOutside: "votes for one that is out of reach",
-        "one of its servers hears the highest vote from outside, all vote for that server, and it does not lead them",
-        "FastLeaderElection.totalOrderPredicate; Alfatafta and others 2020";
+        "its servers adopt the highest vote, which is for an outside server that cannot lead them",
+        "FastLeaderElection.totalOrderPredicate; Alfatafta et al. 2020";
     ElectedOutside: "elected by one that does not follow",
-        "one of its servers is elected with a vote from outside, and waits in vain for that one or for those that do not hear it",
-        "FastLeaderElection.lookForLeader; Alfatafta and others 2020";
+        "one of its servers is elected with an outside vote, and times out waiting for a quorum to connect",
+        "FastLeaderElection.lookForLeader; Alfatafta et al. 2020";
     VoteSuppressed: "kept silent from outside",
-        "one of its servers waits for silence before it says its vote again, and a server outside breaks each silence",
-        "FastLeaderElection.lookForLeader; Alfatafta and others 2020";
+        "one of its servers never resends its vote, because an outside server keeps resetting the resend timer",
+        "FastLeaderElection.lookForLeader; Alfatafta et al. 2020";
     NotEstablished: "leader not established",
-        "one of its servers is elected by the others, and not established in time",
-        "Zab IV, discovery and synchronisation";
+        "one of its servers is elected, but does not finish synchronisation in time",
+        "Zab §IV, discovery and synchronisation";
     LeaderOutside: "leader of little use",
-        "it follows a leader outside that is established, and no new transaction gets to it and to one in time",
-        "Zab V; Howard and Abraham 2021";
+        "it follows an established outside leader that commits no new transaction in time",
+        "Zab §V; Howard and Abraham 2021";
     LeftOut: "kept from its leader",
-        "one of its servers hears too few say who leads to follow, and its leader needs one outside that is slow",
+        "one of its servers gets too few votes for the leader to join it, so commits depend on a slow outside server",
         "FastLeaderElection.checkLeader (ZOOKEEPER-1732)";
     NothingAsked: "nothing asked of its leader",
-        "it has a leader, and no client reaches it with a write", "Hunt and others 4.4";
+        "it has a leader, but no client write reaches it", "Hunt et al. §4.4";
     NotCommitted: "proposals not committed",
-        "its leader has made a transaction of a write and does not commit it", "Zab IV, broadcast";
+        "its leader has proposed a write but does not commit it", "Zab §IV, broadcast";
 }
 
 impl StallCause {

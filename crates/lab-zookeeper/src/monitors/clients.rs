@@ -60,8 +60,8 @@ impl Monitor<Cluster> for LinearizableWrites {
     fn property(&self) -> Property {
         Property {
             name: "Linearizable writes",
-            words: "A write takes effect after every write that was answered before it was asked for",
-            source: "Hunt and others 2.3",
+            words: "A write takes effect after every write that was acknowledged before it was invoked",
+            source: "Hunt et al. §2.3",
         }
     }
 
@@ -70,7 +70,10 @@ impl Monitor<Cluster> for LinearizableWrites {
         let wrong = outputs(events)
             .find_map(|(node, output)| Some((node, self.take(node, output, seen(node))?)));
         let (client, (zxid, floor)) = wrong?;
-        Some(format!("{} wrote by {zxid} after {floor} was answered", world.name(client)))
+        Some(format!(
+            "{}'s write got zxid {zxid}, although {floor} was acknowledged before it was invoked",
+            world.name(client)
+        ))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {

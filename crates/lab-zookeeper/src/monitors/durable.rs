@@ -1,4 +1,4 @@
-//! Committed transactions are on the disks of a quorum (Zab IV: acknowledged from the disk). A
+//! Committed transactions are on the disks of a quorum (Zab §IV: acknowledged from the disk). A
 //! destroyed disk counts with its last content, because its server was right to acknowledge it.
 
 use std::hash::{Hash, Hasher};
@@ -35,8 +35,8 @@ impl Monitor<Cluster> for DurableOnQuorum {
     fn property(&self) -> Property {
         Property {
             name: "Durable on a quorum",
-            words: "What is delivered is on the disks of a quorum",
-            source: "Zab IV; ZOOKEEPER-3911",
+            words: "Every committed transaction is on the disks of a quorum",
+            source: "Zab §IV; ZOOKEEPER-3911",
         }
     }
 
@@ -50,7 +50,11 @@ impl Monitor<Cluster> for DurableOnQuorum {
             return None;
         }
         let count = holders.count();
-        Some(format!("{} delivered {}, which is on {count} disks", world.name(node), last.zxid))
+        Some(format!(
+            "{} delivered {} with only {count} of the required copies on disk",
+            world.name(node),
+            last.zxid
+        ))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {

@@ -32,8 +32,8 @@ impl Monitor<Cluster> for SingleSystemImage {
     fn property(&self) -> Property {
         Property {
             name: "Single system image",
-            words: "Whoever serves a client has seen at least as much as that client",
-            source: "Hunt and others 4.4; programmer's guide, consistency guarantees",
+            words: "A server is never behind the last zxid that one of its clients has seen",
+            source: "Hunt et al. §4.4; ZooKeeper Programmer's Guide, Consistency Guarantees",
         }
     }
 
@@ -45,7 +45,11 @@ impl Monitor<Cluster> for SingleSystemImage {
         let (client, at) = attached
             .chain(itself)
             .find_map(|client| Some((client, Self::behind(world, client)?)))?;
-        Some(format!("{} serves {}, which has seen more", world.name(at), world.name(client)))
+        Some(format!(
+            "{} serves {}, which has seen a later zxid",
+            world.name(at),
+            world.name(client)
+        ))
     }
 
     fn remember(&self, _: &mut dyn Hasher) {}

@@ -1,4 +1,4 @@
-//! Integrity and primary integrity (Zab III).
+//! Integrity and primary integrity (Zab §III).
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -59,8 +59,8 @@ impl Monitor<Cluster> for Integrity {
     fn property(&self) -> Property {
         Property {
             name: "Integrity",
-            words: "What is delivered was proposed, by the leader of its epoch",
-            source: "Zab III integrity",
+            words: "Every delivered transaction was proposed by the leader of its epoch",
+            source: "Zab §III integrity",
         }
     }
 
@@ -75,7 +75,7 @@ impl Monitor<Cluster> for Integrity {
             proposed.as_ref() != Some(entry)
         });
         let (_, entry) = stranger?;
-        Some(format!("{} delivered {}, which nobody proposed", world.name(node), entry.zxid))
+        Some(format!("{} delivered {}, which no leader proposed", world.name(node), entry.zxid))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {
@@ -96,7 +96,7 @@ impl Monitor<Cluster> for PrimaryIntegrity {
         Property {
             name: "Primary integrity",
             words: "An established leader has every transaction delivered in earlier epochs",
-            source: "Zab III primary integrity; ZT LeaderLogCompleteness",
+            source: "Zab §III primary integrity; ZooKeeper's TLA+ specification, LeaderLogCompleteness",
         }
     }
 
@@ -108,7 +108,10 @@ impl Monitor<Cluster> for PrimaryIntegrity {
         // An old leader need not have the transactions of a successor that it has not heard of.
         if zab.leads() && newest <= zab.current() && !self.0.is_within(zab.log()) {
             let epoch = zab.current().0;
-            return Some(format!("{} leads epoch {epoch} without all of it", world.name(node)));
+            return Some(format!(
+                "{} leads epoch {epoch} without a transaction that was already delivered",
+                world.name(node)
+            ));
         }
         let (Ok(_) | Err(_)) = self.0.take(zab.log(), zab.delivered());
         None

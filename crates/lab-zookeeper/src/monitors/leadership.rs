@@ -1,4 +1,4 @@
-//! Leadership (ZT Leadership1) and epochs. The leader of each epoch is remembered for ever, so that
+//! Leadership (ZooKeeper's TLA+ specification, Leadership1) and epochs. The leader of each epoch is remembered for ever, so that
 //! a second one is detected even after the first has gone.
 
 use std::hash::{Hash, Hasher};
@@ -35,7 +35,7 @@ impl Monitor<Cluster> for OneLeader {
         Property {
             name: "Leadership",
             words: "At most one leader is established in an epoch",
-            source: "ZT Leadership1; Zab IV",
+            source: "ZooKeeper's TLA+ specification, Leadership1; Zab §IV",
         }
     }
 
@@ -45,7 +45,7 @@ impl Monitor<Cluster> for OneLeader {
         let epoch = zab.established().filter(|_| zab.leads())?.epoch;
         let first = self.leads(epoch, node)?;
         let (first, second) = (world.name(first), world.name(node));
-        Some(format!("{second} leads epoch {}, which {first} has led", epoch.0))
+        Some(format!("{second} leads epoch {}, which {first} has already led", epoch.0))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {
@@ -80,8 +80,8 @@ impl Monitor<Cluster> for EpochsGrow {
     fn property(&self) -> Property {
         Property {
             name: "Epochs grow",
-            words: "The epochs that a server has on its disk never go back",
-            source: "Zab IV (f.p, f.a); Learner.registerWithLeader",
+            words: "The epochs on a server's disk never decrease",
+            source: "Zab §IV (f.p, f.a); Learner.registerWithLeader",
         }
     }
 

@@ -41,8 +41,8 @@ impl Monitor<Cluster> for NoVainWait {
     fn property(&self) -> Property {
         Property {
             name: "No vain wait",
-            words: "Who waits for the end of a node waits for one that is there",
-            source: "Recipes, locks, step 5",
+            words: "No lost wakeup: a client waits only for the deletion of a znode that exists",
+            source: "ZooKeeper Recipes, Locks, step 5",
         }
     }
 
@@ -59,7 +59,9 @@ impl Monitor<Cluster> for NoVainWait {
                     let since = self.since.get(node).copied().unwrap_or(now);
                     if now.0 - since.0 > timeout_ms * 1_000 {
                         let name = world.name(node);
-                        broken = Some(format!("{name} waits for the end of {on}, which is gone"));
+                        broken = Some(format!(
+                            "{name} waits for the deletion of {on}, which is already deleted"
+                        ));
                     } else if !self.since.contains(node) {
                         Rc::make_mut(&mut self.since).insert(node, now);
                     }

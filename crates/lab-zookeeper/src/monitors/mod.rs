@@ -1,5 +1,5 @@
-//! Monitors for the invariants of Zab (Zab III, and the TLA+ specification in ZooKeeper's own tree,
-//! here "ZT") and of ZooKeeper. They run after every step.
+//! Monitors for the invariants of Zab (Zab §III, and ZooKeeper's TLA+ specification) and of
+//! ZooKeeper. They run after every step.
 //!
 //! A monitor is a checker of plain values, and an `observe` that reads them from the world. A step
 //! runs one node, so most monitors look only at that node and at new entries of its log.

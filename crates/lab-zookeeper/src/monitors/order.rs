@@ -1,4 +1,4 @@
-//! Total order with agreement and primary order (Zab III), and the order of each client's requests.
+//! Total order with agreement and primary order (Zab §III), and the order of each client's requests.
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
@@ -22,7 +22,7 @@ impl Monitor<Cluster> for TotalOrder {
         Property {
             name: "Total order",
             words: "All servers deliver the same transactions in the same order",
-            source: "Zab III total order, agreement; ZT PrefixConsistency",
+            source: "Zab §III total order, agreement; ZooKeeper's TLA+ specification, PrefixConsistency",
         }
     }
 
@@ -31,7 +31,7 @@ impl Monitor<Cluster> for TotalOrder {
         let zab = server.zab();
         let differs = self.0.take(zab.log(), zab.delivered()).err()?;
         Some(format!(
-            "{} delivered {} where {} was delivered before",
+            "{} delivered {} at a position where {} was already delivered",
             world.name(node),
             differs.theirs,
             differs.known
@@ -76,9 +76,9 @@ impl Monitor<Cluster> for PrimaryOrder {
     fn property(&self) -> Property {
         Property {
             name: "Primary order",
-            words: "Transactions of one leader are delivered in its order and without a gap, those \
-                    of an earlier one before those of a later one",
-            source: "Zab III local and global primary order",
+            words: "A leader's transactions are delivered in order, without gaps, and before \
+                    those of later leaders",
+            source: "Zab §III local and global primary order",
         }
     }
 
@@ -131,8 +131,8 @@ impl Monitor<Cluster> for ClientOrder {
     fn property(&self) -> Property {
         Property {
             name: "Client order",
-            words: "What one client asks for takes effect in the order in which it asked",
-            source: "Hunt and others 2.3, FIFO client order",
+            words: "A client's requests take effect in FIFO order",
+            source: "Hunt et al. §2.3, FIFO client order",
         }
     }
 
@@ -141,7 +141,7 @@ impl Monitor<Cluster> for ClientOrder {
         let zab = server.zab();
         let late = self.take(zab.log(), zab.delivered())?;
         Some(format!(
-            "{} delivered {late}, which was asked for before what came earlier",
+            "{} delivered {late} after a later request of the same client",
             world.name(node)
         ))
     }

@@ -32,8 +32,8 @@ impl Monitor<Cluster> for OwnSession {
     fn property(&self) -> Property {
         Property {
             name: "Own session",
-            words: "Who begins to lead, or takes a lock, has a node of its own session",
-            source: "Recipes, leader election; CURATOR-696",
+            words: "A client leads or takes a lock only with a znode of its current session",
+            source: "ZooKeeper Recipes, Leader Election; CURATOR-696",
         }
     }
 
@@ -46,7 +46,9 @@ impl Monitor<Cluster> for OwnSession {
         let newest = servers(world).max_by_key(|(_, server)| server.applied())?.1;
         let owner = newest.tree().get(own)?.owner();
         let is_its_own = owner == client.session().map(|session| session.id);
-        (!is_its_own).then(|| format!("{} acts by {own} of another session", world.name(node)))
+        (!is_its_own).then(|| {
+            format!("{} relies on {own}, which belongs to another session", world.name(node))
+        })
     }
 
     fn remember(&self, _: &mut dyn Hasher) {}
@@ -64,8 +66,8 @@ impl Monitor<Cluster> for StopsInDoubt {
     fn property(&self) -> Property {
         Property {
             name: "Stops in doubt",
-            words: "Who has lost its connection does not lead, and relies on no lock",
-            source: "Curator, LeaderSelector, error handling",
+            words: "A disconnected client does not act as leader or lock holder",
+            source: "Curator, LeaderSelector, Error Handling",
         }
     }
 
@@ -74,7 +76,9 @@ impl Monitor<Cluster> for StopsInDoubt {
         let (client, contender) = contender(world, node)?;
         let is_in_doubt = client.state() != SessionState::Connected;
         let acts = contender.stage == Stage::Acting;
-        (acts && is_in_doubt).then(|| format!("{} acts, and is not connected", world.name(node)))
+        (acts && is_in_doubt).then(|| {
+            format!("{} acts as leader or lock holder while disconnected", world.name(node))
+        })
     }
 
     fn remember(&self, _: &mut dyn Hasher) {}
@@ -112,8 +116,8 @@ impl Monitor<Cluster> for OneFirst {
     fn property(&self) -> Property {
         Property {
             name: "One first",
-            words: "From what was there at one zxid one client concludes that it leads or has the lock",
-            source: "Recipes, leader election, locks",
+            words: "The state at one zxid makes at most one client the leader or exclusive lock holder",
+            source: "ZooKeeper Recipes, Leader Election and Locks",
         }
     }
 
@@ -132,7 +136,7 @@ impl Monitor<Cluster> for OneFirst {
                         let [first, second] = [first, node].map(|node| world.name(node));
                         let root = &contender.root;
                         return Some(format!(
-                            "{second} is first of {root} at {zxid}, as {first} was"
+                            "{first} and {second} both found themselves first under {root} at {zxid}"
                         ));
                     }
                 }

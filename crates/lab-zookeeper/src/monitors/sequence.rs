@@ -45,7 +45,7 @@ impl Monitor<Cluster> for SequenceNumbers {
     fn property(&self) -> Property {
         Property {
             name: "Sequence numbers",
-            words: "A sequential node has the number of children that its parent ever had before",
+            words: "A sequential znode's number is the count of earlier creates under its parent",
             source: "PrepRequestProcessor; recorded from 3.8.0",
         }
     }
@@ -68,7 +68,7 @@ impl Monitor<Cluster> for SequenceNumbers {
                 wrong = wrong.or(self.change(change));
             }
         }
-        Some(format!("{} does not have the number of its place", wrong?))
+        Some(format!("{} has the wrong sequence number", wrong?))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {

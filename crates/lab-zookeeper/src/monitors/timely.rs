@@ -116,8 +116,8 @@ impl Monitor<Cluster> for LiveQuorum {
     fn property(&self) -> Property {
         Property {
             name: "Live quorum",
-            words: "A leader that goes on after a tick has heard a quorum within syncLimit ticks",
-            source: "Zab V; Leader.lead",
+            words: "A leader steps down at its next tick unless a quorum has replied within syncLimit ticks",
+            source: "Zab §V; Leader.lead",
         }
     }
 
@@ -152,7 +152,7 @@ impl Monitor<Cluster> for LiveQuorum {
         if !counts || zab.config().is_quorum(self.live(leading, node)) {
             return None;
         }
-        Some(format!("{} goes on leading without a quorum", world.name(node)))
+        Some(format!("{} keeps leading without a quorum", world.name(node)))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {
@@ -242,8 +242,8 @@ impl Monitor<Cluster> for NeverEarly {
     fn property(&self) -> Property {
         Property {
             name: "Never early",
-            words: "A leader ends a session by itself only after hearing nothing of it for its timeout",
-            source: "ExpiryQueue; programmer's guide, sessions",
+            words: "A session expires only after a full timeout without a heartbeat",
+            source: "ExpiryQueue; ZooKeeper Programmer's Guide, Sessions",
         }
     }
 
@@ -294,7 +294,11 @@ impl Monitor<Cluster> for NeverEarly {
                 | TxnBody::FailedMulti(_) => {}
             }
         }
-        Some(format!("{} ends a session by {} before its time", world.name(node), early?))
+        Some(format!(
+            "{} expires a session in transaction {} before its timeout",
+            world.name(node),
+            early?
+        ))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {

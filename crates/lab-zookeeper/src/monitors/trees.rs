@@ -38,8 +38,8 @@ impl Monitor<Cluster> for EqualTrees {
     fn property(&self) -> Property {
         Property {
             name: "Equal trees",
-            words: "Servers that have applied the same have the same tree",
-            source: "Hunt and others 2.3, 4.1; ZT ProcessConsistency",
+            words: "Servers that have applied the same transactions have the same tree",
+            source: "Hunt et al. §2.3, §4.1; ZooKeeper's TLA+ specification, ProcessConsistency",
         }
     }
 
@@ -52,7 +52,7 @@ impl Monitor<Cluster> for EqualTrees {
             return None;
         }
         let differs = self.differs(zxid, server.tree());
-        differs.then(|| format!("{} has another tree at {zxid}", world.name(node)))
+        differs.then(|| format!("{} has a different tree at {zxid}", world.name(node)))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {
@@ -105,7 +105,7 @@ impl LiveOwners {
     }
 }
 
-/// An ephemeral node in the tree whose session is over.
+/// An ephemeral node in the tree whose session has ended.
 fn orphan(tree: &Tree) -> Option<&Path> {
     let mut nodes = tree.nodes();
     let is_over = |owner| tree.timeout_ms(owner).is_none();
@@ -116,8 +116,8 @@ impl Monitor<Cluster> for LiveOwners {
     fn property(&self) -> Property {
         Property {
             name: "Ephemerals",
-            words: "An ephemeral node that nobody deletes is there exactly while its session lives",
-            source: "Hunt and others 2.1; programmer's guide, ephemeral nodes",
+            words: "An ephemeral znode exists exactly as long as its session, unless a client deletes it",
+            source: "Hunt et al. §2.1; ZooKeeper Programmer's Guide, Ephemeral Nodes",
         }
     }
 
@@ -125,7 +125,7 @@ impl Monitor<Cluster> for LiveOwners {
         let (node, server) = touched_server(world, events)?;
         let tree = server.tree();
         if let Some(path) = orphan(tree) {
-            return Some(format!("{} has {path}, whose session is over", world.name(node)));
+            return Some(format!("{} has {path}, whose session has ended", world.name(node)));
         }
         let zab = server.zab();
         let new = self.history.take(zab.log(), zab.delivered()).ok()?;
@@ -136,7 +136,7 @@ impl Monitor<Cluster> for LiveOwners {
             return None;
         }
         let path = self.missing(tree)?;
-        Some(format!("{} does not have {path}, whose session lives", world.name(node)))
+        Some(format!("{} lacks {path}, whose session is still open", world.name(node)))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {

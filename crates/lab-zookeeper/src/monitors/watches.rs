@@ -179,8 +179,8 @@ impl Monitor<Cluster> for WatchBeforeData {
     fn property(&self) -> Property {
         Property {
             name: "Watch before data",
-            words: "A client that watches a node hears of a change before it reads what is new",
-            source: "Hunt and others 2.3; programmer's guide, watches",
+            words: "A client receives its watch notification before it can read the change",
+            source: "Hunt et al. §2.3; ZooKeeper Programmer's Guide, Watches",
         }
     }
 
@@ -192,7 +192,10 @@ impl Monitor<Cluster> for WatchBeforeData {
         let early =
             outputs(events).find_map(|(node, output)| Some((node, self.take(node, output)?)));
         let (client, path) = early?;
-        Some(format!("{} read {path} before it heard that it changed", world.name(client)))
+        Some(format!(
+            "{} read a change to {path} before its watch notification",
+            world.name(client)
+        ))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {
@@ -275,8 +278,8 @@ impl Monitor<Cluster> for OneReport {
     fn property(&self) -> Property {
         Property {
             name: "One report",
-            words: "A watch that is not persistent reports at most once",
-            source: "Programmer's guide, watches: one-time trigger",
+            words: "A watch fires at most once, unless it is persistent",
+            source: "ZooKeeper Programmer's Guide, Watches: one-time trigger",
         }
     }
 
@@ -287,7 +290,10 @@ impl Monitor<Cluster> for OneReport {
         }
         let told: Vec<(NodeId, &Output)> = outputs(events).collect();
         let (client, path) = self.take(&told)?;
-        Some(format!("{} heard of {path} more often than it asked to", world.name(client)))
+        Some(format!(
+            "{} received more notifications for {path} than it had set watches",
+            world.name(client)
+        ))
     }
 
     fn remember(&self, into: &mut dyn Hasher) {

@@ -28,20 +28,18 @@ use crate::system::{leader, servers};
 type Loaded<'a> = Vec<(NodeId, Cow<'a, Server>)>;
 
 /// The tree of this server if it runs, else of the leader, else of the server that has applied
-/// most. None if no server runs.
-pub(super) fn panel(
-    world: &World<Cluster>,
-    seen: &ObservedState,
-    of: Option<u8>,
-) -> Option<TreePanel> {
+/// most.
+pub(super) fn panel(world: &World<Cluster>, seen: &ObservedState, of: Option<u8>) -> TreePanel {
     let all: Loaded<'_> = servers(world).map(|(node, server)| (node, server.loaded())).collect();
     let find = |node| all.iter().find(|(other, _)| *other == node);
     let chosen = of.map(NodeId).and_then(find);
     let leads = || leader(world).and_then(|(node, _)| find(node));
     let fullest = || all.iter().max_by_key(|(_, server)| server.applied());
-    let (node, shown) = chosen.or_else(leads).or_else(fullest)?;
-    let (node, shown) = (*node, &**shown);
     let people = People::of(world, seen);
+    let Some((node, shown)) = chosen.or_else(leads).or_else(fullest) else {
+        return unavailable(world, seen, &people);
+    };
+    let (node, shown) = (*node, &**shown);
     let (nodes, at) = (Vec::new(), BTreeMap::new());
     let mut drawn = Drawn { world, all: &all, shown, people: &people, nodes, at };
     let gone = gone::all(world, shown);
@@ -50,8 +48,8 @@ pub(super) fn panel(
     let epoch = shown.zab().current().0;
     let role =
         if shown.zab().leads() { format!("leader, epoch {epoch}") } else { lag(world, shown) };
-    Some(TreePanel {
-        title: format!("Tree at {} ({role})", world.name(node)),
+    TreePanel {
+        title: format!("Znode tree on {} ({role})", world.name(node)),
         about: people.about(),
         of: node.0,
         holders: servers(world).map(|(node, _)| node.0).collect(),
@@ -59,7 +57,36 @@ pub(super) fn panel(
         told: seen.told,
         watchers: people.cards(world),
         nodes,
-    })
+    }
+}
+
+/// Only the root, so that the panel keeps its place while no server runs.
+fn unavailable(world: &World<Cluster>, seen: &ObservedState, people: &People) -> TreePanel {
+    let root = TreeNode {
+        id: id(Zxid(0), &Path::root()),
+        path: "/".to_owned(),
+        name: "/".to_owned(),
+        parent: None,
+        shape: TreeShape::Solid,
+        numbered: false,
+        words: "no server running".to_owned(),
+        tone: Tone::Plain,
+        ringed: false,
+        owner: None,
+        change: TreeChange::None,
+        differs: String::new(),
+        facts: Vec::new(),
+    };
+    TreePanel {
+        title: "Znode tree".to_owned(),
+        about: people.about(),
+        of: 0,
+        holders: Vec::new(),
+        watches: Vec::new(),
+        told: seen.told,
+        watchers: people.cards(world),
+        nodes: vec![root],
+    }
 }
 
 /// The last transaction that a server which does not lead has applied: `up to 0x100000003`.
@@ -188,9 +215,9 @@ impl Drawn<'_> {
             let name = self.world.name(*node);
             match other.tree().get(path) {
                 None if other.applied() < self.shown.applied() => {
-                    Some(format!("not at {name} yet"))
+                    Some(format!("not on {name} yet"))
                 }
-                None => Some(format!("gone at {name}")),
+                None => Some(format!("deleted on {name}")),
                 Some(there) if there.mzxid != znode.mzxid => {
                     Some(format!("{name} has v{}", there.version))
                 }
@@ -205,7 +232,7 @@ impl Drawn<'_> {
         let gone =
             Gone { path: one.path.clone(), created: one.created, lifetime: one.lifetime, at: None };
         TreeNode {
-            words: "not here".to_owned(),
+            words: "not on this server".to_owned(),
             tone: Tone::Plain,
             change: TreeChange::None,
             ..self.gone(&gone, parent, one.words.clone())

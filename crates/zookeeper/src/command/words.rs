@@ -50,7 +50,7 @@ impl<'a> Words<'a> {
     }
 
     pub(super) fn end(&mut self) -> Result<(), BadCommand> {
-        self.next().map_or(Ok(()), |more| Err(BadCommand::TooMuch(more.to_owned())))
+        self.next().map_or(Ok(()), |more| Err(BadCommand::Unexpected(more.to_owned())))
     }
 
     /// Reads a path. No path begins with `-`: that is an unknown option, or several in one word.
