@@ -154,7 +154,7 @@ fn a_server_alone_goes_on_if_it_is_made_a_cluster_of_its_own() {
         let frame = lab.frame(Window::default());
         assert!(frame.violation.is_none(), "{:?}", frame.violation);
         let told =
-            lab.story(100).lines.into_iter().any(|line| line.text.contains("hears: get x gives 1"));
+            lab.story(100).lines.into_iter().any(|line| line.text.contains("reply: get x returned 1"));
         assert_eq!(told, forced);
     }
 }
@@ -180,9 +180,9 @@ fn an_entry_that_a_returned_server_lets_others_undo_is_a_violation_with_its_reas
     ];
     let mut lab = played(&script, 2_400_000);
     let frame = lab.frame(Window::default());
-    assert!(frame.narration.rule.contains("it knows entries 1 to 5"), "{:?}", frame.narration);
+    assert!(frame.narration.rule.contains("commit index 5"), "{:?}", frame.narration);
     let violation = frame.violation.expect("it is broken");
-    assert!(violation.broken_assumption.expect("there is a reason").contains("s2 returned"));
+    assert!(violation.broken_assumption.expect("there is a reason").contains("s2 rejoined"));
 }
 
 #[test]

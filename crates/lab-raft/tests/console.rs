@@ -141,18 +141,18 @@ fn a_server_that_lost_its_disk_stays_away_and_the_page_says_why() {
     let restart = restart.expect("the first verb is always there");
     let why = restart.disabled.expect("it must not return");
     assert_eq!(restart.words, "restart s2");
-    assert!(why.contains("may have forgotten a vote (Raft thesis 3.8)"), "{why}");
+    assert!(why.contains("may have forgotten a vote (Raft thesis §3.8)"), "{why}");
     assert_eq!(lab.intervene("restart s2").map_err(|refused| refused.0), Err(why));
     assert!(lab.intervene("restart crashed").is_err(), "nobody else is down");
     let lines = lab.frame(lab::Window::default()).faults;
-    assert!(lines.iter().any(|line| line.text.contains("for good") && line.heal.is_empty()));
+    assert!(lines.iter().any(|line| line.text.contains("lost its disk") && line.heal.is_empty()));
     let said = lab.change(Change::HealAll).expect_err("nothing else is wrong");
-    assert_eq!(said.0, "A lost disk cannot be healed");
+    assert_eq!(said.0, "A wiped disk cannot be restored");
     lab.intervene("crash s3").expect("it runs");
     lab.change(Change::HealAll).expect("s3 can restart");
     assert_eq!(lab.frame(lab::Window::default()).faults.len(), 1);
     let client = lab.intervene("wipe c1").expect_err("a client has no disk");
-    assert_eq!(client.0, "It has no disk to lose");
+    assert_eq!(client.0, "The node has no disk");
 }
 
 #[test]
@@ -214,7 +214,7 @@ fn whatever_can_be_typed_has_a_sentence_in_the_story() {
             prepare(&mut lab, &words);
         }
         let lines = lab.story(50).lines;
-        let chosen = lines.iter().rev().find(|line| line.rule == "Chosen by you or the script");
+        let chosen = lines.iter().rev().find(|line| line.rule == "Manual or scripted action");
         told +=
             u32::from(chosen.is_some_and(|line| line.text.ends_with('.') && line.text.len() > 8));
     }
@@ -230,13 +230,13 @@ fn the_page_says_that_a_wrong_wall_clock_changes_nothing_and_why() {
         .filter(|offer| offer.verb == "jump" || offer.verb == "skew");
     let clock: Vec<MenuAction> = clock.collect();
     assert_eq!(clock.len(), 2);
-    assert!(clock.iter().all(|offer| offer.help.contains("changes nothing (Raft 5.2, 5.6)")));
+    assert!(clock.iter().all(|offer| offer.help.contains("Raft never reads the wall clock")));
     let story = |words: &[&str]| {
         let (mut lab, _) = busy();
         words.iter().for_each(|words| lab.intervene(words).expect(words));
         lab.travel(Travel::To(3_000_000), 1_000_000);
         let lines = lab.story(10_000).lines.into_iter();
-        let lines = lines.filter(|line| line.rule != "Chosen by you or the script");
+        let lines = lines.filter(|line| line.rule != "Manual or scripted action");
         lines.map(|line| (line.at_us, line.who, line.text)).collect::<Vec<_>>()
     };
     assert!(story(&["jump s5 60min", "skew s2 -60min"]) == story(&[]), "and it is so");

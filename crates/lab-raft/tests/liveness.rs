@@ -96,7 +96,7 @@ fn who_is_said_to_disrupt_a_majority_is_what_keeps_it_from_working() {
         [(507_091, "s1", 1_012_558, 3_012_558), (53_176, "s1", 4_041_555, 6_041_555)]
     {
         let outcome = (FUZZER.play)(seed, None);
-        assert_eq!(kept(&outcome), ["disrupted by one that does not count"], "seed {seed}");
+        assert_eq!(kept(&outcome), ["disruptive removed server"], "seed {seed}");
         let mut run = outcome.run;
         assert!(!works(&run, from_us, until_us), "seed {seed}");
         let place = run.interventions.iter().take_while(|one| one.at_us <= from_us).count();
@@ -123,7 +123,7 @@ fn what_kept_a_majority_is_named_at_the_seeds_that_showed_it() {
         (130_563, "nothing asked of its leader"),
         (146_279, "leader of little use"),
         (135_945, "no majority any more"),
-        (507_091, "disrupted by one that does not count"),
+        (507_091, "disruptive removed server"),
     ] {
         assert_eq!(kept(&(FUZZER.play)(seed, None)), [class], "seed {seed}");
     }

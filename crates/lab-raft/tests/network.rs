@@ -29,10 +29,10 @@ fn whoever_is_the_network_elects_a_leader_by_picking() {
     assert_eq!(lab.travel(Travel::To(10_000_000), 100_000).stop, Stop::Quiet);
     let started = lab.position().step;
     pick(lab.as_mut(), "s1", "election timer");
-    pick(lab.as_mut(), "s1", "Disk is done");
+    pick(lab.as_mut(), "s1", "Complete fsync");
     for voter in ["s2", "s3"] {
         pick(lab.as_mut(), voter, "RequestVote");
-        pick(lab.as_mut(), voter, "Disk is done");
+        pick(lab.as_mut(), voter, "Complete fsync");
         pick(lab.as_mut(), "s1", &format!("from {voter}"));
     }
     let frame = lab.frame(lab::Window::default());

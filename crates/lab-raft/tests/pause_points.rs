@@ -236,7 +236,7 @@ fn only_a_promise_that_is_watched_can_be_expected_to_break() {
         RunController::<Cluster>::open(&SavedRun { expect, ..lesson() }).err().map(|why| why.words)
     };
     assert_eq!(breaks("Election Safety"), None);
-    let why = "There is no promise called “Eternal Peace”";
+    let why = "Unknown invariant “Eternal Peace”";
     assert_eq!(breaks("Eternal Peace").as_deref(), Some(why));
 }
 

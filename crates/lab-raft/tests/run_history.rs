@@ -121,7 +121,7 @@ fn a_run_that_this_build_plays_differently_says_where() {
     let mut again = bench(&saved);
     while again.travel(Travel::Moment, 1_000).stop == Stop::Budget {}
     let drift = again.frame(lab::Window::default()).drift.unwrap();
-    assert!(drift.contains("between its interventions 2 and 3"), "{drift}");
+    assert!(drift.contains("between interventions 2 and 3"), "{drift}");
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn an_intervention_that_no_longer_applies_is_listed() {
     digest_at(&mut again, 2 * SECOND);
     let skipped = again.frame(lab::Window::default()).skipped;
     assert_eq!(skipped.len(), 1);
-    assert_eq!((skipped[0].words.as_str(), skipped[0].why.as_str()), ("crash s1", "It is down"));
+    assert_eq!((skipped[0].words.as_str(), skipped[0].why.as_str()), ("crash s1", "The node is down"));
 }
 
 #[test]

@@ -32,7 +32,7 @@ fn story_of(toml: &str) -> String {
         .filter(|invariant| invariant.state == InvariantState::Broken)
         .map(|invariant| &*invariant.name)
         .collect();
-    match run.expect.as_ref().expect("a scenario says what becomes of the promises") {
+    match run.expect.as_ref().expect("a scenario says what it expects of the invariants") {
         Expect::Holds => assert!(broken.is_empty(), "{broken:?}"),
         Expect::Breaks(invariant) => assert!(broken.contains(&&**invariant), "{broken:?}"),
     }
@@ -121,8 +121,8 @@ fn a_broken_promise_names_the_assumption_that_the_run_did_not_keep() {
         let frame = lab.frame(lab::Window::default());
         let beyond = frame.violation.and_then(|violation| violation.broken_assumption);
         let part = match scenario.slug {
-            "stale-lease" => Some("allow for clocks that differ by 10 thousandths"),
-            "returned-server" => Some("s2 returned under its name"),
+            "stale-lease" => Some("where leases allow 1.0%"),
+            "returned-server" => Some("s2 rejoined under its old name"),
             _ => None,
         };
         assert_eq!(beyond.is_some(), part.is_some(), "{}: {beyond:?}", scenario.slug);

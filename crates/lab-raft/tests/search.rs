@@ -223,16 +223,17 @@ fn a_start_that_cannot_be_played_is_explained() {
     };
     let scripted = SavedRun { script: vec![act], ..start };
     for run in [runs, early, scripted] {
-        assert!(why(&run).contains("with a stopped clock and no script"), "{}", why(&run));
+        assert!(why(&run).contains("a stopped clock and no script"), "{}", why(&run));
     }
     let broken = why(&said(&run, NODES, by_hand));
-    assert!(broken.contains("“timeout s2 election”: already broken there: "), "{broken}");
+    assert!(broken.contains("“timeout s2 election”: "), "{broken}");
+    assert!(broken.contains("is already violated there: "), "{broken}");
     assert!(broken.contains(invariant), "{broken}");
     for (words, part) in [
         ("deliver s1>s2#1", "“deliver s1>s2#1”: "),
         ("crash leader", "“crash leader”: waits for a leader"),
         ("sing", "“sing”: "),
-        ("loss 10", "no chance"),
+        ("loss 10", "random message loss"),
     ] {
         let why = why(&said(&run, NODES, &[words]));
         assert!(why.contains(part), "{words}: {why}");
@@ -246,7 +247,7 @@ fn what_cannot_be_searched_is_explained() {
         (MODEL_CHECKER.begin)(run, bounds).err().map_or(String::new(), |why| why.to_string())
     };
     let lossy = SavedRun { network: Network { loss_permille: 1, ..run.network }, ..run.clone() };
-    assert!(why(&lossy, &usual).contains("no chance"));
+    assert!(why(&lossy, &usual).contains("random message loss"));
     let none = Bounds { invariant: Some("Kindness".to_owned()), ..usual.clone() };
     assert!(why(&run, &none).contains("Kindness"));
     for words in ["c1 sing", "crash s1"] {
