@@ -1,4 +1,4 @@
-//! The scenario about the cost of many replicas says what is counted.
+//! The message counts in the scenario with thirteen replicas match the metrics.
 
 use lab::{Travel, Window};
 use sim::saved::{SavedRun, Setting, file};
@@ -30,9 +30,10 @@ fn the_scenario_says_how_many_messages_are_counted() {
     let (said, of_all) = (said.join(" "), |replicas| counted(&run, replicas).iter().sum::<u32>());
     let [_, prepares, commits] = counted(&run, 13);
     for words in [
-        format!("{prepares} prepares"),
-        format!("{commits} commits"),
-        format!("{} messages. 4 replicas need {}", of_all(13), of_all(4)),
+        format!("{prepares} PREPAREs"),
+        format!("{commits} COMMITs"),
+        format!("{} messages in total", of_all(13)),
+        format!("4 replicas need {} messages", of_all(4)),
         format!("7 need {}, and 10 need {}", of_all(7), of_all(10)),
     ] {
         assert!(said.contains(&words), "{words}: {said}");
