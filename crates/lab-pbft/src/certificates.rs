@@ -14,14 +14,17 @@ use crate::system::{Replica, adversary, byzantine, nodes, replica, replicas};
 const PHASES: [Phase; 4] = [Phase::PrePrepared, Phase::Prepared, Phase::Committed, Phase::Executed];
 
 /// The sequence number being decided: the first that fewer than a quorum have executed, or the one
-/// before it if no replica has a PRE-PREPARE for that one yet.
+/// before it if no replica has a PRE-PREPARE for that one yet, or if replicas disagree about it.
 pub(crate) fn current(world: &World<Cluster>) -> Number {
     let quorum = usize::try_from(nodes(world.config()).quorum()).expect("replicas are few");
     let mut executed: Vec<Number> =
         replicas(world).map(|(_, replica)| replica.state().executed).collect();
     let last = reached_by(&mut executed, quorum).unwrap_or_default();
     let is_proposed = |(_, replica): (_, &Replica)| request_at(replica, last.next()).is_some();
-    if replicas(world).any(is_proposed) { last.next() } else { last }
+    let mut committed =
+        replicas(world).filter_map(|(_, replica)| replica.progress(last)?.committed);
+    let is_agreed = committed.next().is_none_or(|first| committed.all(|other| other == first));
+    if is_agreed && replicas(world).any(is_proposed) { last.next() } else { last }
 }
 
 /// The request that a replica has committed for a sequence number, or else accepted in its view.

@@ -10,15 +10,16 @@ use verify::Rng;
 use crate::behaviours;
 use crate::system::{Pbft, nodes};
 
-/// Two clients, and a primary that tells two stories.
+/// Two clients, and an equivocating primary.
 const EQUIVOCATION: Search = Search {
     settings: &[("clients", "2"), ("think", "off")],
     timeouts: &[("lie", 1)],
-    workload: &["s1 lie two-stories", "c1 put x 1", "c2 put x 2"],
+    workload: &["s1 byzantine equivocate", "c1 put x 1", "c2 put x 2"],
     ..Search::PLAIN
 };
 
-/// The replicas that may lie in a fuzz run. They stay the same, because what a replica told stays told.
+/// The replicas that may be Byzantine in a fuzz run. The set is fixed, because a replica that was
+/// Byzantine once counts as faulty for the rest of the run.
 fn may_be_byzantine(world: &World<Cluster>) -> NodeSet {
     let config = nodes(world.config());
     let first = world.setup().seed;
@@ -35,21 +36,21 @@ const SEARCHES: &[Search] = &[
     Search { flaw: "primary-prepares", ..EQUIVOCATION },
     Search {
         flaw: "second-proposal",
-        workload: &["s1 lie two-stories with s2 s3 s4", "c1 put x 1", "c2 put x 2"],
+        workload: &["s1 byzantine equivocate with s2 s3 s4", "c1 put x 1", "c2 put x 2"],
         ..EQUIVOCATION
     },
     Search {
         flaw: "first-reply",
         settings: &[("think", "off")],
         timeouts: &[],
-        workload: &["s1 lie wrong-answer", "c1 get x"],
+        workload: &["s1 byzantine wrong-reply", "c1 get x"],
         ..EQUIVOCATION
     },
     Search {
         flaw: "no-watermarks",
         settings: &[("think", "off"), ("checkpoint", "1"), ("window", "1")],
         timeouts: &[],
-        workload: &["s2 lie wrong-number", "c1 get x"],
+        workload: &["s2 byzantine wrong-sequence", "c1 get x"],
         ..EQUIVOCATION
     },
 ];
@@ -89,8 +90,8 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     ],
     stalls: &[StallCause {
         name: "no answer",
-        words: "no client gets an answer, though at most f replicas lie or are down",
-        source: "OSDI 1999, 3, 4.5.2",
+        words: "no request completes, although at most f replicas are Byzantine or down",
+        source: "Castro and Liskov §3, §4.5.2",
     }],
     requests: &["put x 1", "append x 2", "get x", "cas x 1 3", "delete x"],
     ..FuzzSpec::DEFAULT
@@ -102,13 +103,13 @@ impl Fuzzing for Pbft {
     }
 
     fn election_timeout(&self, config: &kit::Config) -> Span {
-        // A sweep waits ten times the maximum. After many view changes in vain, f + 1 views may each last
-        // 1024 times the minimum.
+        // The fuzzer waits ten times the maximum. After many failed view changes, f + 1 views may each
+        // last 1024 times the minimum.
         let min = nodes(config).request_timeout;
         Span { min, max: Micros(500 * min.0) }
     }
 
-    /// A replica that does not lie leaves its view only when this timer has expired.
+    /// A correct replica suspects its primary only when this timer expires.
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String {
         format!("timeout {} view", world.name(server))
     }
@@ -116,11 +117,11 @@ impl Fuzzing for Pbft {
     fn order(&self, world: &World<Cluster>, rng: &mut Rng, _: Option<NodeId>) -> Option<String> {
         let byzantine: Vec<NodeId> = may_be_byzantine(world).iter().collect();
         let name = |node| world.name(node);
-        let adversary = name(rng.pick(&byzantine)?);
+        let replica = name(rng.pick(&byzantine)?);
         let (order, ..) = rng.pick(behaviours::COMMANDS)?;
         let together: Vec<String> = byzantine.iter().copied().map(name).collect();
         Some(format!(
-            "{adversary} {}",
+            "{replica} {}",
             order.replace("together", &format!("with {}", together.join(" ")))
         ))
     }

@@ -1,7 +1,7 @@
 //! What Byzantine replicas sent to whom, for the picture and the inspector.
 
 use lab::kit::{Cluster, Roster};
-use pbft::{Adversary, Digest, Number};
+use pbft::{Adversary, Deviation, Digest, Number};
 use protocol::{NodeId, NodeSet, SortedMap};
 use sim::World;
 
@@ -68,17 +68,25 @@ pub(crate) fn labels(
     (sent, correct)
 }
 
-/// The last deviation towards each node, as phrases whose subject is the replica. Nodes that were
-/// treated alike share a phrase.
-pub(crate) fn latest(roster: &Roster, adversary: &Adversary<Store>) -> Vec<String> {
-    let mut groups: Vec<(_, NodeSet)> = Vec::new();
-    for (node, it) in adversary.last_deviations().iter() {
-        let labels = labels(it.sent.as_ref(), it.correct.as_ref());
-        match groups.iter_mut().find(|(known, _)| *known == labels) {
+/// The last deviation towards each node, described; nodes with the same description are grouped.
+pub(crate) fn grouped<T: PartialEq>(
+    adversary: &Adversary<Store>,
+    describe: impl Fn(&Deviation<Store>) -> T,
+) -> Vec<(T, NodeSet)> {
+    let mut groups: Vec<(T, NodeSet)> = Vec::new();
+    for (node, deviation) in adversary.last_deviations().iter() {
+        let description = describe(deviation);
+        match groups.iter_mut().find(|(known, _)| *known == description) {
             Some((_, to)) => _ = to.insert(node),
-            None => groups.push((labels, [node].into_iter().collect())),
+            None => groups.push((description, [node].into_iter().collect())),
         }
     }
+    groups
+}
+
+/// The last deviation towards each node, as phrases whose subject is the replica.
+pub(crate) fn latest(roster: &Roster, adversary: &Adversary<Store>) -> Vec<String> {
+    let groups = grouped(adversary, |it| labels(it.sent.as_ref(), it.correct.as_ref()));
     let phrase = |(labels, to): (_, NodeSet)| {
         let to = roster.names(to.iter());
         match labels {

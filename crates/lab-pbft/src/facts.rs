@@ -1,38 +1,39 @@
-//! Everything about a node, for the inspector and for traces.
+//! The state of a node, for the inspector.
 
 use lab::FactGroup;
-use lab::kit::{Cluster, Config, Fields, facts};
-use pbft::{Adversary, Behaviour, Client, Digest, Disk, Number, Phase};
-use protocol::{NodeId, NodeSet, SortedMap};
+use lab::kit::{Cluster, Config, Fields, Value, facts};
+use pbft::{Adversary, Behaviour, Client, Disk, Number, Phase, Request};
+use protocol::NodeId;
 use sim::World;
 
-use crate::note::short;
-use crate::service::{Store, answer};
-use crate::system::{Message, Node, Replica, nodes};
-use crate::{behaviours, status, trace};
+use crate::certificates::current;
+use crate::deviations::{self, Equivocation};
+use crate::labels::letter;
+use crate::service::{Operation, Store, answer};
+use crate::system::{Node, Replica, nodes};
+use crate::{behaviours, status};
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
 pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     let config = world.config();
     let mut groups = Vec::new();
-    let subtitle =
-        match world.process(node).map(lab::kit::Value::get) {
-            None => "Down: its memory is gone",
-            Some(Node::Client(client)) => {
-                groups.push(facts("In memory: lost in a crash", of_client(config, client)));
-                "Client"
-            }
-            Some(Node::Replica(replica, adversary)) => {
-                groups.extend(adversary.behaviour().map(|behaviour| {
-                    facts("Two faces", of_adversary(config, behaviour, adversary))
-                }));
-                groups.push(facts("Replica", of_replica(config, replica)));
-                let contents = replica.state().service.0.contents();
-                let value = |(key, value)| ("Has", format!("{key} = {value}"));
-                groups.push(facts("Store", contents.map(value).collect()));
-                if adversary.behaviour().is_some() { "Replica that lies" } else { "Replica" }
-            }
-        };
+    let subtitle = match world.process(node).map(Value::get) {
+        None => "Down: its memory is lost",
+        Some(Node::Client(client)) => {
+            groups.push(facts("In memory: lost in a crash", of_client(config, client)));
+            "Client"
+        }
+        Some(Node::Replica(replica, adversary)) => {
+            let behaviour = adversary.behaviour();
+            let byzantine = behaviour.map(|it| of_adversary(world, it, adversary));
+            groups.extend(byzantine.map(|fields| facts("Byzantine behaviour", fields)));
+            groups.push(facts("Replica", of_replica(config, replica)));
+            let contents = replica.state().service.0.contents();
+            let entry = |(key, value)| ("Entry", format!("{key} = {value}"));
+            groups.push(facts("Store", contents.map(entry).collect()));
+            if behaviour.is_some() { "Byzantine replica" } else { "Replica" }
+        }
+    };
     if nodes(config).is_replica(node) {
         let disk: Disk<Store> = world.host(node).expect("every node has a machine").disk.get();
         groups.push(facts("On disk: survives a crash", of_disk(&disk)));
@@ -40,107 +41,68 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<Fact
     (subtitle.to_owned(), groups)
 }
 
-fn last(numbers: impl Iterator<Item = Number>) -> String {
-    numbers.last().map_or("none".to_owned(), |number| number.0.to_string())
+/// `A (put x 7)`
+fn request(it: &Request<Operation>) -> String {
+    format!("{} ({})", letter(it.id), it.operation.0)
+}
+
+fn or_none(text: Option<String>) -> String {
+    text.unwrap_or_else(|| "none".to_owned())
 }
 
 fn of_disk(disk: &Disk<Store>) -> Fields {
+    let number = |it: Option<Number>| or_none(it.map(|number| number.0.to_string()));
     vec![
-        ("Last accepted number", last(disk.accepted.keys())),
-        ("Last prepared number", last(disk.prepared.keys())),
-        ("Last stable checkpoint", disk.stable.number.0.to_string()),
+        ("View", disk.view.0.to_string()),
+        ("Highest pre-prepared", number(disk.accepted.keys().last())),
+        ("Highest prepared", number(disk.prepared.keys().last())),
+        ("Stable checkpoint", disk.stable.number.0.to_string()),
     ]
 }
 
 fn of_replica(config: &Config, replica: &Replica) -> Fields {
     let reached = |phase| status::reached(replica, phase).to_string();
     let (low, high) = replica.watermarks();
-    let view = replica.view().0;
-    let view = match replica.is_active() {
-        true => ("View", view.to_string()),
-        false => ("Now it", format!("wants view {view}")),
-    };
-    let waiting = replica.waiting().map(|request| {
-        format!("{} of {}", request.operation.0, config.roster.name(request.signer()))
-    });
+    let changing = if replica.is_active() { "" } else { " (view change in progress)" };
+    let pending = replica.waiting().map(|it| request(it)).reduce(|all, it| format!("{all}, {it}"));
     vec![
-        view,
+        ("View", format!("{}{changing}", replica.view().0)),
         ("Primary", config.roster.name(replica.primary())),
-        ("Accepted", reached(Phase::PrePrepared)),
-        ("Prepared", reached(Phase::Prepared)),
-        ("Committed", reached(Phase::Committed)),
-        ("Executed", replica.state().executed.0.to_string()),
-        ("Stable", replica.stable().number.0.to_string()),
-        ("Numbers that it takes", format!("{} to {}", low.0 + 1, high.0)),
-        ("Waits for", waiting.collect::<Vec<_>>().join(", ")),
+        ("Highest pre-prepared", reached(Phase::PrePrepared)),
+        ("Highest prepared", reached(Phase::Prepared)),
+        ("Highest committed", reached(Phase::Committed)),
+        ("Last executed", replica.state().executed.0.to_string()),
+        ("Stable checkpoint", replica.stable().number.0.to_string()),
+        ("Watermarks", format!("low {}, high {}", low.0, high.0)),
+        ("Pending requests", or_none(pending)),
     ]
 }
 
-/// What it told whom: its votes for the last numbers, and its last lie to each node.
-fn of_adversary(config: &Config, behaviour: Behaviour, adversary: &Adversary<Store>) -> Fields {
-    let mut fields = vec![("Its lie", behaviours::traced(behaviour))];
-    let sent: Vec<_> = adversary.sent().collect();
-    for ((view, number), proposals) in sent[sent.len().saturating_sub(4)..].iter().rev() {
-        let proposals = digests_sent(config, proposals).join("; ");
-        fields.push(("Told", format!("number {} in view {}: {proposals}", number.0, view.0)));
+fn of_adversary(
+    world: &World<Cluster>,
+    behaviour: Behaviour,
+    adversary: &Adversary<Store>,
+) -> Fields {
+    let roster = &world.config().roster;
+    let mut fields = vec![("Behaviour", behaviours::summary(behaviour).to_owned())];
+    if let Some(it) = Equivocation::find(adversary, current(world)) {
+        fields.push(("Equivocation", format!("#{}: {}", it.number.0, it.phrase(roster))));
     }
-    for Untruth { sent, correct, to } in untruths(adversary) {
-        let to = config.roster.names(to.iter());
-        fields.push(("Last lie", format!("{sent} to {to}, instead of {correct}")));
-    }
+    let deviations = deviations::latest(roster, adversary).into_iter();
+    fields.extend(deviations.map(|phrase| ("Last deviation", phrase)));
     fields
 }
 
-/// Which digest it told whom: `02e6 → s2 s3`.
-pub(crate) fn digests_sent(config: &Config, sent: &SortedMap<Digest, NodeSet>) -> Vec<String> {
-    let mut sent: Vec<(Digest, &NodeSet)> = sent.iter().collect();
-    sent.sort_by_key(|(_, nodes)| nodes.iter().next());
-    let story = |(digest, nodes): (Digest, &NodeSet)| whom(config, &short(digest), *nodes);
-    sent.into_iter().map(story).collect()
-}
-
-/// `this → s2 s3`
-pub(crate) fn whom(config: &Config, sent: &str, nodes: NodeSet) -> String {
-    let names: Vec<String> = nodes.iter().map(|node| config.roster.name(node)).collect();
-    format!("{sent} → {}", names.join(" "))
-}
-
-/// The last lie to some nodes.
-pub(crate) struct Untruth {
-    pub(crate) sent: String,
-    correct: String,
-    pub(crate) to: NodeSet,
-}
-
-/// The last lie to each node. Where several nodes were told the same, they stand together.
-pub(crate) fn untruths(adversary: &Adversary<Store>) -> Vec<Untruth> {
-    let label = |message: &Option<Message>| {
-        let label = message.as_ref().map(trace::label);
-        label.map_or("nothing".to_owned(), |label| format!("“{label}”"))
-    };
-    let mut all: Vec<Untruth> = Vec::new();
-    for (node, behaviour) in adversary.last_deviations().iter() {
-        let (sent, correct) = (label(&behaviour.sent), label(&behaviour.correct));
-        match all.iter_mut().find(|known| (&known.sent, &known.correct) == (&sent, &correct)) {
-            Some(known) => _ = known.to.insert(node),
-            None => all.push(Untruth { sent, correct, to: [node].into_iter().collect() }),
-        }
-    }
-    all
-}
-
 fn of_client(config: &Config, client: &Client<Store>) -> Fields {
-    let open = client.open().map_or("nothing".to_owned(), |open| open.operation.0.to_string());
-    let last = client.last();
+    let result = |(it, result): (_, &_)| format!("{}: {}", request(it), answer(*result));
     let mut fields = vec![
-        ("Waits for an answer to", open),
-        ("Equal replies that it needs", nodes(config).replies_needed().to_string()),
+        ("Outstanding request", or_none(client.open().map(request))),
+        ("Matching replies needed", nodes(config).replies_needed().to_string()),
         ("Primary", config.roster.name(client.primary())),
-        ("Answered", last.map_or("nothing".to_owned(), |(_, given)| answer(*given))),
-        ("Done", last.map_or(0, |(request, _)| request.timestamp.0).to_string()),
+        ("Last result", or_none(client.last().map(result))),
     ];
-    let reply = |(replica, given): (NodeId, &_)| {
-        ("Reply", format!("“{}” of {}", answer(*given), config.roster.name(replica)))
+    let reply = |(replica, result): (NodeId, &_)| {
+        ("Reply", format!("“{}” from {}", answer(*result), config.roster.name(replica)))
     };
     fields.extend(client.replies().iter().map(reply));
     fields

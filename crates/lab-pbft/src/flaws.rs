@@ -1,9 +1,9 @@
-//! The rules of PBFT that can be switched off.
+//! The bugs that can be injected into PBFT.
 
 use lab::Flaw;
 use pbft::Flaw as Kind;
 
-/// What all flaws have in common.
+/// The defaults of an injected bug.
 const FLAW: Flaw = Flaw {
     name: "",
     label: "",
@@ -15,14 +15,14 @@ const FLAW: Flaw = Flaw {
     searched: true,
 };
 
-/// All flaws, in the order of the menu.
+/// All injected bugs, in the order of the menu.
 pub(crate) const FLAWS: &[Flaw] = &[
     Flaw {
         name: "too-few-replicas",
-        label: "Bear more liars than f",
-        instead: "The cluster takes itself to bear as many liars as others bear crashes: one of three replicas, two of five.",
-        cost: "Two quorums may share only liars, who tell each another story: two requests get one number.",
-        source: "OSDI 1999, 3",
+        label: "Use quorums sized for crashes",
+        instead: "Quorums are simple majorities, as if Byzantine faults were crashes: two of three replicas, three of five.",
+        cost: "Two quorums may share only a replica that equivocates, so two requests get the same sequence number.",
+        source: "Castro and Liskov §3",
         breaks: &[
             "One certificate",
             "Agreement",
@@ -37,76 +37,76 @@ pub(crate) const FLAWS: &[Flaw] = &[
     },
     Flaw {
         name: "primary-prepares",
-        label: "Count the prepare of the primary",
-        instead: "The prepare message of the primary counts as one of the 2f, so a quorum is one replica too small.",
-        cost: "A primary that tells two stories gets both of them prepared.",
-        source: "OSDI 1999, 4.2",
+        label: "Count the primary’s PREPARE",
+        instead: "The primary’s PREPARE counts as one of the 2f, so a prepared certificate is one replica short.",
+        cost: "An equivocating primary gets two requests prepared at the same sequence number.",
+        source: "Castro and Liskov §4.2",
         breaks: &["One certificate", "Agreement"],
         ..FLAW
     },
     Flaw {
         name: "second-proposal",
-        label: "Accept a second request",
-        instead: "A backup accepts another request for a number that has one already in the same view.",
-        cost: "It votes for both: two requests can get one number.",
-        source: "OSDI 1999, 4.2",
+        label: "Accept a second PRE-PREPARE",
+        instead: "A backup accepts a second request for the same view and sequence number.",
+        cost: "The backup votes for both, so two requests can commit at the same sequence number.",
+        source: "Castro and Liskov §4.2",
         breaks: &["One vote", "One certificate", "Agreement", "Same order"],
         ..FLAW
     },
     Flaw {
         name: "lowest-view",
-        label: "Take over the oldest request",
-        instead: "A new view takes the request that prepared in the lowest view instead of the highest.",
-        cost: "The newest one may be executed already: two requests get one number.",
-        source: "OSDI 1999, 4.4",
+        label: "Keep the lowest view’s request",
+        instead: "A new view keeps the request that was prepared in the lowest view instead of the highest.",
+        cost: "The request from the highest view may already be executed, so two requests get the same sequence number.",
+        source: "Castro and Liskov §4.4",
         breaks: &["Agreement", "Same order"],
-        // It takes three views: too many steps for a search.
+        // It takes three views: too many steps for the model checker.
         searched: false,
         ..FLAW
     },
     Flaw {
         name: "out-of-order",
-        label: "Execute at once",
-        instead: "A replica executes a request as soon as it is committed, though lower numbers are missing.",
-        cost: "Replicas execute in different orders, and their states differ.",
-        source: "OSDI 1999, 4.2",
+        label: "Execute out of order",
+        instead: "A replica executes a request as soon as it is committed, even if lower sequence numbers are missing.",
+        cost: "Replicas execute in different orders, and their states diverge.",
+        source: "Castro and Liskov §4.2",
         breaks: &["Equal states", "Same order", "One result", "True answers", "Real-time order"],
-        // It takes two requests that are executed: too many steps for a search.
+        // It takes two requests that are executed: too many steps for the model checker.
         searched: false,
         ..FLAW
     },
     Flaw {
         name: "first-reply",
-        label: "Believe the first reply",
-        instead: "A client believes the first reply instead of waiting for f + 1 equal ones.",
-        cost: "One liar is enough to give it a wrong answer.",
-        source: "OSDI 1999, 4.1",
+        label: "Accept the first reply",
+        instead: "A client accepts the first reply instead of waiting for f + 1 matching ones.",
+        cost: "One Byzantine replica can make a client accept a wrong result.",
+        source: "Castro and Liskov §4.1",
         breaks: &["True answers"],
         ..FLAW
     },
     Flaw {
         name: "no-watermarks",
-        label: "Accept any number",
+        label: "Ignore the watermarks",
         instead: "A replica accepts any sequence number, however high.",
-        cost: "A liar fills the logs with numbers that are never executed.",
-        source: "OSDI 1999, 4.2",
+        cost: "A Byzantine replica can fill the logs with sequence numbers that are never executed.",
+        source: "Castro and Liskov §4.2",
         breaks: &["Bounded logs"],
         ..FLAW
     },
     Flaw {
         name: "too-many-liars",
-        label: "Let f + 1 replicas lie",
-        instead: "The first f + 1 replicas tell the same two stories, and vote for both.",
-        cost: "Two quorums may share only liars: two requests get one number.",
-        source: "OSDI 1999, 3",
+        label: "Make f + 1 replicas Byzantine",
+        instead: "The first f + 1 replicas collude: the primary equivocates, and all of them vote for both requests.",
+        cost: "Two quorums may share only Byzantine replicas, so two requests get the same sequence number.",
+        source: "Castro and Liskov §3",
         breaks: &["Agreement", "One certificate"],
-        // Everybody votes for two requests: too many messages for a search.
+        // Everybody votes for two requests: too many messages for the model checker.
         searched: false,
         ..FLAW
     },
 ];
 
-/// The notes that show each flaw at work.
+/// The notes that show each bug at work.
 pub(crate) const SHOW: &[(&str, &[&str])] = &[
     ("too-few-replicas", &["prepared", "committed"]),
     ("primary-prepares", &["prepared"]),
@@ -118,7 +118,7 @@ pub(crate) const SHOW: &[(&str, &[&str])] = &[
     ("too-many-liars", &["began-to-lie"]),
 ];
 
-/// The rule that a flaw switches off.
+/// The bug as the nodes know it.
 pub(crate) fn kind(flaw: &Flaw) -> Kind {
     match flaw.name {
         "too-few-replicas" => Kind::TooFewReplicas,

@@ -1,6 +1,6 @@
-//! The invariants of PBFT, checked after every step, over all replicas that have never lied.
+//! The invariants of PBFT, checked after every step, over all replicas that have never been Byzantine.
 //!
-//! A replica that has lied once stays out, because what it told before stays told.
+//! A replica stays excluded after it becomes honest again, because its earlier messages remain valid.
 
 use lab::kit::{Cluster, Invariant, invariant};
 use pbft::Flaw;
@@ -14,72 +14,72 @@ pub(crate) const ALL: &[Invariant<Past>] = &[
     rule(
         || Past::of(Rule::Agreement),
         "Agreement",
-        "No two requests are committed under one number",
-        "OSDI 1999, 4.2, 4.4",
+        "Correct replicas never commit different requests at the same sequence number",
+        "Castro and Liskov §4.2, §4.4",
     ),
     rule(
         || Past::of(Rule::Order),
         "Same order",
-        "All execute the same request under one number",
-        "OSDI 1999, 4.2",
+        "Correct replicas execute the same request at each sequence number",
+        "Castro and Liskov §4.2",
     ),
     rule(
         || Past::of(Rule::Once),
         "Exactly once",
-        "No request is executed under two numbers",
-        "OSDI 1999, 4.1",
+        "No request is executed at two sequence numbers",
+        "Castro and Liskov §4.1",
     ),
     rule(
         || Past::of(Rule::Requests),
         "Only requests",
-        "Only what a client has asked for is executed",
-        "OSDI 1999, 4.2",
+        "Only operations that a client requested are executed",
+        "Castro and Liskov §4.2",
     ),
     rule(
         || Past::of(Rule::Result),
         "One result",
-        "A request has the same answer at all replicas",
-        "OSDI 1999, 3, 4.2",
+        "A request has the same result at all correct replicas",
+        "Castro and Liskov §3, §4.2",
     ),
     rule(
         || Past::of(Rule::Answers),
         "True answers",
-        "A client believes only what a replica that does not lie answers",
-        "OSDI 1999, 4.1",
+        "A client accepts only a result that a correct replica computed",
+        "Castro and Liskov §4.1",
     ),
     rule(
         || Past::of(Rule::RealTime),
         "Real-time order",
-        "A request that is sent after an answer is executed later",
-        "OSDI 1999, 3",
+        "A request sent after another has completed is executed after it",
+        "Castro and Liskov §3",
     ),
     rule(
         || Past::of(Rule::States),
         "Equal states",
-        "All have the same state at a checkpoint",
-        "OSDI 1999, 4.3",
+        "Correct replicas have the same state at each checkpoint",
+        "Castro and Liskov §4.3",
     ),
     rule(
         || Past::of(Rule::Certificates),
         "One certificate",
-        "No two requests are prepared under one number in one view",
-        "OSDI 1999, 4.2",
+        "At most one request is prepared per view and sequence number",
+        "Castro and Liskov §4.2",
     ),
     rule(
         || Past::of(Rule::Votes),
         "One vote",
-        "No replica votes for two requests under one number in one view",
-        "OSDI 1999, 4.2",
+        "A correct replica sends PREPARE for at most one request per view and sequence number",
+        "Castro and Liskov §4.2",
     ),
     rule(
         || Past::of(Rule::Logs),
         "Bounded logs",
-        "No log has more numbers than fit between the watermarks",
-        "OSDI 1999, 4.2, 4.3",
+        "A log holds no more sequence numbers than fit between the watermarks",
+        "Castro and Liskov §4.2, §4.3",
     ),
 ];
 
-/// An invariant that the past shows alone.
+/// An invariant that is checked on the history alone.
 const fn rule(
     begin: fn() -> Past,
     name: &'static str,
@@ -91,7 +91,7 @@ const fn rule(
         .assuming("At most f of 3f + 1 replicas are Byzantine", too_many_faults)
 }
 
-/// Says so if more replicas have been Byzantine than the cluster claims to tolerate. An injected bug
+/// Reports if more replicas have been Byzantine than the cluster claims to tolerate. An injected bug
 /// that causes this is no excuse: the fuzzer and the model checker must find it.
 fn too_many_faults(world: &World<Cluster>, past: &Past) -> Option<String> {
     let config = nodes(world.config());

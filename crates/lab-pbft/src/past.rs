@@ -1,5 +1,5 @@
-//! What the invariants remember of a run: what the first replica had in each place, to compare the others
-//! with it.
+//! The history that the invariants need: the first value that a correct replica had in each place, to
+//! compare the others with.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,7 @@ use crate::labels::{letter, name_of};
 use crate::service::{Operation, Result, answer};
 use crate::system::{Message, Note, Output, nodes, replica};
 
-/// What can go wrong in the past of a run.
+/// The invariant that a history is kept for.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Rule {
     #[default]
@@ -47,7 +47,7 @@ enum Content {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Past {
     rule: Rule,
-    /// The replicas that have lied.
+    /// The replicas that are or were Byzantine.
     pub(crate) byzantine: NodeSet,
     /// What the first replica had in each place, and which one that was.
     first: RedBlackTreeMap<Place, (Content, NodeId)>,
@@ -64,9 +64,9 @@ impl Memory for Past {
         let config = world.config();
         for event in events {
             if let Event::Note { node, note } = event {
-                self.hear(config, *node, note.get());
+                self.on_note(config, *node, note.get());
             } else if let Event::Output { node, output } = event {
-                self.see(config, *node, output.get());
+                self.on_output(config, *node, output.get());
             } else if let Event::Sent(id) = event
                 && self.rule == Rule::Votes
                 && let Some(Message::Prepare(vote)) = world.packet(*id).map(|it| it.message.get())
@@ -150,7 +150,7 @@ impl Past {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "few notes matter to an invariant")]
-    fn hear(&mut self, config: &Config, node: NodeId, note: &Note) {
+    fn on_note(&mut self, config: &Config, node: NodeId, note: &Note) {
         let common = |rule, number: Number, view| (rule, number.0, view, NodeId(0));
         let (place, has) = match note {
             Note::BecameByzantine { .. } => {
@@ -192,7 +192,7 @@ impl Past {
         }
     }
 
-    fn see(&mut self, config: &Config, node: NodeId, output: &Output) {
+    fn on_output(&mut self, config: &Config, node: NodeId, output: &Output) {
         match output {
             Output::Executed { number, request: it, is_first }
                 if !self.byzantine.contains(node) =>
@@ -210,7 +210,9 @@ impl Past {
             Output::Invoked(timestamp, operation) => {
                 self.asked.insert(node, (*timestamp, *operation, self.answered));
             }
-            Output::Answered(timestamp, given) => self.believe(config, node, *timestamp, *given),
+            Output::Answered(timestamp, given) => {
+                self.check_result(config, node, *timestamp, *given)
+            }
         }
     }
 
@@ -232,7 +234,13 @@ impl Past {
         }
     }
 
-    fn believe(&mut self, config: &Config, client: NodeId, timestamp: Timestamp, given: Result) {
+    fn check_result(
+        &mut self,
+        config: &Config,
+        client: NodeId,
+        timestamp: Timestamp,
+        given: Result,
+    ) {
         let known = |rule| self.first.get(&of_request(rule, client, timestamp));
         let correct = known(Rule::Result).map(|(correct, _)| *correct);
         if let Some((Content::Number(number), _)) = known(Rule::Once) {

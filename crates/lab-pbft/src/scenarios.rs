@@ -1,7 +1,6 @@
 //! The entry of this lab in the catalog, and its scenario files.
 
 use lab::fuzz::Fuzzer;
-use lab::kit::AsFacts;
 use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
 use sim::saved::SavedRun;
@@ -23,7 +22,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     has_leader: false,
     fuzz: Some(Fuzzer::of::<Pbft>(FUZZ.goals, FUZZ.stalls)),
     search: Some(ModelChecker::of::<Pbft>()),
-    trace: Some(lab::trace::write::<AsFacts<Pbft>>),
+    trace: Some(lab::trace::write::<Pbft>),
     history: Some(lab::history::write::<Pbft>),
     replay: None,
 };

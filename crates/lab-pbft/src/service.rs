@@ -9,11 +9,11 @@ use store::{Answer, Machine, Serial};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Store(pub(crate) Machine);
 
-/// What a client asks for.
+/// The operation of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Operation(pub(crate) store::Operation);
 
-/// What it hears.
+/// The result of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Result(pub(crate) Answer);
 

@@ -15,67 +15,67 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Replicas",
         Values::Number(3, 13),
         "4",
-        "3f + 1 replicas bear f that lie: 4 bear one, 7 two, 10 three, 13 four, and 3 none (OSDI 1999, 3)",
+        "3f + 1 replicas tolerate f Byzantine faults: 4 tolerate one, 7 two, 10 three and 13 four (Castro and Liskov §3)",
     ),
     SettingSpec::new(
         "clients",
         "Clients",
         Values::Number(1, 4),
         "1",
-        "Each has one request at a time",
+        "Each client has at most one outstanding request",
     ),
     SettingSpec::new(
         "checkpoint",
         "Checkpoint interval",
         Values::Number(1, 20),
         "10",
-        "How many requests there are from one checkpoint to the next (OSDI 1999, 4.3)",
+        "The number of requests between two checkpoints (Castro and Liskov §4.3)",
     ),
     SettingSpec::new(
         "window",
-        "Window",
+        "Watermark window",
         Values::Number(1, 5),
         "2",
-        "How many checkpoint intervals the numbers may run ahead of the last stable checkpoint (OSDI 1999, 4.3)",
+        "The distance between the low and the high watermark, in checkpoint intervals (Castro and Liskov §4.3)",
     ),
     SettingSpec::new(
         "patience",
-        "Patience",
+        "View-change timeout",
         Values::Duration(10_000, 60_000_000),
         "500ms",
-        "How long a replica waits for a request before it wants the next view. It doubles with each view in which nothing is executed (OSDI 1999, 4.4, 4.5.2)",
+        "How long a replica waits for a request to execute before it starts a view change. It doubles with each view that executes nothing (Castro and Liskov §4.4, §4.5.2)",
     ),
     SettingSpec::new(
         "status",
-        "Ask for missing messages",
+        "Retransmission interval",
         Values::Duration(1_000, 60_000_000),
         "150ms",
-        "How long a replica makes no progress before it asks the others for what it misses",
+        "How long a stalled replica waits before it asks the others to resend missing messages",
     ),
     SettingSpec::new(
         "think",
-        "Clients think",
+        "Think time",
         Values::DurationOr("off", 1_000, 60_000_000),
         "100ms",
-        "How long at least until a client sends its next request, and at most twice that; off for clients that only do what you tell them",
+        "The pause between a result and the next request, random between this and twice this. With off, clients send only the requests that you enter",
     ),
     SettingSpec::new(
         "timeout",
-        "Clients wait",
+        "Client timeout",
         Values::Duration(1_000, 600_000_000),
         "600ms",
-        "How long a client waits for an answer before it asks all replicas (OSDI 1999, 4.1)",
+        "How long a client waits for a result before it broadcasts its request to all replicas (Castro and Liskov §4.1)",
     ),
     SettingSpec::new(
         "flaw",
-        "Broken rule",
+        "Injected bug",
         Values::Flaw(FLAWS),
         "none",
-        "A rule of PBFT that this cluster does not keep, to see what the rule is for",
+        "A rule of PBFT that this cluster breaks on purpose, to show why the rule is needed",
     ),
 ];
 
-/// The nodes of a run, and what they are started with.
+/// The nodes of a run, and their configuration.
 pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
     let small = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
     let us = |key| settings.us(key).map(Micros);

@@ -1,60 +1,56 @@
-//! Messages as traces write them. The wording is part of the trace format (`docs/trace-pbft.md`), so
-//! it does not follow the page.
+//! Traces of PBFT. Their field names and values are a stable format (`docs/trace-pbft.md`), so they
+//! do not follow the wording of the page.
 
-use lab::kit::{Fields, fill};
-use pbft::Proposed;
+use std::collections::BTreeMap;
 
-use crate::note::{digest, number, numbers, proposal, view};
-use crate::service::answer;
-use crate::system::Message;
+use lab::kit::{self, AsFacts, Cluster, Fields};
+use lab::trace::{Json, Traced, json};
+use protocol::NodeId;
+use sim::World;
 
-/// The fields of a message.
-pub(crate) fn fields(message: &Message) -> Fields {
-    match message {
-        Message::Request(it) => vec![
-            ("operation", it.operation.0.to_string()),
-            ("timestamp", it.timestamp.0.to_string()),
-        ],
-        Message::PrePrepare(it) => {
-            let operation = it.entry.as_ref().map(|entry| entry.request.operation.0.to_string());
-            let mut fields = proposal(it.proposal());
-            fields.push(("operation", operation.unwrap_or_else(|| "nothing".to_owned())));
-            fields
-        }
-        Message::Prepare(it) => proposal(it.0),
-        Message::Commit(it) => proposal(it.0),
-        Message::Reply(it) => vec![
-            ("answer", answer(it.answer)),
-            ("timestamp", it.timestamp.0.to_string()),
-            view(it.view),
-        ],
-        Message::Checkpoint(it) => vec![number(it.number), digest(it.digest)],
-        Message::ViewChange(it) => vec![
-            view(it.view),
-            ("stable", it.stable.number.0.to_string()),
-            ("prepared", numbers(it.prepared.iter().map(|one| one.proposed.proposal()))),
-        ],
-        Message::NewView(it) => {
-            vec![view(it.view), ("proposals", numbers(it.proposals.iter().map(Proposed::proposal)))]
-        }
-        Message::Status(it) => vec![view(it.view), ("executed", it.executed.0.to_string())],
-        Message::State(stable, _) => vec![number(stable.number), digest(stable.digest)],
+use crate::system::Pbft;
+
+mod message;
+mod state;
+
+pub(crate) use message::{fields, label};
+
+/// The fields of one group by their names.
+type Group = BTreeMap<&'static str, String>;
+
+impl Traced for Pbft {
+    type LastTraced = BTreeMap<NodeId, BTreeMap<&'static str, Group>>;
+
+    fn message(world: &World<Cluster>, from: NodeId, message: &kit::Message) -> Json {
+        AsFacts::<Self>::message(world, from, message)
+    }
+
+    fn note(world: &World<Cluster>, note: &kit::Note) -> (&'static str, Json) {
+        AsFacts::<Self>::note(world, note)
+    }
+
+    /// Each group that is new, changed or gone.
+    fn state(world: &World<Cluster>, node: NodeId, last: &mut Self::LastTraced) -> Option<Json> {
+        let groups = state::groups(world, node).into_iter();
+        let now = last.entry(node).or_default();
+        let before = std::mem::replace(now, groups.map(|(title, it)| (title, merge(it))).collect());
+        let titles = before.keys().chain(now.keys());
+        let changed = titles.filter(|title| before.get(*title) != now.get(*title));
+        let change: BTreeMap<_, _> = changed.map(|title| (title, now.get(title))).collect();
+        (!change.is_empty()).then(|| json(&change))
+    }
+
+    /// The operations of clients are in their notes.
+    fn client(_: &World<Cluster>, _: NodeId, _: &kit::Message) -> Option<Json> {
+        None
     }
 }
 
-/// A message as the value of a field.
-pub(crate) fn label(message: &Message) -> String {
-    let template = match message {
-        Message::Request(_) => "Request: {operation}",
-        Message::PrePrepare(_) => "Pre-prepare {number} in view {view}: {operation}",
-        Message::Prepare(_) => "Prepare {number} in view {view}: {digest}",
-        Message::Commit(_) => "Commit {number} in view {view}: {digest}",
-        Message::Reply(_) => "Reply: {answer}",
-        Message::Checkpoint(_) => "Checkpoint {number}: {digest}",
-        Message::ViewChange(_) => "View change to {view}, prepared: {prepared}",
-        Message::NewView(_) => "New view {view}, proposes again: {proposals}",
-        Message::Status(_) => "Status: executed {executed}",
-        Message::State(..) => "State after {number}: {digest}",
-    };
-    fill(template, &fields(message))
+/// Joins the values of fields that have the same name.
+fn merge(fields: Fields) -> Group {
+    let mut group = Group::new();
+    for (name, value) in fields {
+        group.entry(name).and_modify(|all| *all = format!("{all}; {value}")).or_insert(value);
+    }
+    group
 }

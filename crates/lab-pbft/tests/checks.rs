@@ -1,4 +1,4 @@
-//! Fuzz runs: at most f liars violate nothing, and every note has its sentence.
+//! Fuzz runs: at most f Byzantine replicas violate no invariant, and every note has its sentence.
 
 use lab::Travel;
 use lab::fuzz::Report;
@@ -18,7 +18,7 @@ fn fuzz_runs_violate_nothing_and_reach_every_goal() {
     }
 }
 
-/// With the flaw, the first f + 1 replicas tell the same two stories from the start.
+/// With this injected bug, the first f + 1 replicas collude from the start.
 #[test]
 fn one_more_byzantine_replica_breaks_agreement_in_a_fuzz_run() {
     let fuzzer = ENTRY.fuzz.expect("PBFT is fuzzed");

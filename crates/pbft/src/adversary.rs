@@ -1,6 +1,6 @@
-//! What comes between a replica and the network: nothing if it is honest, a lie if it is not.
+//! The layer between a replica and the network, which makes the replica Byzantine.
 //!
-//! The replica behind it stays honest. So it knows the truth, and only what it tells is wrong.
+//! The replica behind it always follows the protocol. Only its outgoing messages are changed.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -20,21 +20,21 @@ use crate::numbers::{Number, View};
 use crate::replica::Replica;
 use crate::service::Service;
 
-/// The lies of a replica.
+/// Applies a Byzantine [`Behaviour`] to the messages of a replica, or passes them through.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Adversary<S: Service> {
     pub(crate) config: Rc<Config>,
     pub(crate) key: Key,
     behaviour: Option<Behaviour>,
-    /// Messages that a slow replica keeps back.
+    /// Messages that it is delaying.
     held: Vec<(NodeId, Message<S>)>,
-    /// Proposals that it has not told yet, because it waits for a second request.
+    /// Proposals that it has not sent yet, because it waits for a second request.
     pub(crate) withheld: Vec<Proposed<S::Operation>>,
-    /// The last proposal of which it has told two stories.
+    /// The last proposal that it equivocated on.
     pub(crate) last_equivocation: Option<Proposed<S::Operation>>,
-    /// The last proposal that it has heard.
-    heard: Option<Proposed<S::Operation>>,
-    /// The first messages that it has heard since it began to lie.
+    /// The last proposal that it has received.
+    received: Option<Proposed<S::Operation>>,
+    /// The first messages that it has received since it began to replay.
     old: VecDeque<Message<S>>,
     sent: SortedMap<(View, Number), SortedMap<Digest, NodeSet>>,
     last_deviations: SortedMap<NodeId, Deviation<S>>,
@@ -42,12 +42,12 @@ pub struct Adversary<S: Service> {
     pub(crate) copy: Option<Box<Replica<S>>>,
 }
 
-/// What a replica told another node instead of the truth.
+/// A departure from the protocol towards one node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Deviation<S: Service> {
-    /// What it should have told. None if there was nothing to tell.
+    /// The message that the protocol requires, if any.
     pub correct: Option<Message<S>>,
-    /// What it told. None if it kept silent.
+    /// The message that was sent, if any.
     pub sent: Option<Message<S>>,
 }
 
@@ -65,7 +65,7 @@ impl<S: Service> Adversary<S> {
             held: Vec::new(),
             withheld: Vec::new(),
             last_equivocation: None,
-            heard: None,
+            received: None,
             old: VecDeque::new(),
             sent: SortedMap::default(),
             last_deviations: SortedMap::default(),
@@ -73,31 +73,31 @@ impl<S: Service> Adversary<S> {
         }
     }
 
-    /// Its lie. None if it is honest.
+    /// Its behaviour. None if it follows the protocol.
     pub const fn behaviour(&self) -> Option<Behaviour> {
         self.behaviour
     }
 
-    /// What it told whom while it lied: each digest that it proposed or voted for, for the last
+    /// The recipients of each digest that it proposed or voted for while Byzantine, for the last
     /// sequence numbers.
     pub fn sent(&self) -> impl Iterator<Item = ((View, Number), &SortedMap<Digest, NodeSet>)> {
         self.sent.iter()
     }
 
-    /// The last lie that it told each node.
+    /// Its last deviation towards each node.
     pub const fn last_deviations(&self) -> &SortedMap<NodeId, Deviation<S>> {
         &self.last_deviations
     }
 
     /// See [`Node::view`].
     pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
-        (self.behaviour, &self.held, &self.withheld, &self.last_equivocation, &self.heard)
+        (self.behaviour, &self.held, &self.withheld, &self.last_equivocation, &self.received)
             .hash(hasher);
         self.old.hash(hasher);
         self.copy.iter().for_each(|copy| copy.hash_view(hasher));
     }
 
-    /// Lets the replica make a step, and lies about it.
+    /// Steps the replica, and intercepts its messages.
     pub(crate) fn step(
         &mut self,
         replica: &mut Replica<S>,
@@ -122,7 +122,7 @@ impl<S: Service> Adversary<S> {
                     .for_each(|behaviour| out.note(Note::BecameByzantine { behaviour }));
             }
             Input::Timer(Timer::Byzantine) => self.release_late(out),
-            Input::Message { message, .. } => self.hear(message, out),
+            Input::Message { message, .. } => self.observe(message, out),
             Input::Timer(_)
             | Input::Command(Command::Request(_) | Command::ChangeView)
             | Input::Synced(_)
@@ -139,14 +139,14 @@ impl<S: Service> Adversary<S> {
         others
     }
 
-    /// Remembers what it may use later. An accomplice votes for each story that it hears.
-    fn hear(&mut self, message: &Message<S>, out: &mut impl Effects<Node<S>>) {
+    /// Records a message for later use. A colluding replica votes for every proposal that it receives.
+    fn observe(&mut self, message: &Message<S>, out: &mut impl Effects<Node<S>>) {
         let Some(behaviour) = self.behaviour else { return };
         if behaviour == Behaviour::Replay && self.old.len() < Self::OLD_MAX {
             self.old.push_back(message.clone());
         }
         let Message::PrePrepare(proposed) = message else { return };
-        let (before, proposal) = (self.heard.replace(proposed.clone()), proposed.proposal());
+        let (before, proposal) = (self.received.replace(proposed.clone()), proposed.proposal());
         if !matches!(behaviour, Behaviour::Equivocate(_)) {
             return;
         }
@@ -215,7 +215,8 @@ impl<S: Service> Adversary<S> {
         out: &mut impl Effects<Node<S>>,
     ) {
         let victim = self.others().iter().find(|other| *other != to).unwrap_or(to);
-        let falsifier = Falsifier { behaviour, key: &self.key, heard: self.heard.as_ref(), victim };
+        let falsifier =
+            Falsifier { behaviour, key: &self.key, received: self.received.as_ref(), victim };
         if let Some(sent) = falsifier.falsify(&correct) {
             self.deviated(to, Some(correct), Some(sent.clone()), out);
             self.transmit(to, sent, out);
@@ -235,14 +236,14 @@ impl<S: Service> Adversary<S> {
         out.note(Note::Deviated { to, correct: correct.map(Box::new), sent: sent.map(Box::new) });
     }
 
-    /// Has it told somebody another digest for the same view and number?
+    /// Whether it has sent a different digest for the same view and sequence number.
     pub(crate) fn contradicts_itself(&self, message: &Message<S>) -> bool {
         let Some(Proposal { view, number, digest }) = subject(message) else { return false };
         let sent = self.sent.get((view, number));
         sent.is_some_and(|sent| sent.keys().any(|other| other != digest))
     }
 
-    /// Sends a message, and remembers to whom it told what.
+    /// Sends a message, and records the recipient of its digest.
     pub(crate) fn transmit(
         &mut self,
         to: NodeId,
@@ -275,7 +276,7 @@ impl<S: Service> Adversary<S> {
         }
     }
 
-    /// Sends what it has kept back, without another lie.
+    /// Sends the messages that it has held back, unchanged.
     fn release(&mut self, out: &mut impl Effects<Node<S>>) {
         for (to, message) in mem::take(&mut self.held) {
             self.transmit(to, message, out);
@@ -286,7 +287,7 @@ impl<S: Service> Adversary<S> {
         }
     }
 
-    /// Sends what it has kept back long enough.
+    /// Sends the messages that it has held back, when its timer expires.
     fn release_late(&mut self, out: &mut impl Effects<Node<S>>) {
         if let Some(Behaviour::Equivocate(accomplices)) = self.behaviour {
             self.equivocate(accomplices, out);
@@ -296,7 +297,7 @@ impl<S: Service> Adversary<S> {
     }
 }
 
-/// The effects of a replica, in which a liar changes the messages.
+/// The effects of a replica, with its messages passing through the adversary.
 struct Intercepted<'a, S: Service, E> {
     adversary: &'a mut Adversary<S>,
     out: &'a mut E,
@@ -320,7 +321,7 @@ impl<S: Service, E: Effects<Node<S>>> Effects<Node<S>> for Intercepted<'_, S, E>
     }
 
     fn note(&mut self, note: Note<S>) {
-        // The replica behind it believes that this is sent. What a liar really tells is in its lies.
+        // These notes claim that a message was sent, which the adversary may have changed or dropped.
         let is_about_sending = matches!(
             note,
             Note::Relayed { .. }

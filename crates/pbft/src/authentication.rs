@@ -1,7 +1,7 @@
 //! Digests and signatures.
 //!
 //! Invariant: a node signs only as itself. It gets its [`Key`] when it boots, and nothing else makes
-//! a signature. So a replica that lies can repeat what others have signed, and cannot forge it (2).
+//! a signature. So a Byzantine replica can replay what others have signed, but cannot forge it (2).
 //!
 //! The paper signs with public keys. Here a signature is a keyed hash that anybody may check
 //! through [`Signed::is_valid`], and its secret follows from the number of the node. That is enough

@@ -1,7 +1,7 @@
-//! The lies that a replica can tell, and what each makes of a message.
+//! The Byzantine behaviours, and how each changes a message.
 //!
-//! A liar signs what it says with its own key. It has nobody else's, so all that it can do with the
-//! words of others is to repeat them, to leave them out, or to put another name on its own.
+//! A Byzantine replica has only its own key. It can replay or omit the messages of others, or put
+//! another name on its own, but it cannot forge a signature.
 
 use std::rc::Rc;
 
@@ -16,17 +16,17 @@ use crate::proof::{Certificate, Stable};
 use crate::service::Service;
 use crate::state::State;
 
-/// A way to lie.
+/// A Byzantine behaviour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Behaviour {
     /// It sends nothing.
     Silent,
     /// It sends nothing to these nodes.
     Omit(NodeSet),
-    /// It sends everything late, just before the others lose patience.
+    /// It delays its messages by less than the view-change timeout.
     Delay,
-    /// As the primary, it gives two requests the same number, and tells each half of the others
-    /// another one. It votes for both. So do its accomplices, which have to tell this lie too.
+    /// As the primary, it assigns one sequence number to two requests, sends each to half of the
+    /// backups, and votes for both. So do these accomplices, which need the same behaviour.
     Equivocate(NodeSet),
     /// It runs twice. Both copies have its key, and each talks to one half of the others.
     Twins,
@@ -38,7 +38,7 @@ pub enum Behaviour {
     WrongView,
     /// It votes in the name of another replica.
     Impersonate,
-    /// It sends what it has heard from others again and again.
+    /// It keeps resending messages that it has received.
     Replay,
     /// It shows a request as prepared that too few replicas have accepted.
     InvalidCertificate,
@@ -55,18 +55,18 @@ pub enum Behaviour {
 /// A number that no run reaches.
 const FAR: u64 = 1_000_000_000;
 
-/// The messages of a replica that lies.
+/// Falsifies the messages of a Byzantine replica.
 pub(crate) struct Falsifier<'a, S: Service> {
     pub(crate) behaviour: Behaviour,
     pub(crate) key: &'a Key,
-    /// The last proposal that it has heard.
-    pub(crate) heard: Option<&'a Proposed<S::Operation>>,
+    /// The last proposal that it has received.
+    pub(crate) received: Option<&'a Proposed<S::Operation>>,
     /// The replica whose name it takes.
     pub(crate) victim: NodeId,
 }
 
 impl<S: Service> Falsifier<'_, S> {
-    /// What it sends instead of a message. None if the lie does not concern that.
+    /// What it sends instead of a message. None if the behaviour leaves it unchanged.
     pub(crate) fn falsify(&self, message: &Message<S>) -> Option<Message<S>> {
         let key = self.key;
         match (self.behaviour, message) {
@@ -149,7 +149,7 @@ impl<S: Service> Falsifier<'_, S> {
         &self,
         correct: &ViewChange<S::Operation>,
     ) -> Option<Vec<Rc<Certificate<S::Operation>>>> {
-        let proposed = self.heard?.clone();
+        let proposed = self.received?.clone();
         let proposal = proposed.proposal();
         let number = |one: &Rc<Certificate<_>>| one.proposed.proposal().number;
         let mut prepared = correct.prepared.clone();

@@ -44,7 +44,7 @@ impl<S: Service> Replica<S> {
     }
 
     /// Keeps a checkpoint message; says whether it is new. Of each replica it keeps the latest ones,
-    /// as many as a window has, because one that is behind the others must hear of theirs.
+    /// as many as a window has, because a lagging replica must learn of later checkpoints.
     fn keep_checkpoint(&mut self, checkpoint: Signed<Checkpoint>) -> bool {
         let is_new = self.checkpoint_votes.insert(checkpoint);
         let of_same = self.checkpoint_votes.iter().filter(|v| v.signer() == checkpoint.signer());

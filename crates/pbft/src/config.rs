@@ -8,7 +8,7 @@ use crate::numbers::{Number, RequestId, Timestamp, View};
 /// The settings that a node starts with. Replicas have the lowest node numbers, clients the next.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
-    /// The number of replicas. It takes four to bear one liar.
+    /// The number of replicas. It takes four to tolerate one Byzantine fault.
     pub replicas: u8,
     /// The number of clients.
     pub clients: u8,
@@ -27,7 +27,7 @@ pub struct Config {
     pub status_interval: Micros,
     /// The time after which a client sends a request of its own. None if it waits for a person.
     pub think: Option<Span>,
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub flaw: Option<Flaw>,
 }
 
@@ -48,19 +48,19 @@ impl Config {
         }
     }
 
-    /// Is this rule switched off?
+    /// Is this bug injected?
     pub fn breaks(&self, rule: Flaw) -> bool {
         self.flaw == Some(rule)
     }
 
-    /// The number of replicas that may lie: f (3).
+    /// The number of Byzantine faults tolerated: f (3).
     pub fn faults_max(&self) -> u64 {
         let others = u64::from(self.replicas) - 1;
         if self.breaks(Flaw::TooFewReplicas) { others / 2 } else { others / 3 }
     }
 
     /// The size of a quorum: 2f + 1 of 3f + 1 replicas. Two quorums of any number of replicas share
-    /// f + 1, so one that does not lie (4).
+    /// f + 1, so at least one is correct (4).
     pub fn quorum(&self) -> u64 {
         let replicas = u64::from(self.replicas);
         if self.breaks(Flaw::TooFewReplicas) {
@@ -70,7 +70,7 @@ impl Config {
         }
     }
 
-    /// The size of a weak certificate: f + 1 replicas, so one that does not lie (4).
+    /// The size of a weak certificate: f + 1 replicas, so at least one is correct (4).
     pub fn weak_quorum(&self) -> u64 {
         self.faults_max() + 1
     }
@@ -96,7 +96,7 @@ impl Config {
         (0..self.replicas).map(NodeId).collect()
     }
 
-    /// The first f + 1 replicas: if they lie together, that is one liar too many (3).
+    /// The first f + 1 replicas: one Byzantine fault more than is tolerated (3).
     pub fn excess_faulty(&self) -> NodeSet {
         self.replicas().iter().take_while(|node| u64::from(node.0) <= self.faults_max()).collect()
     }
@@ -141,7 +141,7 @@ impl Config {
         Micros(self.request_timeout.0 << view_changes.saturating_sub(1).min(10))
     }
 
-    /// The time until a replica asks again that has asked this often in vain.
+    /// The retransmission interval after this many requests without progress.
     pub(crate) fn status_wait(&self, asked: u32) -> Micros {
         Micros(self.status_interval.0 << asked.min(4))
     }
@@ -169,7 +169,7 @@ mod tests {
                 "of {replicas}"
             );
             assert!(u64::from(replicas) + byzantine < 2 * quorum, "they share f + 1");
-            assert!(quorum <= u64::from(replicas) - byzantine, "they need no liar");
+            assert!(quorum <= u64::from(replicas) - byzantine, "the correct replicas are a quorum");
         }
     }
 

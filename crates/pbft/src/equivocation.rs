@@ -1,5 +1,5 @@
-//! A primary that tells two stories: it gives two requests one number, and tells each half of the others
-//! another one.
+//! An equivocating primary: it assigns one sequence number to two requests, and sends each to half of
+//! the backups.
 
 use std::mem;
 use std::rc::Rc;
@@ -38,8 +38,8 @@ impl<S: Service> Adversary<S> {
         }
     }
 
-    /// Tells one half of the others the truth, and the other half the other request of the two. If
-    /// only one has come, that is the request before.
+    /// Sends the correct proposals to half of the backups, and the requests swapped to the other
+    /// half. If only one request has arrived, the other half gets the previous one.
     pub(crate) fn equivocate(&mut self, accomplices: NodeSet, out: &mut impl Effects<Node<S>>) {
         let proposals = mem::take(&mut self.withheld);
         let before = self.last_equivocation.take().or_else(|| proposals.first().cloned());

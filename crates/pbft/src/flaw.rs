@@ -1,10 +1,9 @@
-//! Rules that can be switched off, one at a time, to see what they are for.
+//! Bugs that can be injected, one at a time, to show why each rule is needed.
 
-/// A rule of PBFT that this cluster does not keep.
+/// A rule of PBFT that this cluster breaks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Flaw {
-    /// The cluster takes itself to bear as many liars as it would bear crashes: one of three
-    /// replicas, two of five. Its quorums are what remains without them (3).
+    /// f and the quorums are sized for crash faults: f is one of three replicas, two of five (3).
     TooFewReplicas,
     /// The prepare message of a primary counts as one of the 2f that make a request prepared (4.2).
     PrimaryPrepares,
@@ -18,7 +17,7 @@ pub enum Flaw {
     FirstReply,
     /// A replica accepts any sequence number, however high (4.2).
     NoWatermarks,
-    /// The first f + 1 replicas lie: each tells two stories, and they vote for both. This is no rule
-    /// for replicas but what the protocol assumes about them (3).
+    /// The first f + 1 replicas collude to equivocate. This breaks an assumption of the protocol,
+    /// not one of its rules (3).
     TooManyFaults,
 }

@@ -1,24 +1,23 @@
 //! Practical Byzantine Fault Tolerance: replicas that execute the same requests in the same order,
-//! though some of them lie. After Castro and Liskov, OSDI 1999. Sections without another source are
-//! of that paper.
+//! although up to f of them are Byzantine. Section numbers refer to Castro and Liskov, OSDI 1999.
 //!
-//! A [`Replica`] is honest, and its files follow the paper: `ordering` (4.2), `execution` (4.2),
-//! `checkpoint` (4.3), `view_change` and `new_view` (4.4). A [`Adversary`] stands between it and the
-//! network, and changes what it tells. A [`Client`] accepts an answer that f + 1 replicas give.
+//! A [`Replica`] follows the protocol, and its files follow the paper: `ordering` (§4.2), `execution`
+//! (§4.2), `checkpoint` (§4.3), `view_change` and `new_view` (§4.4). An [`Adversary`] sits between it
+//! and the network, and alters its messages while it is Byzantine. A [`Client`] accepts a result once
+//! f + 1 replicas have sent it.
 //!
-//! Invariant: a node signs only as itself, also if it lies.
+//! Invariant: a node signs only as itself, even if it is Byzantine.
 //!
-//! Invariant: nobody hears of a vote before it is on the disk of its replica, which counts its own
-//! votes only then.
+//! Invariant: a vote is on disk before it is sent, and before its own replica counts it.
 //!
-//! Beyond the paper, a replica may restart, because its votes and proofs are on its disk ([`Disk`]). A replica
-//! without progress asks the others for messages that it has lost (`recovery`). The primary watches
-//! its requests like a backup (`timers`).
+//! Beyond the paper: a replica may restart, because its votes and certificates are on its [`Disk`]. A
+//! stalled replica requests retransmission (`recovery`). The primary runs a view-change timer like a
+//! backup (`timers`).
 //!
-//! One rule at a time can be switched off: see [`Flaw`].
+//! One bug at a time can be injected: see [`Flaw`].
 //!
-//! Left out: tentative execution, read-only requests, digests instead of replies (5.1), message
-//! authentication codes instead of signatures (5.2), batches of requests.
+//! Left out: tentative execution, read-only requests, digest replies (§5.1), message authentication
+//! codes instead of signatures (§5.2), and batching.
 
 mod adversary;
 mod authentication;

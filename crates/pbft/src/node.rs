@@ -22,7 +22,7 @@ use crate::state::State;
 /// A replica or a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node<S: Service> {
-    /// A replica, and what comes between it and the network when it lies.
+    /// A replica, and the adversary between it and the network.
     Replica(Box<Replica<S>>, Box<Adversary<S>>),
     /// A client.
     Client(Client<S>),
@@ -35,28 +35,28 @@ pub enum Timer {
     View,
     /// A replica may have missed messages.
     Status,
-    /// A replica that lies tells what it has kept back.
+    /// A Byzantine replica sends the messages that it has held back.
     Byzantine,
     /// A client sends a request of its own.
     Think,
     /// A client got no answer.
     Answer,
-    /// [`Self::View`] of the second copy of a replica that lies.
+    /// [`Self::View`] of the twin of a Byzantine replica.
     TwinView,
-    /// [`Self::Status`] of that copy.
+    /// [`Self::Status`] of that twin.
     TwinStatus,
 }
 
-/// An order that a person gives to a node.
+/// A command from the user or a script.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command<S: Service> {
-    /// Orders a client to ask for an operation.
+    /// Makes a client request an operation.
     Request(S::Operation),
-    /// Orders a replica to want the next view.
+    /// Makes a replica start a view change.
     ChangeView,
-    /// Orders a replica to lie like this, and no longer like before. A restart ends that too.
+    /// Gives a replica this behaviour in place of any earlier one, until it restarts.
     Byzantine(Behaviour),
-    /// Orders a replica to lie no more.
+    /// Makes a replica follow the protocol again.
     Honest,
 }
 
@@ -128,7 +128,7 @@ impl<S: Service> Node<S> {
         }
     }
 
-    /// The replica, if this node is one. It is honest: see [`Self::adversary`].
+    /// The replica, if this node is one. It follows the protocol: see [`Self::adversary`].
     pub const fn replica(&self) -> Option<&Replica<S>> {
         match self {
             Self::Replica(replica, _) => Some(replica),
@@ -136,7 +136,7 @@ impl<S: Service> Node<S> {
         }
     }
 
-    /// The lies of the replica, if this node is one.
+    /// The adversary of the replica, if this node is one.
     pub const fn adversary(&self) -> Option<&Adversary<S>> {
         match self {
             Self::Replica(_, adversary) => Some(adversary),

@@ -93,14 +93,13 @@ pub enum Note<S: Service> {
     /// A client still waits for an answer, so it sends no other request.
     StillWaits { timestamp: Timestamp },
 
-    /// A replica began to lie.
+    /// A replica became Byzantine.
     BecameByzantine { behaviour: Behaviour },
-    /// A replica lies no more.
+    /// A replica follows the protocol again.
     BecameHonest,
     /// A slow replica keeps its messages back for this time.
     KeepsBack { time: Micros },
-    /// A replica lied: this is what it should have told, and what it told. It kept silent if it told
-    /// nothing, and made a message up if there was nothing to tell.
+    /// A Byzantine replica sent one message in place of the correct one. Either may be absent.
     Deviated { to: NodeId, correct: Option<Box<Message<S>>>, sent: Option<Box<Message<S>>> },
 }
 
@@ -139,7 +138,7 @@ pub enum Refusal {
 pub enum ViewChangeReason {
     /// It has waited too long for this (4.4).
     TimedOut(Watch),
-    /// These replicas want it, and one of them at least does not lie (4.5.2).
+    /// These replicas want it, and at least one of them is correct (4.5.2).
     Joined(NodeSet),
     /// A person ordered it.
     Ordered,

@@ -18,7 +18,7 @@ use crate::slot::Slot;
 
 impl<S: Service> Replica<S> {
     /// Answers a request that is executed already. The primary proposes any other one, and a backup
-    /// sends it on to the primary (4.1).
+    /// forwards it to the primary (4.1).
     pub(crate) fn take_request(
         &mut self,
         from: NodeId,
@@ -109,7 +109,7 @@ impl<S: Service> Replica<S> {
     }
 
     /// A backup accepts a proposal of the primary, unless it has accepted another one for the same
-    /// number, and tells everybody.
+    /// number, and multicasts a PREPARE.
     pub(crate) fn take_pre_prepare(
         &mut self,
         from: NodeId,
@@ -173,7 +173,7 @@ impl<S: Service> Replica<S> {
         slot.proposed = Some(proposed);
     }
 
-    /// As a backup, tells everybody that it has accepted a proposal.
+    /// As a backup, multicasts a PREPARE for a proposal that it has accepted.
     pub(crate) fn prepare(&mut self, proposal: Proposal, out: &mut impl Effects<Node<S>>) {
         if !self.is_primary() {
             out.note(Note::Accepted { proposal });

@@ -1,4 +1,4 @@
-//! An honest replica: its state, and the way of each message to the file of its section.
+//! A correct replica: its state, and the dispatch of each input.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::hash::{Hash, Hasher};
@@ -50,7 +50,7 @@ pub struct Replica<S: Service> {
     pub(crate) futile_view_changes: u32,
     pub(crate) watch: Option<Watch>,
     pub(crate) mark: Option<Mark>,
-    /// How often it has asked for missing messages in vain.
+    /// The number of retransmission requests since it last made progress.
     pub(crate) asked: u32,
     /// Its time of day at this step.
     pub(crate) clock: Micros,

@@ -20,7 +20,7 @@ pub trait Service: Clone + Debug + Default + Eq + Hash + Encode + 'static {
 
     /// What a client asks for.
     type Operation: Clone + Debug + Eq + Hash + Encode;
-    /// What it hears.
+    /// The result of an operation.
     type Answer: Clone + Debug + Eq + Hash + Encode;
 
     /// Executes an operation of a client. All replicas pass the same time, and it always grows
@@ -30,6 +30,6 @@ pub trait Service: Clone + Debug + Default + Eq + Hash + Encode + 'static {
     /// The nth operation, counted from 1, of a client that acts by itself.
     fn idea(client: NodeId, nth: u64) -> Self::Operation;
 
-    /// Another answer than this one, for a replica that lies. All liars give the same.
+    /// A wrong result in place of this one. All Byzantine replicas choose the same.
     fn falsify(answer: &Self::Answer) -> Self::Answer;
 }

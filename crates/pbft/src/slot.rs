@@ -110,8 +110,8 @@ impl<O> Slot<O> {
 
 /// The prepares or commits for one sequence number, of the last view in which each replica voted.
 ///
-/// Invariant: it has at most two votes of a replica. One that does not lie votes once in a view.
-/// Of a liar a second vote is kept, because either may match.
+/// Invariant: it has at most two votes of a replica. A correct replica votes once per view.
+/// The second vote of an equivocating one is kept, because either may match.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Votes<T>(BTreeSet<Signed<T>>);
 

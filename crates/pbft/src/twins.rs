@@ -1,5 +1,5 @@
-//! A liar that runs as two copies under one name. Both have its key. Each talks to one half of the other
-//! replicas and of the clients, and knows only what it hears from them.
+//! A Byzantine replica that runs as two copies with the same identity and key. Each is connected to
+//! half of the other replicas and clients (Bano et al., "Twins: BFT Systems Made Robust").
 
 use protocol::{Clock, Effects, Input, NodeId, NodeSet, Now, Span, WriteId};
 
@@ -60,7 +60,7 @@ impl<S: Service> Adversary<S> {
         others.iter().skip(half).chain(self.config.clients().skip(1).step_by(2)).collect()
     }
 
-    /// Sends what one of its copies says, and notes a lie if the other one has said something else.
+    /// Sends a message of one twin, and notes a deviation if it contradicts the other twin.
     pub(crate) fn transmit_as_twin(
         &mut self,
         to: NodeId,

@@ -68,8 +68,8 @@ impl<S: Service> Replica<S> {
         self.begin_view(out);
     }
 
-    /// Follows f + 1 others into the lowest view that they want, because one of them at least does
-    /// not lie (4.5.2).
+    /// Follows f + 1 others into the lowest view that they want, because at least one of them
+    /// is correct (4.5.2).
     fn join(&mut self, out: &mut impl Effects<Node<S>>) {
         let ahead = || self.view_changes.values().filter(|one| self.view < one.view);
         let by: NodeSet = ahead().map(|one| one.signer()).collect();

@@ -1,4 +1,4 @@
-//! Each lie of one replica, and what two accomplices can do.
+//! Each Byzantine behaviour, and what two colluding replicas can do.
 
 use protocol::{NodeId, NodeSet};
 use synod_pbft::{Behaviour, Config, Number, View};
@@ -70,7 +70,7 @@ fn a_byzantine_replica_can_become_honest() {
     assert_eq!(net.answers(0), [1], "it sends what it has kept back");
 }
 
-/// Has these replicas tell two stories, while two clients ask.
+/// Makes these replicas equivocate while two clients send requests.
 fn conspire(config: Config, byzantine: &[u8]) -> Net {
     let mut net = Net::new(config);
     let accomplices = byzantine.iter().copied().map(NodeId).collect();
@@ -83,7 +83,7 @@ fn conspire(config: Config, byzantine: &[u8]) -> Net {
     net
 }
 
-/// Whom replica 0 told which digest for number 1 must be two halves.
+/// Replica 0 must have sent a different digest for sequence number 1 to each half.
 fn assert_halves_disagree(net: &Net) {
     let adversary =
         net.node(NodeId(0)).and_then(crate::net::Node::adversary).expect("it is a replica");
@@ -101,7 +101,7 @@ fn an_equivocating_primary_divides_the_backups() {
     assert_halves_disagree(&conspire(Config::paper(4, 2), &[0]));
 }
 
-/// Each copy hears of one client, and gives its request the next number.
+/// Each twin serves one client, and gives its request the next number.
 #[test]
 fn twins_divide_the_backups() {
     let mut net = Net::new(Config::paper(4, 2));

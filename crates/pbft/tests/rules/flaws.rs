@@ -1,4 +1,4 @@
-//! Each flaw breaks a property, by a schedule that is safe without it.
+//! Each injected bug violates a property, in a schedule that is safe without it.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
 use synod_pbft::{Behaviour, Config, Flaw, Number};
@@ -11,7 +11,7 @@ fn with(flaw: Option<Flaw>) -> Config {
     Config { flaw, checkpoint_interval: 2, window: 4, ..Config::paper(4, 2) }
 }
 
-/// Two clients ask while the first primary lies.
+/// Two clients send requests while the first primary is Byzantine.
 fn behaviour(config: Config, behaviour: Behaviour) -> Net {
     let mut net = Net::new(config);
     net.behaviour(0, behaviour);
@@ -37,7 +37,7 @@ fn mb2_the_prepare_of_a_primary_must_not_count() {
     assert_eq!(run(None), None);
 }
 
-/// The primary tells everybody both stories.
+/// The primary sends both proposals to every backup.
 #[test]
 fn mb3_a_second_proposal_must_be_refused() {
     let finds = |flaw| {
@@ -72,7 +72,7 @@ fn f_plus_1_colluding_replicas_are_too_many() {
 fn mb4_the_highest_view_must_win() {
     let run = |flaw| {
         let mut net = Net::new(with(flaw));
-        // The request of the first client prepares at replica 3 only. Replica 1 never hears of it.
+        // The request of the first client prepares at replica 3 only. Replica 1 never receives it.
         let is_first = |message: &Message| match message {
             Message::Request(request) => request.signer() == NodeId(4),
             Message::PrePrepare(_) => true,
@@ -142,7 +142,7 @@ fn mb12_the_first_reply_may_be_wrong() {
     assert_eq!(run(None), None);
 }
 
-/// Without watermarks a liar fills the logs with numbers that are never executed.
+/// Without watermarks a Byzantine replica fills the logs with numbers that are never executed.
 #[test]
 fn mb13_sequence_numbers_must_stay_between_watermarks() {
     let run = |flaw| {

@@ -183,7 +183,7 @@ impl Net {
         self.step(self.client_id(client), Input::Command(Command::Request(operation)));
     }
 
-    /// Has a replica lie.
+    /// Makes a replica Byzantine.
     pub(crate) fn behaviour(&mut self, replica: u8, behaviour: Behaviour) {
         self.order(replica, Command::Byzantine(behaviour));
     }

@@ -15,7 +15,7 @@ fn nodes(nodes: &[u8]) -> NodeSet {
     nodes.iter().copied().map(NodeId).collect()
 }
 
-/// The reasons why replica 1 refuses what this liar proposes.
+/// The reasons why replica 1 refuses what this Byzantine replica proposes.
 fn refusals(behaviour: Behaviour) -> Vec<Refusal> {
     let mut net = Net::new(Config::paper(4, 2));
     net.behaviour(0, behaviour);
@@ -35,7 +35,7 @@ fn bf4_a_backup_checks_what_the_primary_proposes() {
     assert!(refusals(Behaviour::WrongSequence).iter().any(is_far));
     assert!(refusals(Behaviour::WrongDigest).contains(&Refusal::BadProposal));
     assert!(refusals(Behaviour::WrongView).iter().any(|why| matches!(why, Refusal::OtherView(_))));
-    // Replica 1 hears both stories, though it is no accomplice.
+    // Replica 1 receives both proposals, though it is no accomplice.
     let both = refusals(Behaviour::Equivocate(nodes(&[1])));
     assert!(both.iter().any(|why| matches!(why, Refusal::OtherDigest { .. })));
 }

@@ -1,4 +1,4 @@
-//! The safety properties, over all replicas that have never lied.
+//! The safety properties, over all replicas that have never been Byzantine.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,4 @@
-//! Random lies, loss, delays and restarts, from fixed seeds. At most f replicas lie. The others agree
+//! Random faults from fixed seeds, with at most f Byzantine replicas. The correct replicas agree
 //! whatever happens, and once the network is timely, every request is answered.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
@@ -46,7 +46,7 @@ fn fault_phase(net: &mut Net, rng: &mut Rng, byzantine: &[u8]) {
     (0..60).for_each(|_| act(net, rng, byzantine));
 }
 
-/// Lets the network heal and everybody run. Liars go on lying.
+/// Heals the network and restarts all nodes. Byzantine replicas stay Byzantine.
 fn recover(net: &mut Net) {
     net.loss_percent = 0;
     net.loses = Box::new(|_| false);
@@ -57,7 +57,7 @@ fn recover(net: &mut Net) {
     }
 }
 
-/// As many replicas as may lie.
+/// As many Byzantine replicas as are tolerated.
 fn byzantine(net: &Net, rng: &mut Rng) -> Vec<u8> {
     let mut replicas: Vec<u8> = (0..net.config.replicas).collect();
     let first = rng.pick(&replicas);

@@ -1,0 +1,118 @@
+//! The state of a node as traces write it.
+
+use lab::kit::{Cluster, Config, Fields, Value};
+use pbft::{Adversary, Behaviour, Client, Digest, Disk, Number, Phase};
+use protocol::{NodeId, NodeSet, SortedMap};
+use sim::World;
+
+use super::message::label;
+use crate::note::short;
+use crate::service::{Store, answer};
+use crate::system::{Message, Node, Replica, nodes};
+use crate::{behaviours, deviations, status};
+
+/// The groups of fields of a node, each with its title.
+pub(super) fn groups(world: &World<Cluster>, node: NodeId) -> Vec<(&'static str, Fields)> {
+    let config = world.config();
+    let mut groups = Vec::new();
+    match world.process(node).map(Value::get) {
+        None => {}
+        Some(Node::Client(client)) => {
+            groups.push(("In memory: lost in a crash", of_client(config, client)));
+        }
+        Some(Node::Replica(replica, adversary)) => {
+            let behaviour = adversary.behaviour();
+            groups.extend(behaviour.map(|it| ("Two faces", of_adversary(config, it, adversary))));
+            groups.push(("Replica", of_replica(config, replica)));
+            let contents = replica.state().service.0.contents();
+            let value = |(key, value)| ("Has", format!("{key} = {value}"));
+            groups.push(("Store", contents.map(value).collect()));
+        }
+    }
+    if nodes(config).is_replica(node) {
+        let disk: Disk<Store> = world.host(node).expect("every node has a machine").disk.get();
+        groups.push(("On disk: survives a crash", of_disk(&disk)));
+    }
+    groups
+}
+
+fn last(numbers: impl Iterator<Item = Number>) -> String {
+    numbers.last().map_or("none".to_owned(), |number| number.0.to_string())
+}
+
+fn of_disk(disk: &Disk<Store>) -> Fields {
+    vec![
+        ("Last accepted number", last(disk.accepted.keys())),
+        ("Last prepared number", last(disk.prepared.keys())),
+        ("Last stable checkpoint", disk.stable.number.0.to_string()),
+    ]
+}
+
+fn of_replica(config: &Config, replica: &Replica) -> Fields {
+    let reached = |phase| status::reached(replica, phase).to_string();
+    let (low, high) = replica.watermarks();
+    let view = replica.view().0;
+    let view = match replica.is_active() {
+        true => ("View", view.to_string()),
+        false => ("Now it", format!("wants view {view}")),
+    };
+    let waiting = replica.waiting().map(|request| {
+        format!("{} of {}", request.operation.0, config.roster.name(request.signer()))
+    });
+    vec![
+        view,
+        ("Primary", config.roster.name(replica.primary())),
+        ("Accepted", reached(Phase::PrePrepared)),
+        ("Prepared", reached(Phase::Prepared)),
+        ("Committed", reached(Phase::Committed)),
+        ("Executed", replica.state().executed.0.to_string()),
+        ("Stable", replica.stable().number.0.to_string()),
+        ("Numbers that it takes", format!("{} to {}", low.0 + 1, high.0)),
+        ("Waits for", waiting.collect::<Vec<_>>().join(", ")),
+    ]
+}
+
+/// Its votes for the last sequence numbers, and its last deviation towards each node.
+fn of_adversary(config: &Config, behaviour: Behaviour, adversary: &Adversary<Store>) -> Fields {
+    let mut fields = vec![("Its lie", behaviours::traced(behaviour))];
+    let sent: Vec<_> = adversary.sent().collect();
+    for ((view, number), digests) in sent.iter().rev().take(4) {
+        let digests = digests_sent(config, digests);
+        fields.push(("Told", format!("number {} in view {}: {digests}", number.0, view.0)));
+    }
+    let label = |message: &Option<Message>| message.as_ref().map_or("nothing".to_owned(), label);
+    let groups = deviations::grouped(adversary, |it| (label(&it.sent), label(&it.correct)));
+    for ((sent, correct), to) in groups {
+        let to = config.roster.names(to.iter());
+        fields.push(("Last lie", format!("{sent} to {to}, instead of {correct}")));
+    }
+    fields
+}
+
+/// `02e6 → s2; 533f → s3 s4`
+fn digests_sent(config: &Config, sent: &SortedMap<Digest, NodeSet>) -> String {
+    let mut sent: Vec<(Digest, &NodeSet)> = sent.iter().collect();
+    sent.sort_by_key(|(_, nodes)| nodes.first());
+    let part = |(digest, nodes): (Digest, &NodeSet)| {
+        let names: Vec<String> = nodes.iter().map(|node| config.roster.name(node)).collect();
+        format!("{} → {}", short(digest), names.join(" "))
+    };
+    sent.into_iter().map(part).collect::<Vec<_>>().join("; ")
+}
+
+fn of_client(config: &Config, client: &Client<Store>) -> Fields {
+    let open = client.open().map_or("nothing".to_owned(), |open| open.operation.0.to_string());
+    let last = client.last();
+    let mut fields = vec![
+        ("Waits for an answer to", open),
+        ("Equal replies that it needs", nodes(config).replies_needed().to_string()),
+        ("Primary", config.roster.name(client.primary())),
+        ("Answered", last.map_or("nothing".to_owned(), |(_, given)| answer(*given))),
+        ("Done", last.map_or(0, |(request, _)| request.timestamp.0).to_string()),
+    ];
+    let reply = |(replica, given): (NodeId, &_)| {
+        ("Reply", format!("{} of {}", answer(*given), config.roster.name(replica)))
+    };
+    fields.extend(client.replies().iter().map(reply));
+    fields
+}
