@@ -1,9 +1,11 @@
 //! The component that owns all state of the page: the run, the playhead, the selection, the open dialog.
 
 mod act;
+mod announce;
 mod answer;
 mod course;
 mod crowd;
+mod drawer;
 mod editor;
 mod experiments;
 mod memory;
@@ -14,6 +16,7 @@ mod paint;
 mod pair;
 mod pane;
 mod pause_point;
+mod picture;
 mod player;
 mod point;
 mod recall;
@@ -31,8 +34,7 @@ use sim::saved::SavedRun;
 use yew::html::Scope;
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef};
 
-pub(crate) use paint::length;
-pub(crate) use player::{SPEEDS, fraction, line_end_us};
+pub(crate) use player::{SPEEDS, line_end_us};
 pub(crate) use run::{System, Trouble, TroubleKind, spoken};
 
 use crate::dialogs::{Card, Draft, Sought, Tried};
@@ -43,15 +45,16 @@ use crate::ports::address::AddressBar;
 use crate::ports::api::{Api, Reply, Request};
 use crate::ports::document::{self, OpenDialog};
 use crate::ports::files::{Opening, Painting};
+use crate::ports::focus::FocusKeeper;
 use crate::ports::frames::{self, FrameSource};
 use crate::ports::later::Later;
 use crate::ports::listener::Listener;
 use crate::ports::media::Theme;
 use crate::ports::model_check::Seeking;
-use crate::ports::size::SizeWatch;
 use crate::stage::{Pointed, Slot};
 use course::Course;
-use pane::Pane;
+use drawer::Drawer;
+use pane::{Measured, Pane};
 use player::{PLAY_MS, Player};
 use point::PausedByDialog;
 use run::Origin;
@@ -80,6 +83,8 @@ pub(crate) enum Msg {
     FilePicked,
     /// A file was read.
     FileRead(Result<String, String>),
+    /// The note of a link has been shown long enough.
+    NoteExpired,
     /// The open dialog was closed.
     DialogClosed,
     /// A progress line of the model check.
@@ -97,11 +102,16 @@ pub(crate) enum Msg {
 pub(crate) enum Part {
     /// This stage, with the drawing of the cluster.
     Stage(Slot),
-    /// The logs.
-    Logs,
+    /// The key table or the tree of this run.
+    Table(Slot),
     /// The timeline.
     Track,
 }
+
+/// Where the focus goes when its element disappears: the first of these ids that is visible.
+const FOCUS_FALLBACKS: [&str; 2] = ["do-continue", "do-play"];
+/// How long the note of a link is shown. The Plan tab keeps it.
+const NOTE_MS: u32 = 15_000;
 
 const COPIED: &str = "Copied";
 const NOT_COPIED: &str = "This browser did not allow copying";
@@ -115,7 +125,6 @@ pub(crate) enum Dialog {
     Rules,
     Time,
     Seek,
-    Settings,
     Compare,
     Experiments,
     Share,
@@ -123,7 +132,7 @@ pub(crate) enum Dialog {
     Menu,
 }
 
-/// A notice above the stage.
+/// A notice to the user.
 #[derive(Clone, PartialEq)]
 pub(crate) enum Notice {
     /// A link or file that did not open.
@@ -163,7 +172,7 @@ struct Preferences {
     speed: usize,
     /// Whether to stop at pause points, if the user chose.
     pause_points: Option<bool>,
-    /// Has the page offered its introduction before?
+    /// Has the user opened an introduction before?
     welcomed: bool,
 }
 
@@ -174,26 +183,10 @@ impl Preferences {
     }
 }
 
-/// The sizes of the measured parts, in CSS pixels.
-#[derive(Clone, Copy)]
-struct Sizes {
-    logs: f64,
-    track: f64,
-}
-
-/// The elements of the parts that are measured or painted.
-#[derive(Default)]
-struct Nodes {
-    logs: NodeRef,
-    track: NodeRef,
-    dialog: NodeRef,
-}
-
 /// The listeners that last as long as the page.
 struct Subscriptions {
     _listeners: Vec<Listener>,
     _api: Api,
-    sizes: Vec<SizeWatch>,
 }
 
 /// The page.
@@ -211,7 +204,7 @@ pub(crate) struct App {
     lecture: bool,
     /// The place of the open scenario in the gallery.
     course: Option<Course>,
-    tab: Tab,
+    drawer: Drawer,
     dialog: Option<Dialog>,
     /// The position of the context menu in the window.
     menu_at: (f64, f64),
@@ -244,8 +237,12 @@ pub(crate) struct App {
     /// The script time of the last frame, and the start of the current one.
     frame_ms: f64,
     frame_began: Option<f64>,
-    sizes: Sizes,
-    nodes: Nodes,
+    /// The room of the timeline.
+    track: Measured,
+    dialog_node: NodeRef,
+    focus: FocusKeeper,
+    /// The timer that hides the note of a link.
+    note_timer: Option<Later>,
     frames: FrameSource,
     address: AddressBar,
     write_later: Option<Later>,
@@ -260,7 +257,7 @@ pub(crate) struct App {
     arrived_ms: f64,
     /// The line of the script that the panel was scrolled to.
     followed_line: Option<usize>,
-    subscriptions: Subscriptions,
+    _subscriptions: Subscriptions,
 }
 
 impl Component for App {
@@ -273,6 +270,7 @@ impl Component for App {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let was_open = self.dialog.is_some();
+        self.focus.remember();
         let redraw = match msg {
             Msg::Intent(intent) => self.act(ctx, intent),
             Msg::Asked(request, reply) => self.answer(request, reply),
@@ -297,6 +295,9 @@ impl Component for App {
                 false
             }
             Msg::FileRead(read) => self.file_read(read),
+            Msg::NoteExpired => {
+                self.notice.take_if(|notice| matches!(notice, Notice::Foreign(..))).is_some()
+            }
             Msg::DialogClosed => {
                 self.dialog = None;
                 self.dialog_closed();
@@ -337,16 +338,15 @@ impl Component for App {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first_render: bool) {
-        if first_render {
-            self.watch_sizes(ctx);
-            if self.is_busy() {
-                self.frames.ask();
-            }
+        if first_render && self.is_busy() {
+            self.frames.ask();
         }
-        self.watch_stages();
+        self.watch_sizes();
+        self.focus.restore(&FOCUS_FALLBACKS);
+        self.time_note();
         if self.dialog.is_some() && self.open_dialog.is_none() {
             let closed = ctx.link().callback(|()| Msg::DialogClosed);
-            let dialog = self.nodes.dialog.cast();
+            let dialog = self.dialog_node.cast();
             self.open_dialog = dialog.and_then(|dialog| OpenDialog::new(&dialog, closed));
             if self.dialog == Some(Dialog::Menu) {
                 document::place_dialog(self.menu_at);
@@ -363,9 +363,19 @@ impl Component for App {
 }
 
 impl App {
+    /// Runs a timer while the note of a link is shown.
+    fn time_note(&mut self) {
+        if !matches!(self.notice, Some(Notice::Foreign(..))) {
+            self.note_timer = None;
+        } else if self.note_timer.is_none() {
+            self.note_timer =
+                Some(Later::after(NOTE_MS, self.link.callback(|()| Msg::NoteExpired)));
+        }
+    }
+
     /// Scrolls the story to its end when it has new lines or its tab is opened again.
     fn follow_story(&mut self) {
-        if self.tab != Tab::Story {
+        if !self.shows(Tab::Story) {
             self.followed = (None, None);
             return;
         }
@@ -378,7 +388,7 @@ impl App {
 
     /// Scrolls the script once to the pause point at which the run stands.
     fn follow_script(&mut self) {
-        let line = self.pane.shown.settled.pause_point.filter(|_| self.tab == Tab::Script);
+        let line = self.pane.shown.settled.pause_point.filter(|_| self.shows(Tab::Script));
         if line != self.followed_line {
             self.followed_line = line;
             document::bring_into(PANEL_ID, NOW_ID);

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use lab::{Flaw, Goal, Selection};
+use lab::{Flaw, Goal, Selection, Shows};
 use scene::{ActorId, Folding};
 
 use crate::ports::keyboard::{Focus, Press};
@@ -37,11 +37,11 @@ pub(crate) enum Intent {
     Branch(u32),
     /// Chooses a speed by its place in the list.
     Speed(usize),
-    /// Shows a tab of the side panel.
+    /// Opens the drawer on this tab.
     Tab(Tab),
     /// Moves the log window: its first column, or none for the newest.
     LogFrom(Option<u64>),
-    /// Shows the tree or the servers.
+    /// Shows the tree or the logs.
     View(View),
     /// Shows the tree of this server, or the newest one if none.
     TreeOf(Option<ActorId>),
@@ -81,8 +81,25 @@ pub(crate) enum Intent {
     Filter(String),
     /// Dismisses a notice.
     Dismiss,
-    /// Does not offer the introduction again.
-    Welcomed,
+    /// Closes the report of a violation.
+    CloseViolation,
+}
+
+impl Intent {
+    /// Is it a switch or a repeatable step, after which its menu stays open?
+    pub(crate) const fn keeps_menu_open(&self) -> bool {
+        matches!(
+            self,
+            Self::Speed(_)
+                | Self::Pair(PairIntent::ToBoth(_))
+                | Self::Do(
+                    Action::PausePoints
+                        | Action::Theme
+                        | Action::NextMeaningful
+                        | Action::PreviousMeaningful
+                )
+        )
+    }
 }
 
 /// A request of the user about a comparison.
@@ -123,16 +140,25 @@ pub(crate) enum Turn {
     Back,
 }
 
-/// The views of a run with a tree.
+/// The key table of a system that has both logs and a tree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum View {
-    /// Servers and clients.
-    Cluster,
+    /// The logs of the servers.
+    Logs,
     /// The tree.
     Tree,
 }
 
-/// The tabs of the side panel.
+impl From<Shows> for View {
+    fn from(shows: Shows) -> Self {
+        match shows {
+            Shows::Cluster => Self::Logs,
+            Shows::Tree => Self::Tree,
+        }
+    }
+}
+
+/// The tabs of the Details drawer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tab {
     /// The events so far, as sentences.
@@ -145,8 +171,14 @@ pub(crate) enum Tab {
     Faults,
     /// The quorums, and the contents of each server.
     State,
+    /// Charts and totals.
+    Metrics,
     /// The script of the run.
     Script,
+    /// The settings of the run.
+    Settings,
+    /// The meaning of shapes and marks.
+    Legend,
 }
 
 /// The actions of the table.
@@ -162,9 +194,9 @@ pub(crate) enum Action {
     NextPausePoint,
     PreviousPausePoint,
     PausePoints,
-    Reveal,
+    Continue,
     NextScenario,
-    FirstMinute,
+    Introduction,
     Until,
     Network,
     Crash,
@@ -205,6 +237,10 @@ pub(crate) enum Action {
     SavePng,
     SaveSvg,
     OpenFile,
+    Details,
+    Inspect,
+    Metrics,
+    Legend,
     Tree,
     Theme,
     Lecture,
@@ -252,10 +288,10 @@ impl Area {
     /// Its heading.
     pub(crate) fn title(self) -> &'static str {
         match self {
-            Self::Time => "Time",
+            Self::Time => "Playback",
             Self::Faults => "Faults",
-            Self::Run => "The run",
-            Self::Page => "The page",
+            Self::Run => "Run",
+            Self::Page => "View",
         }
     }
 }
@@ -369,66 +405,70 @@ impl Row {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static INTENTS: [Row; 59] = [
-    row(Action::PlayPause, "play", "Play", "Plays or pauses", &[key(" ")]).of(Area::Time),
-    row(Action::Forward, "forward", "Forward", "One event forward", &[key("ArrowRight")]).of(Area::Time).repeating(),
-    row(Action::Back, "back", "Back", "One event back", &[key("ArrowLeft")]).of(Area::Time).repeating(),
-    row(Action::NextMeaningful, "next", "Next", "To the next election, commit, fault or answer", &[shift("ArrowRight")]).of(Area::Time).repeating(),
-    row(Action::PreviousMeaningful, "previous", "Previous", "To the previous election, commit, fault or answer", &[shift("ArrowLeft")]).of(Area::Time).repeating(),
-    row(Action::First, "first", "Start", "To the start of the run", &[key("Home")]).of(Area::Time),
-    row(Action::Last, "last", "End", "To the furthest moment played", &[key("End")]).of(Area::Time),
-    row(Action::NextPausePoint, "next-beat", "Next pause", "Plays to the next pause point of the scenario; pressed again, it jumps there", &[key("PageDown")]).of(Area::Time),
-    row(Action::PreviousPausePoint, "previous-beat", "Previous pause", "Goes back to the pause point before", &[key("PageUp")]).of(Area::Time),
-    row(Action::PausePoints, "pause-at-beats", "Stop at pause points", "Pauses at each pause point, or plays through", &[key("b")]).of(Area::Time),
-    row(Action::Reveal, "reveal", "Show what happens", "Plays on from a question to the next pause point: the run is the answer", &[]).of(Area::Time),
-    row(Action::NextScenario, "next-scenario", "Next scenario", "Opens the scenario that follows in the gallery", &[]).of(Area::Time),
-    row(Action::FirstMinute, "first-minute", "The first minute", "Shows what this system is for, one idea at a time", &[]).of(Area::Time),
-    row(Action::Until, "until", "Until…", "Plays until something happens", &[key("u")]).of(Area::Time),
-    row(Action::Network, "network", "Schedule by hand", "Restarts this run with its clock stopped, or running again: you choose the next delivery", &[key("y")]).of(Area::Time),
-    row(Action::Crash, "crash", "Crash", "Crashes or restarts the selected server, or the leader", &[key("x")]).of(Area::Faults),
-    row(Action::Cut, "cut", "Cut", "Cuts the selected server off, or heals it", &[key("p")]).of(Area::Faults),
-    row(Action::Slow, "slow", "Slow", "Makes the selected server's links ten times slower, or normal again", &[key("s")]).of(Area::Faults),
-    row(Action::PauseNode, "pause-node", "Pause node", "Pauses or resumes the process of the selected node", &[key("z")]).of(Area::Faults),
-    row(Action::JumpClock, "jump-clock", "Jump clock", "Moves the wall clock of the selected node forward, in a system that reads it", &[key("k")]).of(Area::Faults),
-    row(Action::Faults, "faults", "Faults", "Shows every fault", &[key("m")]).of(Area::Faults),
-    row(Action::Menu, "menu", "Menu", "Shows what can be done to the selected thing", &[key("ContextMenu"), shift("F10")]).of(Area::Faults),
-    row(Action::HealAll, "heal-all", "Heal all", "Heals and restarts everything", &[key("h")]).of(Area::Faults),
-    row(Action::Undo, "undo", "Undo", "Takes back the last thing you did to the run", &[control("z")]).of(Area::Faults).repeating(),
-    row(Action::Redo, "redo", "Redo", "Does it again", &[control_shift("z"), control("y")]).of(Area::Faults).repeating(),
-    row(Action::BackToPlan, "back-to-plan", "Back to the plan", "Takes back everything you did to this run, and goes to where you left its script", &[key("j")]).of(Area::Faults),
-    row(Action::Reset, "reset", "Reset", "Starts this run anew, without what you did to it", &[]).of(Area::Run),
-    row(Action::NewSeed, "new-seed", "Another seed", "Starts this run anew with other chance", &[key("n")]).of(Area::Run),
-    row(Action::EarlierRun, "earlier-run", "Earlier run", "Returns to the run that was replaced", &[]).of(Area::Run),
-    row(Action::System, "system", "System", "Goes to the list of systems", &[key("a")]).of(Area::Run),
-    row(Action::Gallery, "gallery", "Gallery", "Shows the scenarios of every system", &[key("g")]).of(Area::Run),
-    row(Action::Editor, "editor", "Editor", "Shows this run as a text, to be changed", &[key("e")]).of(Area::Run),
-    row(Action::Apply, "apply", "Open as a run", "Opens the text of the editor as a run", &[]).of(Area::Run),
-    row(Action::Record, "record", "Make a scenario of what I just did", "Fills the editor with a scenario that does what you did by hand", &[]).of(Area::Run),
-    row(Action::Retell, "retell", "This run again", "Fills the editor with this run", &[]).of(Area::Run),
-    row(Action::Rules, "rules", "Inject a bug", "Shows the rules that can be switched off, and what each of them prevents", &[key("r")]).of(Area::Run),
-    row(Action::Seek, "seek", "Model check", "Searches every state of a small cluster for a broken promise", &[key("v")]).of(Area::Run),
-    row(Action::StopSeek, "stop-seek", "Stop", "Ends the search", &[]).of(Area::Run),
-    row(Action::OpenFound, "open-found", "Open the run", "Opens the run that the search has found, step by step with captions", &[]).of(Area::Run),
-    row(Action::Settings, "settings", "Settings", "Shows servers, timers, network and seed", &[key(",")]).of(Area::Run),
-    row(Action::Compare, "compare", "Compare", "Puts another run beside this one: another system, another setting, a bug, another seed", &[key("o")]).of(Area::Run),
-    row(Action::Experiments, "experiments", "Experiments", "Answers a question with many runs: how many servers, which timeouts", &[key("q")]).of(Area::Run),
-    row(Action::StopTrying, "stop-trying", "Stop", "Ends the experiment; its table stays", &[]).of(Area::Run),
-    row(Action::OtherRun, "other-run", "The other run", "In a comparison, panels and keys act on the other run", &[shift("o")]).of(Area::Run),
-    row(Action::Alone, "alone", "End the comparison", "Shows the chosen run alone", &[]).of(Area::Run),
-    row(Action::CopyTable, "copy-table", "Copy as table", "Copies the numbers of both runs, for a spreadsheet or a document", &[]).of(Area::Run),
-    row(Action::Share, "share", "Share", "Shows a link to this very run", &[key("l")]).of(Area::Run),
-    row(Action::CopyLink, "copy", "Copy link", "Copies the link to this very run", &[]).of(Area::Run),
-    row(Action::SaveFile, "save", "Save as file", "Saves this run as a readable file", &[control("s")]).of(Area::Run),
-    row(Action::SavePng, "save-png", "Picture (PNG)", "Saves the stage as it stands, with its sentence and its time", &[]).of(Area::Run),
-    row(Action::SaveSvg, "save-svg", "Picture (SVG)", "Saves the same as a drawing that stays sharp at any size", &[]).of(Area::Run),
-    row(Action::OpenFile, "open", "Open file…", "Opens a run from a file", &[control("o")]).of(Area::Run),
-    row(Action::Tree, "tree", "Tree", "Shows the tree in place of the servers, or the servers again", &[key("t")]),
-    row(Action::Theme, "theme", "Theme", "Switches between light, dark and projector", &[key("d")]),
-    row(Action::Lecture, "lecture", "Lecture view", "Fills the window with the stage, in letters that a whole room can read, or shows everything again", &[key("c")]),
-    row(Action::FullScreen, "full-screen", "Full screen", "Fills the whole screen, or leaves it", &[key("f")]),
-    row(Action::Words, "words", "Glossary", "Shows what the technical words mean, and who says so", &[key("w")]),
-    row(Action::Help, "help", "Help", "Shows what each key does", &[key("?")]),
-    row(Action::Leave, "leave", "Leave", "Closes what is open, then the selection", &[key("Escape")]),
+pub(crate) static INTENTS: [Row; 63] = [
+    row(Action::PlayPause, "play", "Play", "Play or pause", &[key(" ")]).of(Area::Time),
+    row(Action::Forward, "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).of(Area::Time).repeating(),
+    row(Action::Back, "back", "Step back", "Step one event back", &[key("ArrowLeft")]).of(Area::Time).repeating(),
+    row(Action::NextMeaningful, "next", "Next key event", "Go to the next election, commit, fault or reply", &[shift("ArrowRight")]).of(Area::Time).repeating(),
+    row(Action::PreviousMeaningful, "previous", "Previous key event", "Go to the previous election, commit, fault or reply", &[shift("ArrowLeft")]).of(Area::Time).repeating(),
+    row(Action::First, "first", "Go to start", "Go to the start of the run", &[key("Home")]).of(Area::Time),
+    row(Action::Last, "last", "Go to end", "Go to the latest moment played", &[key("End")]).of(Area::Time),
+    row(Action::NextPausePoint, "next-pause-point", "Next pause point", "Play to the next pause point; press again to skip ahead", &[key("PageDown")]).of(Area::Time),
+    row(Action::PreviousPausePoint, "previous-pause-point", "Previous pause point", "Go back to the previous pause point", &[key("PageUp")]).of(Area::Time),
+    row(Action::PausePoints, "pause-points", "Stop at pause points", "Stop at pause points, or play through them", &[key("b")]).of(Area::Time),
+    row(Action::Continue, "continue", "Continue", "Play to the next pause point", &[]).of(Area::Time),
+    row(Action::NextScenario, "next-scenario", "Next scenario", "Open the next scenario of this system", &[]).of(Area::Time),
+    row(Action::Introduction, "introduction", "Start the introduction", "Learn how this system works, one idea at a time", &[]).of(Area::Time),
+    row(Action::Until, "until", "Play until…", "Play until a chosen event", &[key("u")]).of(Area::Time),
+    row(Action::Network, "network", "Schedule manually", "Restart with the clock stopped and choose each event, or start the clock again", &[key("y")]).of(Area::Time),
+    row(Action::Crash, "crash", "Crash", "Crash or restart the selected node, or the leader", &[key("x")]).of(Area::Faults),
+    row(Action::Cut, "cut", "Isolate", "Isolate the selected node, or reconnect it", &[key("p")]).of(Area::Faults),
+    row(Action::Slow, "slow", "Slow", "Multiply the selected node's network latency by ten, or restore it", &[key("s")]).of(Area::Faults),
+    row(Action::PauseNode, "pause-node", "Pause node", "Pause or resume the selected node's process", &[key("z")]).of(Area::Faults),
+    row(Action::JumpClock, "jump-clock", "Jump clock", "Move the selected node's wall clock forward, in a system that reads it", &[key("k")]).of(Area::Faults),
+    row(Action::Faults, "faults", "All faults…", "List all faults", &[key("m")]).of(Area::Faults),
+    row(Action::Menu, "menu", "Menu", "Open the context menu of the selection", &[key("ContextMenu"), shift("F10")]).of(Area::Faults),
+    row(Action::HealAll, "heal-all", "Heal all", "Heal all faults and restart crashed nodes", &[key("h")]).of(Area::Faults),
+    row(Action::Undo, "undo", "Undo", "Undo your last fault or command", &[control("z")]).of(Area::Faults).repeating(),
+    row(Action::Redo, "redo", "Redo", "Redo it", &[control_shift("z"), control("y")]).of(Area::Faults).repeating(),
+    row(Action::BackToPlan, "back-to-plan", "Back to the plan", "Undo all your changes and return to where you left the scenario", &[key("j")]).of(Area::Faults),
+    row(Action::Reset, "reset", "Restart", "Restart this run without your faults and commands", &[]).of(Area::Run),
+    row(Action::NewSeed, "new-seed", "Restart with a new seed", "Restart with a new random seed", &[key("n")]).of(Area::Run),
+    row(Action::EarlierRun, "earlier-run", "Reopen the previous run", "Return to the run that this one replaced", &[]).of(Area::Run),
+    row(Action::System, "system", "System", "Choose a system", &[key("a")]).of(Area::Run),
+    row(Action::Gallery, "gallery", "Learn", "Browse lessons and scenarios", &[key("g")]).of(Area::Run),
+    row(Action::Editor, "editor", "Edit scenario", "Edit this run as a TOML file", &[key("e")]).of(Area::Run),
+    row(Action::Apply, "apply", "Run this scenario", "Open the editor's text as a run", &[]).of(Area::Run),
+    row(Action::Record, "record", "Record my actions", "Turn your faults and commands into a scenario", &[]).of(Area::Run),
+    row(Action::Retell, "retell", "Load the current run", "Replace the editor's text with the current run", &[]).of(Area::Run),
+    row(Action::Rules, "rules", "Inject a bug", "Switch off one rule of the protocol to see what it prevents", &[key("r")]).of(Area::Run),
+    row(Action::Seek, "seek", "Model check", "Search the states of a small cluster for an invariant violation", &[key("v")]).of(Area::Run),
+    row(Action::StopSeek, "stop-seek", "Stop", "Stop the model check", &[]).of(Area::Run),
+    row(Action::OpenFound, "open-found", "Open the counterexample", "Step through the counterexample, with captions", &[]).of(Area::Run),
+    row(Action::Settings, "settings", "Settings", "Change cluster size, timeouts, network and seed", &[key(",")]).of(Area::Run),
+    row(Action::Compare, "compare", "Compare", "Compare this run with another system, setting, bug or seed", &[key("o")]).of(Area::Run),
+    row(Action::Experiments, "experiments", "Experiments", "Measure cluster sizes or timeouts over many runs", &[key("q")]).of(Area::Run),
+    row(Action::StopTrying, "stop-trying", "Stop", "Stop the experiment and keep its results", &[]).of(Area::Run),
+    row(Action::OtherRun, "other-run", "Select the other run", "In a comparison, select the other run", &[shift("o")]).of(Area::Run),
+    row(Action::Alone, "alone", "End the comparison", "Keep only the selected run", &[]).of(Area::Run),
+    row(Action::CopyTable, "copy-table", "Copy metrics as a table", "Copy the metrics of both runs for a spreadsheet", &[]).of(Area::Run),
+    row(Action::Share, "share", "Share", "Share this run as a link, file or image", &[key("l")]).of(Area::Run),
+    row(Action::CopyLink, "copy", "Copy link", "Copy the link to this run", &[]).of(Area::Run),
+    row(Action::SaveFile, "save", "Save as file", "Save this run as a TOML file", &[control("s")]).of(Area::Run),
+    row(Action::SavePng, "save-png", "Save PNG", "Save the picture with its caption as PNG", &[]).of(Area::Run),
+    row(Action::SaveSvg, "save-svg", "Save SVG", "Save the picture with its caption as SVG", &[]).of(Area::Run),
+    row(Action::OpenFile, "open", "Open file…", "Open a run from a file", &[control("o")]).of(Area::Run),
+    row(Action::Details, "details", "Details", "Show or hide the event log, inspector, metrics, plan and settings", &[key("i")]),
+    row(Action::Inspect, "inspect", "Inspect", "Show the full state of the selection", &[]),
+    row(Action::Metrics, "metrics", "Metrics", "Show charts of this run's metrics", &[]),
+    row(Action::Legend, "legend", "Legend", "Explain the shapes and marks of the picture", &[]),
+    row(Action::Tree, "tree", "Tree", "Switch between the tree and the logs", &[key("t")]),
+    row(Action::Theme, "theme", "Switch theme", "Switch between light, dark and projector themes", &[key("d")]),
+    row(Action::Lecture, "lecture", "Present", "Enter or leave the lecture view", &[key("c")]),
+    row(Action::FullScreen, "full-screen", "Full screen", "Enter or leave full screen", &[key("f")]),
+    row(Action::Words, "words", "Glossary", "Look up technical terms", &[key("w")]),
+    row(Action::Help, "help", "Keyboard shortcuts", "List all keys", &[key("?")]),
+    row(Action::Leave, "leave", "Leave", "Close a menu, clear the selection, or close Details", &[key("Escape")]),
 ];
 
 /// The row of an action.

@@ -72,11 +72,11 @@ pub(crate) fn mark_sign(kind: MarkKind) -> (&'static str, &'static str) {
     match kind {
         MarkKind::Violation => ("!", "violation"),
         MarkKind::Fault => ("✕", "fault"),
-        MarkKind::Mended => ("↺", "something mended"),
+        MarkKind::Mended => ("↺", "healed"),
         MarkKind::Request => ("›", "request"),
-        MarkKind::Role => ("◆", "change of role"),
+        MarkKind::Role => ("◆", "role change"),
         MarkKind::Commit => ("✓", "commit"),
-        MarkKind::Answer => ("•", "answer to a client"),
+        MarkKind::Answer => ("•", "reply to a client"),
     }
 }
 
@@ -174,7 +174,7 @@ pub(crate) fn paper(source: &str) -> Option<String> {
 pub(crate) fn word(shown: &str, word: &str, intent: &Callback<Intent>) -> Html {
     let (word, intent) = (word.to_owned(), intent.clone());
     let onclick = move |_| intent.emit(Intent::Word(word.clone()));
-    html! { <button type="button" class="word" title="What this means" {onclick}>{ shown.to_owned() }</button> }
+    html! { <button type="button" class="word" title="Look up in the glossary" {onclick}>{ shown.to_owned() }</button> }
 }
 
 /// The submit handler of a form that opens the link in the field of this id.

@@ -10,10 +10,13 @@
 //! In a worker the same program runs the model check and the experiments: see [`ports`].
 
 mod app;
+mod caption;
 mod dialogs;
 mod faults;
+mod header;
 mod intent;
 mod look;
+mod menu;
 mod panels;
 mod ports;
 mod stage;

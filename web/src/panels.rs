@@ -1,4 +1,4 @@
-//! The panels around the stage: the side panel with its tabs, faults, logs, notices.
+//! The panels around the stage: the Details drawer with its tabs, key tables, notices.
 
 mod ask;
 mod charts;
@@ -6,24 +6,21 @@ mod console;
 mod contents;
 mod grid;
 mod inspect;
-mod invariants;
-mod lesson;
+mod legend;
 mod line;
 mod logs;
+mod metrics;
 mod notices;
 mod quorum;
 mod script;
 mod side;
 mod story;
-mod strip;
 mod tree;
 
-pub(crate) use invariants::INVARIANTS_ID;
-pub(crate) use lesson::Lesson;
 pub(crate) use logs::Logs;
+pub(crate) use metrics::Compared;
 pub(crate) use notices::Notices;
 pub(crate) use script::NOW_ID;
-pub(crate) use side::{PANEL_ID, Side, SideProps};
+pub(crate) use side::{PANEL_ID, Side, SideProps, tab_id};
 pub(crate) use story::STORY_ID;
-pub(crate) use strip::Strip;
 pub(crate) use tree::{Tree, TreeProps, room_within, sign_id, still as tree_still};

@@ -1,26 +1,21 @@
-//! The stage: narration, the cluster as a drawing, messages on a canvas above it, the verbs; or a
-//! tree in place of the cluster.
+//! The stage: the cluster as a drawing, and its messages on a canvas above it.
 
 mod actor;
 mod link;
 mod tile;
-mod verbs;
 
 use std::fmt::Display;
 
-use lab::{Frame, MenuAction, Narration, Selection};
+use lab::{Frame, Selection};
 use scene::layout::Layout;
 use scene::shapes::{decimal, number};
 use scene::{ActorId, Point};
-pub(crate) use verbs::verbs;
 use yew::{
-    Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, classes, function_component,
-    html,
+    Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, function_component, html,
 };
 
-use crate::intent::{Action, Intent, View, row_of};
-use crate::look::{ByAddress, paper};
-use crate::panels::{Tree, TreeProps};
+use crate::intent::Intent;
+use crate::look::ByAddress;
 use crate::ports::events;
 
 /// The place of a stage: in a comparison there are two, and each has elements of its own.
@@ -39,6 +34,14 @@ impl Slot {
         match self {
             Self::First => name.to_string(),
             Self::Second => format!("{name}-beside"),
+        }
+    }
+
+    /// The accessible name of a region of this run, which differs from that of the other run.
+    pub(crate) fn label(self, name: &str) -> String {
+        match self {
+            Self::First => name.to_owned(),
+            Self::Second => format!("{name}, second run"),
         }
     }
 }
@@ -95,10 +98,6 @@ pub(crate) struct Picture {
     pub(crate) frame: ByAddress<Frame>,
     /// The layout of the frame.
     pub(crate) layout: ByAddress<Layout>,
-    /// The actions for the selected thing, or for the leader.
-    pub(crate) offers: ByAddress<Vec<MenuAction>>,
-    /// Do narration and verbs lie in corners of the drawing?
-    pub(crate) corners: bool,
     /// What is selected.
     pub(crate) selection: Option<Selection>,
     /// Is it a thumbnail, without animation and controls?
@@ -110,12 +109,6 @@ pub(crate) struct Picture {
 pub(crate) struct StageProps {
     /// The data of the drawing.
     pub(crate) picture: Picture,
-    /// The current view; none if the run has no tree.
-    pub(crate) view: Option<View>,
-    /// The tree, if it is shown.
-    pub(crate) tree: Option<TreeProps>,
-    /// Has it buttons of its own?
-    pub(crate) verbs: bool,
     /// The drawing in words.
     pub(crate) reading: ByAddress<String>,
     /// The element of the canvas.
@@ -129,66 +122,17 @@ pub(crate) struct StageProps {
 /// The stage.
 #[function_component]
 pub(crate) fn Stage(props: &StageProps) -> Html {
-    let Picture { frame, layout, offers, corners, .. } = &props.picture;
-    let corners = *corners && props.tree.is_none();
-    let corners = if corners { "with-corners" } else { "with-rows" };
-    let (label, in_words) = match props.picture.slot {
-        Slot::First => ("Stage", "The stage in words"),
-        Slot::Second => ("Second stage", "The second stage in words"),
-    };
+    let [label, in_words] = ["Cluster", "Cluster as text"].map(|it| props.picture.slot.label(it));
     html! {
-        <section class={classes!("stage", corners, props.view.map(|_| "has-views"))} aria-label={label}>
-            { narration(&frame.narration) }
-            { views(props.view, &props.intent) }
-            if let Some(tree) = &props.tree { <Tree ..tree.clone() /> }
-            // The canvas element must stay: the painter takes hold of it once, at the first
-            // render.
-            <div class="drawing" hidden={props.tree.is_some()}>
-                if props.tree.is_none() { { drawing(props, layout) } }
+        <section class="stage" aria-label={label}>
+            <div class="drawing">
+                { drawing(props, &props.picture.layout) }
                 <canvas ref={props.canvas.clone()} class="packets" aria-hidden="true"></canvas>
             </div>
-            if props.verbs { { verbs(offers, &props.intent) } }
             <div class="unseen" role="region" aria-label={in_words} tabindex="-1">
                 { for props.reading.lines().map(|line| html! { <p>{ line.to_owned() }</p> }) }
             </div>
         </section>
-    }
-}
-
-/// Buttons that choose between the tree and the servers.
-fn views(now: Option<View>, intent: &Callback<Intent>) -> Html {
-    let Some(now) = now else { return Html::default() };
-    let choice = |view: View, label: &'static str| {
-        let intent = intent.clone();
-        let onclick = move |_| intent.emit(Intent::View(view));
-        html! {
-            <button type="button" class="view" title={row_of(Action::Tree).title()} {onclick}
-                aria-pressed={if view == now { "true" } else { "false" }}>{ label }</button>
-        }
-    };
-    html! {
-        <div class="views" role="group" aria-label="What the stage shows">
-            { choice(View::Cluster, "Cluster") }{ choice(View::Tree, "Tree") }
-        </div>
-    }
-}
-
-/// A headline longer than this is set smaller.
-const LONG: usize = 80;
-
-fn narration(narration: &Narration) -> Html {
-    // The text may be cut off: the tooltip shows it whole, and so does the story.
-    let title = format!("{} {}", narration.detail, narration.rule);
-    html! {
-        <div class="narration">
-            <p class={classes!("headline", (LONG < narration.headline.len()).then_some("is-long"))}>{ narration.headline.clone() }</p>
-            <p class="detail" {title}>
-                { narration.detail.clone() }
-                if !narration.rule.is_empty() {
-                    { " " }<cite class="rule" title={paper(&narration.rule)}>{ narration.rule.clone() }</cite>
-                }
-            </p>
-        </div>
     }
 }
 

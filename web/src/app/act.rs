@@ -9,19 +9,24 @@ use super::pair::last_intervention_us;
 use super::player::{PendingSeek, SPEEDS, TRAVEL_MS};
 use super::point::PausedByDialog;
 use super::{App, Dialog, Msg, Notice, store, view};
-use crate::intent::{Action, Intent, Tab, Turn, View};
-use crate::panels::PANEL_ID;
+use crate::header::SYSTEM_FIELD;
+use crate::intent::{Action, Intent, Tab, Turn};
 use crate::ports::api::Reply;
 use crate::ports::media::Theme;
-use crate::ports::{clipboard, document};
+use crate::ports::{clipboard, document, focus};
 
 /// The longest simulated time to wait for an event: ten minutes.
 const UNTIL_US: u64 = 600_000_000;
 
 impl App {
     pub(super) fn act(&mut self, ctx: &Context<Self>, intent: Intent) -> bool {
-        if matches!(self.notice, Some(Notice::Said(_))) {
-            self.notice = None;
+        let had_menu = !intent.keeps_menu_open() && document::close_popover();
+        let had_notice =
+            self.notice.take_if(|it| matches!(it, Notice::Said(_) | Notice::Foreign(..))).is_some();
+        // Escape closes one thing at a time.
+        if intent == Intent::Do(Action::Leave) && (had_menu || had_notice && self.dialog.is_none())
+        {
+            return true;
         }
         match intent {
             Intent::Do(action) => self.do_it(ctx, action),
@@ -48,11 +53,7 @@ impl App {
                 self.player.speed = SPEEDS[self.preferences.speed].1;
                 self.player.anchor(self.pane.run.lab.position().at_us);
             }
-            Intent::Tab(tab) => {
-                self.tab = tab;
-                document::scroll_up(&[PANEL_ID]);
-                self.refresh_panels();
-            }
+            Intent::Tab(tab) => self.open_tab(tab),
             Intent::LogFrom(first) => {
                 self.pane.window.log_first = first;
                 self.redraw();
@@ -86,8 +87,8 @@ impl App {
             Intent::Draft(text) => self.write(text),
             Intent::Word(word) => self.look_up(&word),
             Intent::Filter(text) => self.filter = text,
-            Intent::Dismiss => self.dismiss(),
-            Intent::Welcomed => self.welcomed(),
+            Intent::Dismiss => self.notice = None,
+            Intent::CloseViolation => self.close_violation(),
         }
         true
     }
@@ -96,9 +97,9 @@ impl App {
         match action {
             Action::PlayPause if self.player.playing => self.pause(),
             Action::PlayPause => self.play(),
-            Action::Reveal => self.reveal(),
+            Action::Continue => self.continue_lesson(),
             Action::NextScenario => self.next_scenario(),
-            Action::FirstMinute => self.first_minute(),
+            Action::Introduction => self.open_introduction(),
             Action::Forward => self.go(Travel::Step),
             Action::Back => self.go(Travel::Back),
             Action::NextMeaningful => self.go(Travel::NextMeaningful),
@@ -115,7 +116,7 @@ impl App {
             Action::Slow => self.verb("slow"),
             Action::PauseNode => self.verb("pause"),
             Action::JumpClock => self.verb("jump"),
-            Action::Faults => self.show_console(),
+            Action::Faults => self.focus_tab(Tab::Faults),
             Action::Menu => self.open_menu_of_selection(),
             Action::HealAll => self.change(Change::HealAll),
             Action::Undo => self.change(Change::Undo),
@@ -126,7 +127,7 @@ impl App {
                 self.start_anew(|saved| saved.seed = saved.seed.wrapping_add(1) % 1_000_000);
             }
             Action::EarlierRun => self.return_to_earlier(),
-            Action::System => document::focus(view::SYSTEM_FIELD),
+            Action::System => document::focus(SYSTEM_FIELD),
             Action::Gallery => self.show_gallery(),
             Action::Editor => self.open_editor(),
             Action::Apply => self.apply_draft(),
@@ -145,7 +146,7 @@ impl App {
             Action::CopyTable => {
                 clipboard::copy(&self.table_text(), &ctx.link().callback(Msg::Copied));
             }
-            Action::Settings => self.dialog = Some(Dialog::Settings),
+            Action::Settings => self.focus_tab(Tab::Settings),
             Action::Share => self.share(),
             Action::CopyLink => {
                 clipboard::copy(self.shared.link(), &ctx.link().callback(Msg::Copied));
@@ -154,6 +155,10 @@ impl App {
             Action::SavePng => self.save_png(),
             Action::SaveSvg => self.save_svg(),
             Action::OpenFile => document::click(view::FILE_FIELD),
+            Action::Details => self.toggle_drawer(),
+            Action::Inspect => self.focus_tab(Tab::Inspect),
+            Action::Metrics => self.focus_tab(Tab::Metrics),
+            Action::Legend => self.focus_tab(Tab::Legend),
             Action::Tree => self.turn_view(),
             Action::Theme => self.set_theme(self.preferences.theme.next()),
             Action::Lecture => self.turn_lecture(),
@@ -215,7 +220,7 @@ impl App {
         self.refresh_panels();
         let Some((PendingSeek { reply, then_play, .. }, stop)) = arrived else { return };
         if stop == Stop::InVain {
-            self.notice = Some(said("It did not happen within ten minutes of simulated time"));
+            self.notice = Some(said("The event did not occur within 10 minutes of simulated time"));
         }
         if let Some(reply) = reply {
             while self.lags() {
@@ -295,8 +300,9 @@ impl App {
     }
 
     pub(super) fn select(&mut self, selection: Option<Selection>) {
-        if selection.is_some() && self.tab != Tab::Faults {
-            self.tab = Tab::Inspect;
+        if let Some(selection) = &selection {
+            // A node shows its state in the picture; a link or a message only in the inspector.
+            self.show_selection(!matches!(selection, Selection::Actor(_)));
         }
         self.pane.selection = selection;
         self.refused = None;
@@ -314,7 +320,7 @@ impl App {
     }
 
     fn select_neighbour(&mut self, turn: Turn) {
-        if self.view_now() == Some(View::Tree) {
+        if focus::is_within(".tree") {
             document::focus_next(".tree-drawing .handle", turn);
             return;
         }
@@ -348,13 +354,6 @@ impl App {
         self.replace(saved);
     }
 
-    /// Opens the fault console and focuses its tab.
-    fn show_console(&mut self) {
-        self.tab = Tab::Faults;
-        self.refresh_panels();
-        document::focus("tab-faults");
-    }
-
     fn close_menu(&self) {
         if self.dialog == Some(Dialog::Menu) {
             document::close_dialog();
@@ -370,16 +369,18 @@ impl App {
             self.pause();
         } else if self.notice.is_some() {
             self.notice = None;
-        } else if self.pane.selection.is_none() && self.lecture {
-            self.turn_lecture();
-        } else {
+        } else if self.pane.selection.is_some() || self.pane.trees.node.is_some() {
             self.select(None);
+        } else if self.lecture {
+            self.turn_lecture();
+        } else if self.drawer.is_open {
+            self.toggle_drawer();
         }
     }
 
-    fn dismiss(&mut self) {
-        if self.notice.take().is_none() {
-            self.pane.violation_read = self.pane.shown.frame.announced.as_ref().map(|it| it.step);
+    fn close_violation(&mut self) {
+        for pane in self.panes() {
+            pane.violation_read = pane.shown.frame.announced.as_ref().map(|it| it.step);
         }
     }
 
@@ -389,7 +390,7 @@ impl App {
 
     fn toggle_full_screen(&mut self) {
         if !document::toggle_full_screen() {
-            self.notice = Some(said("This browser has no full screen"));
+            self.notice = Some(said("This browser does not support full screen"));
         }
     }
 

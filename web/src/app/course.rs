@@ -1,12 +1,12 @@
 //! A lecture: the lecture view, the way back to the plan, and the scenario that comes next.
 
-use lab::{Change, Scenario};
+use lab::{Change, Scenario, Shows};
 use sim::saved::file;
 use yew::AttrValue;
 
 use super::run::{Origin, System};
 use super::{App, Notice, store};
-use crate::ports::{address, document};
+use crate::ports::address;
 
 /// Added to a link after the run: open it in the lecture view. The decoder of runs ignores it.
 pub(super) const LECTURE: &str = "&lecture=on";
@@ -14,6 +14,8 @@ pub(super) const LECTURE: &str = "&lecture=on";
 /// The place of a scenario among those of its system.
 pub(super) struct Course {
     place: usize,
+    /// The key table that its captions refer to.
+    pub(super) shows: Shows,
     /// The title of the one that follows.
     pub(super) next: Option<AttrValue>,
 }
@@ -22,10 +24,12 @@ impl Course {
     /// The scenario of this title.
     pub(super) fn of(system: System, title: &str) -> Option<Self> {
         let title_of = |scenario: &Scenario| file::read(scenario.toml).ok().map(|run| run.title);
-        let place =
-            system.scenarios.iter().position(|it| title_of(it).as_deref() == Some(title))?;
+        // The text search spares parsing every file.
+        let has_title =
+            |it: &Scenario| it.toml.contains(title) && title_of(it).as_deref() == Some(title);
+        let place = system.scenarios.iter().position(has_title).filter(|_| !title.is_empty())?;
         let next = system.scenarios.get(place + 1).and_then(title_of).map(AttrValue::from);
-        Some(Self { place, next })
+        Some(Self { place, shows: system.scenarios[place].shows, next })
     }
 }
 
@@ -34,7 +38,7 @@ impl App {
     pub(super) fn turn_lecture(&mut self) {
         self.lecture = !self.lecture;
         if self.lecture {
-            // What is selected stands beside the stage, where nobody sees it now.
+            // The lecture view has no inspector.
             self.select(None);
         }
     }
@@ -56,22 +60,17 @@ impl App {
     }
 
     /// Opens the introduction to this system, which is its first scenario.
-    pub(super) fn first_minute(&mut self) {
-        self.welcomed();
+    pub(super) fn open_introduction(&mut self) {
+        self.preferences.welcomed = true;
+        // If storage is forbidden, the next visit highlights the introduction again.
+        let _kept = store::keep_welcomed();
         self.open_nth(0);
     }
 
-    /// Does not offer the introduction again.
-    pub(super) fn welcomed(&mut self) {
-        self.preferences.welcomed = true;
-        // If storage is forbidden, the next visit offers it again.
-        let _kept = store::keep_welcomed();
-    }
-
-    /// Is the introduction offered now?
-    pub(super) fn welcomes(&self) -> bool {
-        let is_first = self.pane.run.origin == Origin::Page && self.earlier.is_empty();
-        is_first && !self.preferences.welcomed && !self.lecture && !address::is_embedded()
+    /// Is the introduction offered beside the caption?
+    pub(super) fn offers_introduction(&self) -> bool {
+        let is_free_run = self.pane.run.origin == Origin::Page && self.beside.is_none();
+        is_free_run && !self.lecture && !address::is_embedded()
     }
 
     /// Has the user changed a run that follows a script?
@@ -94,6 +93,5 @@ impl App {
         self.refresh_panels();
         self.pane.shown.refresh_reading();
         self.tell_shell();
-        document::focus("do-play");
     }
 }

@@ -17,7 +17,7 @@ impl App {
     pub(super) fn crowd(&mut self, servers: u8, packets: u32, at_us: u64) -> f64 {
         let Some(like) = self.pane.shown.frame.scene.actors.first().cloned() else { return 0.0 };
         let scene = crowded(&like, servers, packets, at_us);
-        let (width, height) = self.pane.size;
+        let (width, height) = self.pane.stage.size;
         let layout = Plan::new(usize::from(servers), 0, width, height).place(&scene);
         let shown = self.pane.shown.clone();
         self.pane.shown.frame =

@@ -13,9 +13,9 @@ use super::shown::Shown;
 use super::trees::view_of;
 use super::{App, Dialog, Notice};
 use crate::dialogs::Card;
-use crate::intent::{Tab, View};
+use crate::intent::Tab;
 use crate::look::ByAddress;
-use crate::panels::{INVARIANTS_ID, PANEL_ID};
+use crate::panels::PANEL_ID;
 use crate::ports::document;
 
 /// How many replaced runs are kept to return to.
@@ -74,15 +74,15 @@ impl App {
     pub(super) fn open_lesson(&mut self, saved: SavedRun, shows: Shows) {
         match self.open(saved, Origin::Scenario) {
             Ok(()) => {
-                self.tab = Tab::Script;
+                self.drawer.tab = Tab::Script;
                 // Only a system with a tree has views. Otherwise the user's choice stays for the
                 // next system.
                 if self.pane.run.system.has_tree {
-                    self.view_as(if shows == Shows::Tree { View::Tree } else { View::Cluster });
+                    self.view_as(shows.into());
                 }
                 document::close_dialog();
-                // Focus the play button, not the one that opened the gallery: playing comes next.
-                document::focus("do-play");
+                // Not the button that opened the gallery: playing comes next.
+                self.focus.request("do-continue");
             }
             Err(why) => self.notice = Some(Notice::Said(why.into())),
         }
@@ -110,7 +110,7 @@ impl App {
 
     /// Shows why a setting is invalid, beside its field if that is open.
     fn refuse_setting(&mut self, key: &str, why: &str) {
-        if self.dialog == Some(Dialog::Settings) {
+        if self.dialog.is_none() && self.shows(Tab::Settings) {
             self.notice = Some(Notice::Setting(key.to_owned().into(), why.to_owned().into()));
             document::focus(&format!("setting-{key}"));
         } else {
@@ -213,19 +213,15 @@ impl App {
         self.paused_by_dialog = PausedByDialog::Nothing;
         self.player.start_anew(self.pane.run.lab.position().at_us);
         self.player.pause_points = self.preferences.pauses(origin);
-        let look = self.tree_look();
-        let room = self.room();
+        let look = self.pane.trees.look(None, self.pane.table.size);
+        let room = self.pane.stage.size;
         self.pane.shown = Shown::new(self.pane.run.lab.as_mut(), room, &look);
-        document::scroll_up(&[PANEL_ID, INVARIANTS_ID]);
+        document::scroll_up(&[PANEL_ID]);
         self.notice = matches!(origin, Origin::Link | Origin::PausingLink | Origin::File)
             .then(|| foreign(&self.pane.run));
         self.name_page();
         self.tell_shell();
-        self.tab = match (self.pane.run.is_stopped(), self.tab) {
-            (true, _) if self.pane.run.saved.script.is_empty() => Tab::Inbox,
-            (_, Tab::Inbox) => Tab::Story,
-            (_, tab) => tab,
-        };
+        self.drawer.adapt_to(&self.pane.run);
         if travel {
             self.go(Travel::Moment);
         } else if self.pane.run.is_stopped() {

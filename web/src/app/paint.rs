@@ -3,19 +3,16 @@
 use lab::Stop;
 use scene::Point;
 
-use super::pane::Motion;
-use super::shown::{Room, With};
-use super::{App, Part, fraction, line_end_us};
+use super::pane::{Motion, Pane};
+use super::{App, Part};
 use crate::intent::Tab;
-use crate::look::{real, seconds};
+use crate::look::seconds;
 use crate::ports::frames::{self, Frame};
 use crate::ports::{document, gauges, media, shell};
-use crate::timeline::{CLOCK_ID, PLAYHEAD_ID};
+use crate::timeline::{CLOCK_ID, PLAYHEAD_ID, Scale};
 
 /// The time between two updates of the panels while the run plays: about eight a second.
 const REREAD_MS: f64 = 125.0;
-/// The least time between two updates of the live region.
-const ANNOUNCE_MS: f64 = 1500.0;
 
 impl App {
     /// Advances the run by one frame. Returns whether anything but the moving parts changed.
@@ -58,52 +55,22 @@ impl App {
         redrawn || due
     }
 
-    /// What stands on each stage besides the drawing.
-    fn with(&self) -> With {
-        match (self.lecture, &self.beside) {
-            (true, _) => With::Lecture,
-            (false, Some(_)) => With::Narration,
-            (false, None) => With::NarrationAndVerbs,
-        }
-    }
-
-    /// The stage as it is now.
-    pub(super) fn room(&self) -> Room {
-        Room { size: self.pane.size, with: self.with() }
-    }
-
     /// Updates the frames that are shown.
     pub(super) fn redraw(&mut self) {
-        let kept = self.player.sentence().cloned();
-        self.pane.redraw(self.room(), kept);
-        let with = self.with();
+        self.pane.redraw(self.player.sentence().cloned());
         if let Some(beside) = &mut self.beside {
-            let room = Room { size: beside.size, with };
-            beside.redraw(room, self.player.sentence_beside().cloned());
+            beside.redraw(self.player.sentence_beside().cloned());
         }
     }
 
-    /// Updates the panels beside the stage.
+    /// Updates everything but the stages.
     pub(super) fn refresh_panels(&mut self) {
-        self.pane.refresh();
-        if self.tab == Tab::Faults {
+        self.panes().for_each(Pane::refresh);
+        if self.shows(Tab::Faults) {
             self.pane.refresh_console();
         }
-        if let Some(beside) = &mut self.beside {
-            beside.refresh();
-        }
         self.panels_refreshed_ms = frames::now_ms();
-        let pane = &mut self.pane;
-        let mut words = pane.shown.frame.narration.headline.clone();
-        if !self.player.playing {
-            pane.recall.stand(&pane.shown.frame, &pane.shown.story);
-            words = format!("{words} {}", pane.recall.text);
-        }
-        if self.announced.0 != *words.trim_end()
-            && (!self.player.playing || ANNOUNCE_MS <= self.panels_refreshed_ms - self.announced.1)
-        {
-            self.announced = (words.trim_end().to_owned().into(), self.panels_refreshed_ms);
-        }
+        self.announce();
     }
 
     /// How messages are drawn.
@@ -120,19 +87,22 @@ impl App {
         }
         let at_us = self.pane.run.lab.position().at_us;
         gauges::text(CLOCK_ID, &seconds(at_us));
-        let end_us = line_end_us(self.pane.shown.timeline.tip_us);
-        gauges::place(PLAYHEAD_ID, Point::new(fraction(at_us, end_us) * self.sizes.track, 0.0));
+        let shown = &self.pane.shown;
+        let scale = Scale::new(shown.timeline.tip_us, &shown.pause_points_us);
+        gauges::place(PLAYHEAD_ID, Point::new(scale.fraction(at_us) * self.track.size.0, 0.0));
     }
 
     pub(super) fn resize(&mut self, part: Part, size: (f64, f64)) -> bool {
-        match part {
-            Part::Stage(slot) => match self.pane_at(slot) {
-                Some(pane) if 1.0 < size.0 && 1.0 < size.1 => pane.size = size,
-                Some(_) | None => return false,
-            },
-            Part::Logs => self.sizes.logs = size.0,
-            Part::Track => self.sizes.track = size.0,
-        }
+        let measured = match part {
+            Part::Stage(slot) => self.pane_at(slot).map(|pane| &mut pane.stage),
+            Part::Table(slot) => self.pane_at(slot).map(|pane| &mut pane.table),
+            Part::Track => Some(&mut self.track),
+        };
+        // A hidden element keeps its last size.
+        let Some(measured) = measured.filter(|_| 1.0 < size.0 && 1.0 < size.1) else {
+            return false;
+        };
+        measured.size = size;
         self.redraw();
         self.refresh_panels();
         true
@@ -169,9 +139,4 @@ impl App {
             canvas.recolour();
         }
     }
-}
-
-/// The position of a time on a line, in CSS pixels.
-pub(crate) fn length(at_us: u64, end_us: u64, width: f64) -> f64 {
-    if end_us == 0 { 0.0 } else { real(at_us) / real(end_us) * width }
 }

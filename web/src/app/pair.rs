@@ -7,10 +7,9 @@ use sim::saved::{SavedRun, pair};
 use super::pane::Pane;
 use super::player::TRAVEL_MS;
 use super::run::{self, Origin, Run};
-use super::shown::{Room, With};
 use super::trees::Trees;
 use super::{App, Notice};
-use crate::intent::{PairIntent, Rival, View};
+use crate::intent::{PairIntent, Rival};
 use crate::ports::document;
 use crate::ports::frames::now_ms;
 use crate::stage::Slot;
@@ -88,7 +87,8 @@ impl App {
     fn unknown_words(&self, left_out: &[String]) -> Option<Notice> {
         let system = self.beside.as_ref()?.run.system.title;
         let all = left_out.join(", ");
-        let words = format!("{system} cannot do this: {all}. The rest happens in both");
+        let words =
+            format!("{system} does not support: {all}. All other actions apply to both runs");
         (!left_out.is_empty()).then(|| Notice::Said(words.into()))
     }
 
@@ -100,13 +100,11 @@ impl App {
             Slot::First => Slot::Second,
             Slot::Second => Slot::First,
         };
-        let (width, height) = self.pane.size;
-        let room = Room { size: (width / 2.0, height), with: With::Narration };
-        self.beside = Some(Pane::new(slot, run, Trees::new(Some(View::Cluster)), room, &self.link));
+        let (width, height) = self.pane.stage.size;
+        let trees = Trees::new(self.pane.trees.view);
+        self.beside = Some(Pane::new(slot, run, trees, (width / 2.0, height), &self.link));
         self.player.start_anew(self.pane.run.lab.position().at_us);
         self.difference = None;
-        // The story has another height now: it shows its end.
-        self.followed = (None, None);
         self.redraw();
         Ok(())
     }
@@ -116,7 +114,7 @@ impl App {
         let Some(second) = pair::second(text) else { return };
         let opened = second.and_then(|saved| self.stand_beside(saved));
         if let Err(why) = opened {
-            let words = format!("The run to compare with did not open. {why}");
+            let words = format!("The second run could not be opened. {why}");
             self.notice = Some(Notice::Said(words.into()));
         }
     }
@@ -223,7 +221,7 @@ impl App {
         let done = lab.intervene(twin.unwrap_or(words));
         let done = done.or_else(|why| lab.intervene(&to_anybody(words).ok_or(why)?));
         if let Err(why) = done {
-            let why = format!("Not in {}: {why}", beside.run.system.title);
+            let why = format!("Not applied to {}: {why}", beside.run.system.title);
             self.notice = Some(Notice::Said(why.into()));
         }
     }

@@ -9,9 +9,9 @@ use yew::{Callback, NodeRef};
 use super::point::Pointer;
 use super::recall::Recall;
 use super::run::Run;
-use super::shown::{Room, Shown};
+use super::shown::{Shown, Size};
 use super::trees::Trees;
-use super::{App, Msg};
+use super::{App, Msg, Part};
 use crate::intent::Intent;
 use crate::look::ByAddress;
 use crate::panels::sign_id;
@@ -34,15 +34,36 @@ pub(super) struct Pane {
     pub(super) violation_read: Option<u64>,
     /// What happened since the run last stood still.
     pub(super) recall: Recall,
-    /// The size of its stage, in CSS pixels.
-    pub(super) size: (f64, f64),
-    pub(super) room_node: NodeRef,
+    pub(super) stage: Measured,
+    /// The room of its key table or tree.
+    pub(super) table: Measured,
     pub(super) canvas_node: NodeRef,
     pub(super) canvas: Option<Canvas>,
-    pub(super) size_watch: Option<SizeWatch>,
     /// Called with what the user asks for on this stage.
     pub(super) intent: Callback<Intent>,
     pub(super) pointed: Callback<Pointed>,
+}
+
+/// An element whose size is watched.
+pub(super) struct Measured {
+    pub(super) size: Size,
+    pub(super) node: NodeRef,
+    watch: Option<SizeWatch>,
+}
+
+impl Measured {
+    /// An element that is still to be rendered, and the size that is assumed until then.
+    pub(super) fn new(size: Size) -> Self {
+        Self { size, node: NodeRef::default(), watch: None }
+    }
+
+    /// Starts to report its size, once it is rendered.
+    pub(super) fn watch(&mut self, part: Part, link: &Scope<App>) {
+        if self.watch.is_none() {
+            let sized = link.callback(move |size| Msg::Sized(part, size));
+            self.watch = self.node.cast().map(|element| SizeWatch::new(&element, sized));
+        }
+    }
 }
 
 /// How messages are drawn.
@@ -60,10 +81,10 @@ impl Pane {
         slot: Slot,
         mut run: Run,
         trees: Trees,
-        room: Room,
+        room: Size,
         link: &Scope<App>,
     ) -> Self {
-        let look = trees.look(None, room.size);
+        let look = trees.look(None, room);
         Self {
             slot,
             shown: Shown::new(run.lab.as_mut(), room, &look),
@@ -74,11 +95,10 @@ impl Pane {
             pointer: Pointer::default(),
             violation_read: None,
             recall: Recall::default(),
-            size: room.size,
-            room_node: NodeRef::default(),
+            stage: Measured::new(room),
+            table: Measured::new(room),
             canvas_node: NodeRef::default(),
             canvas: None,
-            size_watch: None,
             intent: link.callback(move |intent| Msg::OnStage(slot, intent)),
             pointed: link.callback(move |pointed| Msg::Pointed(slot, pointed)),
         }
@@ -90,20 +110,20 @@ impl Pane {
             return;
         }
         self.slot = slot;
-        (self.room_node, self.canvas_node) = Default::default();
-        (self.canvas, self.size_watch) = (None, None);
+        (self.stage, self.table) = (Measured::new(self.stage.size), Measured::new(self.table.size));
+        (self.canvas_node, self.canvas) = Default::default();
         self.intent = link.callback(move |intent| Msg::OnStage(slot, intent));
         self.pointed = link.callback(move |pointed| Msg::Pointed(slot, pointed));
     }
 
     /// Updates the frame that is shown. `kept` replaces its narration, if given.
-    pub(super) fn redraw(&mut self, room: Room, kept: Option<Narration>) {
-        self.shown.redraw(self.run.lab.as_mut(), self.window, room, kept);
+    pub(super) fn redraw(&mut self, kept: Option<Narration>) {
+        self.shown.redraw(self.run.lab.as_mut(), self.window, self.stage.size, kept);
     }
 
     /// Updates the data of the panels.
     pub(super) fn refresh(&mut self) {
-        let look = self.trees.look(self.window.tree_of, self.size);
+        let look = self.trees.look(self.window.tree_of, self.table.size);
         let lab = self.run.lab.as_mut();
         self.shown.refresh_panels(lab, self.selection.as_ref(), &look);
         self.shown.inbox = self.run.is_stopped().then(|| ByAddress::new(self.run.lab.inbox()));
@@ -127,8 +147,6 @@ impl Pane {
             still: false,
             frame: self.shown.frame.clone(),
             layout: self.shown.layout.clone(),
-            offers: self.shown.offers.clone(),
-            corners: self.shown.corners,
             selection: self.selection.clone(),
         }
     }
@@ -163,7 +181,7 @@ impl Pane {
                 Motion::Smooth => at_us,
                 Motion::Still => sign.sent_us.midpoint(sign.due_us),
             };
-            gauges::place(&sign_id(sign_place), sign.at(when));
+            gauges::place(&self.slot.id(sign_id(sign_place)), sign.at(when));
         }
     }
 

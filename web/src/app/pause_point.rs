@@ -4,12 +4,13 @@ use lab::{NextPausePoint, Travel};
 use yew::AttrValue;
 
 use super::{App, Notice};
+use crate::caption::{open_task, question};
 use crate::ports::frames::now_ms;
 
 /// How many steps the page looks ahead for the next pause point, to say so if there is none.
 const STEPS_MAX: u32 = 4_000;
-const NEVER: &str = "The next pause point is not reached within the time of this script, so the run plays on. \
-    Undo, Reset or another seed may bring it back.";
+const NEVER: &str = "The next pause point is not reached before the scenario ends, so the run keeps playing. \
+    Undo your changes or restart to reach it.";
 /// A press so soon after arriving at a question is ignored: it was meant to skip the animation.
 const TWICE_MS: f64 = 600.0;
 
@@ -17,10 +18,7 @@ impl App {
     /// Plays to the next pause point; a second call on the way jumps there. If the run never
     /// reaches it, the run plays on, and a second call pauses it.
     pub(super) fn next_pause_point(&mut self) {
-        let stands_at_question = |at: usize| !self.pane.shown.frame.plan[at].ask.is_empty();
-        if self.pane.shown.frame.pause_point.is_some_and(stands_at_question)
-            && now_ms() - self.arrived_ms < TWICE_MS
-        {
+        if self.has_just_asked() {
             return;
         }
         let played = self.player.playing;
@@ -32,6 +30,27 @@ impl App {
             }
             NextPausePoint::At(_) | NextPausePoint::Far | NextPausePoint::Last => {}
         }
+    }
+
+    /// The Continue button: plays to the next pause point, or jumps there if the run is playing.
+    pub(super) fn continue_lesson(&mut self) {
+        if self.has_just_asked() {
+            return;
+        }
+        match self.pane.run.lab.next_pause_point(STEPS_MAX) {
+            NextPausePoint::At(_) | NextPausePoint::Far if self.player.playing => {
+                self.go(Travel::NextPausePoint);
+                self.arrived_ms = now_ms();
+            }
+            NextPausePoint::At(_) | NextPausePoint::Far | NextPausePoint::Last => self.reveal(),
+            // A task is reached only once the user has solved it.
+            NextPausePoint::Never if open_task(&self.pane.shown.frame).is_some() => self.play(),
+            NextPausePoint::Never => self.next_pause_point(),
+        }
+    }
+
+    fn has_just_asked(&self) -> bool {
+        question(&self.pane.shown.frame).is_some() && now_ms() - self.arrived_ms < TWICE_MS
     }
 
     /// Plays on after a question or an interruption, up to the next pause point if there is one.

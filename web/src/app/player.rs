@@ -1,7 +1,6 @@
 //! The player: how far each frame advances the run, without ever blocking the page.
 
 use lab::{AtPausePoints, Companion, Narration, Pace, Simulation, Stop, Travel};
-use scene::within;
 
 use crate::look::{real, whole};
 use crate::ports::api::Reply;
@@ -10,7 +9,7 @@ use crate::ports::frames::{Frame, now_ms};
 /// The speeds to choose from: label, and simulated seconds per second. The first one has none: the
 /// run sets its own pace, so that people can follow it.
 pub(crate) const SPEEDS: [(&str, Option<f64>); 12] = [
-    ("Own pace", None),
+    ("Auto", None),
     ("1/1000×", Some(0.001)),
     ("1/500×", Some(0.002)),
     ("1/200×", Some(0.005)),
@@ -271,11 +270,6 @@ impl Player {
 /// How far to look ahead in a run, with or without another one beside it.
 fn steps_ahead(beside: Option<&dyn Simulation>) -> u32 {
     if beside.is_some() { Pace::STEPS_AHEAD_OF_TWO } else { Pace::STEPS_AHEAD }
-}
-
-/// The place of a playhead on a line of this length, from 0 to 1.
-pub(crate) fn fraction(at_us: u64, end_us: u64) -> f64 {
-    if end_us == 0 { 0.0 } else { within(real(at_us) / real(end_us), 0.0, 1.0) }
 }
 
 /// The length of a timeline that was played up to `tip_us`. It changes seldom, and leaves room to

@@ -115,7 +115,7 @@ impl App {
     /// Cuts these off from the rest.
     pub(super) fn partition(&mut self, names: &[String]) {
         if names.is_empty() || names.len() == self.pane.shown.frame.scene.actors.len() {
-            let why = "A partition has two sides: choose some, not none and not all";
+            let why = "A partition needs two sides: select at least one node, but not all";
             self.notice = Some(Notice::Said(AttrValue::Static(why)));
         } else {
             self.say(&format!("partition {}", names.join(" ")));
@@ -187,9 +187,9 @@ impl App {
         if self.player.playing {
             self.pause_for_dialog();
         }
-        let tab = self.tab;
+        let drawer = self.drawer;
         self.select(what);
-        self.tab = tab;
+        self.drawer = drawer;
         self.pane.shown.console =
             ByAddress::new(self.pane.run.lab.console(self.pane.selection.as_ref()));
         self.menu_at = seen;

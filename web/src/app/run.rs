@@ -100,10 +100,10 @@ impl Run {
     }
 }
 
-/// The settings of a run that differ from the defaults, except the seed and the injected bug,
-/// which the header shows.
+/// The settings of a run that differ from those of the system's first run, except the seed and the
+/// injected bug, which has its own badge.
 fn unusual(system: System, lab: &dyn Simulation) -> Vec<SettingForm> {
-    let usual = (system.open)(&SavedRun::new(system.name)).map(|lab| lab.settings());
+    let usual = (system.open)(&(system.first)()).map(|lab| lab.settings());
     let usual = usual.unwrap_or_default();
     let differs = |form: &SettingForm| {
         let stands_elsewhere = matches!(form.key.as_str(), "seed" | "flaw");

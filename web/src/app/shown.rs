@@ -1,7 +1,7 @@
 //! The data that the components show, and how often each part of it is updated.
 
 use lab::{
-    Frame, Inspection, MenuAction, MenuGroup, Narration, Selection, Series, SettingForm,
+    Frame, Inspection, MenuAction, MenuGroup, Narration, PlanState, Selection, Series, SettingForm,
     Simulation, Story, Timeline, TreeLook, TreeView,
 };
 use scene::layout::{Layout, Plan, TierPlan};
@@ -13,31 +13,9 @@ use crate::look::ByAddress;
 const MARKS_MAX: usize = 240;
 /// Lines of the story that are kept on the page.
 const LINES_MAX: usize = 80;
-/// Heights kept free above and below the drawing where its corners have no room for texts.
-const NARRATION_HEIGHT: f64 = 92.0;
-const VERBS_HEIGHT: f64 = 64.0;
-/// The height of the narration in the lecture view, see `lecture.css`.
-const LECTURE_WORDS_HEIGHT: f64 = 100.0;
 
-/// The stage on which a scene is laid out.
-#[derive(Clone, Copy, PartialEq)]
-pub(crate) struct Room {
-    /// Its width and height, in CSS pixels.
-    pub(crate) size: (f64, f64),
-    /// What stands on it besides the drawing.
-    pub(crate) with: With,
-}
-
-/// What stands on a stage besides the drawing.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum With {
-    /// The narration and the buttons.
-    NarrationAndVerbs,
-    /// The narration above it: one of two stages.
-    Narration,
-    /// The narration below it: the lecture view.
-    Lecture,
-}
+/// A width and a height in CSS pixels.
+pub(super) type Size = (f64, f64);
 
 /// Everything that components show.
 #[derive(Clone)]
@@ -48,10 +26,10 @@ pub(crate) struct Shown {
     pub(crate) settled: ByAddress<Frame>,
     /// The layout of the frame.
     pub(crate) layout: ByAddress<Layout>,
-    /// Do narration and verbs lie in corners of the stage?
-    pub(crate) corners: bool,
     /// The timeline of the run.
     pub(crate) timeline: ByAddress<Timeline>,
+    /// The times of the pause points that the run has reached, also those after the playhead.
+    pub(crate) pause_points_us: ByAddress<Vec<u64>>,
     /// The metrics of the run over time.
     pub(crate) series: ByAddress<Series>,
     /// The events so far, as sentences.
@@ -80,8 +58,7 @@ pub(crate) struct Shown {
 /// A layout plan, and the inputs that it was made for.
 #[derive(Clone)]
 struct Planned {
-    room: Room,
-    corners: bool,
+    room: Size,
     plan: StagePlan,
 }
 
@@ -94,14 +71,14 @@ enum StagePlan {
 
 impl Shown {
     /// Reads everything from a run that was just opened.
-    pub(crate) fn new(lab: &mut dyn Simulation, room: Room, look: &TreeLook) -> Self {
+    pub(crate) fn new(lab: &mut dyn Simulation, room: Size, look: &TreeLook) -> Self {
         let frame = ByAddress::new(lab.frame(lab::Window::default()));
         let planned = Planned::new(&frame.scene, room);
         let layout = planned.place(&frame.scene);
         let tree = lab.tree(look);
         let mut shown = Self {
             layout: ByAddress::new(layout),
-            corners: planned.corners,
+            pause_points_us: ByAddress::default(),
             timeline: ByAddress::new(lab.timeline(MARKS_MAX)),
             series: ByAddress::new(lab.series()),
             story: ByAddress::new(lab.story(LINES_MAX)),
@@ -127,7 +104,7 @@ impl Shown {
         &mut self,
         lab: &mut dyn Simulation,
         window: Window,
-        room: Room,
+        room: Size,
         kept: Option<Narration>,
     ) {
         let mut frame = lab.frame(window);
@@ -137,7 +114,6 @@ impl Shown {
             _ => Planned::new(&frame.scene, room),
         };
         self.layout = ByAddress::new(planned.place(&frame.scene));
-        self.corners = planned.corners;
         self.plan = Some(planned);
         self.frame = ByAddress::new(frame);
     }
@@ -157,6 +133,7 @@ impl Shown {
         };
         self.settled = self.frame.clone();
         self.timeline = ByAddress::new(lab.timeline(MARKS_MAX));
+        self.record_pause_points();
         self.series = ByAddress::new(lab.series());
         self.story = ByAddress::new(lab.story(LINES_MAX));
         self.tree = lab.tree(look).map(ByAddress::new);
@@ -166,7 +143,21 @@ impl Shown {
         self.offers = ByAddress::new(lab.offers(selection));
     }
 
-    /// Updates the text for screen readers. Playing alone does not update it.
+    /// Going back keeps the later pause points, unless the run has taken another course.
+    fn record_pause_points(&mut self) {
+        let pause_points = self.frame.plan.iter().filter(|plan| plan.pause_point);
+        let reached = pause_points.filter_map(|plan| match plan.state {
+            PlanState::Done(at_us) => Some(at_us),
+            PlanState::Ahead | PlanState::Waits(_) | PlanState::Refused(_) => None,
+        });
+        let reached: Vec<u64> = reached.collect();
+        let is_past_tip = self.pause_points_us.iter().any(|at_us| self.timeline.tip_us < *at_us);
+        if is_past_tip || !self.pause_points_us.starts_with(&reached) {
+            self.pause_points_us = ByAddress::new(reached);
+        }
+    }
+
+    /// Updates the text for screen readers.
     pub(crate) fn refresh_reading(&mut self) {
         let mut reading = scene::text::paint_without_trees(&self.frame.scene);
         if let Some(tree) = &self.tree {
@@ -177,44 +168,19 @@ impl Shown {
     }
 }
 
-/// The size of the stage between narration and verbs.
-pub(super) fn below_narration((width, height): (f64, f64)) -> (f64, f64) {
-    (width, (height - NARRATION_HEIGHT - VERBS_HEIGHT).max(80.0))
-}
-
-impl Room {
-    /// The size of a drawing that has the narration and the verbs above or below it.
-    fn drawing(self) -> (f64, f64) {
-        let beside = |words: f64| (self.size.0, (self.size.1 - words).max(80.0));
-        match self.with {
-            With::NarrationAndVerbs => below_narration(self.size),
-            With::Narration => beside(NARRATION_HEIGHT),
-            With::Lecture => beside(LECTURE_WORDS_HEIGHT),
-        }
-    }
-}
-
 impl Planned {
-    fn new(scene: &Scene, room: Room) -> Self {
-        let (width, height) = room.drawing();
-        if scene.has_tiers() {
-            let plan = StagePlan::Tiers(TierPlan::new(scene, width, height));
-            return Self { room, corners: false, plan };
-        }
-        let (servers, clients) = counts(scene);
-        let size = room.size;
-        let whole = (room.with == With::NarrationAndVerbs && Plan::has_corners(size.0))
-            .then(|| Plan::new(servers, clients, size.0, size.1));
-        let whole = whole.filter(|plan| plan.place(scene).narration.is_some());
-        let corners = whole.is_some();
-        let plan = whole.unwrap_or_else(|| match room.with {
-            With::NarrationAndVerbs | With::Lecture => Plan::new(servers, clients, width, height),
-            With::Narration => Plan::compact(servers, clients, width, height),
-        });
-        Self { room, corners, plan: StagePlan::Ring((servers, clients), plan) }
+    fn new(scene: &Scene, room: Size) -> Self {
+        let (width, height) = room;
+        let plan = if scene.has_tiers() {
+            StagePlan::Tiers(TierPlan::new(scene, width, height))
+        } else {
+            let (servers, clients) = counts(scene);
+            StagePlan::Ring((servers, clients), Plan::compact(servers, clients, width, height))
+        };
+        Self { room, plan }
     }
 
-    fn fits(&self, scene: &Scene, room: Room) -> bool {
+    fn fits(&self, scene: &Scene, room: Size) -> bool {
         self.room == room
             && match &self.plan {
                 StagePlan::Ring(planned, _) => !scene.has_tiers() && *planned == counts(scene),

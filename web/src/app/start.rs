@@ -3,30 +3,31 @@
 use catalog::SYSTEMS;
 use lab::{Stop, Travel};
 use yew::html::Scope;
-use yew::{Callback, Component};
+use yew::{Callback, Component, NodeRef};
 
 use super::answer::State;
 use super::course::{Course, LECTURE};
-use super::pane::Pane;
+use super::drawer::Drawer;
+use super::pane::{Measured, Pane};
 use super::player::{PendingSeek, Player, SPEEDS};
 use super::run::{Origin, Run, System};
-use super::shown::{Room, With};
+use super::shown::Size;
 use super::trees::{Trees, view_of};
-use super::{App, Msg, Nodes, Notice, Part, Preferences, Shared, Sizes, Subscriptions, run, store};
+use super::{App, Msg, Notice, Part, Preferences, Shared, Subscriptions, run, store};
 use crate::dialogs::Draft;
-use crate::intent::{Action, Intent, Tab, of_press};
+use crate::intent::{Action, Intent, of_press};
 use crate::look::ByAddress;
 use crate::ports::address::{self, AddressBar};
 use crate::ports::api::{Api, Reads};
+use crate::ports::focus::FocusKeeper;
 use crate::ports::frames::FrameSource;
 use crate::ports::keyboard::{self, Press};
-use crate::ports::size::SizeWatch;
 use crate::ports::{document, media, shell};
 use crate::stage::Slot;
 
 /// The sizes that are assumed until the parts are measured.
-const SIZES: Sizes = Sizes { logs: 908.0, track: 700.0 };
-const STAGE: (f64, f64) = (908.0, 470.0);
+const TRACK: Size = (520.0, 48.0);
+const STAGE: Size = (1280.0, 440.0);
 
 /// How long before the first meaningful event the page begins: an eighth of a second at first
 /// speed.
@@ -61,17 +62,17 @@ impl App {
         let said = said().unwrap_or_default();
         let trees = Trees::new(view_of(&said));
         let course = Course::of(run.system, run.title());
-        let tab = if run.is_stopped() { Tab::Inbox } else { Tab::Story };
-        let room = Room { size: STAGE, with: With::NarrationAndVerbs };
+        let mut drawer = Drawer::default();
+        drawer.adapt_to(&run);
         let mut app = Self {
-            pane: Pane::new(Slot::First, run, trees, room, link),
+            pane: Pane::new(Slot::First, run, trees, STAGE, link),
             beside: None,
             to_both: true,
             difference: None,
             player,
             lecture: said.contains(LECTURE) || address::has("lecture=on"),
             course,
-            tab,
+            drawer,
             dialog: None,
             menu_at: Default::default(),
             paused_by_dialog: super::point::PausedByDialog::default(),
@@ -93,8 +94,10 @@ impl App {
             panels_refreshed_ms: 0.0,
             frame_ms: 0.0,
             frame_began: None,
-            sizes: SIZES,
-            nodes: Nodes::default(),
+            track: Measured::new(TRACK),
+            dialog_node: NodeRef::default(),
+            focus: FocusKeeper::default(),
+            note_timer: None,
             frames: FrameSource::new(link.callback(Msg::Frame)),
             address: AddressBar::default(),
             write_later: None,
@@ -106,7 +109,7 @@ impl App {
             followed: (None, None),
             arrived_ms: 0.0,
             followed_line: None,
-            subscriptions: subscriptions(link),
+            _subscriptions: subscriptions(link),
         };
         if !said.is_empty() {
             app.open_second(&said);
@@ -116,30 +119,15 @@ impl App {
         app
     }
 
-    /// Takes hold of the stages that have just appeared.
-    pub(super) fn watch_stages(&mut self) {
+    /// Starts to watch the sizes of elements that have just appeared.
+    pub(super) fn watch_sizes(&mut self) {
         let link = self.link.clone();
+        self.track.watch(Part::Track, &link);
         for pane in self.panes() {
             pane.find_canvas();
-            if pane.size_watch.is_none() {
-                let slot = pane.slot;
-                let sized = link.callback(move |size| Msg::Sized(Part::Stage(slot), size));
-                let element = pane.room_node.cast();
-                pane.size_watch = element.map(|element| SizeWatch::new(&element, sized));
-            }
+            pane.stage.watch(Part::Stage(pane.slot), &link);
+            pane.table.watch(Part::Table(pane.slot), &link);
         }
-    }
-
-    /// Watches the sizes of the measured parts, once they are there.
-    pub(super) fn watch_sizes(&mut self, ctx: &yew::Context<Self>) {
-        let parts = [(&self.nodes.logs, Part::Logs), (&self.nodes.track, Part::Track)];
-        self.subscriptions.sizes = parts
-            .into_iter()
-            .filter_map(|(node, part)| {
-                let sized = ctx.link().callback(move |size| Msg::Sized(part, size));
-                node.cast().map(|element| SizeWatch::new(&element, sized))
-            })
-            .collect();
     }
 }
 
@@ -218,7 +206,7 @@ fn subscriptions(link: &Scope<App>) -> Subscriptions {
         }),
     };
     let asked = link.callback(|(request, reply)| Msg::Asked(request, reply));
-    Subscriptions { _listeners: listeners, _api: Api::offer(&asked, reads), sizes: Vec::new() }
+    Subscriptions { _listeners: listeners, _api: Api::offer(&asked, reads) }
 }
 
 /// Turns key presses into intents. The callback returns whether the page uses the key.

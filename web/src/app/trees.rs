@@ -1,19 +1,21 @@
-//! The view of a run with a tree: the tree or the servers, whose tree, and the selected node.
+//! The view of a run with a tree: the tree or the logs, whose tree, and the selected node.
 
 use lab::{OpensAt, Selection, TreeLook};
 use scene::{ActorId, Folding};
 use sim::saved::{SavedRun, link, pair};
-use yew::AttrValue;
 
+use super::App;
+use super::act::said;
 use super::course::LECTURE;
+use super::pane::Pane;
 use super::run::PAUSES;
-use super::{App, Notice};
-use crate::intent::{Tab, View};
+use super::shown::Size;
+use crate::intent::View;
 use crate::panels::{TreeProps, room_within};
 
 /// The user's choices for the view.
 pub(super) struct Trees {
-    /// The tree or the servers; none until the user chooses.
+    /// The tree or the logs; none until the user chooses.
     pub(super) view: Option<View>,
     /// The selected node.
     pub(super) node: Option<u64>,
@@ -25,19 +27,20 @@ impl Trees {
         Self { view, node: None, folding: Folding::Long }
     }
 
-    /// The options for drawing a tree on a stage of this size.
-    pub(super) fn look(&self, of: Option<ActorId>, stage: (f64, f64)) -> TreeLook {
-        let room = room_within(super::shown::below_narration(stage));
+    /// The options for drawing a tree in a room of this size.
+    pub(super) fn look(&self, of: Option<ActorId>, room: Size) -> TreeLook {
+        let room = room_within(room);
         TreeLook { of, room, folding: self.folding, node: self.node }
     }
 }
 
-/// Added to a link after the run: show the servers. The decoder of runs ignores it.
-const SERVERS: &str = "&view=servers";
+/// Added to a link after the run: show the logs, or the tree. The decoder of runs ignores them.
+const LOGS: &str = "&view=servers";
+const TREE: &str = "&view=tree";
 
 /// The view that this link asks for; none for the default.
 pub(super) fn view_of(link: &str) -> Option<View> {
-    link.contains(SERVERS).then_some(View::Cluster)
+    link.contains(LOGS).then_some(View::Logs).or(link.contains(TREE).then_some(View::Tree))
 }
 
 /// The link of a run, or of two that are compared, without its `#`.
@@ -51,10 +54,14 @@ pub(super) fn encode((first, second): &(SavedRun, Option<SavedRun>)) -> String {
 impl App {
     /// The options that the link adds after the run.
     pub(super) fn manner(&self) -> [&'static str; 3] {
-        let servers = self.view_now() == Some(View::Cluster);
+        let view = match self.view_of(&self.pane) {
+            Some(View::Logs) => LOGS,
+            Some(View::Tree) if self.default_view() == View::Logs => TREE,
+            Some(View::Tree) | None => "",
+        };
         let pauses = self.player.pause_points
             && self.pane.shown.frame.plan.iter().any(|plan| plan.pause_point);
-        let chosen = [(servers, SERVERS), (pauses, PAUSES), (self.lecture, LECTURE)];
+        let chosen = [(true, view), (pauses, PAUSES), (self.lecture, LECTURE)];
         chosen.map(|(is_on, words)| if is_on { words } else { "" })
     }
 
@@ -64,49 +71,26 @@ impl App {
         format!("#{}{}", encode(&saved), self.manner().concat())
     }
 
-    /// The current view; none if the run has no tree.
-    pub(super) fn view_now(&self) -> Option<View> {
-        let chosen = self.pane.trees.view.unwrap_or(View::Tree);
-        // Half a window has no room for a tree.
-        self.pane.shown.tree.as_ref().filter(|_| self.beside.is_none()).map(|_| chosen)
+    /// The key table of a run with a tree, unless the user chooses another.
+    fn default_view(&self) -> View {
+        self.course.as_ref().map_or(View::Tree, |course| course.shows.into())
     }
 
-    /// The current options for drawing a tree.
-    pub(super) fn tree_look(&self) -> TreeLook {
-        self.pane.trees.look(self.pane.window.tree_of, self.pane.size)
-    }
-
-    /// The tree, if it is the current view.
-    pub(super) fn tree(&self) -> Option<TreeProps> {
-        let actor = match self.pane.selection {
-            Some(Selection::Actor(id)) => Some(id),
-            Some(Selection::Link(..) | Selection::Packet(_)) | None => None,
-        };
-        let view = self.pane.shown.tree.clone().filter(|_| self.view_now() == Some(View::Tree));
-        view.map(|view| TreeProps {
-            frame: self.pane.shown.settled.clone(),
-            view,
-            node: self.pane.trees.node,
-            actor,
-            of: self.pane.window.tree_of,
-            folding: self.pane.trees.folding,
-            intent: self.intent.clone(),
-        })
+    /// The key table that a run shows; none if its system has no tree.
+    pub(super) fn view_of(&self, pane: &Pane) -> Option<View> {
+        pane.run.system.has_tree.then(|| pane.trees.view.unwrap_or_else(|| self.default_view()))
     }
 
     pub(super) fn turn_view(&mut self) {
-        match self.view_now() {
-            Some(View::Tree) => self.pane.trees.view = Some(View::Cluster),
-            Some(View::Cluster) => self.pane.trees.view = Some(View::Tree),
-            None => {
-                let why = AttrValue::Static("This run has no tree to show");
-                self.notice = Some(Notice::Said(why));
-            }
+        match self.view_of(&self.pane) {
+            Some(View::Tree) => self.view_as(View::Logs),
+            Some(View::Logs) => self.view_as(View::Tree),
+            None => self.notice = Some(said("This system has no tree")),
         }
     }
 
     pub(super) fn view_as(&mut self, view: View) {
-        self.pane.trees.view = Some(view);
+        self.panes().for_each(|pane| pane.trees.view = Some(view));
     }
 
     pub(super) fn show_tree_of(&mut self, actor: Option<ActorId>) {
@@ -125,12 +109,30 @@ impl App {
         if self.pane.trees.node == Some(node) {
             return;
         }
-        if self.tab != Tab::Faults {
-            self.tab = Tab::Inspect;
-        }
+        self.show_selection(false);
         self.pane.selection = None;
         self.refused = None;
         self.pane.trees.node = Some(node);
         self.refresh_panels();
+    }
+}
+
+impl Pane {
+    /// Its tree. There is none before the first server has started.
+    pub(super) fn tree(&self) -> Option<TreeProps> {
+        let actor = match self.selection {
+            Some(Selection::Actor(id)) => Some(id),
+            Some(Selection::Link(..) | Selection::Packet(_)) | None => None,
+        };
+        self.shown.tree.clone().map(|view| TreeProps {
+            slot: self.slot,
+            frame: self.shown.settled.clone(),
+            view,
+            node: self.trees.node,
+            actor,
+            of: self.window.tree_of,
+            folding: self.trees.folding,
+            intent: self.intent.clone(),
+        })
     }
 }

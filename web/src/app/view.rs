@@ -1,37 +1,35 @@
 //! The page as a function of its state.
 
-use catalog::SYSTEMS;
-use lab::{Frame, Plan, PlanState, SystemEntry};
 use yew::{AttrValue, Callback, Context, Event, Html, classes, html};
 
 use super::pane::Pane;
 use super::{App, Dialog, Msg, Notice};
+use crate::caption::{Caption, Guide, Violation};
 use crate::dialogs::{
-    Compare, Editor, Gallery, Help, Menu, Rules, Seek, Settings, Share, Time, Words, frame,
+    Compare, Editor, Gallery, Help, Menu, Rules, Seek, Share, Time, Words, frame,
 };
-use crate::intent::{Action, Intent, View, row_of};
-use crate::look::{button, sign_button};
-use crate::panels::{Lesson, Logs, Notices, Side, Strip};
-use crate::ports::events;
-use crate::ports::media::Theme;
-use crate::stage::{Slot, Stage};
+use crate::header::Header;
+use crate::intent::Tab;
+use crate::panels::{Compared, Notices, Side};
 use crate::timeline::{Footer, Playback};
 
 /// The hidden field that opens files.
 pub(super) const FILE_FIELD: &str = "file-field";
-/// The list of systems.
-pub(super) const SYSTEM_FIELD: &str = "system-field";
 
 impl App {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
+        let drift = self.pane.shown.frame.drift.clone();
         html! {
             <div class={classes!("page", self.lecture.then_some("is-lecture"))}>
-                <a class="skip" href="#stage">{ "Skip to the stage" }</a>
+                <a class="skip" href="#stage">{ "Skip to the picture" }</a>
                 if !self.lecture { { self.header() } }
-                { self.notices() }
-                { self.stage() }
-                { self.beside() }
+                <Notices notice={self.notice.clone()} {drift} travelling={self.player.pending_seek.is_some()} intent={self.intent.clone()} />
+                <main class="main">
+                    { self.caption() }
+                    { self.whole_picture() }
+                </main>
                 { self.footer() }
+                if self.shows_drawer() { { self.details() } }
                 { self.dialog() }
                 { Self::file_field(ctx) }
                 <p class="unseen" role="status" aria-live="polite">{ self.announced.0.clone() }</p>
@@ -39,137 +37,76 @@ impl App {
         }
     }
 
+    fn title(&self) -> AttrValue {
+        self.pane.run.title().to_owned().into()
+    }
+
     fn header(&self) -> Html {
-        let intent = &self.intent;
-        let theme = match self.preferences.theme {
-            Theme::Light => "☾",
-            Theme::Dark => "▣",
-            Theme::Projector => "☀",
-        };
-        let sign = |action, sign: &'static str, label: &'static str| {
-            let sign = html! { <>{ sign }<span class="more-label">{ label }</span></> };
-            sign_button(action, row_of(action).help, "sign", sign, intent)
-        };
+        let run = &self.pane.run;
         html! {
-            <header class="header">
-                <span class="mark">{ logo() }<span class="mark-name">{ "Synod" }</span></span>
-                <div class="crumb">
-                    <div class="crumb-line">
-                        { self.system() }{ "/" }
-                        <h1 class="crumb-title" title={self.pane.run.title().to_owned()}>{ self.pane.run.title().to_owned() }</h1>
-                    </div>
-                    if let Some(flaw) = self.pane.shown.frame.flaw {
-                        <p class="flaw-badge"><b>{ "Bug injected: " }</b>{ flaw.label }</p>
-                    }
-                </div>
-                <nav class="header-buttons" aria-label="Page">
-                    // A narrow window shows these as a menu.
-                    <div id="more" class="more" popover="auto">
-                        { button(Action::Gallery, "", intent) }
-                        if !self.pane.run.system.flaws.is_empty() { { button(Action::Rules, "", intent) } }
-                        { button(Action::Seek, "", intent) }
-                        { button(Action::Settings, "", intent) }
-                        { button(Action::Lecture, "", intent) }
-                        { sign(Action::Theme, theme, "Light, dark or projector") }
-                        { sign(Action::Help, "?", "Help") }
-                    </div>
-                    <button type="button" class="button sign more-button" popovertarget="more" aria-label="More" title="More">{ "☰" }</button>
-                    { button(Action::Share, "primary", intent) }
-                </nav>
-            </header>
+            <Header system={run.system.name} title={self.title()} frame={self.pane.shown.settled.clone()}
+                changed={(self.course.is_none() && self.beside.is_none()).then(|| run.unusual.clone())}
+                to_both={self.beside.as_ref().map(|_| self.to_both)} details={self.drawer.is_open} intent={self.intent.clone()} />
         }
     }
 
-    /// The list of systems, with the one that is shown.
-    fn system(&self) -> Html {
-        let (intent, now) = (self.intent.clone(), self.pane.run.system.name);
-        let onchange = move |event: Event| intent.emit(Intent::System(events::chosen(&event)));
-        let option = |system: &SystemEntry| {
-            html! { <option value={system.name} selected={system.name == now}>{ system.title }</option> }
+    fn caption(&self) -> Html {
+        let shown = &self.pane.shown;
+        let selected = shown.inspection.as_ref().filter(|_| !self.drawer.is_open && !self.lecture);
+        let guide = Guide {
+            frame: shown.settled.clone(),
+            playing: self.player.playing,
+            off_plan: self.is_off_plan(),
+            next: self.course.as_ref().and_then(|course| course.next.clone()),
+            introduction: self.offers_introduction().then_some(!self.preferences.welcomed),
+            selected: selected.map(|it| it.title.clone().into()),
+        };
+        let violation = self.panes_in_order().into_iter().find_map(|pane| self.violation(pane));
+        html! { <Caption sentences={self.sentences()} {violation} {guide} intent={self.intent.clone()} /> }
+    }
+
+    /// The violation of a run, unless the user has closed its report.
+    fn violation(&self, pane: &Pane) -> Option<Violation> {
+        let frame = &pane.shown.frame;
+        let report = frame.announced.as_ref().filter(|it| pane.violation_read != Some(it.step))?;
+        Some(Violation {
+            report: report.clone(),
+            run: self.beside.is_some().then(|| self.name_of(pane).into()),
+            is_now: report.step == frame.position.step,
+            intent: pane.intent.clone(),
+        })
+    }
+
+    fn details(&self) -> Html {
+        let shown = &self.pane.shown;
+        let table = self.shows(Tab::Metrics).then(|| self.metric_table()).flatten();
+        let compared = table.map(|table| Compared { table, difference: self.difference.clone() });
+        let refused_setting = match &self.notice {
+            Some(Notice::Setting(key, why)) => Some((key.clone(), why.clone())),
+            Some(Notice::Said(_) | Notice::Trouble(_) | Notice::Foreign(..)) | None => None,
         };
         html! {
-            <select class="crumb-lab" id={SYSTEM_FIELD} aria-label="System" title={row_of(Action::System).title()} {onchange}>
-                { for SYSTEMS.iter().map(option) }
-            </select>
-        }
-    }
-
-    fn notices(&self) -> Html {
-        let frame = &self.pane.shown.frame;
-        let violation = frame
-            .announced
-            .clone()
-            .filter(|violation| self.pane.violation_read != Some(violation.step));
-        html! {
-            <Notices notice={self.notice.clone()} {violation} drift={frame.drift.clone()}
-                travelling={self.player.pending_seek.is_some()} intent={self.intent.clone()} />
-        }
-    }
-
-    fn stage(&self) -> Html {
-        // The tree takes the space of the logs too.
-        let tree = self.view_now() == Some(View::Tree);
-        let next = self.course.as_ref().and_then(|course| course.next.clone());
-        let settled = &self.pane.shown.settled;
-        let mut panes: Vec<&Pane> = std::iter::once(&self.pane).chain(&self.beside).collect();
-        panes.sort_by_key(|pane| pane.slot == Slot::Second);
-        let is_pair = self.beside.is_some();
-        html! {
-            <main class={classes!("main", is_pair.then_some("is-pair"))} id="stage" tabindex="-1">
-                <div class="panes">{ for panes.iter().map(|pane| self.pane(pane)) }</div>
-                <Lesson frame={settled.clone()} playing={self.player.playing} recall={self.pane.recall.text.clone()} {next} welcome={self.welcomes() && !is_pair} intent={self.intent.clone()} />
-                if !self.lecture {
-                    <Strip frame={settled.clone()} can_return={!self.earlier.is_empty()} off_plan={self.is_off_plan()}
-                        unusual={self.pane.run.unusual.clone()} verbs={is_pair.then(|| self.pane.shown.offers.clone())} intent={self.intent.clone()} />
-                }
-                if is_pair {
-                    { self.numbers(&panes) }
-                } else {
-                    <div class="logs-room" hidden={tree} ref={self.nodes.logs.clone()}>
-                        <Logs frame={settled.clone()} width={self.sizes.logs} first={self.pane.window.log_first} intent={self.intent.clone()} />
-                    </div>
-                }
-            </main>
-        }
-    }
-
-    /// A run on its stage, with its title if another one stands beside it.
-    fn pane(&self, pane: &Pane) -> Html {
-        let is_active = pane.slot == self.pane.slot;
-        let (view, tree) = if is_active { (self.view_now(), self.tree()) } else { (None, None) };
-        let key = pane.slot.id("pane");
-        html! {
-            <section {key} class={classes!("pane", is_active.then_some("is-active"))}>
-                if self.beside.is_some() { { self.pane_title(pane) } }
-                <div class="stage-room" ref={pane.room_node.clone()}>
-                    <Stage picture={pane.picture()} reading={pane.shown.reading.clone()} {view} {tree} verbs={self.beside.is_none()}
-                        canvas={pane.canvas_node.clone()} pointed={pane.pointed.clone()} intent={pane.intent.clone()} />
-                </div>
-            </section>
-        }
-    }
-
-    fn beside(&self) -> Html {
-        html! {
-            <Side tab={self.tab} timeline={self.pane.shown.timeline.clone()} frame={self.pane.shown.settled.clone()} series={self.pane.shown.series.clone()} story={self.pane.shown.story_of_one.as_ref().unwrap_or(&self.pane.shown.story).clone()}
-                story_of_one={self.pane.shown.is_of_one}
-                inspection={self.pane.shown.inspection.clone()} console={self.pane.shown.console.clone()}
-                inbox={self.pane.shown.inbox.clone()} lesson={self.pane.run.saved.clone()}
+            <Side tab={self.drawer.tab} frame={shown.settled.clone()} series={shown.series.clone()} timeline={shown.timeline.clone()} {compared}
+                settings={shown.settings.clone()} {refused_setting} offers={shown.offers.clone()}
+                story={shown.story_of_one.as_ref().unwrap_or(&shown.story).clone()} story_of_one={shown.is_of_one}
+                inspection={shown.inspection.clone()} console={shown.console.clone()}
+                inbox={shown.inbox.clone()} lesson={self.pane.run.saved.clone()}
                 selected={self.pane.selection.clone()} refused={self.refused.clone()} intent={self.intent.clone()} />
         }
     }
 
     fn footer(&self) -> Html {
+        let shown = &self.pane.shown;
         let playback = Playback {
             playing: self.player.playing,
             speed: self.preferences.speed,
-            pause_points: pause_points(&self.pane.shown.settled),
             pauses: self.player.pause_points,
-            off_plan: self.is_off_plan(),
+            can_return: !self.earlier.is_empty(),
         };
         html! {
-            <Footer timeline={self.pane.shown.timeline.clone()} series={self.pane.shown.series.clone()} {playback} lecture={self.lecture} width={self.sizes.track}
-                at_us={self.pane.shown.settled.position.at_us} track={self.nodes.track.clone()} intent={self.intent.clone()} />
+            <Footer frame={shown.settled.clone()} timeline={shown.timeline.clone()} pause_points_us={shown.pause_points_us.clone()}
+                series={shown.series.clone()} offers={shown.offers.clone()} {playback} lecture={self.lecture.then(|| self.title())}
+                width={self.track.size.0} track={self.track.node.clone()} intent={self.intent.clone()} />
         }
     }
 
@@ -183,14 +120,6 @@ impl App {
                 "",
                 html! { <Share shared={self.shared.clone()} {intent} /> },
             ),
-            Some(Dialog::Settings) => {
-                let (forms, notice) = (self.pane.shown.settings.clone(), self.sentence());
-                let refused = match &self.notice {
-                    Some(Notice::Setting(key, why)) => Some((key.clone(), why.clone())),
-                    Some(Notice::Said(_) | Notice::Trouble(_) | Notice::Foreign(..)) | None => None,
-                };
-                (title("Settings"), "", html! { <Settings {forms} {notice} {refused} {intent} /> })
-            }
             Some(Dialog::Compare) => {
                 let (forms, notice) = (self.pane.shown.settings.clone(), self.sentence());
                 let system = self.pane.run.system;
@@ -199,7 +128,7 @@ impl App {
             }
             Some(Dialog::Experiments) => (title("Experiments"), "wide", self.experiments()),
             Some(Dialog::Help) => (
-                title("Help"),
+                title("Keyboard shortcuts"),
                 "",
                 html! { <Help single_keys={self.preferences.single_keys} {intent} /> },
             ),
@@ -207,11 +136,11 @@ impl App {
                 let (cards, notice) = (self.cards.clone(), self.sentence());
                 let (system, filter) = (self.pane.run.system.title, self.filter.clone());
                 let gallery = html! { <Gallery {cards} {system} {filter} {notice} {intent} /> };
-                (title("Gallery"), "wide", gallery)
+                (title("Lessons and scenarios"), "wide", gallery)
             }
             Some(Dialog::Editor) => {
                 let (draft, notice) = (self.draft.clone(), self.sentence());
-                (title("Editor"), "wide", html! { <Editor {draft} {notice} {intent} /> })
+                (title("Scenario editor"), "wide", html! { <Editor {draft} {notice} {intent} /> })
             }
             Some(Dialog::Words) => {
                 let (all, filter) = (self.words.clone(), self.filter.clone());
@@ -228,7 +157,7 @@ impl App {
             Some(Dialog::Time) => {
                 let (stopped, has_leader) =
                     (self.pane.run.is_stopped(), self.pane.run.system.has_leader);
-                (title("Time"), "", html! { <Time {stopped} {has_leader} {intent} /> })
+                (title("Playback"), "", html! { <Time {stopped} {has_leader} {intent} /> })
             }
             Some(Dialog::Seek) => {
                 let (flaws, now) = (self.pane.run.system.flaws, self.pane.shown.frame.flaw);
@@ -243,12 +172,12 @@ impl App {
                 (self.menu_title(), "menu", html! { <Menu {console} {frame} {intent} /> })
             }
         };
-        frame(title, class, body, &self.nodes.dialog, &self.intent)
+        frame(title, class, body, &self.dialog_node, &self.intent)
     }
 
     fn menu_title(&self) -> AttrValue {
         let chosen = self.pane.shown.inspection.as_ref().map(|it| it.title.clone().into());
-        chosen.unwrap_or(AttrValue::Static("The cluster"))
+        chosen.unwrap_or(AttrValue::Static("Cluster"))
     }
 
     /// The last notice as a sentence, for a dialog.
@@ -264,27 +193,7 @@ impl App {
         let onchange: Callback<Event> = ctx.link().callback(|_: Event| Msg::FilePicked);
         html! {
             <input class="unseen" type="file" id={FILE_FIELD} tabindex="-1" aria-hidden="true"
-                aria-label="A saved run" accept=".toml,text/plain" {onchange} />
+                aria-label="Saved run" accept=".toml,text/plain" {onchange} />
         }
-    }
-}
-
-/// The number of pause points, and how many of them the run has reached.
-fn pause_points(frame: &Frame) -> (usize, usize) {
-    let count = |plan: &[Plan]| plan.iter().filter(|plan| plan.pause_point).count();
-    let done = |plan: &&Plan| plan.pause_point && matches!(plan.state, PlanState::Done(_));
-    // A pause point with a question is not done while the run stands at it.
-    let here = frame.pause_point.map_or(0, |at| count(&frame.plan[..=at]));
-    (count(&frame.plan), frame.plan.iter().filter(done).count().max(here))
-}
-
-fn logo() -> Html {
-    html! {
-        <svg class="logo" width="22" height="22" viewBox="0 0 22 22" aria-hidden="true" focusable="false">
-            <circle class="logo-ring" cx="11" cy="11" r="8.2" />
-            <circle class="logo-node" cx="11" cy="2.8" r="2.1" />
-            <circle class="logo-node" cx="18.1" cy="15.1" r="2.1" />
-            <circle class="logo-leader" cx="3.9" cy="15.1" r="2.6" />
-        </svg>
     }
 }

@@ -24,37 +24,36 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
     };
     html! {
         <>
-            <p>{ "This is a real cluster, simulated in your browser: every vote is granted or refused for its reason. \
-                Break it, step back, and share the exact run as a link." }</p>
+            <p>{ "Synod runs the actual protocols on a simulated cluster in your browser. \
+                Inject faults, step back in time, and share the exact run as a link." }</p>
             <label class="switch">
                 <input type="checkbox" checked={props.single_keys == SingleKeys::On} {onchange} />
-                { "Keys of a single character" }
+                { "Enable single-key shortcuts" }
             </label>
             { for Area::ALL.into_iter().map(|it| area(it, &props.intent)) }
-            <h3 class="panel-title">{ "On the stage" }</h3>
+            <h3 class="panel-title">{ "Picture" }</h3>
             <dl class="keys">
-                <div><dt><kbd>{ "Tab" }</kbd></dt><dd>{ "To the stage, as one stop" }</dd></div>
-                <div><dt><kbd>{ "↑" }</kbd>{ " " }<kbd>{ "↓" }</kbd></dt><dd>{ "Among servers and clients" }</dd></div>
-                <div><dt><kbd>{ "1" }</kbd>{ " to " }<kbd>{ "9" }</kbd></dt><dd>{ "Selects a server" }</dd></div>
+                <div><dt><kbd>{ "Tab" }</kbd></dt><dd>{ "Move the focus into the picture" }</dd></div>
+                <div><dt><kbd>{ "↑" }</kbd>{ " " }<kbd>{ "↓" }</kbd></dt><dd>{ "Select the previous or next node" }</dd></div>
+                <div><dt><kbd>{ "1" }</kbd>{ " to " }<kbd>{ "9" }</kbd></dt><dd>{ "Select a server" }</dd></div>
             </dl>
         </>
     }
 }
 
 /// The dialogs that open in place of this one, so that no key is needed for them.
-const FROM_HERE: [Action; 8] = [
+const FROM_HERE: [Action; 7] = [
     Action::Until,
     Action::Gallery,
     Action::Editor,
     Action::Words,
     Action::Rules,
     Action::Seek,
-    Action::Settings,
     Action::Share,
 ];
 
 fn area(area: Area, intent: &Callback<Intent>) -> Html {
-    let rows = INTENTS.iter().filter(|row| row.group == area);
+    let rows = INTENTS.iter().filter(|row| row.group == area && !row.keys.is_empty());
     html! {
         <>
             <h3 class="panel-title">{ area.title() }</h3>
@@ -62,7 +61,6 @@ fn area(area: Area, intent: &Callback<Intent>) -> Html {
                 { for rows.map(|row| html! {
                     <div>
                         <dt>
-                            if row.keys.is_empty() { <span class="no-key">{ "button" }</span> }
                             { for row.keys.iter().map(|key| html! { <><kbd>{ key.shown() }</kbd>{ " " }</> }) }
                         </dt>
                         <dd>{ help(row, intent) }</dd>

@@ -70,8 +70,6 @@ fn stage(frame: &ByAddress<lab::Frame>) -> Html {
         slot: Slot::First,
         frame: frame.clone(),
         layout: layout.clone(),
-        offers: ByAddress::default(),
-        corners: false,
         selection: None,
         still: true,
     };

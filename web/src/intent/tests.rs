@@ -20,7 +20,7 @@ fn no_key_is_bound_twice_and_no_id_used_twice() {
 }
 
 #[test]
-fn every_binding_is_listed_in_the_help() {
+fn every_action_has_a_section_a_label_and_a_description() {
     let listed: usize =
         Area::ALL.iter().map(|area| INTENTS.iter().filter(|row| row.group == *area).count()).sum();
     assert_eq!(listed, INTENTS.len());

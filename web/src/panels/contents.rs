@@ -1,19 +1,14 @@
-//! The state tab: the quorums, the contents of each server's state machine, and the numbers of the run.
+//! The state tab: the quorums, and the contents of each server's state machine.
 
-use lab::MetricRow;
 use scene::{Panel, Scene, TablePanel};
 use yew::{Html, html};
 
-use super::SideProps;
-use super::charts::Charts;
 use super::grid::grid;
 use super::logs::has_logs;
 use super::quorum::quorum;
 
-/// All panels that do not stand below the stage, and the numbers.
-pub(super) fn contents(side: &SideProps) -> Html {
-    let SideProps { frame, series, timeline, intent, .. } = side;
-    let scene = &frame.scene;
+/// All panels that are not part of the picture.
+pub(super) fn contents(scene: &Scene) -> Html {
     html! {
         <div class="contents">
             { for scene.panels.iter().map(|panel| {
@@ -22,28 +17,13 @@ pub(super) fn contents(side: &SideProps) -> Html {
                 } else if let Panel::Quorum(panel) = panel {
                     quorum(panel, scene)
                 } else if let Panel::Grid(panel) = panel {
-                    if has_logs(scene) { grid(panel) } else { Html::default() }
+                    if has_logs(scene) { grid(panel, panel.title.clone()) } else { Html::default() }
                 } else {
                     Html::default()
                 }
             }) }
-            <Charts series={series.clone()} timeline={timeline.clone()} at_us={frame.position.at_us} {intent} />
-            { numbers("The run in numbers", &frame.metrics.rows()) }
-            { numbers("Messages by kind", &frame.metrics.kinds()) }
+            <p class="empty when-alone">{ "The picture shows the state of this system. Select a node for its details." }</p>
         </div>
-    }
-}
-
-fn numbers(title: &'static str, rows: &[MetricRow]) -> Html {
-    html! {
-        <>
-            <h2 class="panel-title">{ title }</h2>
-            <table class="table numbers">
-                <tbody>{ for rows.iter().map(|row| html! {
-                    <tr><th scope="row" title={row.help}>{ row.label.clone() }</th><td>{ row.value.clone() }</td></tr>
-                }) }</tbody>
-            </table>
-        </>
     }
 }
 

@@ -6,11 +6,10 @@ use yew::{Html, classes, html};
 use crate::look::tone_class;
 
 /// The panel. Rows that are still to come take their space already.
-pub(super) fn grid(panel: &GridPanel) -> Html {
+pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
     let missing = panel.rows_max.saturating_sub(panel.rows.len());
     html! {
-        <section class={classes!("logs", "grid", panel.has_bands.then_some("has-bands"))} aria-label={panel.title.clone()}
-            tabindex={(!panel.has_bands).then_some("0")}>
+        <section class={classes!("logs", "grid", panel.has_bands.then_some("has-bands"))} aria-label={label} tabindex="0">
             <table>
                 <thead><tr class="log-head">
                     <th scope="col" class="log-title">{ panel.title.clone() }</th>

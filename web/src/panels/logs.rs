@@ -10,16 +10,19 @@ use super::grid::grid;
 use crate::intent::Intent;
 use crate::look::{ByAddress, term_class};
 use crate::ports::events;
+use crate::stage::Slot;
 
 /// The widths of a column, of a column for long texts, and of everything beside the columns, as in
 /// the style sheet.
-const COLUMN: f64 = 63.0;
-const WIDE_COLUMN: f64 = 95.0;
-const BESIDE: f64 = 88.0 + 2.0 * 18.0 + 8.0;
+const COLUMN: f64 = 87.0;
+const WIDE_COLUMN: f64 = 131.0;
+const BESIDE: f64 = 52.0 + 2.0 * 14.0;
 
 /// See [`Logs`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct LogsProps {
+    /// The run that they belong to.
+    pub(crate) slot: Slot,
     /// The frame that is shown.
     pub(crate) frame: ByAddress<Frame>,
     /// The available width, in CSS pixels.
@@ -48,7 +51,7 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
             if let Panel::Log(panel) = panel {
                 Some(log(panel, scene, props))
             } else if let Panel::Grid(panel) = panel {
-                (!has_logs).then(|| grid(panel))
+                (!has_logs).then(|| grid(panel, props.slot.label(&panel.title)))
             } else {
                 None
             }
@@ -64,9 +67,9 @@ pub(super) fn has_logs(scene: &Scene) -> bool {
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
     let window = Window::of(panel, logs);
     html! {
-        <section class={classes!("logs", panel.wide.then_some("is-wide"))} aria-label={panel.title.clone()}>
+        <section class={classes!("logs", panel.wide.then_some("is-wide"))} aria-label={logs.slot.label(&panel.title)} tabindex="0">
             <div class="log-row log-head">
-                <span class="log-title">{ panel.title.clone() }</span>
+                <span class="log-title">{ "Log" }</span>
                 <span class="log-cells" aria-hidden="true">
                     { for window.indices().map(|index| html! { <span class="log-index">{ panel.head(index) }</span> }) }
                 </span>
@@ -92,7 +95,7 @@ fn scroll(window: Window, logs: &LogsProps) -> Html {
     };
     html! {
         <input class="log-scroll" type="range" min="1" max={newest.to_string()} value={window.first.to_string()}
-            aria-label="First index of the logs shown" title="Scrolls the logs; the right end follows the newest" {oninput} />
+            aria-label="First log index shown" title="Scroll the logs; at the right end they follow the newest entry" {oninput} />
     }
 }
 
@@ -103,7 +106,6 @@ fn row(row: &LogRow, panel: &LogPanel, window: Window, scene: &Scene) -> Html {
             <span class="log-who" title={who_title(row)}>
                 { actor.map(role_sign) }
                 <b>{ actor.map(|actor| actor.name.clone()) }</b>
-                <span class="log-applied" title="Applied up to here">{ format!("↦{}", row.applied_name) }</span>
             </span>
             <span class="log-cells">
                 { for window.indices().map(|index| cell(index, row, panel, scene.epoch_name)) }
@@ -114,8 +116,8 @@ fn row(row: &LogRow, panel: &LogPanel, window: Window, scene: &Scene) -> Html {
 
 fn who_title(row: &LogRow) -> String {
     format!(
-        "{} entries: the first {} committed, {} applied, {} on disk",
-        row.length, row.commit, row.applied, row.durable
+        "{} entries, {} committed, {} durable; last applied: {}",
+        row.length, row.commit, row.durable, row.applied_name
     )
 }
 
@@ -138,8 +140,8 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, epoch_name: &str) -> Html {
     let marks = marks(index, row);
     match row.cells.iter().find(|cell| cell.index == index) {
         None if index <= row.compacted => {
-            let title = format!("A snapshot stands for the entries up to {}", row.compacted);
-            html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snap." } else { "" } }{ marks }</span> }
+            let title = format!("Entries up to {} are compacted into a snapshot", row.compacted);
+            html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snapshot" } else { "" } }{ marks }</span> }
         }
         None => html! { <span class="cell is-none">{ marks }</span> },
         Some(cell) => full(cell, panel, row, epoch_name, marks),
@@ -179,13 +181,13 @@ fn full(cell: &Cell, panel: &LogPanel, row: &LogRow, epoch_name: &str, marks: Ht
 fn marks(index: u64, row: &LogRow) -> Html {
     let Some(progress) = row.progress else { return Html::default() };
     let matched = match progress.next {
-        Some(_) => "The leader knows it matches up to here",
-        None => "The leader has its acknowledgement up to here",
+        Some(_) => "matchIndex: the leader knows that this log matches up to here",
+        None => "Acknowledged to the leader up to here",
     };
     html! {
         <>
             if progress.matched == index { <span class="match-mark" title={matched}>{ "●" }</span> }
-            if progress.next == Some(index) { <span class="next-mark" title="The leader sends this next">{ "▴" }</span> }
+            if progress.next == Some(index) { <span class="next-mark" title="nextIndex: the leader sends this entry next">{ "▴" }</span> }
         </>
     }
 }

@@ -1,29 +1,35 @@
-//! The side panel: its tabs, and the invariants below them.
+//! The Details drawer and its tabs.
 
-use lab::{Frame, Inspection, MenuGroup, Selection, Series, Story, Timeline};
-use sim::saved::SavedRun;
-use yew::{
-    AttrValue, Callback, Html, KeyboardEvent, Properties, classes, function_component, html,
+use lab::{
+    Frame, Inspection, MenuAction, MenuGroup, Selection, Series, SettingForm, Story, Timeline,
 };
+use sim::saved::SavedRun;
+use yew::{AttrValue, Callback, Html, KeyboardEvent, Properties, function_component, html};
 
 use super::console::console;
 use super::contents::contents;
 use super::inspect::inspect;
-use super::invariants::invariants;
+use super::legend::legend;
+use super::metrics::{Compared, metrics};
 use super::script::script;
 use super::story::story;
+use crate::dialogs::Settings;
 use crate::faults;
-use crate::intent::{Intent, Tab};
+use crate::intent::{Action, Intent, Tab};
 use crate::look::ByAddress;
 use crate::ports::document;
+use crate::timeline::verbs;
 
-const TABS: [(Tab, &str, &str); 6] = [
+const TABS: [(Tab, &str, &str); 9] = [
     (Tab::Inbox, "tab-inbox", "Inboxes"),
-    (Tab::Story, "tab-story", "Story"),
+    (Tab::Story, "tab-events", "Events"),
     (Tab::Inspect, "tab-inspect", "Inspect"),
     (Tab::Faults, "tab-faults", "Faults"),
     (Tab::State, "tab-state", "State"),
-    (Tab::Script, "tab-script", "Script"),
+    (Tab::Metrics, "tab-metrics", "Metrics"),
+    (Tab::Script, "tab-plan", "Plan"),
+    (Tab::Settings, "tab-settings", "Settings"),
+    (Tab::Legend, "tab-legend", "Legend"),
 ];
 
 /// The id of the panel below the tabs, which may be scrolled.
@@ -38,8 +44,16 @@ pub(crate) struct SideProps {
     pub(crate) frame: ByAddress<Frame>,
     /// The metrics over time.
     pub(crate) series: ByAddress<Series>,
-    /// The timeline of the run.
+    /// The timeline, whose faults the charts mark.
     pub(crate) timeline: ByAddress<Timeline>,
+    /// The results of a comparison, while their tab is open.
+    pub(crate) compared: Option<Compared>,
+    /// The settings of the run.
+    pub(crate) settings: ByAddress<Vec<SettingForm>>,
+    /// The key of a setting that was refused, and why.
+    pub(crate) refused_setting: Option<(AttrValue, AttrValue)>,
+    /// The common faults for the selection.
+    pub(crate) offers: ByAddress<Vec<MenuAction>>,
     /// The events so far, as sentences.
     pub(crate) story: ByAddress<Story>,
     /// Are they only those of the selected node?
@@ -60,30 +74,52 @@ pub(crate) struct SideProps {
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The side panel.
+/// The drawer.
 #[function_component]
 pub(crate) fn Side(props: &SideProps) -> Html {
-    let (frame, intent) = (props.frame.clone(), props.intent.clone());
+    let SideProps { frame, intent, .. } = props;
     let panel = match props.tab {
-        Tab::Story => html! { <>{ of_one(props) }{ story(&props.story, &intent) }</> },
-        Tab::Inspect => inspect(props),
+        Tab::Story => html! { <>{ of_one(props) }{ story(&props.story, intent) }</> },
+        Tab::Inspect => html! {
+            <>
+                if matches!(props.selected, Some(Selection::Actor(_))) {
+                    <div class="narrow-only">{ verbs(&props.offers, "sheet", intent) }</div>
+                }
+                { inspect(props) }
+            </>
+        },
         Tab::Inbox => inbox(props),
         Tab::Faults => console(props),
-        Tab::State => contents(props),
-        Tab::Script => script(&frame, &props.lesson, &intent),
+        Tab::State => contents(&frame.scene),
+        Tab::Metrics => metrics(props),
+        Tab::Script => script(frame, &props.lesson, intent),
+        Tab::Settings => settings(props),
+        Tab::Legend => legend(&frame.scene, intent),
     };
-    let beside = match props.tab {
-        Tab::Faults | Tab::Inbox => "is-console",
-        Tab::Script | Tab::State | Tab::Inspect => "is-script",
-        Tab::Story => "",
-    };
-    let open = TABS.iter().find(|(tab, ..)| *tab == props.tab).map_or("", |(_, id, _)| id);
+    let close = intent.reform(|_| Intent::Do(Action::Details));
     html! {
-        <aside class={classes!("side", beside)} aria-label="Beside the stage">
-            { tabs(props) }
-            <div class="tab-panel" id={PANEL_ID} role="tabpanel" tabindex="0" aria-labelledby={open}>{ panel }</div>
-            { invariants(&props.frame.invariants, &intent) }
+        <aside class="drawer" aria-label="Details">
+            <div class="drawer-head">
+                { tabs(props) }
+                <button type="button" id="close-details" class="button quiet sign" aria-label="Close Details" onclick={close}>{ "✕" }</button>
+            </div>
+            <div class="tab-panel" id={PANEL_ID} role="tabpanel" tabindex="0" aria-labelledby={tab_id(props.tab)}>{ panel }</div>
         </aside>
+    }
+}
+
+/// The id of a tab's button.
+pub(crate) fn tab_id(tab: Tab) -> &'static str {
+    TABS.iter().find(|(it, ..)| *it == tab).map_or("", |(_, id, _)| id)
+}
+
+/// The form of settings. Its key discards what was typed when another run opens.
+fn settings(side: &SideProps) -> Html {
+    let key: String = side.settings.iter().flat_map(|it| [&it.key, "=", &it.value, "\n"]).collect();
+    html! {
+        <div class="contents">
+            <Settings {key} forms={side.settings.clone()} notice={None::<AttrValue>} refused={side.refused_setting.clone()} intent={side.intent.clone()} />
+        </div>
     }
 }
 
@@ -102,25 +138,18 @@ fn of_one(side: &SideProps) -> Html {
 }
 
 fn tabs(side: &SideProps) -> Html {
-    // With a longer name, or beside the inboxes, the last tab would not fit.
-    let fits = |name: &String| name.len() <= 3 && side.inbox.is_none();
-    let name = side.inspection.as_ref().map(|inspection| inspection.title.clone()).filter(fits);
     html! {
-        <div class="tabs" role="tablist" aria-label="Beside the stage">
+        <div class="tabs" role="tablist" aria-label="Details">
             { for shown(side).enumerate().map(|(place, (tab, id, label))| {
-                let (open, intent, tab) = (*tab == side.tab, side.intent.clone(), *tab);
-                let label = match (&name, tab) {
-                    (Some(name), Tab::Inspect) => format!("{label} {name}"),
-                    _ => (*label).to_owned(),
-                };
-                let onclick = move |_| intent.emit(Intent::Tab(tab));
+                let (open, tab) = (*tab == side.tab, *tab);
+                let onclick = side.intent.reform(move |_| Intent::Tab(tab));
                 let intent = side.intent.clone();
                 let first = usize::from(side.inbox.is_none());
                 let onkeydown = move |event: KeyboardEvent| turn(&event, &TABS[first..], place, &intent);
                 html! {
-                    <button type="button" role="tab" id={*id} class="tab" aria-controls={PANEL_ID}
-                        aria-selected={if open { "true" } else { "false" }} tabindex={if open { "0" } else { "-1" }}
-                        {onclick} {onkeydown}>{ label }</button>
+                    <button key={*id} type="button" role="tab" id={*id} class="tab" aria-controls={PANEL_ID}
+                        aria-selected={open.to_string()} tabindex={if open { "0" } else { "-1" }}
+                        {onclick} {onkeydown}>{ *label }</button>
                 }
             }) }
         </div>
@@ -137,8 +166,8 @@ fn inbox(side: &SideProps) -> Html {
     let groups = side.inbox.as_deref().map_or(&[][..], |groups| groups);
     html! {
         <div class="console inbox">
-            <h2 class="unseen">{ "What can happen next" }</h2>
-            <p class="offer-help">{ "The clock stands still. Pick what happens next; ← takes a step back." }</p>
+            <h2 class="unseen">{ "Pending events" }</h2>
+            <p class="offer-help">{ "The clock is stopped. Choose the next event; ← steps back." }</p>
             { faults::groups(groups, &side.intent) }
         </div>
     }

@@ -16,6 +16,7 @@ use yew::{Callback, Classes, Html, Properties, classes, function_component, html
 use crate::intent::Intent;
 use crate::look::{ByAddress, tone_class};
 use crate::ports::gauges::moved;
+use crate::stage::Slot;
 
 /// The space above and below the drawing, in CSS pixels, on a wide stage and on a narrow one.
 const AROUND: [f64; 2] = [88.0, 104.0];
@@ -25,6 +26,8 @@ const WIDE: f64 = 760.0;
 /// See [`Tree`].
 #[derive(Properties, Clone, PartialEq)]
 pub(crate) struct TreeProps {
+    /// The run that it belongs to.
+    pub(crate) slot: Slot,
     /// The frame, which holds the names of servers and clients.
     pub(crate) frame: ByAddress<Frame>,
     /// The tree.
@@ -52,7 +55,7 @@ pub(crate) fn Tree(props: &TreeProps) -> Html {
     let tree = &props.view.drawing;
     let (width, height) = (number(tree.width), number(tree.height));
     html! {
-        <section class="tree" aria-label={tree.title.clone()}>
+        <section class="tree" aria-label={props.slot.label(&tree.title)}>
             <div class="tree-head">
                 <h2 class="tree-title">{ tree.title.clone() }</h2>
                 { props.holders(tree) }
@@ -67,7 +70,7 @@ pub(crate) fn Tree(props: &TreeProps) -> Html {
                 <svg class="tree-drawing" {width} {height} role="group"
                     aria-label="Nodes of the tree, then who watches; up and down arrows move among them">
                     { drawing(tree, |it| props.handle(it)) }
-                    { for (0..).zip(&tree.signs).map(|(place, it)| sign(it, props.frame.scene.at_us, Some(sign_id(place)))) }
+                    { for (0..).zip(&tree.signs).map(|(place, it)| sign(it, props.frame.scene.at_us, Some(props.slot.id(sign_id(place))))) }
                 </svg>
             </div>
             <p class="tree-legend">{ tree.legend.clone() }{ props.folded_again() }</p>

@@ -191,6 +191,12 @@ pub(crate) fn focus_next(buttons: &str, turn: Turn) {
     }
 }
 
+/// Closes the open menu; the focus goes back to its button. Returns whether one was open.
+pub(crate) fn close_popover() -> bool {
+    let open = page().query_selector(":popover-open").ok().flatten();
+    open.is_some_and(|popover| popover.unchecked_ref::<HtmlElement>().hide_popover().is_ok())
+}
+
 /// Closes the open dialog; the focus goes back to where it was.
 pub(crate) fn close_dialog() {
     if let Ok(Some(element)) = page().query_selector("dialog[open]")

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{
     Element, HtmlDialogElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
 };
-use yew::{Event, InputEvent, MouseEvent, PointerEvent, SubmitEvent, TargetCast};
+use yew::{Event, InputEvent, KeyboardEvent, MouseEvent, PointerEvent, SubmitEvent, TargetCast};
 
 /// The text of a field after typing into it.
 pub(crate) fn typed(event: &InputEvent) -> String {
@@ -15,16 +15,6 @@ pub(crate) fn typed(event: &InputEvent) -> String {
 /// The value of a field or a list after a choice.
 pub(crate) fn chosen(event: &Event) -> String {
     text_of(event.target_dyn_into::<Element>())
-}
-
-/// The value of a list after a choice. The list returns to its first line, so that the same line can
-/// be chosen again.
-pub(crate) fn chosen_once(event: &Event) -> String {
-    let value = chosen(event);
-    if let Some(list) = event.target_dyn_into::<HtmlSelectElement>() {
-        list.set_selected_index(0);
-    }
-    value
 }
 
 /// The value of the field of this id.
@@ -74,6 +64,11 @@ pub(crate) fn across_target(event: &MouseEvent) -> Option<f64> {
     let bounds = event.target_dyn_into::<Element>()?.get_bounding_client_rect();
     let across = (f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0);
     Some(within(across, 0.0, 1.0))
+}
+
+/// Was the key pressed in a drop-down list, which uses the arrow keys itself?
+pub(crate) fn is_in_list(event: &KeyboardEvent) -> bool {
+    event.target_dyn_into::<HtmlSelectElement>().is_some()
 }
 
 /// Is the pointer a finger?

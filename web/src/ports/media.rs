@@ -9,6 +9,8 @@ use super::{page, window};
 
 const REDUCED: &str = "(prefers-reduced-motion: reduce)";
 const DARK: &str = "(prefers-color-scheme: dark)";
+/// The layout for phones, as in `phone.css`.
+const NARROW: &str = "(max-width: 760px)";
 
 /// A theme of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +49,11 @@ impl Theme {
 /// Does the user want reduced motion?
 pub(crate) fn reduced_motion() -> bool {
     matches(REDUCED)
+}
+
+/// Does the page have the layout for phones?
+pub(crate) fn is_narrow() -> bool {
+    matches(NARROW)
 }
 
 /// The theme that the system prefers.

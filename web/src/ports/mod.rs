@@ -10,6 +10,7 @@ pub(crate) mod clipboard;
 pub(crate) mod document;
 pub(crate) mod events;
 pub(crate) mod files;
+pub(crate) mod focus;
 pub(crate) mod frames;
 pub(crate) mod gauges;
 pub(crate) mod keyboard;

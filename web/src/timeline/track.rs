@@ -5,10 +5,9 @@ use scene::measure::MONO_ADVANCE;
 use scene::shapes::number;
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
-use super::{FooterProps, PLAYHEAD_ID};
-use crate::app::{length, line_end_us};
+use super::{FooterProps, PLAYHEAD_ID, Scale};
 use crate::intent::Intent;
-use crate::look::{mark_sign, real, seconds, tone_class, whole};
+use crate::look::{mark_sign, real, seconds, tone_class};
 use crate::ports::events;
 
 /// The height of the drawing and the places in it.
@@ -26,16 +25,17 @@ const LETTER: f64 = 10.0 * MONO_ADVANCE;
 /// The timeline, as a slider over the whole past.
 pub(super) fn track(footer: &FooterProps) -> Html {
     let timeline = &footer.timeline;
-    let end_us = line_end_us(timeline.tip_us);
+    let scale = Scale::new(timeline.tip_us, &footer.pause_points_us);
+    let at_us = footer.frame.position.at_us;
     let width = footer.width.max(40.0);
-    let x = |at_us: u64| length(at_us, end_us, width);
+    let x = |at_us: u64| scale.fraction(at_us) * width;
     let tip_us = timeline.tip_us;
-    let seek = seeker(&footer.intent, end_us, tip_us);
+    let seek = seeker(&footer.intent, scale.clone(), tip_us);
     let (pressed, moved) = (seek.clone(), seek);
     html! {
         <svg class="track" width={number(width)} height={number(HEIGHT)} role="slider" tabindex="0"
-            aria-label="Playhead" aria-valuemin="0" aria-valuemax={(tip_us / 1000).to_string()}
-            aria-valuenow={(footer.at_us / 1000).to_string()} aria-valuetext={seconds(footer.at_us)}
+            aria-label="Timeline" aria-valuemin="0" aria-valuemax={(tip_us / 1000).to_string()}
+            aria-valuenow={(at_us / 1000).to_string()} aria-valuetext={seconds(at_us)}
             onpointerdown={move |event: PointerEvent| pressed.emit(event)}
             onpointermove={move |event: PointerEvent| moved.emit(event)}>
             <rect class="track-ground" x="0" y={number(BAND_TOP)} width={number(width)}
@@ -46,8 +46,8 @@ pub(super) fn track(footer: &FooterProps) -> Html {
             { for alerts(&footer.series).iter().map(|it| alert(it, &x)) }
             { for timeline.branches.iter().map(|it| branch(it, &x, &footer.intent)) }
             { for sparse(&timeline.marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
+            { for footer.pause_points_us.iter().map(|at_us| pause_point(x(*at_us))) }
             <g id={PLAYHEAD_ID} class="playhead">
-                <line x1="0" x2="0" y1="6" y2="40" />
                 <circle cx="0" cy={number(BAND_TOP + BAND_HEIGHT / 2.0)} r="7" />
             </g>
         </svg>
@@ -55,13 +55,17 @@ pub(super) fn track(footer: &FooterProps) -> Html {
 }
 
 /// Seeks to where the pointer is, up to the tip.
-fn seeker(intent: &Callback<Intent>, end_us: u64, tip_us: u64) -> Callback<PointerEvent> {
+fn seeker(intent: &Callback<Intent>, scale: Scale, tip_us: u64) -> Callback<PointerEvent> {
     let intent = intent.clone();
     Callback::from(move |event: PointerEvent| {
         if let Some(along) = events::along(&event) {
-            intent.emit(Intent::Seek(whole(along * real(end_us)).min(tip_us)));
+            intent.emit(Intent::Seek(scale.time_us(along).min(tip_us)));
         }
     })
+}
+
+fn pause_point(x: f64) -> Html {
+    html! { <circle class="timeline-pause" cx={number(x)} cy={number(BAND_TOP + BAND_HEIGHT / 2.0)} r="3" /> }
 }
 
 fn band(band: &Band, x: &impl Fn(u64) -> f64) -> Html {
@@ -95,7 +99,7 @@ fn alert(alert: &Alert, x: &impl Fn(u64) -> f64) -> Html {
     html! {
         <rect class="timeline-alert" x={number(left)} y={number(BAND_TOP + BAND_HEIGHT + 1.0)}
             width={number((right - left).max(3.0))} height="3">
-            <title>{ format!("{} above its limit from {from} to {to}", alert.label) }</title>
+            <title>{ format!("{} above its threshold from {from} to {to}", alert.label) }</title>
         </rect>
     }
 }
@@ -125,9 +129,9 @@ fn apart(one: MarkKind, other: MarkKind) -> f64 {
 fn mark(at: f64, mark: &Mark) -> Html {
     let (sign, word) = mark_sign(mark.kind);
     let kind = match mark.kind {
-        MarkKind::Violation => "is-breach",
+        MarkKind::Violation => "is-violation",
         MarkKind::Fault => "is-fault",
-        MarkKind::Mended => "is-mended",
+        MarkKind::Mended => "is-healed",
         MarkKind::Role => "is-role",
         MarkKind::Request => "is-request",
         MarkKind::Commit => "is-commit",

@@ -1,91 +1,11 @@
-//! The strip below the stage: active faults and their repair, buttons such as undo, and the legend.
+//! The Legend tab: the meaning of the shapes and marks of the picture and the timeline.
 
-use lab::{FaultLine, Frame, MenuAction, SettingForm};
 use scene::{Actor, Scene, Shape};
-use yew::{Callback, Html, Properties, function_component, html};
+use yew::{Callback, Html, html};
 
 use super::logs::has_logs;
-use crate::app::spoken;
-use crate::intent::{Action, Intent};
-use crate::look::{self, ByAddress, Usable, button, button_while, word};
-use crate::stage::verbs;
-
-/// See [`Strip`].
-#[derive(Properties, PartialEq)]
-pub(crate) struct StripProps {
-    /// The frame that is shown.
-    pub(crate) frame: ByAddress<Frame>,
-    /// Was another run replaced by this one?
-    pub(crate) can_return: bool,
-    /// The settings that differ from the usual ones.
-    pub(crate) unusual: ByAddress<Vec<SettingForm>>,
-    /// Has the user left the script by changing the run?
-    pub(crate) off_plan: bool,
-    /// The actions on the selected thing, in a comparison: its stages have no buttons.
-    pub(crate) verbs: Option<ByAddress<Vec<MenuAction>>>,
-    /// Called with what the user asks for.
-    pub(crate) intent: Callback<Intent>,
-}
-
-/// The strip.
-#[function_component]
-pub(crate) fn Strip(props: &StripProps) -> Html {
-    let faults = &props.frame.faults;
-    let unusual: Vec<String> = props.unusual.iter().map(spoken).collect();
-    let intent = props.intent.clone();
-    let onclick = move |_| intent.emit(Intent::Do(Action::Settings));
-    html! {
-        <div class="strip">
-            if let Some(offers) = &props.verbs { { verbs(offers, &props.intent) } }
-            <section class="faults" aria-label="Active faults">
-                if !unusual.is_empty() {
-                    <button type="button" class="unusual" title={format!("Not as usual. {}", unusual.join(". "))} {onclick}>
-                        { unusual.join(" · ") }
-                    </button>
-                }
-                if faults.is_empty() {
-                    <p class="no-faults"><span>{ "No faults" }</span><span>{ ": everything runs, every link is open" }</span></p>
-                } else {
-                    <ul class="fault-list">{ for faults.iter().map(|it| fault(it, &props.intent)) }</ul>
-                    { button(Action::HealAll, "small heal-all", &props.intent) }
-                }
-            </section>
-            { run_buttons(props) }
-            { legend(&props.frame.scene, &props.intent) }
-        </div>
-    }
-}
-
-fn run_buttons(strip: &StripProps) -> Html {
-    let button = |action, usable: bool| {
-        button_while(Usable::from(usable), action, "quiet small", &strip.intent)
-    };
-    html! {
-        <div class="run-buttons" role="group" aria-label="This run">
-            if strip.off_plan { { look::button(Action::BackToPlan, "small", &strip.intent) } }
-            { button(Action::Undo, strip.frame.can_undo) }
-            if strip.frame.can_redo { { button(Action::Redo, true) } }
-            { button(Action::Reset, true) }
-            { button(Action::NewSeed, true) }
-            { button(Action::Compare, true) }
-            if strip.can_return { { button(Action::EarlierRun, true) } }
-        </div>
-    }
-}
-
-fn fault(fault: &FaultLine, intent: &Callback<Intent>) -> Html {
-    let (words, intent) = (fault.heal.clone(), intent.clone());
-    let title = format!("{}: {}", fault.text, fault.heal);
-    let onclick = move |_| intent.emit(Intent::Intervene(words.clone()));
-    html! {
-        <li class="fault">
-            <span title={fault.text.clone()}>{ fault.text.clone() }</span>
-            if !fault.heal.is_empty() {
-                <button type="button" class="fault-heal" aria-label={title.clone()} {title} {onclick}>{ "↺" }</button>
-            }
-        </li>
-    }
-}
+use crate::intent::Intent;
+use crate::look::word;
 
 const SIGNS: [(&str, &str); 7] = [
     ("dashed", "Crashed, disk kept"),
@@ -106,7 +26,8 @@ const NOTES: [&str; 3] = [
     "A line below the timeline: a slow disk or network, which an operator would be alerted to",
 ];
 
-fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {
+/// The tab.
+pub(super) fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {
     let epoch_name = scene.epoch_name;
     let notes = has_logs(scene).then_some(&LOGS_NOTE).into_iter().chain(&NOTES);
     let any = |has: fn(&Actor) -> bool| scene.actors.iter().any(has);
@@ -125,8 +46,7 @@ fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {
     let signs: Vec<(&str, &str)> =
         scene.roles.iter().map(role).chain(present.into_iter().flatten()).chain(SIGNS).collect();
     html! {
-        <details class="legend">
-            <summary>{ "Legend" }</summary>
+        <div class="legend">
             <ul class="legend-list">
                 { for signs.iter().map(|(sign, words)| html! {
                     <li>{ drawn(sign) }{ word(words, words.split(',').next().unwrap_or(words), intent) }</li>
@@ -136,7 +56,7 @@ fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {
                 }
                 { for notes.map(|note| html! { <li class="legend-note">{ *note }</li> }) }
             </ul>
-        </details>
+        </div>
     }
 }
 

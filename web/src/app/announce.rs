@@ -1,0 +1,59 @@
+//! The sentences of the caption, for the eye and for screen readers.
+
+use yew::AttrValue;
+
+use super::App;
+use super::pane::Pane;
+use crate::caption::{Sentences, open_task, question};
+
+/// The least time between two updates of the live region while the run plays.
+const ANNOUNCE_MS: f64 = 1500.0;
+
+impl App {
+    /// The caption: a question or task, else the scenario's sentence, else what each run just did.
+    pub(super) fn sentences(&self) -> Sentences {
+        let text = |text: &str| AttrValue::from(text.to_owned());
+        let frame = &self.pane.shown.frame;
+        let asked = question(frame).filter(|_| !self.player.playing);
+        if let Some(question) = open_task(frame).or(asked) {
+            return Sentences::Question(text(question));
+        }
+        let panes = self.panes_in_order();
+        if let Some(pane) = panes.iter().find(|pane| pane.has_planned_caption()) {
+            let sentence = text(&pane.shown.frame.narration.headline);
+            return Sentences::Planned(sentence, text(&pane.run.saved.source));
+        }
+        match panes[..] {
+            [one, other] => Sentences::Pair([one, other].map(|pane| {
+                (self.name_of(pane).into(), text(&pane.shown.frame.narration.headline))
+            })),
+            _ => Sentences::Event(frame.narration.clone()),
+        }
+    }
+
+    /// Updates the live region, and with it the picture as text.
+    pub(super) fn announce(&mut self) {
+        let playing = self.player.playing;
+        if playing && self.panels_refreshed_ms - self.announced.1 < ANNOUNCE_MS {
+            return;
+        }
+        let mut words = self.sentences().spoken();
+        if !playing {
+            let pane = &mut self.pane;
+            pane.recall.stand(&pane.shown.frame, &pane.shown.story);
+            words = format!("{words} {}", pane.recall.text);
+        }
+        if self.announced.0 != *words.trim_end() {
+            self.announced = (words.trim_end().to_owned().into(), self.panels_refreshed_ms);
+            self.refresh_readings();
+        }
+    }
+}
+
+impl Pane {
+    fn has_planned_caption(&self) -> bool {
+        let frame = &self.shown.frame;
+        let headline = &frame.narration.headline;
+        !headline.is_empty() && frame.plan.iter().any(|plan| plan.caption == *headline)
+    }
+}

@@ -1,0 +1,109 @@
+//! The picture: each run's cluster with its key table, and in a comparison its name and metrics.
+
+use lab::{Metrics, spaced};
+use yew::{Callback, Html, classes, html};
+
+use super::App;
+use super::pane::Pane;
+use crate::intent::{Action, Intent, PairIntent, View, row_of};
+use crate::look::{sign_button, verdict};
+use crate::panels::{Logs, Tree};
+use crate::stage::{Slot, Stage};
+
+impl App {
+    /// The shown runs from left to right.
+    pub(super) fn panes_in_order(&self) -> Vec<&Pane> {
+        let mut panes: Vec<&Pane> = std::iter::once(&self.pane).chain(&self.beside).collect();
+        panes.sort_by_key(|pane| pane.slot == Slot::Second);
+        panes
+    }
+
+    pub(super) fn whole_picture(&self) -> Html {
+        html! {
+            <div class={classes!("picture", self.beside.is_some().then_some("is-pair"))} id="stage" tabindex="-1">
+                { for self.panes_in_order().into_iter().map(|pane| self.pane(pane)) }
+            </div>
+        }
+    }
+
+    fn pane(&self, pane: &Pane) -> Html {
+        let view = self.view_of(pane);
+        let has_tree = view == Some(View::Tree);
+        let is_active = pane.slot == self.pane.slot;
+        html! {
+            <div key={pane.slot.id("pane")} class={classes!("pane", is_active.then_some("is-active"), has_tree.then_some("has-tree"))}>
+                if self.beside.is_some() { { self.pane_title(pane) } }
+                <div class="stage-room" ref={pane.stage.node.clone()}>
+                    <Stage picture={pane.picture()} reading={pane.shown.reading.clone()}
+                        canvas={pane.canvas_node.clone()} pointed={pane.pointed.clone()} intent={pane.intent.clone()} />
+                </div>
+                <div class="key-table" ref={pane.table.node.clone()}>
+                    if let Some(view) = view { { views(view, &pane.intent) } }
+                    if has_tree {
+                        if let Some(tree) = pane.tree() { <Tree ..tree /> }
+                    } else {
+                        <Logs slot={pane.slot} frame={pane.shown.settled.clone()} width={pane.table.size.0}
+                            first={pane.window.log_first} intent={pane.intent.clone()} />
+                    }
+                </div>
+                if self.beside.is_some() { { key_metrics(&pane.shown.settled.metrics) } }
+            </div>
+        }
+    }
+
+    /// The name of a compared run: a button that selects it.
+    fn pane_title(&self, pane: &Pane) -> Html {
+        let (slot, intent) = (pane.slot, self.intent.clone());
+        let is_active = slot == self.pane.slot;
+        let onclick = move |_| intent.emit(Intent::Pair(PairIntent::TurnTo(slot)));
+        let verdict = pane.shown.frame.violation.as_ref().map(verdict);
+        html! {
+            <div class="pane-title">
+                <h2>
+                    <button type="button" id={slot.id("choose")} class="pane-name" aria-pressed={is_active.to_string()}
+                        title="Show this run in Details and on the timeline" {onclick}>
+                        { self.name_of(pane) }
+                    </button>
+                </h2>
+                if let Some(verdict) = verdict { <span class="pane-verdict">{ verdict }</span> }
+                if slot == Slot::Second {
+                    { sign_button(Action::Alone, row_of(Action::Alone).label, "quiet small", html! { "✕" }, &self.intent) }
+                }
+            </div>
+        }
+    }
+}
+
+/// The switch between the tree and the logs.
+fn views(now: View, intent: &Callback<Intent>) -> Html {
+    let choice = |view: View, label: &'static str| {
+        let onclick = intent.reform(move |_| Intent::View(view));
+        html! {
+            <button type="button" class="view" title={row_of(Action::Tree).title()} {onclick}
+                aria-pressed={(view == now).to_string()}>{ label }</button>
+        }
+    };
+    html! {
+        <div class="views" role="group" aria-label="Key table">
+            { choice(View::Tree, "Tree") }{ choice(View::Logs, "Logs") }
+        </div>
+    }
+}
+
+/// The metrics that most comparisons are about. The Metrics tab has all of them.
+fn key_metrics(metrics: &Metrics) -> Html {
+    let time = |us: Option<u64>| us.map_or_else(|| "–".to_owned(), spaced);
+    let sent: u32 = metrics.sent.iter().map(|(_, count)| count).sum();
+    let rows = [
+        ("Completed", metrics.requests.answered.to_string()),
+        ("p99 latency", time(metrics.requests.p99_us.map(u64::from))),
+        ("Leaderless", time(metrics.leader.map(|leader| leader.without_us))),
+        ("Messages", sent.to_string()),
+        ("fsyncs", metrics.disk_writes.to_string()),
+    ];
+    html! {
+        <dl class="key-metrics">
+            { for rows.into_iter().map(|(label, value)| html! { <div><dt>{ label }</dt><dd>{ value }</dd></div> }) }
+        </dl>
+    }
+}

@@ -1,0 +1,136 @@
+//! The caption row: one sentence, the report of a violation, and the way on.
+//!
+//! Invariant: its height is fixed, so the picture keeps its size whatever the row shows.
+
+mod guide;
+
+pub(crate) use guide::{Guide, open_task, question};
+use lab::{Narration, ViolationReport};
+use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
+
+use crate::intent::Intent;
+use crate::look::{paper, seconds, verdict};
+
+/// The text of the caption.
+#[derive(Clone, PartialEq)]
+pub(crate) enum Sentences {
+    /// The latest event, with its reason and rule.
+    Event(Narration),
+    /// A sentence of the scenario, and the scenario's source.
+    Planned(AttrValue, AttrValue),
+    /// A question or a task of the scenario.
+    Question(AttrValue),
+    /// The name and the latest event of each compared run.
+    Pair([(AttrValue, AttrValue); 2]),
+}
+
+impl Sentences {
+    /// The text for screen readers.
+    pub(crate) fn spoken(&self) -> String {
+        match self {
+            Self::Event(narration) => narration.headline.clone(),
+            Self::Planned(text, _) | Self::Question(text) => text.to_string(),
+            Self::Pair(both) => {
+                both.each_ref().map(|(name, text)| format!("{name}: {text}")).join(" ")
+            }
+        }
+    }
+}
+
+/// A violation to report.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Violation {
+    /// The invariant and the evidence.
+    pub(crate) report: ViolationReport,
+    /// In a comparison, the name of its run.
+    pub(crate) run: Option<AttrValue>,
+    /// Is the playhead at its step?
+    pub(crate) is_now: bool,
+    /// Acts on its run.
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// See [`Caption`].
+#[derive(Properties, PartialEq)]
+pub(crate) struct CaptionProps {
+    /// The text.
+    pub(crate) sentences: Sentences,
+    /// A violation whose report the user has not closed.
+    pub(crate) violation: Option<Violation>,
+    /// What decides the buttons.
+    pub(crate) guide: Guide,
+    /// Called with what the user asks for.
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// The row.
+#[function_component]
+pub(crate) fn Caption(props: &CaptionProps) -> Html {
+    let is_question = matches!(props.sentences, Sentences::Question(_));
+    html! {
+        <div class={classes!("caption-row", is_question.then_some("question"), props.violation.is_some().then_some("has-violation"))}>
+            <div class="narration">{ sentences(&props.sentences) }</div>
+            if let Some(it) = &props.violation { { violation(it, &props.intent) } }
+            { props.guide.buttons(&props.intent) }
+        </div>
+    }
+}
+
+fn sentences(sentences: &Sentences) -> Html {
+    match sentences {
+        Sentences::Event(Narration { headline: text, detail: reason, rule }) => {
+            html! { <>{ headline(text) }{ detail(reason, rule) }</> }
+        }
+        Sentences::Planned(text, source) => html! { <>{ headline(text) }{ detail("", source) }</> },
+        Sentences::Question(text) => headline(text),
+        Sentences::Pair(both) => html! {
+            { for both.iter().map(|(name, text)| html! {
+                <p class="headline is-one-of-two" title={text.clone()}><b>{ name.clone() }{ ": " }</b>{ text.clone() }</p>
+            }) }
+        },
+    }
+}
+
+/// The sentence. A longer one is set smaller.
+fn headline(text: &str) -> Html {
+    let size = match text.chars().count() {
+        0..=75 => None,
+        76..=150 => Some("is-long"),
+        _ => Some("is-very-long"),
+    };
+    html! { <p class={classes!("headline", size)} title={size.map(|_| text.to_owned())}>{ text.to_owned() }</p> }
+}
+
+fn detail(reason: &str, source: &str) -> Html {
+    html! {
+        <p class="detail" title={format!("{source} {reason}")}>
+            if !source.is_empty() { <cite class="rule" title={paper(source)}>{ source.to_owned() }</cite> }
+            if !source.is_empty() && !reason.is_empty() { { " · " } }
+            { reason.to_owned() }
+        </p>
+    }
+}
+
+/// The open badge of invariants. It shares the row, so that it hides no part of the picture.
+fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
+    let Violation { report, run, is_now, .. } = violation;
+    let step = report.step;
+    let go = violation.intent.reform(move |_| Intent::AfterStep(step));
+    let close = intent.reform(|_| Intent::CloseViolation);
+    let run = run.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
+    html! {
+        <div class="violation" role="alert">
+            <p tabindex="0">
+                <b>{ format!("{}{run} at {}: {}. ", verdict(report), seconds(report.at_us), report.invariant) }</b>
+                <span class="evidence">{ report.words.clone() }</span>
+                if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
+            </p>
+            <div class="violation-buttons">
+                <button type="button" id="close-violation" class="button quiet small" aria-label="Close the report" title="Close the report" onclick={close}>{ "✕" }</button>
+                if !is_now {
+                    <button type="button" id="go-violation" class="button quiet small" aria-label="Go to the violation" title="Go to the violation" onclick={go}>{ "↩" }</button>
+                }
+            </div>
+        </div>
+    }
+}

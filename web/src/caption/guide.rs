@@ -1,0 +1,96 @@
+//! The buttons beside the caption: Continue in a scenario, the introduction in a free run.
+
+use lab::{Frame, Plan, PlanState};
+use sim::saved;
+use yew::{AttrValue, Callback, Html, classes, html};
+
+use crate::intent::{Action, Intent, row_of};
+use crate::look::{ByAddress, button, sign_button};
+
+/// What decides the buttons.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Guide {
+    /// The frame that is shown.
+    pub(crate) frame: ByAddress<Frame>,
+    /// Is the run playing?
+    pub(crate) playing: bool,
+    /// Has the user left the script by changing the run?
+    pub(crate) off_plan: bool,
+    /// The title of the next scenario in the gallery.
+    pub(crate) next: Option<AttrValue>,
+    /// If the introduction is offered: is it highlighted?
+    pub(crate) introduction: Option<bool>,
+    /// The name of the selection, while the inspector is closed.
+    pub(crate) selected: Option<AttrValue>,
+}
+
+impl Guide {
+    pub(super) fn buttons(&self, intent: &Callback<Intent>) -> Html {
+        let (reached, count) = progress(&self.frame);
+        html! {
+            <div class="guide">
+                if let Some(name) = &self.selected {
+                    <button type="button" id="do-inspect" class="button wide-only" title={row_of(Action::Inspect).title()}
+                        onclick={intent.reform(|_| Intent::Do(Action::Inspect))}>{ format!("Inspect {name}") }</button>
+                }
+                if self.off_plan {
+                    { button(Action::BackToPlan, "", intent) }
+                } else if self.frame.can_undo && count == 0 {
+                    { button(Action::Undo, "", intent) }
+                }
+                if 0 < count {
+                    <div class="pause-points" role="group" aria-label="Pause points">
+                        { sign_button(Action::PreviousPausePoint, row_of(Action::PreviousPausePoint).label, "quiet sign", html! { "‹" }, intent) }
+                        <span class="pause-number"><span class="unseen">{ "Pause point " }</span>{ format!("{reached}/{count}") }</span>
+                        { self.way_on(reached < count, intent) }
+                    </div>
+                } else if let Some(highlighted) = self.introduction {
+                    { button(Action::Introduction, if highlighted { "large primary" } else { "large" }, intent) }
+                }
+            </div>
+        }
+    }
+
+    /// One button whose job changes along the scenario, so that it keeps the focus.
+    fn way_on(&self, has_more: bool, intent: &Callback<Intent>) -> Html {
+        let is_asking = question(&self.frame).is_some() && !self.playing;
+        let (action, label) = match (open_task(&self.frame), has_more || is_asking) {
+            (Some(_), _) if self.playing => (Action::PlayPause, "Pause"),
+            (Some(_), _) if is_asking => (Action::Continue, "Start"),
+            (_, true) if self.playing => (Action::Continue, "Skip ahead"),
+            (_, true) => (Action::Continue, "Continue"),
+            (_, false) if self.next.is_some() => (Action::NextScenario, "Next scenario"),
+            (_, false) => (Action::Gallery, "More lessons"),
+        };
+        let next = self.next.as_ref().filter(|_| action == Action::NextScenario);
+        let title = next.map_or_else(|| row_of(action).title(), |next| format!("Next: {next}"));
+        html! {
+            <button type="button" id="do-continue" class={classes!("button", "large", (!self.playing).then_some("primary"))}
+                {title} onclick={intent.reform(move |_| Intent::Do(action))}>{ label }</button>
+        }
+    }
+}
+
+/// The question at the playhead.
+pub(crate) fn question(frame: &Frame) -> Option<&str> {
+    frame.pause_point.map(|at| frame.plan[at].ask.as_str()).filter(|ask| !ask.is_empty())
+}
+
+/// The task that the user is solving: it was set, and the pause point after it is still ahead.
+pub(crate) fn open_task(frame: &Frame) -> Option<&str> {
+    let last = frame.plan.iter().filter(|plan| plan.pause_point).take_while(is_done).last()?;
+    last.ask.starts_with(saved::Action::TASK).then_some(&last.ask)
+}
+
+/// How many pause points the run has reached, and how many it has.
+fn progress(frame: &Frame) -> (usize, usize) {
+    let count = |plan: &[Plan]| plan.iter().filter(|plan| plan.pause_point).count();
+    let done = frame.plan.iter().filter(|plan| plan.pause_point).filter(is_done).count();
+    // A pause point with a question is not done while the run waits at it.
+    let here = frame.pause_point.map_or(0, |at| count(&frame.plan[..=at]));
+    (done.max(here), count(&frame.plan))
+}
+
+const fn is_done(plan: &&Plan) -> bool {
+    matches!(plan.state, PlanState::Done(_))
+}

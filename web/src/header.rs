@@ -1,0 +1,141 @@
+//! The header row: system and title, the badges of faults and invariants, and the page's buttons.
+
+mod active_faults;
+mod invariants;
+
+use catalog::SYSTEMS;
+use lab::{Flaw, Frame, SettingForm, SystemEntry};
+use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html};
+
+use crate::app::spoken;
+use crate::intent::{Action, Intent, PairIntent, row_of};
+use crate::look::{ByAddress, button};
+use crate::menu::{item, menu, switch};
+use crate::ports::events;
+
+/// The id of the list of systems.
+pub(crate) const SYSTEM_FIELD: &str = "system-field";
+
+/// See [`Header`].
+#[derive(Properties, PartialEq)]
+pub(crate) struct HeaderProps {
+    /// The name of the system.
+    pub(crate) system: &'static str,
+    /// The title of the run.
+    pub(crate) title: AttrValue,
+    /// The frame that is shown.
+    pub(crate) frame: ByAddress<Frame>,
+    /// The settings that the user or a link has changed; none in a built-in scenario.
+    pub(crate) changed: Option<ByAddress<Vec<SettingForm>>>,
+    /// In a comparison: do faults go to both runs?
+    pub(crate) to_both: Option<bool>,
+    /// Is the Details drawer open?
+    pub(crate) details: bool,
+    /// Called with what the user asks for.
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// The header.
+#[function_component]
+pub(crate) fn Header(props: &HeaderProps) -> Html {
+    let HeaderProps { system, title, frame, changed, to_both, details, intent } = props;
+    let toggle = intent.reform(|_| Intent::Do(Action::Details));
+    html! {
+        <header class="header">
+            <span class="mark">{ logo() }<span class="mark-name">{ "Synod" }</span></span>
+            <div class="crumb">
+                { systems(system, intent) }
+                <h1 class="crumb-title" title={title.clone()}>{ title.clone() }</h1>
+                { bug_badge(frame.flaw) }
+                { for changed.iter().map(|changed| settings_badge(changed, intent)) }
+            </div>
+            { active_faults::badge(frame, intent) }
+            { invariants::badge(frame, intent) }
+            <nav class="header-buttons" aria-label="Page">
+                { button(Action::Gallery, "quiet wide-only", intent) }
+                <Tools to_both={*to_both} intent={intent.clone()} />
+                <button type="button" id="do-details" class="button quiet wide-only" aria-expanded={details.to_string()}
+                    title={row_of(Action::Details).title()} onclick={toggle}>{ row_of(Action::Details).label }</button>
+                { button(Action::Lecture, "quiet wide-only", intent) }
+                { button(Action::Share, "primary wide-only", intent) }
+            </nav>
+        </header>
+    }
+}
+
+/// Names the injected bug, if there is one.
+pub(crate) fn bug_badge(bug: Option<&Flaw>) -> Html {
+    html! {
+        if let Some(bug) = bug {
+            <p class="bug-badge" title={bug.label}><b>{ "Injected bug: " }</b>{ bug.label }</p>
+        }
+    }
+}
+
+fn settings_badge(changed: &[SettingForm], intent: &Callback<Intent>) -> Html {
+    let all: Vec<String> = changed.iter().map(spoken).collect();
+    let label = match &all[..] {
+        [] => return Html::default(),
+        [one] => one.clone(),
+        _ => format!("{} changed settings", all.len()),
+    };
+    let onclick = intent.reform(|_| Intent::Do(Action::Settings));
+    html! { <button type="button" class="button settings-badge wide-only" title={all.join("\n")} {onclick}>{ label }</button> }
+}
+
+/// The list of systems.
+fn systems(now: &str, intent: &Callback<Intent>) -> Html {
+    let onchange = intent.reform(|event: Event| Intent::System(events::chosen(&event)));
+    let option = |system: &SystemEntry| {
+        html! { <option value={system.name} selected={system.name == now}>{ system.title }</option> }
+    };
+    html! {
+        <select class="crumb-lab" id={SYSTEM_FIELD} aria-label="System" title={row_of(Action::System).title()} {onchange}>
+            { for SYSTEMS.iter().map(option) }
+        </select>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ToolsProps {
+    to_both: Option<bool>,
+    intent: Callback<Intent>,
+}
+
+/// The Tools menu. In a narrow window it also holds the other buttons of the header.
+#[function_component]
+fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
+    let group = |class: &'static str, actions: &[Action]| {
+        html! { <div {class}>{ for actions.iter().map(|action| item(*action, intent)) }</div> }
+    };
+    let set_both = intent.reform(|to_both| Intent::Pair(PairIntent::ToBoth(to_both)));
+    let label = html! {
+        <><span class="tools-label">{ "Tools" }</span><span class="narrow-only" aria-hidden="true">{ "☰" }</span></>
+    };
+    let body = html! {
+        <>
+            { group("menu-group narrow-only", &[Action::Gallery, Action::Details, Action::Lecture, Action::Share]) }
+            if let Some(to_both) = to_both {
+                <div class="menu-group">
+                    { switch("to-both", "Apply faults to both runs", *to_both, &set_both) }
+                    { item(Action::CopyTable, intent) }
+                </div>
+            }
+            { group("menu-group", &[Action::Compare, Action::Experiments, Action::Seek, Action::Rules, Action::Editor]) }
+            { group("menu-group", &[Action::Metrics, Action::Settings, Action::OpenFile, Action::SaveFile]) }
+            { group("menu-group", &[Action::Words, Action::Legend, Action::Help, Action::Theme, Action::FullScreen]) }
+        </>
+    };
+    menu("tools", "quiet has-arrow", label, body)
+}
+
+fn logo() -> Html {
+    html! {
+        <svg class="logo" width="22" height="22" viewBox="0 0 22 22" aria-hidden="true" focusable="false">
+            <circle class="logo-ring" cx="11" cy="11" r="8.2" />
+            <circle class="logo-node" cx="11" cy="2.8" r="2.1" />
+            <circle class="logo-node" cx="18.1" cy="15.1" r="2.1" />
+            <circle class="logo-leader" cx="3.9" cy="15.1" r="2.6" />
+        </svg>
+    }
+}

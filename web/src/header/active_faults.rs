@@ -1,0 +1,41 @@
+//! The badge of active faults, which opens a list of them with buttons that heal.
+
+use lab::{FaultLine, Frame};
+use yew::{Callback, Html, html};
+
+use crate::intent::{Action, Intent};
+use crate::menu::{item, menu};
+
+/// The badge; nothing if no fault is active.
+pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
+    let count = frame.faults.len();
+    let summary = match &frame.faults[..] {
+        [] => return Html::default(),
+        [one] => one.text.clone(),
+        _ => format!("{count} active faults"),
+    };
+    let label = html! {
+        <><span class="narrow-only" aria-hidden="true">{ format!("✕ {count}") }</span><span class="badge-text">{ summary }</span></>
+    };
+    let body = html! {
+        <>
+            <ul class="menu-group fault-list" aria-label="Active faults">{ for frame.faults.iter().map(|it| fault(it, intent)) }</ul>
+            <div class="menu-group">{ item(Action::HealAll, intent) }</div>
+        </>
+    };
+    menu("faults", "badge is-doubt", label, body)
+}
+
+fn fault(fault: &FaultLine, intent: &Callback<Intent>) -> Html {
+    let words = fault.heal.clone();
+    let onclick = intent.reform(move |_| Intent::Intervene(words.clone()));
+    html! {
+        <li class="fault">
+            <span>{ fault.text.clone() }</span>
+            if !fault.heal.is_empty() {
+                <button type="button" class="button small fault-heal" aria-label={format!("Heal: {}", fault.text)}
+                    title={fault.heal.clone()} {onclick}>{ "Heal" }</button>
+            }
+        </li>
+    }
+}

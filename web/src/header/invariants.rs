@@ -1,0 +1,69 @@
+//! The badge of invariants, which opens a list of them with their status and assumptions.
+
+use lab::{Frame, InvariantState, InvariantStatus};
+use yew::{Callback, Html, html};
+
+use crate::intent::Intent;
+use crate::look::word as explained;
+use crate::menu::menu;
+
+/// The badge.
+pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
+    let all = &frame.invariants;
+    let violated: Vec<&InvariantStatus> =
+        all.iter().filter(|it| it.state == InvariantState::Broken).collect();
+    let (class, sign, text) = match violated[..] {
+        [] => ("badge is-good", "✓", format!("{} invariants hold", all.len())),
+        [one] => ("badge is-bad", "✗", format!("{} violated", one.name)),
+        _ => ("badge is-bad", "✗", format!("{} invariants violated", violated.len())),
+    };
+    let label = html! { <><span aria-hidden="true">{ sign }</span><span class="badge-text">{ text }</span></> };
+    menu("invariants", class, label, invariants(all, intent))
+}
+
+/// All invariants, violated ones first, so that they are seen without scrolling.
+fn invariants(invariants: &[InvariantStatus], intent: &Callback<Intent>) -> Html {
+    let of = |state: InvariantState| invariants.iter().filter(move |it| it.state == state);
+    let sorted = of(InvariantState::Broken).chain(of(InvariantState::Holds));
+    let mut shared = invariants.first().map(|first| first.assumptions.clone()).unwrap_or_default();
+    shared.retain(|assumption| invariants.iter().all(|it| it.assumptions.contains(assumption)));
+    html! {
+        <section class="invariants" aria-label="Invariants">
+            <p class="invariants-title">{ "Invariants, checked after every event" }</p>
+            <ul class="invariant-list">{ for sorted.map(|it| invariant(it, &shared, intent)) }</ul>
+            if !shared.is_empty() { { assumptions("Assumptions of all invariants", &shared) } }
+        </section>
+    }
+}
+
+fn invariant(invariant: &InvariantStatus, shared: &[&str], intent: &Callback<Intent>) -> Html {
+    let (class, sign, word) = match invariant.state {
+        InvariantState::Holds => ("invariant", "✓", "holds: "),
+        InvariantState::Broken => ("invariant is-violated", "!", "violated: "),
+    };
+    let own: Vec<&str> =
+        invariant.assumptions.iter().copied().filter(|it| !shared.contains(it)).collect();
+    html! {
+        <li {class} title={invariant.source.clone()}>
+            <i class="invariant-sign" aria-hidden="true">{ sign }</i>
+            <div>
+                <span class="unseen">{ word }</span>
+                { explained(&invariant.name, &invariant.name, intent) }
+                <p class="invariant-words">{ &invariant.words }</p>
+                if let Some(broken) = &invariant.broken_assumption {
+                    <p class="assumptions"><b>{ "Expected violation. " }</b>{ broken }</p>
+                }
+                if !own.is_empty() { { assumptions("Assumptions", &own) } }
+            </div>
+        </li>
+    }
+}
+
+fn assumptions(title: &'static str, list: &[&'static str]) -> Html {
+    html! {
+        <details class="assumptions">
+            <summary>{ title }</summary>
+            { for list.iter().map(|assumption| html! { <p>{ *assumption }</p> }) }
+        </details>
+    }
+}

@@ -1,0 +1,62 @@
+//! Drop-down menus: a button with a popover, and items from the table of actions.
+
+use yew::{Callback, Event, Html, KeyboardEvent, classes, html};
+
+use crate::intent::{Action, Intent, row_of};
+use crate::look::Usable;
+use crate::ports::{document, events};
+
+/// The controls that the arrow keys move among.
+const ITEMS: &str = ":popover-open :is(button, input, summary)";
+
+/// A button that opens a popover. The popover has this id, and the button `ID-button`.
+pub(crate) fn menu(id: &'static str, class: &'static str, label: Html, body: Html) -> Html {
+    let onkeydown = |event: KeyboardEvent| {
+        if !events::is_in_list(&event) {
+            document::walk(&event, ITEMS);
+        }
+    };
+    html! {
+        <div class="menu-room" {onkeydown}>
+            <button type="button" id={format!("{id}-button")} class={classes!("button", class)} popovertarget={id}>{ label }</button>
+            <div {id} class="popover" popover="auto">{ body }</div>
+        </div>
+    }
+}
+
+/// The item for an action.
+pub(crate) fn item(action: Action, intent: &Callback<Intent>) -> Html {
+    labelled_item(action, row_of(action).label, Usable::Yes, intent)
+}
+
+/// The same with another label, and possibly disabled. A disabled item can still have the focus.
+pub(crate) fn labelled_item(
+    action: Action,
+    label: &str,
+    usable: Usable,
+    intent: &Callback<Intent>,
+) -> Html {
+    let row = row_of(action);
+    let onclick =
+        intent.filter_reform(move |_| (usable == Usable::Yes).then_some(Intent::Do(action)));
+    html! {
+        <button type="button" class="menu-item" data-action={row.id} title={row.title()}
+            aria-disabled={(usable == Usable::No).then_some("true")} onclick={move |event| { onclick.emit(event); }}>
+            <span>{ label.to_owned() }</span>
+            { for row.keys.first().map(|key| html! { <kbd aria-hidden="true">{ key.shown() }</kbd> }) }
+        </button>
+    }
+}
+
+/// An item with a checkbox.
+pub(crate) fn switch(
+    id: &'static str,
+    label: &'static str,
+    checked: bool,
+    set: &Callback<bool>,
+) -> Html {
+    let onchange = set.reform(|event: Event| events::ticked(&event));
+    html! {
+        <label class="menu-item"><span>{ label }</span><input type="checkbox" {id} {checked} {onchange} /></label>
+    }
+}

@@ -1,0 +1,75 @@
+//! The More menu of the player: further faults, restarts, and moves in time.
+
+use lab::Branch;
+use yew::{Callback, Html, html};
+
+use super::verbs::VERBS;
+use super::{FooterProps, speeds};
+use crate::intent::{Action, Intent, row_of};
+use crate::look::{Usable, seconds};
+use crate::menu::{item, labelled_item, menu, switch};
+
+/// The menu with its button.
+pub(super) fn more(footer: &FooterProps) -> Html {
+    let FooterProps { frame, offers, playback, intent, .. } = footer;
+    let item_if = |action, usable: bool| {
+        labelled_item(action, row_of(action).label, Usable::from(usable), intent)
+    };
+    let faults = VERBS.iter().filter_map(|(verb, action)| {
+        let offer = offers.iter().find(|offer| offer.verb == *verb)?;
+        Some(labelled_item(*action, &offer.label, Usable::Yes, intent))
+    });
+    let moves = [
+        Action::First,
+        Action::PreviousMeaningful,
+        Action::NextMeaningful,
+        Action::Last,
+        Action::Until,
+        Action::Network,
+    ];
+    let pauses = intent.reform(|_| Intent::Do(Action::PausePoints));
+    let body = html! {
+        <>
+            <div role="group" aria-label="Faults">
+                <div class="menu-group">{ for faults }{ item(Action::Faults, intent) }</div>
+                <div class="menu-group">
+                    { item_if(Action::HealAll, !frame.faults.is_empty()) }
+                    { item_if(Action::Undo, frame.can_undo) }
+                    { item_if(Action::Redo, frame.can_redo) }
+                </div>
+                { branches(&footer.timeline.branches, intent) }
+            </div>
+            <div role="group" aria-label="Playback">
+                <div class="menu-group">
+                    <div class="menu-item narrow-only"><span aria-hidden="true">{ "Speed" }</span>{ speeds(footer) }</div>
+                    { for moves.map(|action| item(action, intent)) }
+                    if frame.plan.iter().any(|plan| plan.pause_point) {
+                        { switch("pause-points", row_of(Action::PausePoints).label, playback.pauses, &pauses) }
+                    }
+                </div>
+                <div class="menu-group">
+                    { item(Action::Reset, intent) }
+                    { item(Action::NewSeed, intent) }
+                    if playback.can_return { { item(Action::EarlierRun, intent) } }
+                </div>
+            </div>
+        </>
+    };
+    menu("more", "verb has-arrow", html! { "More" }, body)
+}
+
+/// Other branches of the run. A pointer can also use the curves below the timeline.
+fn branches(branches: &[Branch], intent: &Callback<Intent>) -> Html {
+    let branch = |branch: &Branch| {
+        let number = branch.number;
+        let onclick = intent.reform(move |_| Intent::Branch(number));
+        html! {
+            <button type="button" class="menu-item" title="Switch to this branch; the current one is kept" {onclick}>
+                { format!("Branch at {}: {}", seconds(branch.from_us), branch.label) }
+            </button>
+        }
+    };
+    html! {
+        if !branches.is_empty() { <div class="menu-group branches">{ for branches.iter().map(branch) }</div> }
+    }
+}

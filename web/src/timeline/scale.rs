@@ -1,0 +1,71 @@
+//! The scale of the timeline: linear, but stretched where pause points would crowd together.
+
+use crate::app::line_end_us;
+use crate::look::{real, whole};
+
+/// The least distance between two pause points, as a fraction of the line before stretching.
+const GAP_MIN: f64 = 0.08;
+
+/// A piecewise linear map between simulated time and a fraction of the line.
+#[derive(Clone)]
+pub(crate) struct Scale {
+    /// Time in microseconds and fraction, both strictly rising.
+    knots: Vec<[f64; 2]>,
+}
+
+impl Scale {
+    /// The scale of a run that was played up to `tip_us`.
+    pub(crate) fn new(tip_us: u64, pause_points_us: &[u64]) -> Self {
+        let end_us = line_end_us(tip_us);
+        let mut knots = vec![[0.0, 0.0]];
+        let (mut last_us, mut length) = (0, 0.0);
+        for at_us in pause_points_us.iter().copied().chain([end_us]) {
+            if last_us < at_us {
+                length += (real(at_us - last_us) / real(end_us)).max(GAP_MIN);
+                knots.push([real(at_us), length]);
+                last_us = at_us;
+            }
+        }
+        knots.iter_mut().for_each(|knot| knot[1] /= length);
+        Self { knots }
+    }
+
+    /// The place of a time on the line, from 0 to 1.
+    pub(crate) fn fraction(&self, at_us: u64) -> f64 {
+        self.interpolate(real(at_us), 0, 1)
+    }
+
+    /// The time at a place on the line.
+    pub(crate) fn time_us(&self, fraction: f64) -> u64 {
+        whole(self.interpolate(fraction, 1, 0))
+    }
+
+    fn interpolate(&self, value: f64, from: usize, to: usize) -> f64 {
+        let next = self.knots.partition_point(|knot| knot[from] < value);
+        let next = next.clamp(1, self.knots.len() - 1);
+        let (left, right) = (self.knots[next - 1], self.knots[next]);
+        let along = ((value - left[from]) / (right[from] - left[from])).min(1.0);
+        left[to] + along * (right[to] - left[to])
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Scale;
+
+    #[test]
+    fn without_pause_points_the_scale_is_linear() {
+        let scale = Scale::new(500_000, &[]);
+        assert_eq!([0.0, 0.25, 1.0].map(|at| scale.time_us(at)), [0, 250_000, 1_000_000]);
+    }
+
+    #[test]
+    fn early_pause_points_stay_apart_and_can_be_sought() {
+        let pause_points = [0, 15_000, 25_000, 25_000, 40_000, 900_000];
+        let scale = Scale::new(1_200_000, &pause_points);
+        assert!(0.05 < scale.fraction(25_000) - scale.fraction(15_000));
+        for at_us in pause_points.into_iter().chain([33_333, 1_200_000]) {
+            assert_eq!(scale.time_us(scale.fraction(at_us)), at_us);
+        }
+    }
+}
