@@ -119,10 +119,10 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     let close = intent.reform(|_| Intent::CloseViolation);
     let run = run.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
     html! {
-        <div class="violation" role="alert">
+        <div class={classes!("violation", is_now.then_some("is-now"))} role="alert">
             <p tabindex="0">
                 <b>{ format!("{}{run} at {}: {}. ", verdict(report), seconds(report.at_us), report.invariant) }</b>
-                <span class="evidence">{ report.words.clone() }</span>
+                <span class="evidence">{ report.words.trim_end_matches('.').to_owned() }{ "." }</span>
                 if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
             </p>
             <div class="violation-buttons">

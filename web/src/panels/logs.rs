@@ -1,8 +1,10 @@
 //! Logs side by side: term by colour and number, committed entries solid, others dashed, and the
 //! leader's progress with each log.
 
+mod columns;
+
+use columns::Columns;
 use lab::Frame;
-use scene::within;
 use scene::{Actor, Cell, LogPanel, LogRow, Panel, Scene, Shape};
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
 
@@ -12,10 +14,7 @@ use crate::look::{ByAddress, term_class};
 use crate::ports::events;
 use crate::stage::Slot;
 
-/// The widths of a column, of a column for long texts, and of everything beside the columns, as in
-/// the style sheet.
-const COLUMN: f64 = 87.0;
-const WIDE_COLUMN: f64 = 131.0;
+/// The width of the names and the padding beside the columns, as in `tables.css`.
 const BESIDE: f64 = 52.0 + 2.0 * 14.0;
 
 /// See [`Logs`].
@@ -31,14 +30,6 @@ pub(crate) struct LogsProps {
     pub(crate) first: Option<u64>,
     /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
-}
-
-/// The columns that are shown.
-#[derive(Clone, Copy)]
-struct Window {
-    first: u64,
-    count: u64,
-    last: u64,
 }
 
 /// All logs and tables that stand below the stage.
@@ -65,41 +56,41 @@ pub(super) fn has_logs(scene: &Scene) -> bool {
 }
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
-    let window = Window::of(panel, logs);
+    let columns = Columns::new(panel, logs.first, logs.width - BESIDE);
     html! {
-        <section class={classes!("logs", panel.wide.then_some("is-wide"))} aria-label={logs.slot.label(&panel.title)} tabindex="0">
+        <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
             <div class="log-row log-head">
                 <span class="log-title">{ "Log" }</span>
                 <span class="log-cells" aria-hidden="true">
-                    { for window.indices().map(|index| html! { <span class="log-index">{ panel.head(index) }</span> }) }
+                    { for columns.shown.iter().map(|(index, width)| html! { <span class={classes!("log-index", *width)}>{ panel.head(*index) }</span> }) }
                 </span>
             </div>
-            { for panel.rows.iter().map(|it| row(it, panel, window, scene)) }
-            { scroll(window, logs) }
+            { for panel.rows.iter().map(|it| row(it, panel, &columns, scene)) }
+            { scroll(&columns, logs) }
         </section>
     }
 }
 
 /// A slider over a log that is longer than its window. Its space is there before, so that nothing
 /// moves when it comes.
-fn scroll(window: Window, logs: &LogsProps) -> Html {
-    if window.last <= window.count {
+fn scroll(columns: &Columns, logs: &LogsProps) -> Html {
+    let newest = columns.newest_first;
+    if newest == 1 {
         return html! { <div class="log-scroll"></div> };
     }
     let intent = logs.intent.clone();
-    let newest = window.last + 1 - window.count;
     let oninput = move |event: InputEvent| {
         if let Ok(first) = events::typed(&event).parse::<u64>() {
             intent.emit(Intent::LogFrom((first < newest).then_some(first)));
         }
     };
     html! {
-        <input class="log-scroll" type="range" min="1" max={newest.to_string()} value={window.first.to_string()}
+        <input class="log-scroll" type="range" min="1" max={newest.to_string()} value={columns.shown[0].0.to_string()}
             aria-label="First log index shown" title="Scroll the logs; at the right end they follow the newest entry" {oninput} />
     }
 }
 
-fn row(row: &LogRow, panel: &LogPanel, window: Window, scene: &Scene) -> Html {
+fn row(row: &LogRow, panel: &LogPanel, columns: &Columns, scene: &Scene) -> Html {
     let actor = scene.actors.iter().find(|actor| actor.id == row.actor);
     html! {
         <div class="log-row">
@@ -108,7 +99,7 @@ fn row(row: &LogRow, panel: &LogPanel, window: Window, scene: &Scene) -> Html {
                 <b>{ actor.map(|actor| actor.name.clone()) }</b>
             </span>
             <span class="log-cells">
-                { for window.indices().map(|index| cell(index, row, panel, scene.epoch_name)) }
+                { for columns.shown.iter().map(|(index, width)| html! { <span class={*width}>{ cell(*index, row, panel, scene.epoch_name) }</span> }) }
             </span>
         </div>
     }
@@ -141,7 +132,7 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, epoch_name: &str) -> Html {
     match row.cells.iter().find(|cell| cell.index == index) {
         None if index <= row.compacted => {
             let title = format!("Entries up to {} are compacted into a snapshot", row.compacted);
-            html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snapshot" } else { "" } }{ marks }</span> }
+            html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snap." } else { "" } }{ marks }</span> }
         }
         None => html! { <span class="cell is-none">{ marks }</span> },
         Some(cell) => full(cell, panel, row, epoch_name, marks),
@@ -189,21 +180,5 @@ fn marks(index: u64, row: &LogRow) -> Html {
             if progress.matched == index { <span class="match-mark" title={matched}>{ "●" }</span> }
             if progress.next == Some(index) { <span class="next-mark" title="nextIndex: the leader sends this entry next">{ "▴" }</span> }
         </>
-    }
-}
-
-impl Window {
-    fn of(panel: &LogPanel, logs: &LogsProps) -> Self {
-        let column = if panel.wide { WIDE_COLUMN } else { COLUMN };
-        let room = within(((logs.width - BESIDE) / column).floor(), 2.0, 64.0);
-        let count = crate::look::whole(room);
-        let newest = (panel.last + 1).saturating_sub(count).max(1);
-        // The frame may hold fewer columns than fit; earlier ones are unknown.
-        let first = logs.first.map_or(newest, |first| first.min(newest)).max(panel.first.max(1));
-        Self { first, count, last: panel.last }
-    }
-
-    fn indices(self) -> impl Iterator<Item = u64> {
-        self.first..self.first + self.count
     }
 }

@@ -1,0 +1,66 @@
+//! The columns of the logs that fit a width. Each is as wide as its longest entry, so that no value
+//! is cut off.
+
+use scene::LogPanel;
+use scene::measure::{Face, width};
+
+/// The classes of the possible widths, and those widths in CSS pixels, as in `tables.css`.
+const WIDTHS: [(&str, f64); 7] = [
+    ("w1", 60.0),
+    ("w2", 76.0),
+    ("w3", 92.0),
+    ("w4", 112.0),
+    ("w5", 136.0),
+    ("w6", 168.0),
+    ("w7", 208.0),
+];
+/// The gap between two columns.
+const GAP: f64 = 3.0;
+/// The border and padding of a cell, and the space after its term.
+const PADDING: f64 = 15.0;
+
+/// The columns that are shown.
+pub(super) struct Columns {
+    /// The log index and the width class of each.
+    pub(super) shown: Vec<(u64, &'static str)>,
+    /// The first index when the newest entry is in view.
+    pub(super) newest_first: u64,
+}
+
+impl Columns {
+    /// The columns from `first` on, or else the newest ones.
+    pub(super) fn new(panel: &LogPanel, first: Option<u64>, room: f64) -> Self {
+        let newest = fitting(panel, (1..=panel.last).rev(), room);
+        let newest_first = newest.last().map_or(1, |(index, _)| *index);
+        // The frame may hold fewer columns than fit; earlier ones are unknown.
+        let first = first.map_or(newest_first, |first| first.min(newest_first)).max(panel.first);
+        Self { shown: fitting(panel, first.max(1).., room), newest_first }
+    }
+}
+
+/// As many of these columns as fit, but at least one.
+fn fitting(
+    panel: &LogPanel,
+    indices: impl Iterator<Item = u64>,
+    room: f64,
+) -> Vec<(u64, &'static str)> {
+    let (mut columns, mut used) = (Vec::new(), -GAP);
+    for index in indices {
+        let (class, width) = column(panel, index);
+        used += width + GAP;
+        if room < used && !columns.is_empty() {
+            break;
+        }
+        columns.push((index, class));
+    }
+    columns
+}
+
+fn column(panel: &LogPanel, index: u64) -> (&'static str, f64) {
+    let cells = panel.rows.iter().filter_map(|row| row.cells.iter().find(|it| it.index == index));
+    let needed = cells
+        .map(|cell| width(&cell.term_name, Face::Role) + width(&panel.text(cell), Face::Text))
+        .fold(0.0, f64::max);
+    let fits = WIDTHS.into_iter().find(|(_, width)| needed + PADDING <= *width);
+    fits.unwrap_or(WIDTHS[WIDTHS.len() - 1])
+}
