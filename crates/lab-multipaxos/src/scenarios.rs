@@ -31,14 +31,14 @@ pub const ENTRY: SystemEntry = SystemEntry {
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
     "Multi-Paxos in 10 minutes":
-        "one-phase" at 85_000,
+        "one-phase" at 88_000,
         "adopted-slot" at 150_000,
         "filled-gap" at 150_000,
         "leaders-duel" at 99_000,
         "slow-learner" at 200_000,
         "lease-read" at 240_000,
         "new-members" at 200_000;
-    "Why Multi-Paxos has each rule":
+    "Why Multi-Paxos needs each rule":
         "half-promise" at 104_000,
         "oldest-ballot" at 149_000,
         "forgotten-acceptance" at 122_000,
@@ -53,7 +53,7 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
 /// The run that the page starts with: three servers, two clients, and no script.
 pub fn first() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
-    "Three servers agree on a sequence".clone_into(&mut run.title);
+    "Three servers replicate a log".clone_into(&mut run.title);
     run.seed = 3;
     run
 }

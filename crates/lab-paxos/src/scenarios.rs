@@ -31,13 +31,13 @@ pub const ENTRY: SystemEntry = SystemEntry {
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
     "Paxos in 10 minutes":
-        "two-phases" at 47_000,
-        "adopted-value" at 106_000,
+        "two-phases" at 57_000,
+        "adopted-value" at 116_000,
         "late-proposer" at 99_000,
         "duel" at 61_000,
         "duel-back-off" at 111_000,
         "unknown-choice" at 56_000;
-    "Why each rule is there":
+    "Why Paxos needs each rule":
         "forgetful-acceptor" at 107_000,
         "colliding-ballots" at 49_000,
         "empty-promise" at 46_000,
