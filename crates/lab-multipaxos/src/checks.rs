@@ -12,7 +12,7 @@ use crate::note::servers;
 use crate::panels::speaker;
 use crate::system::{MultiPaxos, disk, nodes, server};
 
-/// Two servers begin a ballot, and each has a client that writes.
+/// Two servers start a ballot, and each has a client that writes.
 const TWO: Search = Search {
     settings: &[("clients", "2"), ("think", "off")],
     workload: &["s1 prepare", "c1 put x 1 to s1", "s2 prepare", "c2 put x 2 to s2"],
@@ -69,8 +69,9 @@ impl ModelChecking for MultiPaxos {
     /// An acceptor that keeps leases promises nothing for some time after it starts.
     fn needs_clock(&self, config: &kit::Config) -> Option<&'static str> {
         let config = nodes(config);
-        (config.lease.is_some() && config.flaw != Some(Flaw::LeaseBroken))
-            .then_some("Setting “reads”: a lease runs by the clock, which stands still in a search")
+        (config.lease.is_some() && config.flaw != Some(Flaw::LeaseBroken)).then_some(
+            "Setting “reads”: leases depend on time, which a model check does not advance",
+        )
     }
 }
 
@@ -109,10 +110,10 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     ],
     stalls: &[StallCause {
         name: "no progress",
-        words: "no client gets an answer",
-        source: "Paxos Made Simple 2.4, 3",
+        words: "no client receives a reply",
+        source: "Paxos Made Simple §2.4, §3",
     }],
-    // A server outside the healthy majority may go on beginning ballots, and each one stops the
+    // A server outside the healthy majority may keep starting ballots, and each one preempts the
     // leader (2.4).
     stall_expected: Expected::WhileBroken,
     requests: &["put x 1", "get x", "append x 2", "cas x 1 2", "delete x"],
@@ -128,7 +129,7 @@ impl Fuzzing for MultiPaxos {
         nodes(config).election
     }
 
-    /// A client may ask every server in vain, and wait up to 32 times its back-off before each.
+    /// A client may time out at every server, and wait up to 32 times its backoff before each.
     fn recovery_limit(&self, config: &kit::Config) -> Micros {
         let config = nodes(config);
         let attempt = config.workload.timeout.0 + 32 * config.workload.backoff.0;
@@ -171,7 +172,7 @@ pub(crate) fn quorums(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
     let on_disk = disks.iter().flat_map(|it| it.acceptor.accepted().after(executed));
     let in_memory = running.iter().flat_map(|it| it.acceptor().accepted().after(executed));
     let accepted = on_disk.chain(in_memory).map(|(_, proposal)| proposal);
-    let under_way = world.packets().filter_map(|(_, packet)| {
+    let in_flight = world.packets().filter_map(|(_, packet)| {
         if let Message::Accept(it) = packet.message.get() { Some(it) } else { None }
     });
     let leaders = running.iter().filter_map(|it| match it.role() {
@@ -179,7 +180,7 @@ pub(crate) fn quorums(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
         Role::Following { .. } | Role::Preparing(_) => None,
     });
     let open = leaders.clone().flat_map(|it| it.open.values().map(|open| &open.proposal));
-    let all = accepted.chain(under_way).chain(open);
+    let all = accepted.chain(in_flight).chain(open);
     let later = all.filter(|it| latest.executed() < it.slot).map(|it| &it.value);
     let values = later.chain(leaders.flat_map(|it| &it.queue));
     let members = values.filter_map(|value| match value {

@@ -10,23 +10,27 @@ use crate::note;
 use crate::system::{MultiPaxos, nodes};
 
 impl CommandLine for MultiPaxos {
-    /// Clients have the form of the key-value store.
+    /// Clients use the key-value form instead.
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
         &[]
     }
 
     fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
         &[
-            ("prepare", "begin a ballot", "Asks for promises, to lead (Paxos Made Simple 2.2, 3)"),
+            (
+                "prepare",
+                "start a ballot",
+                "Sends Prepare to become the leader (Paxos Made Simple §2.2, §3)",
+            ),
             (
                 "members all",
-                "make all servers members",
-                "Takes a slot, and counts a window later. Only the leader can (Paxos Made Simple 3)",
+                "add the spare servers",
+                "Proposes a membership change that takes effect α slots later. Leader only (Paxos Made Simple §3)",
             ),
             (
                 "members first",
-                "make the first servers the members",
-                "Those of the beginning. Only the leader can (Paxos Made Simple 3)",
+                "restore the initial members",
+                "Proposes the initial membership again. Leader only (Paxos Made Simple §3)",
             ),
         ]
     }

@@ -8,10 +8,10 @@ use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
 use store::{Answer, Client, How, Outcome, Phase};
 
-use crate::message::told;
 use crate::note::tone;
 use crate::panels::speaker;
 use crate::system::{disk, nodes, server};
+use crate::tag::reply;
 
 /// The appearance of a node, running or not.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
@@ -114,7 +114,7 @@ fn of_client(world: &World<Cluster>, client: &Client) -> NodeView {
                 | None => Tone::Doubt,
                 Some(Outcome::Applied(_) | Outcome::Read { .. }) => Tone::Good,
             };
-            let outcome = outcome.map_or("unknown".to_owned(), told);
+            let outcome = outcome.map_or("unknown".to_owned(), reply);
             (format!("{}: {outcome}", operation.short()), tone)
         }
         (Phase::Idle, None) => ("idle".to_owned(), Tone::Plain),

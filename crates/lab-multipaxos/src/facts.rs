@@ -1,4 +1,5 @@
-//! Everything about a node, for the inspector and for traces.
+//! The state of a node, for the inspector and for traces. Group titles, labels and values are part
+//! of the trace format.
 
 use lab::FactGroup;
 use lab::kit::{Cluster, Config, Fields, facts};
@@ -20,10 +21,10 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<Fact
         groups.push(facts("On disk: survives a crash", on_disk(&disk(world, node), executed)));
     }
     let subtitle = match world.process(node).map(lab::kit::Value::get) {
-        None => "Down: its memory is gone",
+        None => "Down: volatile state lost",
         Some(Node::Client(client)) => {
             groups.push(facts("In memory: lost in a crash", of_client(config, client)));
-            "Asks for one thing at a time"
+            "Client: sends one request at a time"
         }
         Some(Node::Server(server)) => {
             groups.push(facts("Ballots", of_role(config, server)));
@@ -34,7 +35,7 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<Fact
     (subtitle.to_owned(), groups)
 }
 
-/// Of the accepted slots, those that it has executed are left out.
+/// Accepted slots that are already executed are omitted.
 fn on_disk(disk: &multipaxos::Disk, executed: Slot) -> Fields {
     let accepted = disk.acceptor.accepted().after(executed).map(|(slot, _)| slot);
     vec![
@@ -90,7 +91,7 @@ fn of_replica(server: &Server) -> Fields {
     fields
 }
 
-/// The first slot of which it does not know what is chosen, if it knows that of a later one.
+/// The first slot without a learned value, if a later slot has one.
 pub(crate) fn gap(replica: &Replica) -> Option<Slot> {
     let next = replica.executed().next();
     (!replica.knows(next) && replica.chosen().after(next).next().is_some()).then_some(next)

@@ -1,6 +1,6 @@
 //! The invariants of Multi-Paxos, checked after every step.
 //!
-//! An acceptance counts once its acceptor has told somebody of it, which it does when it is on disk.
+//! An acceptance counts once its acceptor has sent it, which happens after it is on disk.
 
 mod clients;
 
@@ -20,49 +20,49 @@ pub(crate) const ALL: &[Invariant<Past>] = &[
     invariant(
         |_, past| past.found(Broken::Agreement),
         "Agreement",
-        "Only one value is chosen for a slot",
-        "Paxos Made Simple 2.1, 3",
+        "At most one value is chosen for each slot",
+        "Paxos Made Simple §2.1, §3",
     ),
     invariant(
         |_, past| past.found(Broken::Validity),
         "Validity",
-        "Only requests of clients are chosen",
-        "Paxos Made Simple 2.1",
+        "A chosen request was sent by a client",
+        "Paxos Made Simple §2.1",
     ),
     invariant(
         |_, past| past.found(Broken::OneValue),
         "One value per ballot",
-        "In one ballot, only one value is accepted for a slot",
-        "Paxos Made Simple 2.2, 2.5",
+        "At most one value is accepted for each slot and ballot",
+        "Paxos Made Simple §2.2, §2.5",
     ),
     invariant(
         |_, past| past.found(Broken::Safe),
         "Safe proposals",
-        "What is accepted agrees with all that lower ballots may choose",
-        "Paxos Made Simple 2.2, P2c",
+        "An accepted value matches any value that a lower ballot could choose",
+        "Paxos Made Simple §2.2, P2c",
     ),
     invariant(
         |_, past| past.found(Broken::Promises),
         "Kept promises",
-        "After a promise, an acceptor accepts nothing lower",
-        "Paxos Made Simple 2.2, P1a",
+        "An acceptor never accepts a ballot below its promise",
+        "Paxos Made Simple §2.2, P1a",
     ),
     invariant(
         |_, past| past.found(Broken::Order),
         "Execution in order",
-        "Servers execute what is chosen slot by slot, and each request once",
-        "Paxos Made Simple 3; Paxos Made Moderately Complex, figure 1",
+        "Servers execute chosen commands in slot order, and each request only once",
+        "Paxos Made Simple §3; Paxos Made Moderately Complex, Figure 1",
     ),
     invariant(
         |_, past: &Past| past.found(Broken::Clients),
         "Linearizability",
-        "Clients see one store that does one thing after another",
+        "Each operation appears to take effect atomically between its request and its reply",
         "Herlihy and Wing 1990",
     )
     .assuming(BOUNDED_DRIFT, |_, past| past.excess_drift.clone()),
 ];
 
-/// What was violated.
+/// The invariants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Broken {
     Agreement,
@@ -74,18 +74,18 @@ enum Broken {
     Clients,
 }
 
-/// The past of a run, as far as the invariants need it.
+/// The history that the invariants need.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Past {
-    /// The first violation of each invariant, in words.
+    /// The evidence for the first violation of each invariant.
     broken: SortedMap<Broken, String>,
-    /// What servers have learned, slot by slot.
+    /// The learned values, up to the first gap.
     chosen: Log<Value>,
-    /// The same after the first slot of which nobody has learned.
+    /// The learned values after that gap.
     ahead: SortedMap<Slot, Value>,
-    /// The result of executing these slots by the rules.
+    /// The result of executing these slots without an injected bug.
     state: State,
-    /// What acceptors have accepted and not told anybody yet.
+    /// The acceptances that have not been sent yet.
     untold: Vec<(NodeId, Proposal)>,
     /// The proposals for each slot that some server has not executed yet.
     proposals: SortedMap<Slot, Proposals>,
@@ -157,7 +157,7 @@ impl Past {
         }
     }
 
-    /// Takes in what an acceptor tells another server.
+    /// Records a Promise or Accepted sent to another server.
     fn hear(&mut self, world: &World<Cluster>, from: NodeId, message: &Message) {
         if let Message::Promise(promise) = message {
             self.promise(from, promise.ballot);
@@ -173,7 +173,7 @@ impl Past {
             {
                 self.report(Broken::Promises, || {
                     let (name, proposal) = (world.name(node), words(proposal));
-                    format!("{name} accepted {proposal}, after it had promised ballot {promised}")
+                    format!("{name} accepted {proposal} after promising ballot {promised}")
                 });
             }
             self.untold.push((node, proposal.clone()));
@@ -186,7 +186,7 @@ impl Past {
         {
             self.report(Broken::Order, || {
                 let (name, operation) = (world.name(node), request.operation);
-                format!("{name} executed “{operation}” in slot {} and in {}", first.0, slot.0)
+                format!("{name} executed “{operation}” twice, in slots {} and {}", first.0, slot.0)
             });
         }
     }
@@ -213,7 +213,7 @@ impl Past {
                 if let Some(words) = self.clients.answer(node, *serial, *answer, config) {
                     let name = world.name(node);
                     self.report(Broken::Clients, || {
-                        format!("{name} was told “{words}”, which fits no order")
+                        format!("{name} received “{words}”, which is not linearizable")
                     });
                 }
             }
@@ -228,7 +228,7 @@ impl Past {
         self.promised.insert(acceptor, highest);
     }
 
-    /// Counts an acceptance that somebody was told of.
+    /// Counts an acceptance that has been sent.
     fn accept(&mut self, world: &World<Cluster>, acceptor: NodeId, ballot: Ballot, slot: Slot) {
         let is_it = |(node, it): &(NodeId, Proposal)| {
             (*node, it.ballot, it.slot) == (acceptor, ballot, slot)
@@ -248,12 +248,12 @@ impl Past {
         let is_unsafe = proposals.unsafe_one().map(words);
         if let Some(other) = other {
             self.report(Broken::OneValue, || {
-                format!("{} is accepted, and {other} too", words(&proposal))
+                format!("Both {} and {other} were accepted", words(&proposal))
             });
         }
         if let Some(it) = is_unsafe {
             self.report(Broken::Safe, || {
-                format!("{it} is accepted, and a lower ballot may have chosen another value")
+                format!("{it} was accepted, although a lower ballot may have chosen another value")
             });
         }
     }
@@ -267,7 +267,7 @@ impl Past {
             if before != *value {
                 self.report(Broken::Agreement, || {
                     let (one, other) = (short(&before), short(value));
-                    format!("{one} is chosen for slot {}, and {other} too", slot.0)
+                    format!("Both {one} and {other} are chosen for slot {}", slot.0)
                 });
             }
             return;
@@ -277,7 +277,7 @@ impl Past {
         {
             self.report(Broken::Validity, || {
                 format!(
-                    "{} is chosen for slot {}, and no client asked for it",
+                    "{} is chosen for slot {}, but no client requested it",
                     short(value),
                     slot.0
                 )

@@ -110,9 +110,11 @@ fn client(message: &store::Message) -> (char, PacketKind, Option<Ballot>, &'stat
         store::Message::Request(request) => {
             (Request, "{operation}", vec![("operation", request.operation.to_string())])
         }
-        store::Message::Read { key, how, .. } => {
-            (Request, "Read {key} {how}", vec![("key", key.to_string()), ("how", how.to_string())])
-        }
+        store::Message::Read { key, how, .. } => (
+            Request,
+            "Read {key} ({how})",
+            vec![("key", key.to_string()), ("how", how.to_string())],
+        ),
         store::Message::Reply { outcome, .. } => {
             let kind = match outcome {
                 Outcome::Applied(_) | Outcome::Read { .. } => Granted,

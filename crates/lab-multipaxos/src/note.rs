@@ -1,12 +1,13 @@
-//! Slots and values in words, and the fields of notes. Their sentences are in `notes.txt`.
+//! The fields of notes, which are part of the trace format.
+//! Their sentences are in `notes.txt`.
 
 use lab::MarkKind;
-use lab::kit::{Fields, Roster};
+use lab::kit::{Data, Fields, Roster};
 use multipaxos::{BallotReason, LostRequest, Note, Slot, Value, ValueSource};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet};
 use scene::Tone;
-use store::{Answer, ClientNote, Request};
+use store::{Answer, ClientNote, How, Request};
 
 type Field = (&'static str, String);
 
@@ -52,6 +53,7 @@ fn higher(it: Ballot) -> Field {
     ("higher", it.to_string())
 }
 
+/// The wording is part of the trace format.
 fn count(have: u64, need: u64) -> Field {
     ("count", format!("{have} by now, {need} needed"))
 }
@@ -222,6 +224,31 @@ fn client(roster: &Roster, note: &ClientNote) -> (&'static str, Fields) {
         }
         ClientNote::SessionGone { request: it } => ("session-gone", vec![request(it)]),
         ClientNote::Failed { request: it } => ("failed", vec![request(it)]),
+    }
+}
+
+/// The fields that only the sentence of a note needs.
+pub(crate) fn wording(roster: &Roster, note: &Note) -> Data {
+    if let Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. } = note
+    {
+        vec![("have", (*have).into()), ("need", (*need).into())]
+    } else if let Note::LostSlot { goes, .. } = note {
+        let next = match goes {
+            LostRequest::Again => "proposes it again".to_owned(),
+            LostRequest::PassedOn(leader) => format!("forwards it to {}", roster.name(*leader)),
+            LostRequest::Refused => "rejects it".to_owned(),
+        };
+        vec![("next", next.into())]
+    } else if let Note::Read { how, .. } | Note::Client(ClientNote::HeardRead { how, .. }) = note {
+        let mode = match how {
+            How::Log => "log",
+            How::ReadIndex => "ReadIndex",
+            How::Lease => "lease",
+            How::Local => "local",
+        };
+        vec![("mode", mode.into())]
+    } else {
+        Data::new()
     }
 }
 

@@ -1,4 +1,4 @@
-//! The panels beside the stage: the slots of each server, the quorum, and the contents of each store.
+//! The panels: the log of each server, the quorum, the ballots, and the key-value stores.
 
 use lab::kit::{Cluster, Rounds};
 use multipaxos::{Replica, Role, Server, Slot, Value};
@@ -33,7 +33,7 @@ fn slots(world: &World<Cluster>, servers: NodeSet, window: Window) -> LogPanel {
     LogPanel { title, first, last, wide: true, heads: Vec::new(), rows }
 }
 
-/// What a server knows of each slot. Down, it has what its disk holds.
+/// A server's knowledge of each slot. For a crashed server, that is its disk.
 struct Known<'a> {
     replica: Option<&'a Replica>,
     acceptor: multipaxos::Acceptor,
@@ -111,11 +111,11 @@ pub(crate) fn speaker(world: &World<Cluster>) -> Option<(NodeId, &Server)> {
     running.filter(|(_, it)| it.role().ballot().is_some()).max_by_key(|(_, it)| it.role().ballot())
 }
 
-/// Who has promised the highest ballot, and who has accepted the last slot in it.
+/// The promises for the highest ballot, and the acceptances of its last slot.
 fn quorum(world: &World<Cluster>) -> QuorumPanel {
     let config = nodes(world.config());
-    let about = "Enough promises make a server the leader, for all slots. Enough acceptances in its \
-                 ballot choose a value for a slot.";
+    let about = "A quorum of promises makes a server the leader for all slots. A value is chosen \
+                 for a slot when a quorum accepts it in one ballot.";
     let speaker = speaker(world).map(|(_, it)| it);
     let (members, promised) = match speaker.map(|it| (it.members(), it.role())) {
         None => (config.members, NodeSet::default()),
@@ -136,8 +136,8 @@ fn quorum(world: &World<Cluster>) -> QuorumPanel {
         parts.push(part(format!("Acceptances of slot {}", slot.0), members, accepted));
     }
     let others: Vec<u8> = config.servers.without(members).iter().map(|node| node.0).collect();
-    let others = if others.is_empty() { vec![] } else { vec![("Not members".to_owned(), others)] };
-    QuorumPanel { title: "Who decides".to_owned(), about: about.to_owned(), parts, others }
+    let others = if others.is_empty() { vec![] } else { vec![("Non-members".to_owned(), others)] };
+    QuorumPanel { title: "Quorum".to_owned(), about: about.to_owned(), parts, others }
 }
 
 fn part(name: String, members: NodeSet, agree: NodeSet) -> QuorumPart {
@@ -161,7 +161,7 @@ fn contents(world: &World<Cluster>, servers: NodeSet) -> TablePanel {
         (node.0, keys.iter().map(value).collect())
     };
     TablePanel {
-        title: "Contents".to_owned(),
+        title: "Key-value store".to_owned(),
         columns: keys.iter().map(|(key, ())| key.to_string()).collect(),
         rows: servers.iter().map(row).collect(),
     }

@@ -16,28 +16,28 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Servers",
         Values::Number(1, 7),
         "3",
-        "More than half of them choose a value for a slot (Paxos Made Simple 2.2)",
+        "A majority of them is a quorum (Paxos Made Simple §2.2)",
     ),
     SettingSpec::new(
         "spare",
         "Spare servers",
         Values::Number(0, 2),
         "0",
-        "They execute what is chosen, and decide nothing until a person makes them members (Paxos Made Simple 3)",
+        "Non-voting servers that execute chosen commands and can be added as members (Paxos Made Simple §3)",
     ),
     SettingSpec::new(
         "clients",
         "Clients",
         Values::Number(0, 4),
         "2",
-        "Each asks for one thing at a time",
+        "Each client sends one request at a time",
     ),
     SettingSpec::new(
         "window",
-        "Window",
+        "Window (α)",
         Values::Number(1, 100),
         "5",
-        "How many slots a leader may propose beyond the last one that it has executed: the α of Paxos Made Simple 3",
+        "How many slots a leader may propose beyond its last executed slot (Paxos Made Simple §3)",
     ),
     SettingSpec::new(
         "checkpoint",
@@ -50,71 +50,71 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
             ("100", "Every 100 slots"),
         ]),
         "off",
-        "When a server saves its state and drops the slots before (Paxos Made Moderately Complex 4.2)",
+        "How often a server saves a snapshot of its state and compacts its log (Paxos Made Moderately Complex §4.2)",
     ),
     SettingSpec::new(
         "election-timeout",
         "Election timeout",
         Values::Duration(10_000, 50_000_000),
         "150ms",
-        "How long a server waits for a leader at least, and at most twice that, before it begins a ballot",
+        "Without a leader, a server starts a ballot after a random one to two times this duration",
     ),
     SettingSpec::new(
         "heartbeat-interval",
         "Heartbeat interval",
         Values::Duration(1_000, 10_000_000),
         "50ms",
-        "How often a leader speaks. No leader stays if this is longer than the election timeout",
+        "How often the leader sends heartbeats. Keep it well below the election timeout",
     ),
     SettingSpec::new(
         "reads",
-        "Clients read",
+        "Read mode",
         Values::Choice(&[
-            ("log", "By a slot"),
-            ("lease", "By lease"),
-            ("local", "Locally, perhaps stale"),
+            ("log", "Through the log"),
+            ("lease", "Leader lease"),
+            ("local", "Local (may be stale)"),
         ]),
         "log",
-        "By a slot like a write, by a lease of the leader, or from any server (Paxos Made Moderately Complex 4.4)",
+        "A read takes a slot like a write, is served by the leader under a lease, or is served by any server (Paxos Made Moderately Complex §4.4)",
     ),
     SettingSpec::new(
         "clock-drift",
-        "Clocks differ",
+        "Clock drift bound",
         Values::Number(0, 1_000),
         "100",
-        "By how many thousandths at most, as leases take it",
+        "The maximum clock drift that leases assume, in parts per thousand",
     ),
     SettingSpec::new(
         "think",
-        "Clients think",
+        "Think time",
         Values::DurationOr("off", 1_000, 60_000_000),
         "200ms",
-        "How long at least between two operations of a client, and at most twice that; off for clients that only do what you tell them",
+        "A client pauses for one to two times this duration between requests. If off, clients act only on your commands",
     ),
     SettingSpec::new(
         "timeout",
-        "Clients wait",
+        "Client timeout",
         Values::Duration(1_000, 600_000_000),
         "1s",
-        "How long a client waits for an answer",
+        "How long a client waits for a reply",
     ),
     SettingSpec::new(
         "sessions",
         "Client sessions",
         Values::Choice(&[("off", "Off"), ("on", "On")]),
         "off",
-        "With a session a client repeats a write that had no answer; without, it gives up on it (Raft thesis 6.3)",
+        "With a session, a client retries a write that timed out. Without one, the outcome stays unknown (Raft thesis §6.3)",
     ),
     SettingSpec::new(
         "flaw",
-        "Broken rule",
+        "Injected bug",
         Values::Flaw(FLAWS),
         "none",
-        "A rule of Multi-Paxos that this cluster does not keep, to see what the rule is for",
+        "Disables one rule of Multi-Paxos to show why it is needed",
     ),
 ];
 
-/// The nodes of a run, and what they are started with.
+/// The nodes of a run and their configuration.
 pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
     let number = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
     let us = |key| settings.us(key).map(Micros);
@@ -138,7 +138,7 @@ pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
         reads,
         sessions: settings.text("sessions") == "on",
     };
-    // A lease ends before any server that has granted it begins a ballot.
+    // A lease ends before any server that has granted it starts a ballot.
     let terms = LeaseTerms { length: election, drift_permille: settings.number("clock-drift") };
     let config = Config {
         servers: first(servers),

@@ -1,4 +1,4 @@
-//! Multi-Paxos in the values of the kit.
+//! Multi-Paxos as a system of [`lab::kit`].
 
 use std::hash::Hasher;
 use std::rc::Rc;
@@ -30,17 +30,17 @@ impl Named for MultiPaxos {
     const WHICH: SystemRef = &Self;
 }
 
-/// What the nodes of a run are started with.
+/// The configuration of the nodes.
 pub(crate) fn nodes(config: &Config) -> &multipaxos::Config {
     config.nodes::<Rc<multipaxos::Config>>()
 }
 
-/// A server, if it runs.
+/// A server, if it is running.
 pub(crate) fn server(world: &World<Cluster>, node: NodeId) -> Option<&Server> {
     world.process(node).map(Value::get).and_then(Node::server)
 }
 
-/// What the disk of a server holds.
+/// The durable state of a server.
 pub(crate) fn disk(world: &World<Cluster>, node: NodeId) -> Disk {
     world.host(node).expect("every node has a machine").disk.get()
 }
@@ -52,17 +52,17 @@ pub(crate) const SPEC: Spec = Spec {
         epoch_name: "ballot",
         roles: &[
             (Shape::Hexagon, "Leader"),
-            (Shape::Diamond, "Preparing: asks for promises"),
-            (Shape::Circle, "Any other server"),
+            (Shape::Diamond, "Preparing (phase 1)"),
+            (Shape::Circle, "Follower or learner"),
         ],
         depends_on_wall_clock: false,
-        wall_clock: "Multi-Paxos never asks for the time of day, and leases count by clocks that are not set: this changes nothing (Paxos Made Moderately Complex 4.4)",
-        slow_disk: "The disks of a majority are enough to choose a value (Paxos Made Simple 2.2, 2.5)",
+        wall_clock: "Multi-Paxos does not use the wall clock, and leases use the monotonic clock, so this has no effect (Paxos Made Moderately Complex §4.4)",
+        slow_disk: "A value is chosen once a majority has it on disk, so a slow minority does not delay it (Paxos Made Simple §2.2, §2.5)",
         assumptions: &[Texts::STABLE_STORAGE],
         counters: &[],
     },
-    lost_disk: "A server without its disk must not return under its name: it \
-        may have forgotten a promise or an accepted value (Paxos Made Simple 2.5)",
+    lost_disk: "A server that lost its disk must not rejoin under the same identity: it \
+        may have forgotten a promise or an accepted value (Paxos Made Simple §2.5)",
     settings: settings::SETTINGS,
     kinds: message::KINDS,
     role_words: &[RoleWord::ANY_FOLLOWER],
@@ -199,7 +199,7 @@ impl Presentation for MultiPaxos {
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
         let (code, fields) = note::fields(&config.roster, note.get());
-        NoteData::new(code, texts(fields))
+        NoteData { code, fields: texts(fields), more: note::wording(&config.roster, note.get()) }
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {

@@ -44,7 +44,8 @@ fn entry(slot: Slot, value: &Value) -> String {
     format!("#{} {value}", slot.0)
 }
 
-fn reply(outcome: Outcome) -> String {
+/// The outcome of a request, in a few words.
+pub(crate) fn reply(outcome: Outcome) -> String {
     let found =
         |value: Option<Word>| value.map_or("not found".to_owned(), |it| format!("value {it}"));
     match outcome {

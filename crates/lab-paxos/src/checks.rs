@@ -15,8 +15,8 @@ const TWO: Search = Search {
     ..Search::PLAIN
 };
 
-/// A third ballot is the first that can hear of two values, so two do not test the rule for choosing
-/// among them. The states are enough to complete it.
+/// Only a third ballot can receive reports of two values, which tests the rule for choosing between
+/// them. The state limit is high enough to complete this check.
 const THREE: Search = Search {
     disks: Disks::Fast,
     workload: &["c1 propose x to s1", "c2 propose y to s2", "s2 prepare"],
@@ -73,8 +73,8 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     ],
     stalls: &[StallCause {
         name: "no value",
-        words: "no client hears which value is chosen",
-        source: "Paxos Made Simple 2.4",
+        words: "no client learns which value is chosen",
+        source: "Paxos Made Simple §2.4",
     }],
     requests: &["propose x", "propose y", "propose z"],
     ..FuzzSpec::DEFAULT

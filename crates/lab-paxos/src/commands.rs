@@ -11,7 +11,7 @@ impl CommandLine for Paxos {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
         &[
             ("propose x", "asks a proposer to propose this value"),
-            ("propose x to s1", "asks this proposer first"),
+            ("propose x to s1", "sends the request to this proposer first"),
         ]
     }
 
@@ -19,10 +19,14 @@ impl CommandLine for Paxos {
         &[
             (
                 "prepare",
-                "begin a ballot",
-                "Asks all acceptors for a promise (Paxos Made Simple 2.2)",
+                "start a ballot",
+                "Sends Prepare to all acceptors (Paxos Made Simple §2.2)",
             ),
-            ("learn", "ask for the chosen value", "By a ballot (Paxos Made Simple 2.3)"),
+            (
+                "learn",
+                "learn the chosen value",
+                "Asks a proposer to run a ballot (Paxos Made Simple §2.3)",
+            ),
         ]
     }
 

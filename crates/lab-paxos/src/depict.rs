@@ -32,12 +32,22 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
         Some(Node::Client(client)) => view("Client", vec![client_line(client)]),
         None if config.servers().contains(node) => {
             let is_new = world.host(node).is_none_or(|host| host.boots == 0);
-            let role = if is_new { "Starting" } else { "Down" };
+            let role = if is_new { role_name(config, node) } else { "Down" };
             let is_acceptor = config.acceptors.contains(node);
             let state = is_acceptor.then(|| acceptor_lines(&disk(world, node).acceptor));
             view(role, state.unwrap_or_default())
         }
         None => NodeView::plain("Client"),
+    }
+}
+
+fn role_name(config: &Config, node: NodeId) -> &'static str {
+    if config.acceptors.contains(node) {
+        "Acceptor"
+    } else if config.proposers.contains(node) {
+        "Proposer"
+    } else {
+        "Learner"
     }
 }
 

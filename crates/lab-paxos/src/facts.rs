@@ -1,4 +1,5 @@
-//! Everything about a node, for the inspector and for traces.
+//! The state of a node, for the inspector and for traces. Group titles, labels and values are part
+//! of the trace format.
 
 use lab::FactGroup;
 use lab::kit::{Cluster, Config, Fields, facts};
@@ -20,10 +21,10 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<Fact
         groups.push(facts("On disk: survives a crash", kept));
     }
     let subtitle = match world.process(node).map(lab::kit::Value::get) {
-        None => "Down: its memory is gone",
+        None => "Down: volatile state lost",
         Some(Node::Client(client)) => {
             groups.push(facts("In memory: lost in a crash", of_client(config, client)));
-            "Proposes a value and hears which one is chosen"
+            "Client: proposes a value and learns which one is chosen"
         }
         Some(Node::Server(server)) => {
             groups.extend(of_server(config, server));

@@ -1,9 +1,9 @@
-//! The rules of Paxos that can be switched off.
+//! The bugs that can be injected into Paxos.
 
 use lab::Flaw;
 use paxos::Flaw as Kind;
 
-/// What all flaws have in common.
+/// The defaults of all bugs.
 const FLAW: Flaw = Flaw {
     name: "",
     label: "",
@@ -15,65 +15,65 @@ const FLAW: Flaw = Flaw {
     searched: true,
 };
 
-/// All flaws, in the order of the menu.
+/// All bugs, in the order of the menu.
 pub(crate) const FLAWS: &[Flaw] = &[
     Flaw {
         name: "prepare-not-promised",
-        label: "Answer without a promise",
-        instead: "An acceptor answers a prepare request, and still accepts lower ballots afterwards.",
-        cost: "A lower ballot chooses a value that the higher one has not heard of: two values.",
-        source: "Paxos Made Simple 2.2",
+        label: "Promises are not recorded",
+        instead: "An acceptor sends Promise but still accepts lower ballots afterwards.",
+        cost: "A lower ballot can choose a value that the higher one never saw, so two values are chosen.",
+        source: "Paxos Made Simple §2.2",
         breaks: &["Kept promises", "Safe proposals", "Agreement"],
         ..FLAW
     },
     Flaw {
         name: "reports-ignored",
-        label: "Propose the own value always",
+        label: "Ignore reported values",
         instead: "A proposer proposes its own value, whatever the acceptors report.",
-        cost: "It replaces a value that is chosen already: two values.",
-        source: "Paxos Made Simple 2.2, P2c",
+        cost: "It can overwrite a value that is already chosen.",
+        source: "Paxos Made Simple §2.2, P2c",
         breaks: &["Safe proposals", "Agreement"],
         ..FLAW
     },
     Flaw {
         name: "lowest-report",
-        label: "Take the oldest report",
-        instead: "A proposer takes the reported value with the lowest ballot instead of the highest.",
-        cost: "The oldest value may be one that was never chosen, and the newest one is: two values.",
-        source: "Paxos Made Simple 2.2, P2c",
+        label: "Adopt the lowest ballot's value",
+        instead: "A proposer adopts the reported value with the lowest ballot instead of the highest.",
+        cost: "A stale value that was never chosen can overwrite the chosen one.",
+        source: "Paxos Made Simple §2.2, P2c",
         breaks: &["Safe proposals", "Agreement"],
         ..FLAW
     },
     Flaw {
         name: "acceptor-forgets",
-        label: "Keep promises in memory only",
-        instead: "An acceptor keeps its promise and what it has accepted in memory, not on disk.",
-        cost: "After a restart it reports nothing, though it helped to choose a value: two values.",
-        source: "Paxos Made Simple 2.5",
+        label: "Acceptor state is not persisted",
+        instead: "An acceptor keeps its promised ballot and accepted proposals in memory only.",
+        cost: "After a restart it no longer reports a chosen value, so a second one can be chosen.",
+        source: "Paxos Made Simple §2.5",
         breaks: &["Kept promises", "Safe proposals", "Agreement"],
         ..FLAW
     },
     Flaw {
         name: "ballots-collide",
-        label: "Share ballot numbers",
-        instead: "All proposers use the same ballots, and an acceptor promises a ballot again.",
+        label: "Ballot numbers are not unique",
+        instead: "All proposers use the same ballot numbers, and an acceptor promises the same ballot twice.",
         cost: "Two proposers propose different values in one ballot, and both can be chosen.",
-        source: "Paxos Made Simple 2.5",
+        source: "Paxos Made Simple §2.5",
         breaks: &["One value per ballot", "Agreement"],
         ..FLAW
     },
     Flaw {
         name: "ballots-mixed",
-        label: "Count over all ballots",
-        instead: "A learner counts the acceptors that have accepted a value, each in any ballot.",
-        cost: "It learns a value that is not chosen, and another one can still be chosen.",
-        source: "Paxos Made Simple 2.2",
+        label: "Count acceptances across ballots",
+        instead: "A learner adds up the acceptances of a value from different ballots.",
+        cost: "It learns a value that is not chosen, while another one can still be chosen.",
+        source: "Paxos Made Simple §2.2",
         breaks: &["True learning"],
         ..FLAW
     },
 ];
 
-/// The notes that show each flaw at work.
+/// The notes that show each bug at work.
 pub(crate) const SHOW: &[(&str, &[&str])] = &[
     ("prepare-not-promised", &["promised", "promised-reporting"]),
     ("reports-ignored", &["proposed"]),
@@ -83,7 +83,7 @@ pub(crate) const SHOW: &[(&str, &[&str])] = &[
     ("ballots-mixed", &["found-chosen"]),
 ];
 
-/// The rule that a flaw switches off.
+/// The switch in the protocol that injects a bug.
 pub(crate) fn kind(flaw: &Flaw) -> Kind {
     match flaw.name {
         "prepare-not-promised" => Kind::PrepareNotPromised,

@@ -1,7 +1,7 @@
 //! The invariants of Basic Paxos, checked after every step.
 //!
-//! An acceptance counts once it is on disk or somebody was told of it. What only stood in the memory
-//! of a server that lost power has never happened.
+//! An acceptance counts once it is on disk or has been sent. One that existed only in the memory of a
+//! server that lost power does not count.
 
 use lab::kit::{Cluster, Invariant, Memory, Node, invariant};
 use paxos::{Ballot, Config, Disk, Message, Note, Output, Proposal, Value};
@@ -13,35 +13,35 @@ use crate::system::nodes;
 
 /// All invariants, in the order of the page.
 pub(crate) const ALL: &[Invariant<Past>] = &[
-    invariant(agreement, "Agreement", "Only one value is chosen", "Paxos Made Simple 2.1"),
-    invariant(validity, "Validity", "Only a proposed value is chosen", "Paxos Made Simple 2.1"),
+    invariant(agreement, "Agreement", "Only one value is chosen", "Paxos Made Simple §2.1"),
+    invariant(validity, "Validity", "Only a proposed value is chosen", "Paxos Made Simple §2.1"),
     invariant(
         true_learning,
         "True learning",
-        "Nobody learns a value that is not chosen",
-        "Paxos Made Simple 2.1",
+        "A node learns a value only if it is chosen",
+        "Paxos Made Simple §2.1",
     ),
     invariant(
         one_value_per_ballot,
         "One value per ballot",
-        "In one ballot, only one value is accepted",
-        "Paxos Made Simple 2.2, 2.5",
+        "At most one value is accepted in each ballot",
+        "Paxos Made Simple §2.2, §2.5",
     ),
     invariant(
         safe_proposals,
         "Safe proposals",
-        "What is accepted agrees with all that lower ballots may choose",
-        "Paxos Made Simple 2.2, P2c",
+        "An accepted value matches any value that a lower ballot could choose",
+        "Paxos Made Simple §2.2, P2c",
     ),
     invariant(
         kept_promises,
         "Kept promises",
-        "After a promise, an acceptor accepts nothing lower",
-        "Paxos Made Simple 2.2, P1a",
+        "An acceptor never accepts a ballot below its promise",
+        "Paxos Made Simple §2.2, P1a",
     ),
 ];
 
-/// The past of a run, as far as the invariants need it.
+/// The history that the invariants need.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Past {
     /// The values that clients have proposed.
@@ -54,7 +54,7 @@ pub(crate) struct Past {
     promised: SortedMap<NodeId, Ballot>,
     /// The first acceptance below a promise.
     broken: Option<(NodeId, Proposal, Ballot)>,
-    /// The values that servers or clients took for chosen, each with the first one that did.
+    /// The learned values, each with the first node that learned it.
     learned: SortedMap<Value, NodeId>,
 }
 
@@ -62,8 +62,8 @@ impl Memory for Past {
     fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
         let Some(node) = touched(events) else { return };
         let on_disk = world.host(node).and_then(|host| host.disk.get::<Disk>().acceptor.accepted());
-        let told = events.iter().filter_map(|event| accepted(world, event));
-        for (acceptor, proposal) in on_disk.map(|proposal| (node, proposal)).into_iter().chain(told)
+        let sent = events.iter().filter_map(|event| accepted(world, event));
+        for (acceptor, proposal) in on_disk.map(|proposal| (node, proposal)).into_iter().chain(sent)
         {
             self.accept(acceptor, proposal, nodes(world.config()));
         }
@@ -87,7 +87,7 @@ impl Memory for Past {
     }
 }
 
-/// The acceptance that an event tells of: to others, or to another role of the same server.
+/// The acceptance that an event reveals to another node, or to another role of the same server.
 fn accepted(world: &World<Cluster>, event: &Event<Node>) -> Option<(NodeId, Proposal)> {
     if let Event::Sent(id) = event
         && let Message::Accepted(proposal) = world.packet(*id)?.message.get()
@@ -102,7 +102,7 @@ fn accepted(world: &World<Cluster>, event: &Event<Node>) -> Option<(NodeId, Prop
     None
 }
 
-/// The promise that an event tells of, like [`accepted`].
+/// The promise that an event reveals, like [`accepted`].
 fn promised(world: &World<Cluster>, event: &Event<Node>) -> Option<(NodeId, Ballot)> {
     if let Event::Sent(id) = event
         && let Message::Promise { ballot, .. } = world.packet(*id)?.message.get()
@@ -166,31 +166,34 @@ fn agreement(world: &World<Cluster>, past: &Past) -> Option<String> {
     let config = nodes(world.config());
     let first = past.chosen(config).next()?;
     let other = past.chosen(config).find(|other| other.value != first.value)?;
-    Some(format!("{} is chosen, and {} too", proposal(first), proposal(other)))
+    Some(format!("Two values are chosen: {} and {}", proposal(first), proposal(other)))
 }
 
 fn validity(world: &World<Cluster>, past: &Past) -> Option<String> {
     let mut chosen = past.chosen(nodes(world.config()));
     let other = chosen.find(|it| !past.proposed.contains(it.value))?;
-    Some(format!("{} is chosen, and no client has proposed it", proposal(other)))
+    Some(format!("{} is chosen, but no client proposed it", proposal(other)))
 }
 
 fn true_learning(world: &World<Cluster>, past: &Past) -> Option<String> {
     let is_chosen = |value| past.chosen(nodes(world.config())).any(|it| it.value == value);
     let (value, node) = past.learned.iter().find(|(value, _)| !is_chosen(*value))?;
-    Some(format!("{} takes “{value}” for chosen, and it is not", world.name(*node)))
+    Some(format!("{} learned “{value}”, which is not chosen", world.name(*node)))
 }
 
 fn one_value_per_ballot(_: &World<Cluster>, past: &Past) -> Option<String> {
     let mut pairs = past.accepted.iter().zip(past.accepted.iter().skip(1));
     let ((one, _), (other, _)) = pairs.find(|((one, _), (other, _))| one.ballot == other.ballot)?;
-    Some(format!("{} is accepted, and “{}” too", proposal(one), other.value))
+    Some(format!(
+        "Both “{}” and “{}” were accepted in ballot {}",
+        one.value, other.value, one.ballot
+    ))
 }
 
 fn safe_proposals(_: &World<Cluster>, past: &Past) -> Option<String> {
     let unsafe_one = past.lowest_unsafe?;
     Some(format!(
-        "{} is accepted, and a lower ballot may have chosen another value",
+        "{} was accepted, although a lower ballot may have chosen another value",
         proposal(unsafe_one)
     ))
 }
@@ -198,7 +201,7 @@ fn safe_proposals(_: &World<Cluster>, past: &Past) -> Option<String> {
 fn kept_promises(world: &World<Cluster>, past: &Past) -> Option<String> {
     let (acceptor, accepted, promised) = past.broken?;
     let (name, promised) = (world.name(acceptor), number(promised));
-    Some(format!("{name} accepted {}, after it had promised ballot {promised}", proposal(accepted)))
+    Some(format!("{name} accepted {} after promising ballot {promised}", proposal(accepted)))
 }
 
 #[cfg(test)]
@@ -225,7 +228,7 @@ mod tests {
         assert_eq!(past.lowest_unsafe, Some(high));
     }
 
-    /// The other invariants fire in the scenarios with flaws. No flaw makes up a value.
+    /// The other invariants fire in the scenarios with injected bugs. No bug invents a value.
     #[test]
     fn a_chosen_value_that_nobody_proposed_is_seen() {
         let run = SavedRun::new("paxos");

@@ -1,5 +1,5 @@
 //! The Paxos lab: servers that choose one value, their clients, their invariants, and the texts and
-//! pictures for them. It is described with [`lab::kit`].
+//! pictures for them. It is built on [`lab::kit`].
 
 mod ballots;
 mod checks;

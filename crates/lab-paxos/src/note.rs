@@ -1,7 +1,7 @@
-//! Ballots and values in words, and the fields of notes. Their sentences are in `notes.txt`.
+//! The fields of notes. Their sentences are in `notes.txt`.
 
 use lab::MarkKind;
-use lab::kit::{Fields, Roster};
+use lab::kit::{Data, Fields, Roster};
 use paxos::{Ballot, BallotReason, Disk, Note, Proposal, Value, ValueSource};
 use protocol::{NodeId, NodeSet};
 
@@ -31,6 +31,7 @@ fn higher(it: Ballot) -> (&'static str, String) {
     ("higher", number(it))
 }
 
+/// The wording is part of the trace format.
 fn count(have: u64, need: u64) -> (&'static str, String) {
     ("count", format!("{have} by now, {need} needed"))
 }
@@ -114,6 +115,17 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             (code, vec![value(chosen), own(mine)])
         }
         Note::StillWaits { own: it, .. } => ("still-waits", vec![own(it)]),
+    }
+}
+
+/// The fields that only the sentence of a note needs.
+pub(crate) fn wording(note: &Note) -> Data {
+    if let Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. } =
+        *note
+    {
+        vec![("have", have.into()), ("need", need.into())]
+    } else {
+        Data::new()
     }
 }
 

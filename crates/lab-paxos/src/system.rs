@@ -1,4 +1,4 @@
-//! Basic Paxos in the values of the kit.
+//! Basic Paxos as a system of [`lab::kit`].
 
 use std::hash::Hasher;
 use std::rc::Rc;
@@ -27,7 +27,7 @@ impl Named for Paxos {
     const WHICH: SystemRef = &Self;
 }
 
-/// What the nodes of a run are started with.
+/// The configuration of the nodes.
 pub(crate) fn nodes(config: &Config) -> &paxos::Config {
     config.nodes::<Rc<paxos::Config>>()
 }
@@ -43,18 +43,18 @@ pub(crate) const SPEC: Spec = Spec {
     texts: Texts {
         epoch_name: "ballot",
         roles: &[
-            (Shape::Diamond, "Preparing: asks for promises"),
-            (Shape::Hexagon, "Proposing a value"),
-            (Shape::Circle, "Any other server"),
+            (Shape::Diamond, "Preparing (phase 1)"),
+            (Shape::Hexagon, "Proposing (phase 2)"),
+            (Shape::Circle, "Acceptor, learner or idle proposer"),
         ],
         depends_on_wall_clock: false,
-        wall_clock: "Paxos never asks for the time of day: this changes nothing (Paxos Made Simple 2.1)",
-        slow_disk: "The disks of a majority are enough to choose a value (Paxos Made Simple 2.2, 2.5)",
+        wall_clock: "Paxos does not use the wall clock, so this has no effect (Paxos Made Simple §2.1)",
+        slow_disk: "A value is chosen once a majority has it on disk, so a slow minority does not delay it (Paxos Made Simple §2.2, §2.5)",
         assumptions: &[Texts::STABLE_STORAGE],
         counters: &[],
     },
-    lost_disk: "A server without its disk must not return under its name: it \
-        may have forgotten a promise or an accepted value (Paxos Made Simple 2.5)",
+    lost_disk: "A server that lost its disk must not rejoin under the same identity: it \
+        may have forgotten a promise or an accepted value (Paxos Made Simple §2.5)",
     settings: settings::SETTINGS,
     kinds: message::KINDS,
     role_words: &[RoleWord::ANY_FOLLOWER],
@@ -169,7 +169,7 @@ impl Presentation for Paxos {
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
         let (code, fields) = note::fields(&config.roster, note.get());
-        NoteData::new(code, texts(fields))
+        NoteData { code, fields: texts(fields), more: note::wording(note.get()) }
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {

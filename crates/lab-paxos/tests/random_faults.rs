@@ -1,5 +1,5 @@
 //! Random faults with random settings: no invariant is violated, every note has its sentence, and
-//! once everything is repaired, every client hears the chosen value.
+//! once everything is repaired, every client learns the chosen value.
 
 use lab::kit::Cluster;
 use lab::{SystemView, Weight};
@@ -29,7 +29,7 @@ fn draw(rng: &mut RandomFaults, seed: u64) -> SavedRun {
     run
 }
 
-/// Plays until this time, and reads every note aloud.
+/// Plays until this time, and checks the sentence of every note.
 fn play(run: &mut Run<Cluster>, plan: &Plan<Cluster>, until: Micros) {
     let mut events = Vec::new();
     while run.step(plan, until, &mut events).is_some() {
@@ -37,7 +37,7 @@ fn play(run: &mut Run<Cluster>, plan: &Plan<Cluster>, until: Micros) {
             let Event::Note { node, note } = event else { continue };
             let said = Cluster::say(run.world(), *node, note);
             assert!(!said.text.contains(['{', '}']), "{}", said.text);
-            assert_eq!(said.rule.is_empty(), !said.rule.contains("Paxos Made Simple 2."));
+            assert_eq!(said.rule.is_empty(), !said.rule.contains("Paxos Made Simple §2."));
             assert!(said.weight != Weight::Meaningful || !said.rule.is_empty(), "{}", said.text);
         }
     }
@@ -51,7 +51,7 @@ fn force(run: &mut Run<Cluster>, plan: &Plan<Cluster>, at: Micros, fault: Fault)
 }
 
 #[test]
-fn random_faults_violate_nothing_and_every_client_hears_the_value() {
+fn random_faults_violate_nothing_and_every_client_learns_the_value() {
     for seed in 0..1_500 {
         let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
         let saved = draw(&mut rng, seed);

@@ -56,7 +56,7 @@ impl fmt::Display for ValueError {
         f.write_str(match self {
             Self::Empty => "is empty",
             Self::TooLong => "is longer than 8 characters",
-            Self::BadCharacter => "may hold letters, digits and signs without accents only",
+            Self::BadCharacter => "may contain only printable ASCII characters and no spaces",
         })
     }
 }

@@ -1,4 +1,4 @@
-//! Linearizability: each operation takes place at one moment between its beginning and its end
+//! Linearizability: each operation takes effect at one point between its invocation and its response
 //! (Herlihy and Wing 1990).
 //!
 //! Writes take place in the order of their slots, so only the place of each read is open. Each gets
@@ -8,7 +8,7 @@ use multipaxos::{Config, Slot, State};
 use protocol::{NodeId, SortedMap};
 use store::{Answer, How, Operation, Request, Serial, Word};
 
-/// What clients have asked and heard.
+/// The clients' requests and replies.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Clients {
     /// The last operation of each client.
@@ -70,7 +70,7 @@ impl Clients {
         self.values.iter().rev().find(known).and_then(|(.., value)| *value)
     }
 
-    /// Takes in an answer. Returns it in words if the operation cannot have taken place so.
+    /// Records a reply. Returns its description if it is not linearizable.
     pub(super) fn answer(
         &mut self,
         client: NodeId,
