@@ -83,7 +83,7 @@ impl Acceptor {
         Message::Accepted { ballot, slot }
     }
 
-    /// Promises the ballot of a leader that it hears of, so that it follows no earlier one again.
+    /// Promises the ballot of a leader that contacts it, so that it follows no earlier one again.
     pub(crate) fn follow(&mut self, ballot: Ballot, config: &Config, out: &mut impl Effects<Node>) {
         if self.promised < Some(ballot) {
             self.save(Record::Promised(ballot), config, out);

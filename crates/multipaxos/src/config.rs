@@ -21,7 +21,7 @@ pub struct Config {
     /// The number of executed slots after which a server saves a checkpoint and drops what it knows
     /// of them (PMMC 4.2). None if it never does.
     pub checkpoint_every: Option<u64>,
-    /// The time without a leader after which a server begins a ballot.
+    /// The time without a leader after which a server starts a ballot.
     pub election: Span,
     /// The time between two heartbeats of a leader.
     pub heartbeat: Micros,
@@ -29,7 +29,7 @@ pub struct Config {
     pub lease: Option<LeaseTerms>,
     /// Settings of the clients.
     pub workload: Rc<Workload>,
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub flaw: Option<Flaw>,
 }
 
@@ -37,7 +37,7 @@ pub struct Config {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LeaseTerms {
     /// The time for which an acceptor promises no ballot of another server. A ballot
-    /// that begins earlier is in vain, so election timeouts should be longer.
+    /// that begins earlier cannot succeed, so election timeouts should be longer.
     pub length: Micros,
     /// One clock may run faster than another by this many thousandths.
     pub drift_permille: u64,
@@ -51,7 +51,7 @@ impl LeaseTerms {
 }
 
 impl Config {
-    /// Is this rule switched off?
+    /// Whether this bug is injected.
     pub fn breaks(&self, rule: Flaw) -> bool {
         self.flaw == Some(rule)
     }

@@ -1,4 +1,4 @@
-//! How a server comes to lead, and how it stops (2.4; PMMC 2, `scout` and `preempted`).
+//! Leader election and stepping down (2.4; PMMC 2, `scout` and `preempted`).
 
 use std::collections::VecDeque;
 use std::mem;
@@ -18,7 +18,7 @@ use crate::server::Server;
 use crate::slot::{Slot, Value};
 
 impl Server {
-    /// Sets the time after which it begins a ballot. Others than members wait longer: one of them
+    /// Sets the time after which it starts a ballot. Non-members wait longer: one of them
     /// is needed only if no member knows enough to lead.
     pub(crate) fn wait_for_leader(&self, out: &mut impl Effects<Node>) {
         let Span { min, max } = self.config.election;
@@ -38,7 +38,7 @@ impl Server {
         }
     }
 
-    /// Begins a ballot above all that it has used or heard of, and writes its round, so that it is
+    /// Starts a ballot above all that it has used or seen, and writes its round, so that it is
     /// never used again (2.5). One request covers all slots that it has not executed (3).
     pub(crate) fn prepare(&mut self, reason: BallotReason, out: &mut impl Effects<Node>) {
         self.stop_leading(None, out);
@@ -116,7 +116,7 @@ impl Server {
         lost
     }
 
-    /// Says that it still leads. If it lacks slots that an acceptor has dropped, it begins a new
+    /// Sends heartbeats. If it lacks slots that an acceptor has dropped, it starts a new
     /// ballot instead: that acceptor may have crashed, and others may still have the slots.
     pub(crate) fn beat(&mut self, now: Now, out: &mut impl Effects<Node>) {
         if self.lacks_dropped().is_some() {
@@ -154,8 +154,8 @@ impl Server {
         self.wait_for_leader(out);
     }
 
-    /// Gives up a refused ballot. The next one waits at random, so that two servers do not refuse
-    /// each other for ever (2.4).
+    /// Gives up a refused ballot. A random backoff keeps two servers from preempting
+    /// each other forever (2.4).
     pub(crate) fn take_refusal(
         &mut self,
         acceptor: NodeId,
@@ -186,7 +186,7 @@ impl Server {
         }
     }
 
-    /// Stops leading, because it is no member any more (3). If no member can take over, it may lead
+    /// Stops leading, because it is no longer a member (3). If no member can take over, it may lead
     /// again.
     pub(crate) fn resign(&mut self, out: &mut impl Effects<Node>) {
         if let Role::Leading(leading) = &self.role {

@@ -1,6 +1,6 @@
-//! Rules that can be switched off, one at a time, to see what they are for.
+//! Bugs that can be injected, one at a time, to show why each rule is needed.
 
-/// A rule of Multi-Paxos that this cluster does not keep.
+/// An injected bug: a rule of Multi-Paxos that the cluster violates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Flaw {
     /// An acceptor answers a prepare request without promising anything: it still accepts proposals
@@ -16,7 +16,7 @@ pub enum Flaw {
     AcceptorForgets,
     /// All servers use the same ballots (2.5).
     BallotsCollide,
-    /// A new leader takes slots that an acceptor has dropped for slots without a proposal (PMMC
+    /// A new leader treats slots that an acceptor has compacted as free (PMMC
     /// 4.2).
     CheckpointIgnored,
     /// A request that is chosen for two slots is executed twice (PMMC figure 1, `perform`).

@@ -10,17 +10,17 @@ use std::hash::{Hash, Hasher};
 
 use protocol::{Micros, NodeId, NodeSet, SortedMap, majority, reached_by};
 
-/// What an acceptor has granted.
+/// A lease that an acceptor has granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Grant {
-    /// The server that may still begin ballots. None after a restart, because the acceptor does not
+    /// The server that may still start ballots. None after a restart, because the acceptor does not
     /// remember whom it answered.
     pub holder: Option<NodeId>,
     /// The end, by the clock of the acceptor.
     pub until: Micros,
 }
 
-/// What a leader has been granted. It asks in rounds, one with each heartbeat.
+/// The lease of a leader. It asks in rounds, one with each heartbeat.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Lease {
     /// The number of rounds so far.
@@ -60,7 +60,7 @@ impl Lease {
         reached_by(&mut answered, quorum).flatten()
     }
 
-    /// Hashes all but times.
+    /// Hashes everything except timestamps.
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
         self.answered.hash(hasher);
     }

@@ -8,12 +8,12 @@
 //! acceptors report, and fills gaps with no-ops. From then on it needs phase 2 only, for a window of
 //! slots at a time.
 //!
-//! Invariant: nobody hears of a ballot, a promise or an acceptance before it is on the disk of its
+//! Invariant: no message reveals a ballot, a promise or an acceptance before it is durable on its
 //! server. That holds for the other roles of the same server too.
 //!
 //! Invariant: slots are executed in order, and a request once, however many slots hold it.
 //!
-//! One rule at a time can be switched off: see [`Flaw`].
+//! One bug at a time can be injected: see [`Flaw`].
 //!
 //! Left out: reads by a quorum without a lease; they take a slot.
 

@@ -40,11 +40,11 @@ pub enum Message {
     },
     /// These values are chosen.
     Chosen(Rc<[(Slot, Value)]>),
-    /// A leader says that it still leads.
+    /// A leader's heartbeat.
     Heartbeat {
         /// Its ballot.
         ballot: Ballot,
-        /// The last slot that it had executed at the heartbeat before.
+        /// The last slot that it had executed at the previous heartbeat.
         executed: Slot,
         /// The round of its lease, if leases are on (PMMC 4.4).
         round: Option<u64>,

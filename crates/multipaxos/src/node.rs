@@ -27,22 +27,22 @@ pub enum Node {
 /// The timers of servers and clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A server begins a ballot.
+    /// A server starts a ballot.
     Election,
-    /// A leader says that it still leads.
+    /// A leader's heartbeat.
     Heartbeat,
     /// A timer of a client.
     Client(ClientTimer),
 }
 
-/// An order that a person gives to a node.
+/// A command from the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Orders a client to request an operation.
+    /// Tells a client to request an operation.
     Client(ClientCommand),
-    /// Orders a server to begin a ballot now, whatever it does.
+    /// Tells a server to start a ballot now, in any state.
     Ballot,
-    /// Orders a leader to make these servers the members.
+    /// Tells a leader to make these servers the members.
     Members(NodeSet),
 }
 
@@ -123,7 +123,7 @@ impl Node {
         }
     }
 
-    /// Hashes the part of the node that a search compares, without times and numbers of writes.
+    /// Hashes the part of the node that a model check compares, without times and numbers of writes.
     pub fn view(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Server(server) => server.view(hasher),

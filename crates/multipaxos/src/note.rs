@@ -16,7 +16,7 @@ pub enum Note {
     /// A server started with this on its disk (2.5).
     Started { round: u32, promised: Option<Ballot>, accepted: u64, checkpoint: Slot },
 
-    /// A server began a ballot and asks for promises for all slots from this one on (3; 2.2, phase
+    /// A server started a ballot and asks for promises for all slots from this one on (3; 2.2, phase
     /// 1a).
     Prepared { ballot: Ballot, from: Slot, reason: BallotReason },
     /// A server counted a promise. The acceptor reported this many proposals, and has dropped those
@@ -37,7 +37,7 @@ pub enum Note {
     Proposed { proposal: Proposal, source: ValueSource },
     /// A leader lets values wait, because it may propose no slot after this one yet (3).
     WindowFull { last: Slot, waiting: u64 },
-    /// A leader heard that an acceptor has accepted a proposal (2.3).
+    /// A leader was notified that an acceptor has accepted a proposal (2.3).
     CountedAccepted { acceptor: NodeId, ballot: Ballot, slot: Slot, have: u64, need: u64 },
     /// A leader found a value chosen, because this quorum has accepted it under one ballot (2.3).
     FoundChosen { proposal: Proposal, quorum: NodeSet },
@@ -47,7 +47,7 @@ pub enum Note {
     Followed { leader: NodeId, ballot: Ballot },
     /// A leader stopped, because it is no member from this slot on (3).
     Resigned { ballot: Ballot, from: Slot },
-    /// A server did not change the members as ordered: it does not lead, or they are no servers.
+    /// A server did not change the members as ordered: it does not lead, or they are not servers.
     RefusedMembers { members: NodeSet },
 
     /// An acceptor promised to accept nothing below this ballot, and reported what it has accepted
@@ -63,7 +63,7 @@ pub enum Note {
     /// An acceptor refused a proposal, because it has promised a higher ballot (2.2, phase 2b).
     RefusedAccept { proposal: Proposal, promised: Ballot },
 
-    /// A server heard from another one what is chosen for a slot (2.3).
+    /// A server learned from another one which value is chosen for a slot (2.3).
     HeardChosen { slot: Slot, value: Value, from: NodeId },
     /// A server executed a slot, since it has executed all before (3). A request has an answer.
     Executed { slot: Slot, value: Value, answer: Option<Answer> },
@@ -96,16 +96,16 @@ pub enum Note {
     Client(ClientNote),
 }
 
-/// Why a server began a ballot.
+/// Why a server started a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BallotReason {
-    /// It has heard no leader for too long.
+    /// It has had no message from a leader within its election timeout.
     NoLeader,
     /// Its last ballot took too long.
     TimedOut,
     /// It leads, but lacks slots that an acceptor has dropped, and got no checkpoint in time.
     NoCheckpoint,
-    /// A person ordered it.
+    /// The user requested it.
     Ordered,
 }
 
@@ -127,7 +127,7 @@ pub enum ValueSource {
     Change,
 }
 
-/// What happens to a request that lost its slot.
+/// The fate of a request that lost its slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LostRequest {
     /// The server leads, and will propose it for another slot.

@@ -67,7 +67,7 @@ impl Server {
     }
 
     /// Counts an acceptor that has accepted a proposal. With the last one of a quorum the value is
-    /// chosen, and everybody hears of it.
+    /// chosen, and all servers are notified.
     pub(crate) fn count_accepted(
         &mut self,
         acceptor: NodeId,
@@ -100,7 +100,7 @@ impl Server {
         self.execute(out);
     }
 
-    /// Repeats the requests that an acceptor has not answered since the heartbeat before.
+    /// Repeats the requests that an acceptor has not answered since the previous heartbeat.
     pub(crate) fn repeat_lost(&mut self, out: &mut impl Effects<Node>) {
         if self.ask_new_members(out) {
             self.ask_others(out);

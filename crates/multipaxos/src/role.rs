@@ -1,4 +1,4 @@
-//! What a server does about ballots: it follows a leader, prepares a ballot of its own, or leads.
+//! The role of a server: it follows a leader, prepares a ballot of its own, or leads.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -15,7 +15,7 @@ use crate::slot::{Proposal, Slot, Value};
 pub enum Role {
     /// It waits for a leader, or follows one.
     Following {
-        /// The leader, if it has heard of one since it last looked for one.
+        /// The leader, if it knows one.
         leader: Option<NodeId>,
     },
     /// Phase 1: it waits for the promises of a quorum.
@@ -37,8 +37,8 @@ pub struct Leadership {
     pub queue: VecDeque<Value>,
     /// Its lease, if leases are on.
     pub(crate) lease: Lease,
-    /// Its progress at the last heartbeat. Messages since then may still be under way, so only what
-    /// is older is taken for lost.
+    /// Its progress at the last heartbeat. Messages since then may still be in flight, so only what
+    /// is older is presumed lost.
     pub(crate) told: Progress,
 }
 
@@ -68,7 +68,7 @@ impl Role {
         }
     }
 
-    /// Hashes all but times.
+    /// Hashes everything except timestamps.
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Following { leader } => leader.hash(hasher),

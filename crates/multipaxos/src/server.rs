@@ -26,7 +26,7 @@ use crate::slot::{Proposal, Slot};
 pub struct Server {
     pub(crate) config: Rc<Config>,
     pub(crate) id: NodeId,
-    /// The highest round that it has used or heard of.
+    /// The highest round that it has used or seen.
     pub(crate) round: u32,
     pub(crate) role: Role,
     pub(crate) acceptor: Acceptor,
@@ -54,7 +54,7 @@ impl Server {
         }
     }
 
-    /// What it does about ballots.
+    /// Its role.
     pub const fn role(&self) -> &Role {
         &self.role
     }

@@ -64,7 +64,7 @@ impl Server {
     }
 
     /// True if it will answer this request or find it a slot. A client that asks again must not
-    /// hear that nothing was done.
+    /// be told that nothing was done.
     fn knows_request(&self, request: &Request) -> bool {
         let is_it = |value: &Value| matches!(value, Value::Request(queued) if queued == request);
         let queued =

@@ -23,7 +23,7 @@ impl Slot {
     }
 }
 
-/// What a slot can hold.
+/// The value of a slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
     /// Nothing to execute. It fills a gap, so that the slots after it can be executed (3).

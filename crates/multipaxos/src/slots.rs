@@ -1,4 +1,4 @@
-//! What is known of many slots, in their order.
+//! A map from slots to values, in slot order.
 
 use std::ops::Bound;
 
@@ -20,7 +20,7 @@ impl<T> Default for Slots<T> {
 }
 
 impl<T: Clone> Slots<T> {
-    /// What is known of a slot.
+    /// The value of a slot.
     pub fn get(&self, slot: Slot) -> Option<&T> {
         self.tree.get(&slot)
     }

@@ -53,7 +53,7 @@ impl State {
         self.members.values().fold(next, |all, members| all.union(*members))
     }
 
-    /// True if a server is no member any more from the last executed slot on.
+    /// True if a server is no longer a member from the last executed slot on.
     pub(crate) fn has_removed(&self, server: NodeId) -> bool {
         self.members.get(self.executed).is_some_and(|members| !members.contains(server))
     }

@@ -12,7 +12,7 @@ use crate::value::Value;
 pub struct Ballot {
     /// Rises with each ballot of a proposer, from 1 on.
     pub round: u32,
-    /// The proposer that began it.
+    /// The proposer that started it.
     pub proposer: NodeId,
 }
 

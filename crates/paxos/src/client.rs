@@ -1,4 +1,4 @@
-//! A client: proposes one value at a time, and hears which value is chosen.
+//! A client: proposes one value at a time, and learns which value is chosen.
 //!
 //! It may ask as often as it likes, because only one value is ever chosen.
 
@@ -41,7 +41,7 @@ impl Client {
         self.open
     }
 
-    /// The chosen value, once it has heard that.
+    /// The chosen value, once it has learned it.
     pub const fn chosen(&self) -> Option<Value> {
         self.chosen
     }
@@ -76,7 +76,7 @@ impl Client {
         }
     }
 
-    /// Proposes a value of its own, unless a person was faster.
+    /// Proposes a value of its own, unless a command came first.
     fn think(&mut self, out: &mut impl Effects<Node>) {
         if self.open.is_none() && self.chosen.is_none() {
             self.propose(self.idea, None, out);

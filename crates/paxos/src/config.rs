@@ -14,27 +14,27 @@ pub struct Config {
     pub acceptors: NodeSet,
     /// The servers that learn; at least one.
     pub learners: NodeSet,
-    /// The nodes that hear of an accepted proposal.
+    /// The recipients of Accepted messages.
     pub learning: Learning,
     /// The time after which a learner that knows no chosen value asks for a ballot, again and again
-    /// (2.3). None if it asks only when a person orders it.
+    /// (2.3). None if it asks only on command.
     pub ask: Option<Span>,
-    /// The time after which a proposer gives up a ballot and begins the next one.
+    /// The time after which a proposer gives up a ballot and starts the next one.
     pub ballot_timeout: Micros,
     /// The longest wait of a proposer after its first ballot is refused (2.4). It is drawn at
     /// random, and doubles with each further ballot, up to six times. Ballot timeouts grow by as
-    /// much. None if a refused proposer begins the next ballot at once, and all its ballots have
-    /// the same timeout: then two proposers can go on refusing each other for ever.
+    /// much. None if a refused proposer starts the next ballot at once, and all its ballots have
+    /// the same timeout: then two proposers can go on refusing each other forever.
     pub backoff: Option<Micros>,
-    /// The time after which a client proposes a value of its own. None if it waits for a person.
+    /// The time after which a client proposes a value of its own. None if it acts only on command.
     pub think: Option<Span>,
     /// The time after which a client without an answer asks the next proposer.
     pub client_timeout: Micros,
-    /// The rule that is switched off, if one is.
+    /// The injected bug, if any.
     pub flaw: Option<Flaw>,
 }
 
-/// The nodes that hear of an accepted proposal (2.3).
+/// The recipients of Accepted messages (2.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Learning {
     /// Each acceptor tells every learner.
@@ -48,7 +48,7 @@ pub enum Learning {
 
 impl Config {
     /// Settings in which every server plays all roles (2.5): all acceptors tell all learners, and
-    /// refused proposers wait at random.
+    /// refused proposers back off randomly.
     pub fn paper(servers: impl IntoIterator<Item = NodeId>) -> Self {
         let servers = servers.into_iter().collect();
         Self {
@@ -75,7 +75,7 @@ impl Config {
         majority(self.acceptors.count())
     }
 
-    /// Is this rule switched off?
+    /// Whether this bug is injected.
     pub fn breaks(&self, rule: Flaw) -> bool {
         self.flaw == Some(rule)
     }

@@ -1,6 +1,6 @@
-//! Rules that can be switched off, one at a time, to see what they are for.
+//! Bugs that can be injected, one at a time, to show why each rule is needed.
 
-/// A rule of Paxos that this cluster does not keep.
+/// An injected bug: a rule of Paxos that the cluster violates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Flaw {
     /// An acceptor answers a prepare request without promising anything: it still accepts proposals
@@ -16,7 +16,7 @@ pub enum Flaw {
     /// All proposers use the same ballots (2.5), and an acceptor promises a ballot again (2.2,
     /// phase 1b).
     BallotsCollide,
-    /// A learner takes a value for chosen once a quorum has accepted it, each acceptor under any
+    /// A learner treats a value as chosen once a quorum has accepted it, each acceptor under any
     /// ballot (2.2).
     BallotsMixed,
 }

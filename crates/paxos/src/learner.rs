@@ -22,7 +22,7 @@ impl Learner {
         self.chosen
     }
 
-    /// The acceptors that have accepted each proposal, as far as it has heard.
+    /// The acceptors that have accepted each proposal, as far as it knows.
     pub const fn accepted(&self) -> &SortedMap<Proposal, NodeSet> {
         &self.accepted
     }
@@ -57,7 +57,7 @@ impl Learner {
         sets.fold(NodeSet::default(), |all, (_, acceptors)| all.union(*acceptors))
     }
 
-    /// Learns the chosen value, and reports it if it is news.
+    /// Learns the chosen value, and reports it if it is new.
     pub(crate) fn learn(&mut self, value: Value, out: &mut impl Effects<Node>) {
         if self.chosen != Some(value) {
             self.chosen = Some(value);

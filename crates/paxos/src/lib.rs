@@ -4,14 +4,14 @@
 //!
 //! The three roles are three types, each in a file of its own: [`Proposer`], [`Acceptor`] and
 //! [`Learner`]. A [`Server`] plays any of them and carries their messages. A [`Client`] proposes a
-//! value through a proposer and waits until it hears which one is chosen.
+//! value through a proposer and waits until it learns which one is chosen.
 //!
-//! Invariant: nobody hears of a ballot, a promise or an acceptance before it is on the disk of its
+//! Invariant: no message reveals a ballot, a promise or an acceptance before it is durable on its
 //! server. That holds for the other roles of the same server too.
 //!
 //! Invariant: a proposer uses no ballot twice, also after a restart.
 //!
-//! One rule at a time can be switched off: see [`Flaw`].
+//! One bug at a time can be injected: see [`Flaw`].
 //!
 //! Left out: a sequence of values (3), an elected distinguished proposer (2.4).
 

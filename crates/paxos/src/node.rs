@@ -36,19 +36,19 @@ pub enum Timer {
     Answer,
 }
 
-/// An order that a person gives to a node.
+/// A command from the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Orders a client to propose a value now.
+    /// Tells a client to propose a value now.
     Propose {
         /// The value.
         value: Value,
         /// The proposer to ask first; none for the one that the client asked last.
         proposer: Option<NodeId>,
     },
-    /// Orders a proposer to begin a ballot now, whatever it does.
+    /// Tells a proposer to start a ballot now, in any state.
     Ballot,
-    /// Orders a learner to ask for a ballot now, unless it knows the chosen value.
+    /// Tells a learner to ask for a ballot now, unless it knows the chosen value.
     Ask,
 }
 
@@ -80,7 +80,7 @@ pub enum Output {
     Learned(Value),
     /// A client proposed this value.
     Invoked(Value),
-    /// The client heard that this value is chosen.
+    /// The client learned that this value is chosen.
     Answered(Value),
 }
 
@@ -110,7 +110,7 @@ impl Node {
         }
     }
 
-    /// Hashes the part of the node that a search compares, without the numbers of its writes.
+    /// Hashes the part of the node that a model check compares, without the numbers of its writes.
     pub fn view(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Server(server) => server.view(hasher),

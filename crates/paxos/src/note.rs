@@ -16,9 +16,9 @@ pub enum Note {
 
     /// A proposer took a client's value as its own.
     TookValue { client: NodeId, value: Value },
-    /// A proposer has a value already. The client will hear which one is chosen.
+    /// A proposer has a value already. The client will learn which one is chosen.
     KeptValue { client: NodeId, value: Value, own: Value },
-    /// A proposer began a ballot and asks for promises (2.2, phase 1a).
+    /// A proposer started a ballot and asks for promises (2.2, phase 1a).
     Prepared { ballot: Ballot, reason: BallotReason },
     /// A proposer counted a promise, and what the acceptor has accepted (2.2, phase 1b).
     CountedPromise {
@@ -51,7 +51,7 @@ pub enum Note {
     /// An acceptor refused a proposal, because it has promised a higher ballot (2.2, phase 2b).
     RefusedAccept { proposal: Proposal, promised: Ballot },
 
-    /// A learner heard that an acceptor has accepted a proposal (2.3).
+    /// A learner was notified that an acceptor has accepted a proposal (2.3).
     CountedAccepted { acceptor: NodeId, proposal: Proposal, have: u64, need: u64 },
     /// A learner found a value chosen, because this quorum has accepted it under one ballot (2.3).
     FoundChosen { proposal: Proposal, quorum: NodeSet },
@@ -64,18 +64,18 @@ pub enum Note {
     AskedToPropose { value: Value, proposer: NodeId },
     /// A client got no answer in time and asked the next proposer.
     AskedNextProposer { value: Value, proposer: NodeId },
-    /// A client heard which value is chosen: its own or another one.
+    /// A client learned which value is chosen: its own or another one.
     HeardAnswer { own: Value, chosen: Value },
     /// A client still waits for an answer to an earlier value, so it proposes no other one.
     StillWaits { own: Value, refused: Value },
 }
 
-/// Why a proposer began a ballot.
+/// Why a proposer started a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BallotReason {
     /// This client or learner asked.
     Asked(NodeId),
-    /// A person ordered it.
+    /// The user requested it.
     Ordered,
     /// Its last ballot was refused.
     Refused,

@@ -1,4 +1,4 @@
-//! The proposer: phases 1a and 2a (2.2), and the way back after a refusal (2.4).
+//! The proposer: phases 1a and 2a (2.2), and the retry after a refusal (2.4).
 
 use protocol::{Effects, NodeId, NodeSet};
 
@@ -14,13 +14,13 @@ use crate::value::Value;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Proposer {
     id: NodeId,
-    /// The highest round that it has used or heard of.
+    /// The highest round that it has used or seen.
     round: u32,
     value: Option<Value>,
     phase: Phase,
-    /// The clients and learners that want to hear which value is chosen.
+    /// The clients and learners that are waiting for the chosen value.
     waiting: NodeSet,
-    /// How many ballots it has begun since it was last idle.
+    /// How many ballots it has started since it was last idle.
     ballots: u32,
 }
 
@@ -40,7 +40,7 @@ pub enum Phase {
     },
     /// It has proposed a value, and waits to learn that it is chosen.
     Proposing(Proposal),
-    /// Its last ballot was refused, and it waits to begin the next one.
+    /// Its last ballot was refused, and it waits to start the next one.
     BackingOff,
 }
 
@@ -51,7 +51,7 @@ impl Proposer {
         Self { id, round, value: None, phase, waiting, ballots: 0 }
     }
 
-    /// The highest round that it has used or heard of.
+    /// The highest round that it has used or seen.
     pub const fn round(&self) -> u32 {
         self.round
     }
@@ -66,12 +66,12 @@ impl Proposer {
         self.phase
     }
 
-    /// The clients and learners that want to hear which value is chosen.
+    /// The clients and learners that are waiting for the chosen value.
     pub const fn waiting(&self) -> NodeSet {
         self.waiting
     }
 
-    /// Remembers who wants to hear the chosen value. Takes a client's value if it has none yet.
+    /// Remembers who is waiting for the chosen value. Takes a client's value if it has none yet.
     pub(crate) fn take_request(
         &mut self,
         from: NodeId,
@@ -87,7 +87,7 @@ impl Proposer {
         self.value.get_or_insert(value);
     }
 
-    /// Begins a ballot above all that it has used or heard of, and writes its round, so that it is
+    /// Starts a ballot above all that it has used or seen, and writes its round, so that it is
     /// never used again (2.5). The result goes to all acceptors (phase 1a).
     pub(crate) fn prepare(
         &mut self,
@@ -177,7 +177,7 @@ impl Proposer {
         Some(Message::Accept(proposal))
     }
 
-    /// Gives up a refused ballot (2.2). Returns true if the next one begins at once, and otherwise
+    /// Gives up a refused ballot (2.2). Returns true if the next one starts at once, and otherwise
     /// sets a timer for it (2.4).
     pub(crate) fn take_refusal(
         &mut self,
@@ -205,7 +205,7 @@ impl Proposer {
         wait.is_none()
     }
 
-    /// Stops, because a value is chosen. Returns who wants to hear it.
+    /// Stops, because a value is chosen. Returns the nodes that are waiting for it.
     pub(crate) fn stop(&mut self, out: &mut impl Effects<Node>) -> NodeSet {
         self.close(out);
         std::mem::take(&mut self.waiting)
