@@ -5,7 +5,7 @@ use std::rc::Rc;
 use lab::kit::{Cluster, Config, Node, Test, outputs};
 use protocol::NodeId;
 use sim::{Event, World};
-use zab::{Learning, Role, Standing, Zab};
+use zab::{Learning, Role, ServerState, Zab};
 use zookeeper::{Client, Output, Path, SessionState, Stage, Transaction, Tree};
 
 use crate::system::{all_servers, client, disk, server, servers};
@@ -83,10 +83,10 @@ pub(crate) fn read(config: &Config, words: &str) -> Result<Test, String> {
             when(move |world, _| count <= open_on(world))
         }
         [name, "leads"] => core(node(name)?, Zab::leads),
-        [name, "looks"] => core(node(name)?, |it| it.standing() == Standing::Looking),
+        [name, "looks"] => core(node(name)?, |it| it.server_state() == ServerState::Looking),
         [name, "discovers"] => core(node(name)?, |it| learning(it) == Some(Learning::Asked)),
         [name, "synchronises"] => core(node(name)?, |it| {
-            matches!(learning(it), Some(Learning::Accepted | Learning::InStep))
+            matches!(learning(it), Some(Learning::Accepted | Learning::Synchronised))
         }),
         [name, "serves"] => core(node(name)?, |it| it.established().is_some()),
         [name, "connected"] => state(node(name)?, SessionState::Connected),

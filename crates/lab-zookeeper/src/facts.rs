@@ -4,7 +4,7 @@ use lab::kit::{Cluster, Datum};
 use lab::{Fact, FactGroup};
 use protocol::NodeId;
 use sim::World;
-use zab::{Reign, Role};
+use zab::{LeaderPhase, Role};
 use zookeeper::{Client, Link, Node, Running, Server, SessionState, Stage, command};
 
 use crate::content::vote;
@@ -98,10 +98,10 @@ fn of_memory(world: &World<Cluster>, server: &Server) -> Vec<FactGroup> {
         }
         Role::Leading(leading) => {
             facts.push(fact("Epoch", leading.epoch.0));
-            if leading.reign < Reign::Broadcast {
+            if leading.phase < LeaderPhase::Broadcast {
                 facts.push(fact("Accepted epoch reported by", list(leading.connected)));
                 facts.push(fact("New epoch accepted by", list(leading.accepted)));
-                facts.push(fact("NEWLEADER acknowledged by", list(leading.in_step)));
+                facts.push(fact("NEWLEADER acknowledged by", list(leading.synchronised)));
             } else {
                 facts.push(fact("Last zxid proposed", leading.proposed));
                 facts.push(fact("Last zxid on disk", leading.durable));

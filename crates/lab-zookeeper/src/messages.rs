@@ -4,7 +4,7 @@
 use lab::kit::{Data, Datum, Fields};
 use lab::{MessageView, data};
 use scene::{PacketKind, Tone};
-use zab::{Connection, FromLeader, FromLearner, Standing};
+use zab::{Connection, FromLeader, FromLearner, ServerState};
 use zookeeper::{Ask, Between, Message, Op, ToClient, ToServer, Transaction, command};
 
 use crate::content::{at, entry, event, op, outcome, session, vote};
@@ -205,11 +205,11 @@ pub(crate) fn data(message: &Message) -> Data {
     let (connection, mut fields) = match message {
         Message::Zab(zab::Message::Notification(notification)) => {
             let vote = notification.vote.map(vote);
-            let state = match notification.standing {
-                Standing::Looking => "LOOKING",
-                Standing::Following => "FOLLOWING",
-                Standing::Leading => "LEADING",
-                Standing::Observing => "OBSERVING",
+            let state = match notification.server_state {
+                ServerState::Looking => "LOOKING",
+                ServerState::Following => "FOLLOWING",
+                ServerState::Leading => "LEADING",
+                ServerState::Observing => "OBSERVING",
             };
             (None, data! { vote: vote, round: notification.round.0, state: state })
         }

@@ -9,7 +9,7 @@ use protocol::NodeId;
 use sim::World;
 use zab::plan::Plan;
 use zab::{GaveUp, Note as ZabNote, Refusal};
-use zookeeper::{Change, ClientNote, Lost, Manner, Note, Sequential, ServerNote, TxnBody};
+use zookeeper::{Change, ClientNote, LockKind, Lost, Note, Sequential, ServerNote, TxnBody};
 
 use crate::content::{at, event, op, outcome, session, txn, vote};
 use crate::system::{client, server};
@@ -61,11 +61,11 @@ pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, mor
             more.push(("what", what.into()));
         }
         Note::Client(ClientNote::WatchesBefore { .. }) => {
-            let manner = || Some(client(world, node)?.recipe()?.contender()?.manner);
-            let name = manner().map(|manner| match manner {
-                Manner::Herd => "herd",
-                Manner::ReadLock => "read",
-                Manner::Leader | Manner::Lock | Manner::WriteLock => "one",
+            let lock_kind = || Some(client(world, node)?.recipe()?.contender()?.lock_kind);
+            let name = lock_kind().map(|lock_kind| match lock_kind {
+                LockKind::Herd => "herd",
+                LockKind::ReadLock => "read",
+                LockKind::Leader | LockKind::Lock | LockKind::WriteLock => "one",
             });
             more.push(("manner", name.into()));
         }
@@ -312,12 +312,12 @@ fn of_client(note: &ClientNote) -> Parts {
 
 /// The verb phrase for a client whose znode with this name has become the lowest.
 fn acts(node: &str) -> &'static str {
-    let is = |manner: Manner| node.contains(&format!("-{}-", manner.label()));
-    if is(Manner::ReadLock) {
+    let is = |lock_kind: LockKind| node.contains(&format!("-{}-", lock_kind.label()));
+    if is(LockKind::ReadLock) {
         "acquires the read lock"
-    } else if is(Manner::WriteLock) {
+    } else if is(LockKind::WriteLock) {
         "acquires the write lock"
-    } else if is(Manner::Lock) {
+    } else if is(LockKind::Lock) {
         "acquires the lock"
     } else {
         "becomes leader"

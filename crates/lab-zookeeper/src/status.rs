@@ -4,7 +4,7 @@ use lab::kit::Cluster;
 use lab::{Epoch, Role, Status};
 use protocol::NodeId;
 use sim::World;
-use zab::Standing;
+use zab::ServerState;
 use zookeeper::Server;
 
 use crate::system::{config, disk, server};
@@ -17,12 +17,12 @@ pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
     let (role, epoch) = match server(world, node).map(Server::zab) {
         None => (Role::Down, disk(world, node).accepted),
         Some(zab) => {
-            let role = match zab.standing() {
-                Standing::Leading if zab.leads() => Role::Leader,
-                Standing::Leading => Role::LeaderElect,
-                Standing::Looking => Role::Candidate,
-                Standing::Following => Role::Follower,
-                Standing::Observing => Role::Other,
+            let role = match zab.server_state() {
+                ServerState::Leading if zab.leads() => Role::Leader,
+                ServerState::Leading => Role::LeaderElect,
+                ServerState::Looking => Role::Candidate,
+                ServerState::Following => Role::Follower,
+                ServerState::Observing => Role::Other,
             };
             (role, zab.accepted().max(zab.current()))
         }

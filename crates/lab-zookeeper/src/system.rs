@@ -15,7 +15,7 @@ use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
 use sim::{Event, Host, Link, World};
 use verify::{Monitor, Named};
-use zab::Standing;
+use zab::ServerState;
 use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, ServerTimer, Timer};
 
 use crate::observed_state::ObservedState;
@@ -338,7 +338,7 @@ fn state(world: &World<Cluster>) -> (String, &'static str) {
         return (text, "Zab §IV");
     }
     let elected: Vec<String> = servers(world)
-        .filter(|(_, server)| server.zab().standing() == Standing::Leading)
+        .filter(|(_, server)| server.zab().server_state() == ServerState::Leading)
         .map(|(node, _)| world.name(node))
         .collect();
     if elected.is_empty() {

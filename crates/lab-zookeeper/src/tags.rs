@@ -1,7 +1,7 @@
 //! The short labels drawn on messages, with the packet names of `Leader.java` and the commands of
 //! `zkCli`.
 
-use zab::{FromLeader, FromLearner, Standing};
+use zab::{FromLeader, FromLearner, ServerState};
 use zookeeper::{
     Answer, Between, Message, Mode, Op, Outcome, Path, Sequential, ToClient, ToServer, WatchEvent,
     ZabMessage,
@@ -42,7 +42,7 @@ fn of_zab(message: &ZabMessage) -> String {
     match message {
         zab::Message::Notification(notification) => match notification.vote {
             None => "no vote".to_owned(),
-            Some(vote) if notification.standing == Standing::Looking => {
+            Some(vote) if notification.server_state == ServerState::Looking => {
                 format!("vote s{}, zxid {}", vote.leader.0 + 1, short(vote.zxid))
             }
             Some(vote) => format!("leader is s{}", vote.leader.0 + 1),

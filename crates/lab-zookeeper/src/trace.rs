@@ -7,7 +7,7 @@ use lab::kit::{Cluster, Data, Datum, Message, Names, Note, Order, Written};
 use lab::trace::{Json, TraceFn, Traced, json};
 use protocol::{Log, NodeId};
 use sim::World;
-use zab::{Entry, Standing, Zxid};
+use zab::{Entry, ServerState, Zxid};
 use zookeeper::{Link, Output, SessionState, Transaction};
 
 use crate::content::{at, entry, event, op, outcome, session};
@@ -70,13 +70,13 @@ impl Traced for ZooKeeper {
 /// The last traced state of a node: of a server, in memory and on disk.
 #[derive(Default)]
 pub struct LastTraced {
-    memory: Said,
-    disk: Said,
+    memory: TracedFields,
+    disk: TracedFields,
 }
 
 /// The last traced fields by name, and the log.
 #[derive(Default)]
-struct Said {
+struct TracedFields {
     fields: BTreeMap<&'static str, Datum>,
     log: Log<Entry<Transaction>>,
 }
@@ -87,7 +87,7 @@ impl LastTraced {
         let Self { memory, disk: kept } = self;
         if let Some(server) = server(world, node) {
             let zab = server.zab();
-            memory.renew(change, "role", role(zab.standing()));
+            memory.renew(change, "role", role(zab.server_state()));
             memory.renew(change, "phase", phase(server).to_ascii_lowercase());
             memory.renew(change, "round", zab.round().0);
             memory.renew(change, "accepted_epoch", zab.accepted().0);
@@ -109,7 +109,7 @@ impl LastTraced {
     }
 }
 
-impl Said {
+impl TracedFields {
     fn look_at_client(&mut self, change: &mut Data, world: &World<Cluster>, node: NodeId) {
         let Some(client) = client(world, node) else {
             self.renew(change, "session_state", "down");
@@ -158,12 +158,12 @@ fn first_of(key: &str) -> Datum {
     }
 }
 
-const fn role(standing: Standing) -> &'static str {
-    match standing {
-        Standing::Looking => "looking",
-        Standing::Following => "following",
-        Standing::Leading => "leading",
-        Standing::Observing => "observing",
+const fn role(server_state: ServerState) -> &'static str {
+    match server_state {
+        ServerState::Looking => "looking",
+        ServerState::Following => "following",
+        ServerState::Leading => "leading",
+        ServerState::Observing => "observing",
     }
 }
 

@@ -4,7 +4,7 @@
 use protocol::{Effects, NodeId, NodeSet, WriteId};
 
 use crate::flaw::Flaw;
-use crate::leader::Reign;
+use crate::leader::LeaderPhase;
 use crate::message::FromLeader;
 use crate::note::{GaveUp, Note};
 use crate::numbers::Zxid;
@@ -15,7 +15,7 @@ impl<T: Content, S: Content> Zab<T, S> {
     /// The last transaction that it proposed in its epoch; none if it is not established as leader.
     pub const fn proposed(&self) -> Option<Zxid> {
         match &self.role {
-            Role::Leading(leading) if matches!(leading.reign, Reign::Broadcast) => {
+            Role::Leading(leading) if matches!(leading.phase, LeaderPhase::Broadcast) => {
                 Some(leading.proposed)
             }
             Role::Leading(_) | Role::Looking(_) | Role::Following(_) => None,
@@ -63,15 +63,15 @@ impl<T: Content, S: Content> Zab<T, S> {
         let done = leading.writes.iter().take_while(|(own, _)| *own <= write).count();
         for (_, zxid) in leading.writes.drain(..done).collect::<Vec<_>>() {
             if zxid == beginning {
-                leading.in_step.insert(id);
+                leading.synchronised.insert(id);
             } else {
                 leading.durable = leading.durable.max(zxid);
             }
         }
-        match leading.reign {
-            Reign::Discovery | Reign::Proposed => {}
-            Reign::Synchronisation => self.establish(out),
-            Reign::Broadcast => self.commit_by_counting(out),
+        match leading.phase {
+            LeaderPhase::Discovery | LeaderPhase::Proposed => {}
+            LeaderPhase::Synchronisation => self.establish(out),
+            LeaderPhase::Broadcast => self.commit_by_counting(out),
         }
     }
 
@@ -87,7 +87,7 @@ impl<T: Content, S: Content> Zab<T, S> {
             }
             let (count, need) = (have.count(), self.config.quorum());
             out.note(Note::Committed { zxid, have: count, need });
-            self.tell_commit(zxid, out);
+            self.send_commit(zxid, out);
             self.deliver(self.delivered + 1, out);
         }
     }
@@ -105,7 +105,7 @@ impl<T: Content, S: Content> Zab<T, S> {
 
     /// Sends COMMIT to followers. Observers have no proposal, so they get the whole transaction
     /// (INFORM).
-    fn tell_commit(&self, zxid: Zxid, out: &mut impl Effects<Self>) {
+    fn send_commit(&self, zxid: Zxid, out: &mut impl Effects<Self>) {
         let entry = self.log.get(self.delivered + 1);
         let is_voter = |node: NodeId| self.config.voters.contains(node);
         for learner in self.targets().iter() {

@@ -43,7 +43,7 @@ impl Canonical for Notification {
         digest.word(u64::from(self.vote.is_some()));
         self.vote.iter().for_each(|vote| vote.canonical(digest));
         self.round.canonical(digest);
-        self.standing.canonical(digest);
+        self.server_state.canonical(digest);
     }
 }
 

@@ -11,7 +11,7 @@ use crate::note::{Note, Refusal};
 use crate::numbers::Round;
 use crate::server::{Role, Timer, Zab};
 use crate::store::Content;
-use crate::vote::{Ballots, Heard, Standing, Vote};
+use crate::vote::{Ballots, Heard, ServerState, Vote};
 
 /// The longest time by which a server wakes too late.
 const LATE_MAX: Micros = Micros(1_000);
@@ -65,7 +65,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let Some(election) = self.election() else { return };
         election.proposal = vote;
         if let Some(vote) = vote.filter(|_| !observer) {
-            election.received.put(id, Heard { vote, round, standing: Standing::Looking });
+            election.received.put(id, Heard { vote, round, server_state: ServerState::Looking });
         }
     }
 
@@ -75,12 +75,12 @@ impl<T: Content, S: Content> Zab<T, S> {
             (Role::Looking(election), _) => Notification {
                 vote: election.proposal,
                 round: self.round,
-                standing: Standing::Looking,
+                server_state: ServerState::Looking,
             },
             (Role::Following(_) | Role::Leading(_), settled) => Notification {
                 vote: settled.map(|heard| heard.vote),
                 round: settled.map_or(self.round, |heard| heard.round),
-                standing: self.standing(),
+                server_state: self.server_state(),
             },
         }
     }
@@ -120,7 +120,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         out.set_timer(Timer::Notify, Span { min: wait, max: Micros(wait.0 + late.0) });
     }
 
-    pub(crate) fn hear_vote(
+    pub(crate) fn on_vote(
         &mut self,
         from: NodeId,
         said: Notification,
@@ -131,7 +131,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         // observer says (`WorkerReceiver`), so both would send as fast as the network allows.
         let asks = !self.config.voters.contains(from)
             || !self.is_observer()
-                && said.standing == Standing::Looking
+                && said.server_state == ServerState::Looking
                 && (behind || !matches!(self.role, Role::Looking(_)));
         // The last vote is sent again on a new connection (`QuorumCnxManager.lastMessageSent`).
         if asks || self.missed.contains(from) {
@@ -147,15 +147,15 @@ impl<T: Content, S: Content> Zab<T, S> {
             out.note(Note::IgnoredVote { from, why: Refusal::NotAVoter });
             return;
         };
-        let heard = Heard { vote, round: said.round, standing: said.standing };
+        let heard = Heard { vote, round: said.round, server_state: said.server_state };
         if self.waits_out(from, heard, out) {
             return;
         }
-        match said.standing {
-            Standing::Looking => self.hear_looking(from, heard, out),
-            Standing::Following | Standing::Leading => self.hear_settled(from, heard, out),
+        match said.server_state {
+            ServerState::Looking => self.on_looking_vote(from, heard, out),
+            ServerState::Following | ServerState::Leading => self.on_settled_vote(from, heard, out),
             // An observer's vote counts for nothing (`case OBSERVING`).
-            Standing::Observing => {}
+            ServerState::Observing => {}
         }
         if let Some(wait) = self.election().filter(|election| !election.finalizing) {
             let wait = wait.wait;
@@ -180,7 +180,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         true
     }
 
-    fn hear_looking(&mut self, from: NodeId, heard: Heard, out: &mut impl Effects<Self>) {
+    fn on_looking_vote(&mut self, from: NodeId, heard: Heard, out: &mut impl Effects<Self>) {
         let own = self.own_vote();
         let config = self.config.clone();
         if heard.round < self.round {
@@ -213,7 +213,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let (round, config) = (self.round, self.config.clone());
         let Some(election) = self.election() else { return };
         let Some(vote) = election.proposal else { return };
-        let heard = Heard { vote, round, standing: Standing::Looking };
+        let heard = Heard { vote, round, server_state: ServerState::Looking };
         let voters = election.received.for_vote(&heard);
         if config.is_quorum(voters) && !election.finalizing {
             election.finalizing = true;
@@ -228,7 +228,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let round = self.round;
         let Some(election) = self.election() else { return };
         let Some(vote) = election.proposal else { return };
-        let heard = Heard { vote, round, standing: Standing::Looking };
+        let heard = Heard { vote, round, server_state: ServerState::Looking };
         let voters = election.received.for_vote(&heard);
         self.settle(heard, voters, out);
     }
@@ -236,14 +236,14 @@ impl<T: Content, S: Content> Zab<T, S> {
     /// Handles the vote of a server that has a leader. It joins that leader only if a quorum votes
     /// for it and the leader itself says that it leads. Otherwise a lost leader would be followed
     /// for ever (`checkLeader`, ZOOKEEPER-1732).
-    fn hear_settled(&mut self, from: NodeId, heard: Heard, out: &mut impl Effects<Self>) {
+    fn on_settled_vote(&mut self, from: NodeId, heard: Heard, out: &mut impl Effects<Self>) {
         let (round, id, config) = (self.round, self.id, self.config.clone());
         let leads = |ballots: &Ballots| {
             let leader = heard.vote.leader;
             if leader == id {
                 return heard.round == round;
             }
-            ballots.of(leader).is_some_and(|said| said.standing == Standing::Leading)
+            ballots.of(leader).is_some_and(|said| said.server_state == ServerState::Leading)
         };
         let Some(election) = self.election() else { return };
         let same_round = heard.round == round;
@@ -269,7 +269,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         self.settled = Some(heard);
         if leader == self.id {
             out.note(Note::Elected { round: self.round, voters });
-            self.begin_reign(out);
+            self.begin_leading(out);
         } else {
             out.note(Note::Chose { leader, round: self.round, voters });
             self.begin_following(leader, out);

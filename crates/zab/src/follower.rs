@@ -41,7 +41,7 @@ pub enum Learning {
     /// It has accepted the leader's epoch (ACKEPOCH).
     Accepted,
     /// It has acknowledged the leader's history (ACK of NEWLEADER).
-    InStep,
+    Synchronised,
     /// It serves (UPTODATE).
     Serving,
 }
@@ -49,7 +49,7 @@ pub enum Learning {
 impl<T: Clone + Eq + Hash, S> Following<T, S> {
     pub(crate) const fn established(&self) -> Option<Established> {
         match self.learning {
-            Learning::Asked | Learning::Accepted | Learning::InStep => None,
+            Learning::Asked | Learning::Accepted | Learning::Synchronised => None,
             Learning::Serving => Some(Established { leader: self.leader, epoch: self.epoch }),
         }
     }
@@ -102,7 +102,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         }
     }
 
-    pub(crate) fn hear_leader(
+    pub(crate) fn on_leader_packet(
         &mut self,
         from: NodeId,
         connection: Connection,
@@ -116,7 +116,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         // `initLimit` holds until it has acknowledged NEWLEADER, and `syncLimit` from then on.
         let limit = match following.learning {
             Learning::Asked | Learning::Accepted => self.config.init_limit,
-            Learning::InStep | Learning::Serving => self.config.sync_limit,
+            Learning::Synchronised | Learning::Serving => self.config.sync_limit,
         };
         out.set_timer(Timer::Silence, Span::exactly(self.config.ticks(limit)));
         match packet {
@@ -157,7 +157,7 @@ impl<T: Content, S: Content> Zab<T, S> {
                 out.set_timer(Timer::Connect, Span::exactly(self.config.connect_again));
             }
             Learning::Asked => self.give_up(GaveUp::NotListened, out),
-            Learning::Accepted | Learning::InStep | Learning::Serving => {
+            Learning::Accepted | Learning::Synchronised | Learning::Serving => {
                 self.give_up(GaveUp::Closed, out);
             }
         }
@@ -239,7 +239,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let Role::Following(following) = &mut self.role else { return };
         let (leader, pending) = (following.leader, std::mem::take(&mut following.pending));
         let image = following.image.take();
-        following.learning = Learning::InStep;
+        following.learning = Learning::Synchronised;
         if let Some(image) = image {
             self.install(&image, out);
         }

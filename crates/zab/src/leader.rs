@@ -9,7 +9,7 @@ use crate::flaw::Flaw;
 use crate::message::{FromLeader, FromLearner, Message};
 use crate::note::{GaveUp, Note};
 use crate::numbers::{Connection, Epoch, Zxid};
-use crate::plan::{Plan, Stock};
+use crate::plan::{LeaderHistory, Plan};
 use crate::server::{Established, Output, Role, Timer, Zab};
 use crate::store::{self, Content, Image, Record};
 
@@ -17,7 +17,7 @@ use crate::store::{self, Content, Image, Record};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leading {
     /// Its phase.
-    pub reign: Reign,
+    pub phase: LeaderPhase,
     /// Its epoch, once proposed. Before that, an epoch above all that it has heard of.
     pub epoch: Epoch,
     /// The state of each learner.
@@ -27,7 +27,7 @@ pub struct Leading {
     /// The voters that have accepted its epoch (`electingFollowers`).
     pub accepted: NodeSet,
     /// The voters that have its history on disk (`newLeaderProposal`).
-    pub in_step: NodeSet,
+    pub synchronised: NodeSet,
     /// Its own writes under way: its proposals, and the current epoch, as the beginning of that
     /// epoch.
     pub writes: Vec<(WriteId, Zxid)>,
@@ -41,7 +41,7 @@ pub struct Leading {
 
 /// The phase of a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Reign {
+pub enum LeaderPhase {
     /// It waits for the accepted epochs of a quorum.
     Discovery,
     /// It has proposed an epoch and waits until a quorum has accepted it.
@@ -80,14 +80,14 @@ pub enum LearnerStep {
     /// It is being sent the leader's history, and gets every proposal from now on.
     Syncing,
     /// It has that history on its disk.
-    InStep,
+    Synchronised,
 }
 
 impl Leading {
     pub(crate) const fn established(&self, id: NodeId) -> Option<Established> {
-        match self.reign {
-            Reign::Discovery | Reign::Proposed | Reign::Synchronisation => None,
-            Reign::Broadcast => Some(Established { leader: id, epoch: self.epoch }),
+        match self.phase {
+            LeaderPhase::Discovery | LeaderPhase::Proposed | LeaderPhase::Synchronisation => None,
+            LeaderPhase::Broadcast => Some(Established { leader: id, epoch: self.epoch }),
         }
     }
 }
@@ -95,20 +95,20 @@ impl Leading {
 impl Learner {
     /// Does it get proposals?
     pub(crate) const fn is_target(&self) -> bool {
-        matches!(self.step, LearnerStep::Syncing | LearnerStep::InStep)
+        matches!(self.step, LearnerStep::Syncing | LearnerStep::Synchronised)
     }
 }
 
 impl<T: Content, S: Content> Zab<T, S> {
-    pub(crate) fn begin_reign(&mut self, out: &mut impl Effects<Self>) {
+    pub(crate) fn begin_leading(&mut self, out: &mut impl Effects<Self>) {
         let own: NodeSet = [self.id].into_iter().collect();
         self.role = Role::Leading(Leading {
-            reign: Reign::Discovery,
+            phase: LeaderPhase::Discovery,
             epoch: self.accepted.next(),
             learners: SortedMap::default(),
             connected: own,
             accepted: own,
-            in_step: NodeSet::default(),
+            synchronised: NodeSet::default(),
             writes: Vec::new(),
             durable: store::last(&self.log),
             proposed: Zxid(0),
@@ -139,7 +139,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         out.send_at_once(to, Message::ToLearner { connection, packet });
     }
 
-    pub(crate) fn hear_learner(
+    pub(crate) fn on_learner_packet(
         &mut self,
         from: NodeId,
         connection: Connection,
@@ -163,7 +163,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         if learner.connection != connection {
             return;
         }
-        if learner.step == LearnerStep::InStep {
+        if learner.step == LearnerStep::Synchronised {
             learner.deadline = limit;
         }
         match packet {
@@ -201,14 +201,14 @@ impl<T: Content, S: Content> Zab<T, S> {
         let deadline = leading.half_ticks + 2 * limit;
         let step = LearnerStep::Informed;
         leading.learners.insert(from, Learner { connection, step, acked: Zxid(0), deadline });
-        if leading.reign == Reign::Discovery {
+        if leading.phase == LeaderPhase::Discovery {
             leading.epoch = leading.epoch.max(accepted.next());
             if voter {
                 leading.connected.insert(from);
             }
             self.propose_epoch(out);
         } else {
-            self.tell_epoch(from, out);
+            self.send_epoch(from, out);
         }
     }
 
@@ -219,7 +219,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         if !self.config.is_quorum(leading.connected) {
             return;
         }
-        leading.reign = Reign::Proposed;
+        leading.phase = LeaderPhase::Proposed;
         let (epoch, quorum) = (leading.epoch, leading.connected);
         let waiting: Vec<NodeId> = leading.learners.iter().map(|(node, _)| node).collect();
         self.accepted = epoch;
@@ -227,12 +227,12 @@ impl<T: Content, S: Content> Zab<T, S> {
         out.persist(Record::Accepted(epoch));
         self.set_limit(Timer::Init, self.config.init_limit, out);
         for learner in waiting {
-            self.tell_epoch(learner, out);
+            self.send_epoch(learner, out);
         }
         self.begin_synchronisation(out);
     }
 
-    fn tell_epoch(&mut self, to: NodeId, out: &mut impl Effects<Self>) {
+    fn send_epoch(&mut self, to: NodeId, out: &mut impl Effects<Self>) {
         let Some(leading) = self.leading() else { return };
         let epoch = leading.epoch;
         let Some(learner) = leading.learners.get_mut(to) else { return };
@@ -255,7 +255,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let asks_recency = !self.breaks(Flaw::CounterOnly);
         let voter = self.config.voters.contains(from);
         let Some(leading) = self.leading() else { return };
-        let decided = Reign::Proposed < leading.reign;
+        let decided = LeaderPhase::Proposed < leading.phase;
         if !decided && let Some(current) = current {
             if asks_recency && own < (current, last) {
                 out.note(Note::RefusedFollower { follower: from, current, last });
@@ -282,14 +282,14 @@ impl<T: Content, S: Content> Zab<T, S> {
         if !self.config.is_quorum(leading.accepted) {
             return;
         }
-        leading.reign = Reign::Synchronisation;
+        leading.phase = LeaderPhase::Synchronisation;
         let (epoch, quorum) = (leading.epoch, leading.accepted);
         let waiting = leading.learners.iter().filter_map(|(node, learner)| match learner.step {
             LearnerStep::Accepted { last } => Some((node, last)),
             LearnerStep::Informed
             | LearnerStep::Asked
             | LearnerStep::Syncing
-            | LearnerStep::InStep => None,
+            | LearnerStep::Synchronised => None,
         });
         let waiting: Vec<(NodeId, Zxid)> = waiting.collect();
         out.note(Note::BeganSynchronisation { epoch, last, quorum });
@@ -313,9 +313,9 @@ impl<T: Content, S: Content> Zab<T, S> {
         let epoch = leading.epoch;
         // Before the leader is established, its whole log counts as committed, because it will be.
         let committed =
-            if leading.reign == Reign::Broadcast { self.delivered } else { self.log.len() };
+            if leading.phase == LeaderPhase::Broadcast { self.delivered } else { self.log.len() };
         let processed = store::zxid_at(&self.log, committed).unwrap_or_default().max(self.floor);
-        let stock = Stock {
+        let stock = LeaderHistory {
             log: &self.log,
             first: self.memory_from.max(committed.saturating_sub(self.config.committed_log)),
             last: committed,
@@ -387,18 +387,18 @@ impl<T: Content, S: Content> Zab<T, S> {
     fn take_ack(&mut self, from: NodeId, zxid: Zxid, out: &mut impl Effects<Self>) {
         let voter = self.config.voters.contains(from);
         let Some(leading) = self.leading() else { return };
-        let (beginning, reign) = (Zxid::new(leading.epoch, 0), leading.reign);
+        let (beginning, phase) = (Zxid::new(leading.epoch, 0), leading.phase);
         let Some(learner) = leading.learners.get_mut(from) else { return };
         if zxid != beginning {
             learner.acked = learner.acked.max(zxid);
             self.commit_by_counting(out);
             return;
         }
-        learner.step = LearnerStep::InStep;
+        learner.step = LearnerStep::Synchronised;
         if voter {
-            leading.in_step.insert(from);
+            leading.synchronised.insert(from);
         }
-        if reign == Reign::Broadcast {
+        if phase == LeaderPhase::Broadcast {
             self.to_learner(from, FromLeader::UpToDate, out);
         } else {
             self.establish(out);
@@ -410,25 +410,28 @@ impl<T: Content, S: Content> Zab<T, S> {
     pub(crate) fn establish(&mut self, out: &mut impl Effects<Self>) {
         let (id, counter) = (self.id, self.config.counter_start);
         let Role::Leading(leading) = &mut self.role else { return };
-        let ready = leading.reign == Reign::Synchronisation && leading.in_step.contains(id);
-        if !ready || !self.config.is_quorum(leading.in_step) {
+        let ready =
+            leading.phase == LeaderPhase::Synchronisation && leading.synchronised.contains(id);
+        if !ready || !self.config.is_quorum(leading.synchronised) {
             return;
         }
-        leading.reign = Reign::Broadcast;
-        let (epoch, quorum) = (leading.epoch, leading.in_step);
+        leading.phase = LeaderPhase::Broadcast;
+        let (epoch, quorum) = (leading.epoch, leading.synchronised);
         // Only the first epoch may begin near its end, to show that the next one begins at 0.
         let counter = if epoch == Epoch(1) { counter } else { 0 };
         leading.proposed = Zxid::new(epoch, counter);
-        let in_step =
-            leading.learners.iter().filter(|(_, learner)| learner.step == LearnerStep::InStep);
-        let in_step: Vec<NodeId> = in_step.map(|(node, _)| node).collect();
+        let synchronised = leading
+            .learners
+            .iter()
+            .filter(|(_, learner)| learner.step == LearnerStep::Synchronised);
+        let synchronised: Vec<NodeId> = synchronised.map(|(node, _)| node).collect();
         let committed = store::last(&self.log);
         self.floor = Zxid::new(epoch, 0);
         self.update_vote();
         out.note(Note::Established { epoch, quorum, committed });
         self.deliver(self.log.len(), out);
         out.output(Output::Established(Established { leader: id, epoch }));
-        for learner in in_step {
+        for learner in synchronised {
             self.to_learner(learner, FromLeader::UpToDate, out);
         }
         out.cancel_timer(Timer::Init);

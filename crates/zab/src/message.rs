@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::numbers::{Connection, Epoch, Round, Zxid};
 use crate::store::{Entry, Image};
-use crate::vote::{Standing, Vote};
+use crate::vote::{ServerState, Vote};
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -37,7 +37,7 @@ pub struct Notification {
     /// The election round that the vote is from.
     pub round: Round,
     /// The state of the sender.
-    pub standing: Standing,
+    pub server_state: ServerState,
 }
 
 /// A packet from a learner to a leader.

@@ -8,7 +8,7 @@ use crate::store::{Entry, zxid_at};
 
 /// The state of the leader that decides.
 #[derive(Clone, Debug)]
-pub struct Stock<'a, T: Clone + Eq> {
+pub struct LeaderHistory<'a, T: Clone + Eq> {
     /// Its log.
     pub log: &'a Log<Entry<T>>,
     /// Entries after this index, and up to `last`, are in memory (`committedLog`).
@@ -43,7 +43,7 @@ pub enum Plan {
     Snap,
 }
 
-impl<T: Clone + Eq> Stock<'_, T> {
+impl<T: Clone + Eq> LeaderHistory<'_, T> {
     /// The plan for a learner whose last transaction is `peer`.
     ///
     /// A zxid that only begins an epoch is in no log, so it is never a reason to drop anything.
@@ -128,7 +128,7 @@ mod tests {
     #[test]
     fn every_case_of_sync_follower() {
         let log = log(&[(1, 1), (1, 2), (1, 3), (1, 5), (2, 1), (2, 2)]);
-        let stock = |first, last, processed, disk_log| Stock {
+        let stock = |first, last, processed, disk_log| LeaderHistory {
             log: &log,
             first,
             last,
@@ -163,7 +163,8 @@ mod tests {
     fn what_is_compacted_is_a_gap() {
         let mut log = log(&[(1, 1), (1, 2), (1, 3), (1, 4)]);
         log.compact(2);
-        let stock = Stock { log: &log, first: 3, last: 4, processed: z(1, 4), disk_log: 100 };
+        let stock =
+            LeaderHistory { log: &log, first: 3, last: 4, processed: z(1, 4), disk_log: 100 };
         assert_eq!(stock.plan(z(1, 3)), diff((1, 4), 3));
         assert_eq!(stock.plan(z(1, 2)), Plan::Snap, "the oldest entry on disk is after it");
     }

@@ -9,12 +9,12 @@ use crate::config::Config;
 use crate::election::Election;
 use crate::flaw::Flaw;
 use crate::follower::Following;
-use crate::leader::{Leading, Reign};
+use crate::leader::{LeaderPhase, Leading};
 use crate::message::{FromLeader, FromLearner, Message, Notification};
 use crate::note::{GaveUp, Note};
 use crate::numbers::{Connection, Epoch, Round, Zxid};
 use crate::store::{self, Content, Disk, Entry, Record, Snapshot};
-use crate::vote::{Heard, Standing};
+use crate::vote::{Heard, ServerState};
 
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -187,16 +187,16 @@ impl<T: Content, S: Content> Zab<T, S> {
 
     /// Is it established as leader?
     pub const fn leads(&self) -> bool {
-        matches!(&self.role, Role::Leading(leading) if matches!(leading.reign, Reign::Broadcast))
+        matches!(&self.role, Role::Leading(leading) if matches!(leading.phase, LeaderPhase::Broadcast))
     }
 
     /// Its state, as ZooKeeper names it.
-    pub fn standing(&self) -> Standing {
+    pub fn server_state(&self) -> ServerState {
         match &self.role {
-            Role::Looking(_) => Standing::Looking,
-            Role::Leading(_) => Standing::Leading,
-            Role::Following(_) if self.is_observer() => Standing::Observing,
-            Role::Following(_) => Standing::Following,
+            Role::Looking(_) => ServerState::Looking,
+            Role::Leading(_) => ServerState::Leading,
+            Role::Following(_) if self.is_observer() => ServerState::Observing,
+            Role::Following(_) => ServerState::Following,
         }
     }
 
@@ -275,14 +275,14 @@ impl<T: Content, S: Content> Zab<T, S> {
 
     fn receive(&mut self, from: NodeId, message: Message<T, S>, out: &mut impl Effects<Self>) {
         match message {
-            Message::Notification(Notification { vote, round, standing }) => {
-                self.hear_vote(from, Notification { vote, round, standing }, out);
+            Message::Notification(Notification { vote, round, server_state }) => {
+                self.on_vote(from, Notification { vote, round, server_state }, out);
             }
             Message::ToLeader { connection, packet } => {
-                self.hear_learner(from, connection, packet, out);
+                self.on_learner_packet(from, connection, packet, out);
             }
             Message::ToLearner { connection, packet } => {
-                self.hear_leader(from, connection, packet, out);
+                self.on_leader_packet(from, connection, packet, out);
             }
         }
     }

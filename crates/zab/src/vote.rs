@@ -21,7 +21,7 @@ pub struct Vote {
 
 /// The state that a server reports (`QuorumPeer.ServerState`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Standing {
+pub enum ServerState {
     /// It looks for a leader.
     Looking,
     /// It follows, or tries to.
@@ -40,7 +40,7 @@ pub struct Heard {
     /// The election round in which it was given (`electionEpoch`).
     pub round: Round,
     /// The state of the voter.
-    pub standing: Standing,
+    pub server_state: ServerState,
 }
 
 /// The last vote received from each voter.
@@ -66,7 +66,7 @@ impl Heard {
     /// True if both votes agree (`Vote.equals`). Between servers that have found their leader, only
     /// the leader and its epoch must agree: their first votes may differ (ZOOKEEPER-1805).
     fn agrees(&self, other: &Self) -> bool {
-        if self.standing == Standing::Looking || other.standing == Standing::Looking {
+        if self.server_state == ServerState::Looking || other.server_state == ServerState::Looking {
             return (self.vote, self.round) == (other.vote, other.round);
         }
         (self.vote.leader, self.vote.epoch) == (other.vote.leader, other.vote.epoch)
@@ -100,7 +100,7 @@ impl Ballots {
     }
 }
 
-impl Standing {
+impl ServerState {
     const fn number(self) -> u64 {
         match self {
             Self::Looking => 1,
@@ -119,7 +119,7 @@ impl Canonical for Vote {
     }
 }
 
-impl Canonical for Standing {
+impl Canonical for ServerState {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(self.number());
     }
@@ -173,14 +173,14 @@ mod tests {
 
     #[test]
     fn settled_votes_agree_on_leader_and_epoch_alone() {
-        let heard = |vote, round, standing| Heard { vote, round: Round(round), standing };
+        let heard = |vote, round, server_state| Heard { vote, round: Round(round), server_state };
         let mut ballots = Ballots::default();
-        ballots.put(NodeId(0), heard(vote(1, 1, 1, 2), 3, Standing::Following));
-        ballots.put(NodeId(1), heard(vote(1, 1, 7, 2), 4, Standing::Leading));
-        ballots.put(NodeId(2), heard(vote(1, 1, 1, 2), 3, Standing::Looking));
-        let settled = ballots.for_vote(&heard(vote(1, 0, 0, 2), 9, Standing::Leading));
+        ballots.put(NodeId(0), heard(vote(1, 1, 1, 2), 3, ServerState::Following));
+        ballots.put(NodeId(1), heard(vote(1, 1, 7, 2), 4, ServerState::Leading));
+        ballots.put(NodeId(2), heard(vote(1, 1, 1, 2), 3, ServerState::Looking));
+        let settled = ballots.for_vote(&heard(vote(1, 0, 0, 2), 9, ServerState::Leading));
         assert_eq!(settled, [NodeId(0), NodeId(1)].into_iter().collect());
-        let looking = ballots.for_vote(&heard(vote(1, 1, 1, 2), 3, Standing::Looking));
+        let looking = ballots.for_vote(&heard(vote(1, 1, 1, 2), 3, ServerState::Looking));
         assert_eq!(looking, [NodeId(0), NodeId(2)].into_iter().collect());
     }
 }

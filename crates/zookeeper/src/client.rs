@@ -6,14 +6,14 @@ use std::rc::Rc;
 use protocol::{Effects, Micros, NodeId, Span};
 use zab::{Connection, Zxid};
 
-use crate::client_watches::{Remembered, Watcher, usual_watcher};
+use crate::client_watches::{ClientWatches, Watcher, usual_watcher};
 use crate::code::Code;
 use crate::config::{ClientConfig, Connects};
 use crate::message::{Message, ToClient, ToServer};
 use crate::node::{Node, Output, Timer};
 use crate::note::{ClientNote, Lost, Note};
 use crate::op::{Op, Outcome, WatchEvent};
-use crate::recipe::{Cause, Recipe, Said, Wanted};
+use crate::recipe::{Cause, Reaction, Recipe, Wanted};
 use crate::session::{ClientCommand, ClientTimer, Link, Pending, Session, SessionState};
 use crate::txn::Cxid;
 use crate::walk::Walk;
@@ -38,7 +38,7 @@ pub struct Client {
     seen: Zxid,
     cxid: Cxid,
     pending: VecDeque<Pending>,
-    remembered: Remembered,
+    remembered: ClientWatches,
     recipe: Option<Box<Recipe>>,
     recipes_begun: u32,
     /// The recipe to begin once the current one has released what it holds.
@@ -63,7 +63,7 @@ impl Client {
             seen: Zxid(0),
             cxid: Cxid(0),
             pending: VecDeque::new(),
-            remembered: Remembered::default(),
+            remembered: ClientWatches::default(),
             recipe: None,
             recipes_begun: 0,
             next_recipe: None,
@@ -138,10 +138,10 @@ impl Client {
             ClientCommand::Begin(wanted) => self.begin(wanted, out),
             ClientCommand::Release => {
                 self.next_recipe = None;
-                self.tell_recipe(&Cause::Release, out);
+                self.notify_recipe(&Cause::Release, out);
             }
-            ClientCommand::Walk { errand, root } => {
-                let (walk, first) = Walk::begin(errand, &root);
+            ClientCommand::Walk { action, root } => {
+                let (walk, first) = Walk::begin(action, &root);
                 self.walk = Some(Box::new(walk));
                 self.ask(Rc::new(first), Rc::from(WALK), out);
             }
@@ -154,7 +154,7 @@ impl Client {
         if self.recipe.as_ref().is_some_and(|recipe| recipe.runs(&wanted)) {
             return;
         }
-        self.tell_recipe(&Cause::Release, out);
+        self.notify_recipe(&Cause::Release, out);
         if self.recipe.as_ref().is_some_and(|recipe| recipe.is_releasing()) {
             self.next_recipe = Some(wanted);
             return;
@@ -167,7 +167,7 @@ impl Client {
         let recipe = Recipe::new(wanted, self.recipes_begun, guid, self.config.flaw);
         self.recipe = Some(Box::new(recipe));
         if let (Link::Connected(_), Some(session)) = (self.link, self.session) {
-            self.tell_recipe(&Cause::Opened(session.id), out);
+            self.notify_recipe(&Cause::Opened(session.id), out);
         }
     }
 
@@ -254,7 +254,7 @@ impl Client {
             return;
         }
         if let Link::Connected(_) = self.link {
-            self.wait_for_word(out);
+            self.reset_read_timeout(out);
         }
         match packet {
             ToClient::Connected { session: Some((id, password, timeout_ms)) } => {
@@ -277,7 +277,7 @@ impl Client {
 
     /// Restarts the silence timer. After two thirds of its timeout in silence the client tries
     /// another server.
-    fn wait_for_word(&self, out: &mut impl Effects<Node>) {
+    fn reset_read_timeout(&self, out: &mut impl Effects<Node>) {
         let timeout = Micros(self.timeout() * 1_000 * 2 / 3);
         out.set_timer(Timer::Client(ClientTimer::Silence), Span::exactly(timeout));
     }
@@ -289,7 +289,7 @@ impl Client {
         let Session { id, timeout_ms, .. } = session;
         out.note(Note::Client(ClientNote::Connected { server, session: id, timeout_ms }));
         self.turn(SessionState::Connected, out);
-        self.wait_for_word(out);
+        self.reset_read_timeout(out);
         self.set_ping(out);
         if let Some(rewatch) = self.remembered.again(self.seen) {
             out.note(Note::Client(ClientNote::WatchedAgain { seen: self.seen }));
@@ -306,7 +306,7 @@ impl Client {
             }
         }
         let cause = if again { Cause::Resumed(id) } else { Cause::Opened(id) };
-        self.tell_recipe(&cause, out);
+        self.notify_recipe(&cause, out);
     }
 
     fn turn(&mut self, state: SessionState, out: &mut impl Effects<Node>) {
@@ -333,7 +333,7 @@ impl Client {
         self.turn(SessionState::Lost, out);
         let closing = self.is_closing();
         self.fail_pending(Code::SessionExpired, out);
-        self.tell_recipe(&Cause::Lost, out);
+        self.notify_recipe(&Cause::Lost, out);
         if closing {
             self.closed(Code::SessionExpired, out);
         } else {
@@ -355,7 +355,7 @@ impl Client {
         let Some(Pending { op, watcher, .. }) = self.pending.remove(at) else { return };
         self.remembered.remember(&op, &outcome, &watcher);
         let closed = *op == Op::Close && outcome.is_ok();
-        self.tell_outcome(cxid, &op, &watcher, outcome, out);
+        self.send_outcome(cxid, &op, &watcher, outcome, out);
         if closed {
             if let Some(session) = self.session {
                 out.note(Note::Client(ClientNote::Closed { session: session.id }));
@@ -387,7 +387,7 @@ impl Client {
         self.fail_pending(open, out);
     }
 
-    fn tell_outcome(
+    fn send_outcome(
         &mut self,
         cxid: Cxid,
         op: &Rc<Op>,
@@ -407,7 +407,7 @@ impl Client {
             }
         }
         if self.is_recipes(watcher) {
-            self.tell_recipe(&Cause::Answered(Rc::clone(op), outcome), out);
+            self.notify_recipe(&Cause::Answered(Rc::clone(op), outcome), out);
         }
     }
 
@@ -416,7 +416,7 @@ impl Client {
             let note = ClientNote::Watched { watcher: Rc::clone(&watcher), event: event.clone() };
             out.note(Note::Client(note));
             if self.is_recipes(&watcher) {
-                self.tell_recipe(&Cause::Notified(event.clone()), out);
+                self.notify_recipe(&Cause::Notified(event.clone()), out);
             }
             out.output(Output::Notified { watcher, event: event.clone() });
         }
@@ -451,7 +451,7 @@ impl Client {
         if self.state == SessionState::Connected {
             self.turn(SessionState::Suspended, out);
             self.fail_pending(Code::ConnectionLoss, out);
-            self.tell_recipe(&Cause::Suspended, out);
+            self.notify_recipe(&Cause::Suspended, out);
         }
         self.reconnect(out);
     }
@@ -479,7 +479,7 @@ impl Client {
             out.output(Output::Invoked { cxid: self.cxid, op: Rc::clone(&op) });
             self.cxid
         });
-        self.tell_outcome(cxid, &op, &watcher, Err(code), out);
+        self.send_outcome(cxid, &op, &watcher, Err(code), out);
     }
 
     pub(crate) fn expired(&mut self, timer: ClientTimer, out: &mut impl Effects<Node>) {
@@ -499,18 +499,18 @@ impl Client {
         self.recipe.as_ref().is_some_and(|recipe| recipe.name == *watcher)
     }
 
-    fn tell_recipe(&mut self, cause: &Cause, out: &mut impl Effects<Node>) {
+    fn notify_recipe(&mut self, cause: &Cause, out: &mut impl Effects<Node>) {
         let Some(recipe) = &mut self.recipe else { return };
-        let mut said = Said::default();
-        recipe.step(cause, &mut said);
-        for note in said.notes {
+        let mut reaction = Reaction::default();
+        recipe.step(cause, &mut reaction);
+        for note in reaction.notes {
             out.note(Note::Client(note));
         }
-        if let Some(acts) = said.acts {
+        if let Some(acts) = reaction.acts {
             out.output(Output::Acts(acts));
         }
         let (releases, name) = (recipe.is_releasing(), Rc::clone(&recipe.name));
-        for op in said.asks {
+        for op in reaction.asks {
             self.ask(Rc::new(op), Rc::clone(&name), out);
         }
         if !releases && let Some(next) = self.next_recipe.take() {

@@ -16,14 +16,14 @@ type Watchers = BTreeMap<Path, BTreeSet<Watcher>>;
 
 /// The watchers of each node, by kind of watch.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Remembered {
+pub struct ClientWatches {
     data: Watchers,
     exist: Watchers,
     child: Watchers,
     always: BTreeMap<(Path, Reach), BTreeSet<Watcher>>,
 }
 
-impl Remembered {
+impl ClientWatches {
     /// Remembers the watch of an answered read. The server keeps the watch if the node exists, and
     /// for `exists` also if it does not.
     pub fn remember(&mut self, op: &Op, outcome: &Outcome, watcher: &Watcher) {

@@ -6,12 +6,12 @@ use std::rc::Rc;
 use protocol::NodeId;
 
 use crate::gather::Purpose;
-use crate::lock::Manner;
+use crate::lock::LockKind;
 use crate::op::{Mode, Op, Reach, Watch};
 use crate::path::{Path, Sequential};
 use crate::recipe::Wanted;
 use crate::session::ClientCommand;
-use crate::walk::Errand;
+use crate::walk::WalkAction;
 
 mod words;
 
@@ -95,12 +95,12 @@ pub fn parse(
             ClientCommand::Begin(Wanted::Gather { purpose, root })
         }
         "multi" => multi(std::mem::take(&mut words.rest))?,
-        "deleteall" => ClientCommand::Walk { errand: Errand::Delete, root: words.path()? },
+        "deleteall" => ClientCommand::Walk { action: WalkAction::Delete, root: words.path()? },
         "ls" if words.rest.split_whitespace().any(|word| word == "-R") => {
             let Op::Children { path: root, watch } = one(name, &mut words)? else {
                 unreachable!("ls reads children")
             };
-            ClientCommand::Walk { errand: Errand::List(watch), root }
+            ClientCommand::Walk { action: WalkAction::List(watch), root }
         }
         _ => ask(one(name, &mut words)?),
     };
@@ -118,13 +118,13 @@ pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String 
             format!("connect{timeout}{server}")
         }
         ClientCommand::Renew => "renew".to_owned(),
-        ClientCommand::Begin(Wanted::Contend { manner, root }) => {
-            let word = match manner {
-                Manner::Leader => "elect",
-                Manner::Herd => "herd",
-                Manner::Lock => "lock",
-                Manner::ReadLock => "read-lock",
-                Manner::WriteLock => "write-lock",
+        ClientCommand::Begin(Wanted::Contend { lock_kind, root }) => {
+            let word = match lock_kind {
+                LockKind::Leader => "elect",
+                LockKind::Herd => "herd",
+                LockKind::Lock => "lock",
+                LockKind::ReadLock => "read-lock",
+                LockKind::WriteLock => "write-lock",
             };
             format!("{word} {root}")
         }
@@ -134,8 +134,8 @@ pub fn show(command: &ClientCommand, name: &dyn Fn(NodeId) -> String) -> String 
             Purpose::Member(name) => format!("join {root} {name}"),
         },
         ClientCommand::Release => "release".to_owned(),
-        ClientCommand::Walk { errand: Errand::Delete, root } => format!("deleteall {root}"),
-        ClientCommand::Walk { errand: Errand::List(watch), root } => {
+        ClientCommand::Walk { action: WalkAction::Delete, root } => format!("deleteall {root}"),
+        ClientCommand::Walk { action: WalkAction::List(watch), root } => {
             format!("ls -R{} {root}", if *watch == Watch::Yes { " -w" } else { "" })
         }
     }
@@ -236,14 +236,14 @@ fn connect(
 }
 
 fn contend(name: &str, words: &mut Words<'_>) -> Result<ClientCommand, BadCommand> {
-    let manner = match name {
-        "elect" => Manner::Leader,
-        "herd" => Manner::Herd,
-        "lock" => Manner::Lock,
-        "read-lock" => Manner::ReadLock,
-        _ => Manner::WriteLock,
+    let lock_kind = match name {
+        "elect" => LockKind::Leader,
+        "herd" => LockKind::Herd,
+        "lock" => LockKind::Lock,
+        "read-lock" => LockKind::ReadLock,
+        _ => LockKind::WriteLock,
     };
-    Ok(ClientCommand::Begin(Wanted::Contend { manner, root: words.path()? }))
+    Ok(ClientCommand::Begin(Wanted::Contend { lock_kind, root: words.path()? }))
 }
 
 fn gather(purpose: Purpose, words: &mut Words<'_>) -> Result<ClientCommand, BadCommand> {
@@ -418,7 +418,7 @@ mod tests {
         assert_eq!(op("addWatch /a/n-"), Op::AddWatch { path: path(), reach: Reach::Recursive });
         assert_eq!(op("close"), Op::Close);
         assert_eq!(op("multi set /a/n-; close"), Op::Multi([set, Op::Close].into()));
-        let recipe = Wanted::Contend { manner: Manner::Leader, root: Path::new("/e") };
+        let recipe = Wanted::Contend { lock_kind: LockKind::Leader, root: Path::new("/e") };
         assert_eq!(parsed("elect /e"), Ok(ClientCommand::Begin(recipe)));
         assert_eq!(op("create /a b c -e"), op("create -e /a b c"));
         assert_eq!(op("create /a \"b -s\" -e"), op("create -e /a \"b -s\""));

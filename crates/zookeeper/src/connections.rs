@@ -19,7 +19,7 @@ use crate::txn::Cxid;
 
 /// A client that is connected to a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Attached {
+pub struct ClientConnection {
     /// The client's connection.
     pub connection: Connection,
     /// Its session.
@@ -27,7 +27,7 @@ pub struct Attached {
     /// Session timeout, in milliseconds.
     pub timeout_ms: u64,
     /// Whether it is served yet.
-    pub standing: Attachment,
+    pub attachment: Attachment,
     /// Requests that are not answered yet, in the client's order.
     pub queue: VecDeque<Waiting>,
 }
@@ -55,7 +55,7 @@ pub struct Waiting {
 }
 
 impl Server {
-    pub(crate) fn hear_client(
+    pub(crate) fn on_client_packet(
         &mut self,
         now: Now,
         client: NodeId,
@@ -64,7 +64,13 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         if let ToServer::Connect { session, timeout_ms, seen } = packet {
-            self.connect(now, client, connection, Wish { session, timeout_ms, seen }, out);
+            self.connect(
+                now,
+                client,
+                connection,
+                ConnectRequest { session, timeout_ms, seen },
+                out,
+            );
             return;
         }
         let Some(attached) = self.clients.get(client) else { return };
@@ -91,7 +97,7 @@ impl Server {
         now: Now,
         client: NodeId,
         connection: Connection,
-        wish: Wish,
+        request: ConnectRequest,
         out: &mut impl Effects<Node>,
     ) {
         if self.clients.get(client).is_some_and(|known| connection < known.connection) {
@@ -103,30 +109,30 @@ impl Server {
             return;
         }
         let own = self.applied;
-        if own < wish.seen && !self.breaks(Flaw::ServeAheadClient) {
-            refuse(client, connection, ServerNote::Behind { client, seen: wish.seen, own }, out);
+        if own < request.seen && !self.breaks(Flaw::ServeAheadClient) {
+            refuse(client, connection, ServerNote::Behind { client, seen: request.seen, own }, out);
             return;
         }
-        match wish.session {
-            None => self.open(now, client, connection, wish.timeout_ms, out),
+        match request.session {
+            None => self.open(now, client, connection, request.timeout_ms, out),
             Some((session, password)) if password != Password::of(session) => {
                 out.note(Note::Server(ServerNote::WrongPassword { client, session }));
                 let packet = ToClient::Connected { session: None };
                 out.send_at_once(client, Message::ToClient { connection, packet });
             }
             Some((session, _)) => {
-                let standing = Attachment::Revalidating;
+                let attachment = Attachment::Revalidating;
                 self.attach(
                     client,
-                    Attached {
+                    ClientConnection {
                         connection,
                         session,
                         timeout_ms: 0,
-                        standing,
+                        attachment,
                         queue: VecDeque::new(),
                     },
                 );
-                self.tell_leader(now, Between::Revalidate { session }, out);
+                self.send_to_leader(now, Between::Revalidate { session }, out);
             }
         }
     }
@@ -147,13 +153,16 @@ impl Server {
         let session = SessionId(server << 56 | since_boot);
         let timeout_ms = self.service.negotiate(asked_ms);
         out.note(Note::Server(ServerNote::Opening { client, session, asked_ms, timeout_ms }));
-        let (standing, queue) = (Attachment::Opening, VecDeque::new());
-        self.attach(client, Attached { connection, session, timeout_ms, standing, queue });
+        let (attachment, queue) = (Attachment::Opening, VecDeque::new());
+        self.attach(
+            client,
+            ClientConnection { connection, session, timeout_ms, attachment, queue },
+        );
         let ask = Ask::Open { timeout_ms };
-        self.tell_leader(now, Between::Request(Request { session, cxid: Cxid(0), ask }), out);
+        self.send_to_leader(now, Between::Request(Request { session, cxid: Cxid(0), ask }), out);
     }
 
-    fn attach(&mut self, client: NodeId, attached: Attached) {
+    fn attach(&mut self, client: NodeId, attached: ClientConnection) {
         self.clients.insert(client, attached);
     }
 
@@ -188,8 +197,8 @@ impl Server {
         timeout_ms: Option<u64>,
         out: &mut impl Effects<Node>,
     ) {
-        let waits = |attached: &Attached| {
-            attached.session == session && attached.standing == Attachment::Revalidating
+        let waits = |attached: &ClientConnection| {
+            attached.session == session && attached.attachment == Attachment::Revalidating
         };
         let client = self.clients.iter().find(|(_, attached)| waits(attached));
         let Some(client) = client.map(|(client, _)| client) else { return };
@@ -212,7 +221,7 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         let Some(attached) = self.clients.get_mut(client) else { return };
-        attached.standing = Attachment::Served;
+        attached.attachment = Attachment::Served;
         attached.timeout_ms = timeout_ms;
         let session = attached.session;
         let session = Some((session, Password::of(session), timeout_ms));
@@ -246,7 +255,7 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         let Some(attached) = self.clients.get_mut(client) else { return };
-        if attached.standing != Attachment::Served {
+        if attached.attachment != Attachment::Served {
             return;
         }
         let session = attached.session;
@@ -256,9 +265,9 @@ impl Server {
                 out.note(Note::Server(ServerNote::Forwarded { session, cxid, leader }));
             }
             let request = Request { session, cxid, ask: Ask::Write(op) };
-            self.tell_leader(now, Between::Request(request), out);
+            self.send_to_leader(now, Between::Request(request), out);
         } else if let Op::Sync { .. } = *op {
-            self.tell_leader(now, Between::Sync { session, cxid }, out);
+            self.send_to_leader(now, Between::Sync { session, cxid }, out);
         }
         self.pump(client, out);
     }
@@ -278,7 +287,7 @@ impl Server {
         let Some(waiting) = asked else { return };
         if outcome == Err(Code::SessionMoved) {
             out.note(Note::Server(ServerNote::SessionMoved { client, session }));
-            self.let_go(client, out);
+            self.disconnect(client, out);
             return;
         }
         waiting.outcome = Some((zxid, outcome));
@@ -359,7 +368,7 @@ impl Server {
                 had_one.then_some(Answer::Done).ok_or(Code::NoWatcher)
             }
             Op::SetWatches(again) => {
-                for event in self.watches.set_again(&self.tree, client, again) {
+                for event in self.watches.restore(&self.tree, client, again) {
                     out.note(Note::Server(ServerNote::Notified { client, event: event.clone() }));
                     self.to_client(client, ToClient::Notify(event), out);
                 }
@@ -384,7 +393,7 @@ impl Server {
     }
 
     /// Closes a client's connection.
-    pub(crate) fn let_go(&mut self, client: NodeId, out: &mut impl Effects<Node>) {
+    pub(crate) fn disconnect(&mut self, client: NodeId, out: &mut impl Effects<Node>) {
         out.note(Note::Server(ServerNote::LetGo { client }));
         self.to_client(client, ToClient::Close, out);
         self.detach(client);
@@ -399,7 +408,7 @@ impl Server {
 
 /// A client's request to connect.
 #[derive(Clone, Copy)]
-struct Wish {
+struct ConnectRequest {
     session: Option<(SessionId, Password)>,
     timeout_ms: u64,
     seen: Zxid,

@@ -10,7 +10,7 @@ use crate::code::Code;
 use crate::note::ClientNote;
 use crate::op::{Answer, EventKind, Mode, Op, Outcome, Watch};
 use crate::path::{Path, Sequential};
-use crate::recipe::{Cause, Said, cannot_be, create, ensure};
+use crate::recipe::{Cause, Reaction, cannot_be, create, ensure};
 use crate::tree::SessionId;
 
 /// Purpose of a client at a queue, a barrier or a group.
@@ -72,14 +72,14 @@ impl Gatherer {
         self.stays != Stays::Yes || self.done && !lasts
     }
 
-    pub(crate) fn step(&mut self, cause: &Cause, said: &mut Said) {
+    pub(crate) fn step(&mut self, cause: &Cause, reaction: &mut Reaction) {
         match cause {
             Cause::Opened(session) | Cause::Resumed(session) => {
                 self.session = Some(*session);
                 self.waits = false;
                 match self.stays {
-                    Stays::Yes => self.begin(said),
-                    Stays::Leaving => self.leave(said),
+                    Stays::Yes => self.begin(reaction),
+                    Stays::Leaving => self.leave(reaction),
                     Stays::No => {}
                 }
             }
@@ -95,96 +95,96 @@ impl Gatherer {
                     self.stays = Stays::No;
                 }
             }
-            Cause::Answered(op, outcome) => self.answered(op, outcome, said),
+            Cause::Answered(op, outcome) => self.answered(op, outcome, reaction),
             Cause::Notified(_) | Cause::Release if self.is_over() => {}
             Cause::Notified(event) => match (&self.purpose, event.kind) {
                 // Another session's node had its name, or the group was deleted.
-                (Purpose::Member(_), _) if !self.done => self.begin(said),
-                (Purpose::Member(_), EventKind::Deleted) => self.begin(said),
+                (Purpose::Member(_), _) if !self.done => self.begin(reaction),
+                (Purpose::Member(_), EventKind::Deleted) => self.begin(reaction),
                 (Purpose::Take, _) if !std::mem::take(&mut self.waits) => {}
-                (Purpose::Take | Purpose::Barrier | Purpose::Member(_), _) => self.look(said),
+                (Purpose::Take | Purpose::Barrier | Purpose::Member(_), _) => self.look(reaction),
             },
-            Cause::Release => self.leave(said),
+            Cause::Release => self.leave(reaction),
         }
     }
 
-    fn begin(&self, said: &mut Said) {
+    fn begin(&self, reaction: &mut Reaction) {
         if self.is_over() {
             return;
         }
         match self.purpose {
-            Purpose::Barrier => self.look(said),
-            Purpose::Take | Purpose::Member(_) => said.asks.extend(ensure(&self.root)),
+            Purpose::Barrier => self.look(reaction),
+            Purpose::Take | Purpose::Member(_) => reaction.asks.extend(ensure(&self.root)),
         }
     }
 
-    fn look(&self, said: &mut Said) {
+    fn look(&self, reaction: &mut Reaction) {
         if self.is_over() {
             return;
         }
         let (path, watch) = (self.root.clone(), Watch::Yes);
-        said.asks.push(match self.purpose {
+        reaction.asks.push(match self.purpose {
             Purpose::Barrier => Op::Exists { path, watch },
             Purpose::Take | Purpose::Member(_) => Op::Children { path, watch },
         });
     }
 
-    fn answered(&mut self, op: &Op, outcome: &Outcome, said: &mut Said) {
+    fn answered(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         if matches!(outcome, Err(Code::ConnectionLoss | Code::SessionExpired | Code::SessionMoved))
         {
             return;
         }
         match (self.stays, self.purpose.clone()) {
             (Stays::No, _) => {}
-            (Stays::Leaving, _) => self.leaving(op, outcome, said),
-            (Stays::Yes, Purpose::Take) => self.take(op, outcome, said),
+            (Stays::Leaving, _) => self.leaving(op, outcome, reaction),
+            (Stays::Yes, Purpose::Take) => self.take(op, outcome, reaction),
             (Stays::Yes, Purpose::Barrier) => match outcome {
                 Ok(_) => {}
                 Err(Code::NoNode) => {
                     self.done = true;
-                    said.notes.push(ClientNote::Passed { path: self.root.clone() });
-                    said.acts = Some(true);
+                    reaction.notes.push(ClientNote::Passed { path: self.root.clone() });
+                    reaction.acts = Some(true);
                 }
                 Err(_) => self.stays = Stays::No,
             },
-            (Stays::Yes, Purpose::Member(name)) => self.belong(&name, op, outcome, said),
+            (Stays::Yes, Purpose::Member(name)) => self.belong(&name, op, outcome, reaction),
         }
     }
 
     /// Reads the lowest element, then deletes it. The client that deletes it has it, even if others
     /// read it too. It takes one at a time, because its own deletion triggers its watch too.
-    fn take(&mut self, op: &Op, outcome: &Outcome, said: &mut Said) {
+    fn take(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         match (op, outcome) {
             // No queue can exist here.
             (Op::Create { .. }, _) if cannot_be(outcome) => self.stays = Stays::No,
             (Op::Create { path, .. }, _) if *path != self.root => {}
             (Op::Create { .. }, Ok(_) | Err(Code::NodeExists)) | (Op::Get { .. }, Err(_)) => {
-                self.look(said);
+                self.look(reaction);
             }
             // Somebody deleted the queue, or a node above it.
-            (Op::Create { .. } | Op::Children { .. }, Err(_)) => self.begin(said),
+            (Op::Create { .. } | Op::Children { .. }, Err(_)) => self.begin(reaction),
             (Op::Children { .. }, Ok(Answer::Children { names, .. })) => {
                 let first = names.iter().min_by_key(|name| crate::lock::suffix(name));
                 self.waits = first.is_none();
                 if let Some(name) = first {
                     let path = self.root.child(name);
-                    said.asks.push(Op::Get { path, watch: Watch::No });
+                    reaction.asks.push(Op::Get { path, watch: Watch::No });
                 }
             }
             (Op::Get { path, .. }, Ok(Answer::Data { data, .. })) => {
                 self.taking = Some((path.clone(), Rc::clone(data)));
-                said.asks.push(Op::Delete { path: path.clone(), version: None });
+                reaction.asks.push(Op::Delete { path: path.clone(), version: None });
             }
             (Op::Delete { .. }, Ok(_)) => {
                 self.done = true;
                 if let Some((path, data)) = self.taking.take() {
-                    said.notes.push(ClientNote::Took { path, data });
+                    reaction.notes.push(ClientNote::Took { path, data });
                 }
             }
             (Op::Delete { .. }, Err(code)) => {
                 self.taking = None;
                 if *code == Code::NoNode {
-                    self.look(said);
+                    self.look(reaction);
                 } else {
                     // The node has children, so it cannot be taken.
                     self.stays = Stays::No;
@@ -194,31 +194,31 @@ impl Gatherer {
         }
     }
 
-    fn belong(&mut self, name: &str, op: &Op, outcome: &Outcome, said: &mut Said) {
+    fn belong(&mut self, name: &str, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         let own = self.root.child(name);
         match (op, outcome) {
             // No such group can exist.
             (Op::Create { .. }, _) if cannot_be(outcome) => self.stays = Stays::No,
             (Op::Create { path, .. }, _) if *path == self.root => {
-                said.asks.push(create(&own, Mode::Ephemeral, Sequential::No));
+                reaction.asks.push(create(&own, Mode::Ephemeral, Sequential::No));
             }
             (Op::Create { path, .. }, _) if *path != own => {}
             (Op::Create { .. }, Ok(_)) => {
                 self.done = true;
-                self.look(said);
+                self.look(reaction);
             }
             (Op::Create { .. }, Err(Code::NodeExists)) => {
-                said.asks.push(Op::Exists { path: own, watch: Watch::Yes });
+                reaction.asks.push(Op::Exists { path: own, watch: Watch::Yes });
             }
             // The group, or the node that had this name, is gone.
-            (Op::Create { .. } | Op::Exists { .. }, Err(_)) => self.begin(said),
+            (Op::Create { .. } | Op::Exists { .. }, Err(_)) => self.begin(reaction),
             (Op::Exists { .. }, Ok(Answer::Stat(stat))) if stat.owner == self.session => {
                 self.done = true;
-                self.look(said);
+                self.look(reaction);
             }
             (Op::Children { .. }, Ok(Answer::Children { stat, .. })) => {
                 let count = stat.children;
-                said.notes.push(ClientNote::Members { path: self.root.clone(), count });
+                reaction.notes.push(ClientNote::Members { path: self.root.clone(), count });
             }
             _ => {}
         }
@@ -226,15 +226,15 @@ impl Gatherer {
 
     /// Leaves. It waits for the answer to its cleanup, or to a deletion under way, because no other
     /// client can get that element any more.
-    fn leave(&mut self, said: &mut Said) {
+    fn leave(&mut self, reaction: &mut Reaction) {
         let waits = match &self.purpose {
             Purpose::Member(name) if self.session.is_some() => {
                 // Another session may own the node, and its own last request may still be under
                 // way.
                 if !std::mem::take(&mut self.done) {
-                    said.asks.push(Op::Sync { path: self.root.clone() });
+                    reaction.asks.push(Op::Sync { path: self.root.clone() });
                 }
-                said.asks.push(Op::Exists { path: self.root.child(name), watch: Watch::No });
+                reaction.asks.push(Op::Exists { path: self.root.child(name), watch: Watch::No });
                 true
             }
             Purpose::Take => self.taking.is_some(),
@@ -244,17 +244,17 @@ impl Gatherer {
     }
 
     /// Handles an answer while it leaves. It deletes only a node of its own session.
-    fn leaving(&mut self, op: &Op, outcome: &Outcome, said: &mut Said) {
+    fn leaving(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         match (op, outcome) {
             (Op::Exists { path, watch: Watch::No }, Ok(Answer::Stat(stat)))
                 if stat.owner == self.session =>
             {
-                said.asks.push(Op::Delete { path: path.clone(), version: None });
+                reaction.asks.push(Op::Delete { path: path.clone(), version: None });
             }
             (Op::Exists { watch: Watch::No, .. }, _) => self.stays = Stays::No,
             (Op::Delete { .. }, _) => {
                 if self.purpose == Purpose::Take {
-                    self.take(op, outcome, said);
+                    self.take(op, outcome, reaction);
                 }
                 self.stays = Stays::No;
             }

@@ -8,12 +8,12 @@ use crate::flaw::Flaw;
 use crate::note::ClientNote;
 use crate::op::{Answer, EventKind, Mode, Op, Outcome, Watch};
 use crate::path::{Path, Sequential};
-use crate::recipe::{Cause, Said, cannot_be, create, ensure};
+use crate::recipe::{Cause, Reaction, cannot_be, create, ensure};
 use crate::tree::SessionId;
 
 /// Kind of an election or a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Manner {
+pub enum LockKind {
     /// An election in which each client watches the node before its own.
     Leader,
     /// An election in which all watch the lowest node, so that all wake when it goes.
@@ -55,7 +55,7 @@ pub enum Stage {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Contender {
     /// Kind of the election or lock.
-    pub manner: Manner,
+    pub lock_kind: LockKind,
     /// The parent of the contenders' nodes.
     pub root: Path,
     /// Its own node.
@@ -63,7 +63,7 @@ pub struct Contender {
     /// Its progress.
     pub stage: Stage,
     /// Number of watch events that it received: one when the node before its own goes, or with
-    /// [`Manner::Herd`] one for each release of any contender.
+    /// [`LockKind::Herd`] one for each release of any contender.
     pub woken: u64,
     guid: String,
     attempts: u32,
@@ -72,7 +72,7 @@ pub struct Contender {
     may_be_old: bool,
 }
 
-impl Manner {
+impl LockKind {
     /// Label in the names of its nodes.
     pub const fn label(self) -> &'static str {
         match self {
@@ -85,10 +85,10 @@ impl Manner {
 }
 
 impl Contender {
-    pub(crate) const fn new(manner: Manner, root: Path, guid: String) -> Self {
+    pub(crate) const fn new(lock_kind: LockKind, root: Path, guid: String) -> Self {
         let (own, stage) = (None, Stage::Idle);
         Self {
-            manner,
+            lock_kind,
             root,
             own,
             stage,
@@ -107,79 +107,79 @@ impl Contender {
 
     /// Prefix of its node's name, by which it finds a node whose creation was never confirmed.
     fn prefix(&self) -> String {
-        format!("{}.{}-{}-", self.guid, self.attempts, self.manner.label())
+        format!("{}.{}-{}-", self.guid, self.attempts, self.lock_kind.label())
     }
 
-    pub(crate) fn step(&mut self, cause: &Cause, flaw: Option<Flaw>, said: &mut Said) {
+    pub(crate) fn step(&mut self, cause: &Cause, flaw: Option<Flaw>, reaction: &mut Reaction) {
         match cause {
             Cause::Opened(session) => {
                 self.session = Some(*session);
                 self.may_be_old = true;
                 if !self.is_over() {
-                    self.root(said);
+                    self.root(reaction);
                 }
             }
             Cause::Resumed(session) => {
                 self.session = Some(*session);
                 if self.stage != Stage::Acting {
-                    self.resume(said);
+                    self.resume(reaction);
                 }
             }
             Cause::Suspended if flaw == Some(Flaw::ActWhileSuspended) => {}
             Cause::Suspended => {
-                self.stop(Code::ConnectionLoss, said);
+                self.stop(Code::ConnectionLoss, reaction);
             }
             Cause::Lost => {
-                self.stop(Code::SessionExpired, said);
+                self.stop(Code::SessionExpired, reaction);
                 self.session = None;
                 // A node that it was releasing goes with the session. Otherwise the GUID stays, so
                 // that it finds and checks a node of the old session that is still there.
                 self.stage = if self.is_over() { Stage::Released } else { Stage::Idle };
             }
-            Cause::Answered(op, outcome) => self.answered(op, outcome, flaw, said),
+            Cause::Answered(op, outcome) => self.answered(op, outcome, flaw, reaction),
             Cause::Notified(event) => {
                 self.woken += 1;
                 if let Stage::Watching(on) | Stage::Waiting(on) = &self.stage
                     && *on == event.path
                 {
                     match event.kind {
-                        EventKind::Deleted | EventKind::Created => self.list(said),
+                        EventKind::Deleted | EventKind::Created => self.list(reaction),
                         EventKind::Changed | EventKind::Children => {
-                            self.watch(on.clone(), flaw, said);
+                            self.watch(on.clone(), flaw, reaction);
                         }
                     }
                 }
             }
             Cause::Release if self.is_over() => {}
-            Cause::Release => self.release(said),
+            Cause::Release => self.release(reaction),
         }
     }
 
-    fn root(&mut self, said: &mut Said) {
+    fn root(&mut self, reaction: &mut Reaction) {
         self.stage = Stage::Rooting;
-        said.asks.extend(ensure(&self.root));
+        reaction.asks.extend(ensure(&self.root));
     }
 
-    fn create(&mut self, said: &mut Said) {
+    fn create(&mut self, reaction: &mut Reaction) {
         self.stage = Stage::Creating;
         self.may_be_old = false;
         let path = self.root.child(&self.prefix());
-        said.asks.push(create(&path, Mode::Ephemeral, Sequential::Yes));
+        reaction.asks.push(create(&path, Mode::Ephemeral, Sequential::Yes));
     }
 
-    fn list(&mut self, said: &mut Said) {
+    fn list(&mut self, reaction: &mut Reaction) {
         self.stage = Stage::Listing;
-        said.asks.push(Op::Children { path: self.root.clone(), watch: Watch::No });
+        reaction.asks.push(Op::Children { path: self.root.clone(), watch: Watch::No });
     }
 
     /// Continues in the same session after a reconnection, by looking at the current nodes. They
     /// include its own, if that was created without a confirmation.
-    fn resume(&mut self, said: &mut Said) {
+    fn resume(&mut self, reaction: &mut Reaction) {
         match self.stage {
-            Stage::Idle | Stage::Rooting => self.root(said),
+            Stage::Idle | Stage::Rooting => self.root(reaction),
             Stage::Released => {}
-            Stage::Releasing if self.own.is_some() => self.release(said),
-            Stage::Releasing => self.look_for_own(said),
+            Stage::Releasing if self.own.is_some() => self.release(reaction),
+            Stage::Releasing => self.look_for_own(reaction),
             Stage::Creating
             | Stage::Listing
             | Stage::Watching(_)
@@ -187,34 +187,40 @@ impl Contender {
             | Stage::Verifying
             | Stage::Acting => {
                 self.stage = Stage::Listing;
-                self.look_for_own(said);
+                self.look_for_own(reaction);
             }
         }
     }
 
     /// Lists all nodes. If it does not know its own, it first waits until that node exists or can
     /// no longer be created.
-    fn look_for_own(&self, said: &mut Said) {
+    fn look_for_own(&self, reaction: &mut Reaction) {
         if self.own.is_none() {
             let guid = Rc::from(self.prefix());
-            said.notes.push(ClientNote::LookedForOwn { guid });
+            reaction.notes.push(ClientNote::LookedForOwn { guid });
             // The creation may still be on its way to the leader. Through the same server it
             // arrives before this `sync`. Through another one it is too late, because the session
             // has moved.
-            said.asks.push(Op::Sync { path: self.root.clone() });
+            reaction.asks.push(Op::Sync { path: self.root.clone() });
         }
-        said.asks.push(Op::Children { path: self.root.clone(), watch: Watch::No });
+        reaction.asks.push(Op::Children { path: self.root.clone(), watch: Watch::No });
     }
 
-    fn stop(&mut self, why: Code, said: &mut Said) {
+    fn stop(&mut self, why: Code, reaction: &mut Reaction) {
         if self.stage == Stage::Acting {
-            said.notes.push(ClientNote::StopsActing { why });
-            said.acts = Some(false);
+            reaction.notes.push(ClientNote::StopsActing { why });
+            reaction.acts = Some(false);
             self.stage = Stage::Listing;
         }
     }
 
-    fn answered(&mut self, op: &Op, outcome: &Outcome, flaw: Option<Flaw>, said: &mut Said) {
+    fn answered(
+        &mut self,
+        op: &Op,
+        outcome: &Outcome,
+        flaw: Option<Flaw>,
+        reaction: &mut Reaction,
+    ) {
         if matches!(outcome, Err(Code::ConnectionLoss | Code::SessionExpired | Code::SessionMoved))
         {
             // `Cause::Suspended` or `Cause::Lost` reports this.
@@ -229,81 +235,81 @@ impl Contender {
             (Stage::Rooting, Op::Create { path, .. }, _) if *path != self.root => {}
             (Stage::Rooting, Op::Create { .. }, _) if self.attempts == 0 => {
                 self.attempts = 1;
-                self.create(said);
+                self.create(reaction);
             }
             // In a new session: looks for a node of an earlier one.
-            (Stage::Rooting, Op::Create { .. }, _) => self.list(said),
+            (Stage::Rooting, Op::Create { .. }, _) => self.list(reaction),
             (Stage::Creating, Op::Create { .. }, Ok(Answer::Created { path, .. })) => {
                 self.own = Some(path.clone());
-                self.list(said);
+                self.list(reaction);
             }
             // No node can be created below the parent.
             (Stage::Creating, Op::Create { .. }, Err(code)) if *code != Code::NoNode => {
                 self.stage = Stage::Released;
             }
             (Stage::Listing, Op::Children { .. }, Ok(Answer::Children { names, .. })) => {
-                self.judge(names, flaw, said);
+                self.act_or_watch(names, flaw, reaction);
             }
             (Stage::Watching(on), Op::Get { .. } | Op::Exists { .. }, result) => {
                 let gone = result.is_err() && flaw != Some(Flaw::ListThenWatch);
                 if gone {
-                    self.list(said);
+                    self.list(reaction);
                 } else {
                     self.stage = Stage::Waiting(on.clone());
                 }
             }
-            (Stage::Verifying, Op::Exists { .. }, result) => self.verify(result, said),
-            (Stage::Releasing, op, outcome) => self.give_back(op, outcome, said),
+            (Stage::Verifying, Op::Exists { .. }, result) => self.verify(result, reaction),
+            (Stage::Releasing, op, outcome) => self.continue_release(op, outcome, reaction),
             // The parent is gone, or another error occurred: begins again.
-            (Stage::Creating | Stage::Listing, _, Err(_)) => self.root(said),
+            (Stage::Creating | Stage::Listing, _, Err(_)) => self.root(reaction),
             _ => {}
         }
     }
 
     /// Acts if its node is first; otherwise watches the node before it.
-    fn judge(&mut self, names: &[Rc<str>], flaw: Option<Flaw>, said: &mut Said) {
+    fn act_or_watch(&mut self, names: &[Rc<str>], flaw: Option<Flaw>, reaction: &mut Reaction) {
         match (self.among(names), &self.own) {
             (Some(name), None) => {
                 let path = self.root.child(name);
-                said.notes.push(ClientNote::FoundOwn { path: path.clone() });
+                reaction.notes.push(ClientNote::FoundOwn { path: path.clone() });
                 self.own = Some(path);
             }
             (None, _) => {
                 // Its node was never created, went with its session, or was deleted by somebody.
                 self.own = None;
                 self.attempts += 1;
-                self.create(said);
+                self.create(reaction);
                 return;
             }
             (Some(_), Some(_)) => {}
         }
         let Some(own) = self.own.clone() else { return };
-        match before(self.manner, own.name(), names) {
+        match before(self.lock_kind, own.name(), names) {
             // A node of an old session can go at any time, and the client would then be last.
             Some(_) if self.may_be_old && flaw != Some(Flaw::IgnoreOwner) => {
-                self.ask_whose(own, said);
+                self.ask_whose(own, reaction);
             }
             Some(name) => {
                 let before = self.root.child(&name);
-                said.notes.push(ClientNote::WatchesBefore { own, before: before.clone() });
-                self.watch(before, flaw, said);
+                reaction.notes.push(ClientNote::WatchesBefore { own, before: before.clone() });
+                self.watch(before, flaw, reaction);
             }
-            None if flaw == Some(Flaw::IgnoreOwner) => self.act(own, said),
-            None => self.ask_whose(own, said),
+            None if flaw == Some(Flaw::IgnoreOwner) => self.act(own, reaction),
+            None => self.ask_whose(own, reaction),
         }
     }
 
     /// Checks whether its node belongs to its current session.
-    fn ask_whose(&mut self, own: Path, said: &mut Said) {
+    fn ask_whose(&mut self, own: Path, reaction: &mut Reaction) {
         self.stage = Stage::Verifying;
-        said.asks.push(Op::Exists { path: own, watch: Watch::No });
+        reaction.asks.push(Op::Exists { path: own, watch: Watch::No });
     }
 
     /// Sets a watch by reading the data, as Curator and Kazoo do. `exists` would leave an unwanted
     /// watch behind if the node is already gone.
-    fn watch(&mut self, on: Path, flaw: Option<Flaw>, said: &mut Said) {
+    fn watch(&mut self, on: Path, flaw: Option<Flaw>, reaction: &mut Reaction) {
         let (path, watch) = (on.clone(), Watch::Yes);
-        said.asks.push(match flaw {
+        reaction.asks.push(match flaw {
             Some(Flaw::ListThenWatch) => Op::Exists { path, watch },
             Some(_) | None => Op::Get { path, watch },
         });
@@ -312,48 +318,48 @@ impl Contender {
 
     /// Accepts its node only if its current session owns it. A node of the previous session may
     /// still be there, and will go (CURATOR-696).
-    fn verify(&mut self, result: &Outcome, said: &mut Said) {
+    fn verify(&mut self, result: &Outcome, reaction: &mut Reaction) {
         let Some(own) = self.own.clone() else { return };
         match result {
-            Ok(Answer::Stat(stat)) if stat.owner == self.session => self.act(own, said),
+            Ok(Answer::Stat(stat)) if stat.owner == self.session => self.act(own, reaction),
             Ok(_) => {
-                said.notes.push(ClientNote::NotItsOwn { path: own });
+                reaction.notes.push(ClientNote::NotItsOwn { path: own });
                 self.own = None;
                 self.attempts += 1;
-                self.create(said);
+                self.create(reaction);
             }
-            Err(_) => self.list(said),
+            Err(_) => self.list(reaction),
         }
     }
 
-    fn act(&mut self, path: Path, said: &mut Said) {
+    fn act(&mut self, path: Path, reaction: &mut Reaction) {
         let Some(session) = self.session else { return };
-        said.notes.push(ClientNote::Acts { path, session });
-        said.acts = Some(true);
+        reaction.notes.push(ClientNote::Acts { path, session });
+        reaction.acts = Some(true);
         self.stage = Stage::Acting;
     }
 
     /// Deletes its node. If it may have one that is not confirmed yet, it waits for that answer
     /// first: a node left behind would block everyone after it for as long as its session lives.
-    fn release(&mut self, said: &mut Said) {
+    fn release(&mut self, reaction: &mut Reaction) {
         if self.stage == Stage::Acting {
-            said.acts = Some(false);
+            reaction.acts = Some(false);
         }
         let may_have = matches!(self.stage, Stage::Creating | Stage::Listing);
         if let Some(path) = self.own.clone() {
             self.stage = Stage::Releasing;
-            said.asks.push(Op::Delete { path, version: None });
+            reaction.asks.push(Op::Delete { path, version: None });
         } else {
             self.stage = if may_have { Stage::Releasing } else { Stage::Released };
         }
     }
 
     /// Handles an answer during the release, which shows its node or that there is none.
-    fn give_back(&mut self, op: &Op, outcome: &Outcome, said: &mut Said) {
+    fn continue_release(&mut self, op: &Op, outcome: &Outcome, reaction: &mut Reaction) {
         let found = match (op, outcome) {
             (Op::Delete { .. }, _) => {
                 let path = self.own.take().unwrap_or_else(|| self.root.clone());
-                said.notes.push(ClientNote::Released { path });
+                reaction.notes.push(ClientNote::Released { path });
                 self.stage = Stage::Released;
                 return;
             }
@@ -367,7 +373,7 @@ impl Contender {
         };
         if self.own.is_none() {
             self.own = found;
-            self.release(said);
+            self.release(reaction);
         }
     }
 
@@ -386,16 +392,16 @@ pub(crate) fn suffix(name: &str) -> i64 {
 }
 
 /// The node that must go before this one is first: the next lower one that blocks it, whatever its
-/// label, or the lowest of all with [`Manner::Herd`].
-fn before(manner: Manner, own: &str, names: &[Rc<str>]) -> Option<Rc<str>> {
-    let in_the_way = |name: &&Rc<str>| match manner {
-        Manner::ReadLock => name.contains("-write-"),
-        Manner::Leader | Manner::Herd | Manner::Lock | Manner::WriteLock => true,
+/// label, or the lowest of all with [`LockKind::Herd`].
+fn before(lock_kind: LockKind, own: &str, names: &[Rc<str>]) -> Option<Rc<str>> {
+    let in_the_way = |name: &&Rc<str>| match lock_kind {
+        LockKind::ReadLock => name.contains("-write-"),
+        LockKind::Leader | LockKind::Herd | LockKind::Lock | LockKind::WriteLock => true,
     };
     let lower = names.iter().filter(|name| suffix(name) < suffix(own)).filter(in_the_way);
-    let chosen = match manner {
-        Manner::Herd => lower.min_by_key(|name| suffix(name)),
-        Manner::Leader | Manner::Lock | Manner::ReadLock | Manner::WriteLock => {
+    let chosen = match lock_kind {
+        LockKind::Herd => lower.min_by_key(|name| suffix(name)),
+        LockKind::Leader | LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock => {
             lower.max_by_key(|name| suffix(name))
         }
     };
@@ -411,12 +417,12 @@ mod tests {
         let names =
             ["z-lock-0000000001", "a-lock-0000000003", "m-read-0000000002", "b-write-0000000000"];
         let names: Vec<Rc<str>> = names.map(Rc::from).to_vec();
-        let found = |manner, own| before(manner, own, &names).map(|name| name.to_string());
+        let found = |lock_kind, own| before(lock_kind, own, &names).map(|name| name.to_string());
         let is = |name: &str| Some(name.to_owned());
-        assert_eq!(found(Manner::Lock, "a-lock-0000000003"), is("m-read-0000000002"));
-        assert_eq!(found(Manner::Herd, "a-lock-0000000003"), is("b-write-0000000000"));
-        assert_eq!(found(Manner::ReadLock, "m-read-0000000002"), is("b-write-0000000000"));
-        assert_eq!(found(Manner::WriteLock, "b-write-0000000000"), None);
+        assert_eq!(found(LockKind::Lock, "a-lock-0000000003"), is("m-read-0000000002"));
+        assert_eq!(found(LockKind::Herd, "a-lock-0000000003"), is("b-write-0000000000"));
+        assert_eq!(found(LockKind::ReadLock, "m-read-0000000002"), is("b-write-0000000000"));
+        assert_eq!(found(LockKind::WriteLock, "b-write-0000000000"), None);
         assert_eq!(suffix("a-lock--2147483648"), -2_147_483_648);
     }
 }

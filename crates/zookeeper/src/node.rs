@@ -143,10 +143,10 @@ fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl
             server.drive(now, Input::Message { from, message }, out);
         }
         Input::Message { from, message: Message::Between { epoch, packet } } => {
-            server.hear_between(now, from, epoch, packet, out);
+            server.on_peer_packet(now, from, epoch, packet, out);
         }
         Input::Message { from, message: Message::ToServer { connection, packet } } => {
-            server.hear_client(now, from, connection, packet, out);
+            server.on_client_packet(now, from, connection, packet, out);
         }
         Input::Timer(Timer::Zab(timer)) => server.drive(now, Input::Timer(timer), out),
         Input::Timer(Timer::Server(timer)) => server.expired(now, timer, out),

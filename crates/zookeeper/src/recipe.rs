@@ -9,7 +9,7 @@ use crate::client_watches::Watcher;
 use crate::code::Code;
 use crate::flaw::Flaw;
 use crate::gather::{Gatherer, Purpose, Stays};
-use crate::lock::{Contender, Manner, Stage};
+use crate::lock::{Contender, LockKind, Stage};
 use crate::note::ClientNote;
 use crate::op::{Mode, Op, Outcome, WatchEvent};
 use crate::path::{Path, Sequential};
@@ -21,7 +21,7 @@ pub enum Wanted {
     /// An election or a lock.
     Contend {
         /// Kind of the election or lock.
-        manner: Manner,
+        lock_kind: LockKind,
         /// The parent of the contenders' nodes.
         root: Path,
     },
@@ -75,7 +75,7 @@ pub enum Cause {
 
 /// Reaction of a recipe to one cause.
 #[derive(Debug, Default)]
-pub struct Said {
+pub struct Reaction {
     /// Its requests, in order.
     pub asks: Vec<Op>,
     /// What it did and why.
@@ -89,8 +89,8 @@ impl Recipe {
     pub fn new(wanted: Wanted, nth: u32, guid: String, flaw: Option<Flaw>) -> Self {
         let name = if nth == 1 { Rc::from("recipe") } else { format!("recipe {nth}").into() };
         let running = match wanted {
-            Wanted::Contend { manner, root } => {
-                Running::Contender(Contender::new(manner, root, guid))
+            Wanted::Contend { lock_kind, root } => {
+                Running::Contender(Contender::new(lock_kind, root, guid))
             }
             Wanted::Gather { purpose, root } => Running::Gatherer(Gatherer::new(purpose, root)),
         };
@@ -100,8 +100,8 @@ impl Recipe {
     /// True if this is the recipe that runs, and it is not finished.
     pub fn runs(&self, wanted: &Wanted) -> bool {
         match (&self.running, wanted) {
-            (Running::Contender(contender), Wanted::Contend { manner, root }) => {
-                (contender.manner, &contender.root) == (*manner, root) && !contender.is_over()
+            (Running::Contender(contender), Wanted::Contend { lock_kind, root }) => {
+                (contender.lock_kind, &contender.root) == (*lock_kind, root) && !contender.is_over()
             }
             (Running::Gatherer(gatherer), Wanted::Gather { purpose, root }) => {
                 (&gatherer.purpose, &gatherer.root) == (purpose, root) && !gatherer.is_over()
@@ -120,10 +120,10 @@ impl Recipe {
     }
 
     /// Reacts to one cause.
-    pub fn step(&mut self, cause: &Cause, said: &mut Said) {
+    pub fn step(&mut self, cause: &Cause, reaction: &mut Reaction) {
         match &mut self.running {
-            Running::Contender(contender) => contender.step(cause, self.flaw, said),
-            Running::Gatherer(gatherer) => gatherer.step(cause, said),
+            Running::Contender(contender) => contender.step(cause, self.flaw, reaction),
+            Running::Gatherer(gatherer) => gatherer.step(cause, reaction),
         }
     }
 
@@ -158,10 +158,10 @@ pub(crate) fn create(path: &Path, mode: Mode, sequential: Sequential) -> Op {
 impl Canonical for Wanted {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Contend { manner, root } => {
+            Self::Contend { lock_kind, root } => {
                 digest.word(1);
-                digest.text(manner.label());
-                digest.word(u64::from(*manner == Manner::Herd));
+                digest.text(lock_kind.label());
+                digest.word(u64::from(*lock_kind == LockKind::Herd));
                 root.canonical(digest);
             }
             Self::Gather { purpose, root } => {

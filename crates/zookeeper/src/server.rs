@@ -8,7 +8,7 @@ use protocol::{Effects, Input, Micros, Nested, NodeId, Now, Process, SortedMap, 
 use zab::{Entry, Epoch, Zab, Zxid};
 
 use crate::config::{Config, Service};
-use crate::connections::Attached;
+use crate::connections::ClientConnection;
 use crate::flaw::Flaw;
 use crate::message::{Ask, Between, Message, Request, ToClient};
 use crate::node::{Node, Output, Timer};
@@ -58,7 +58,7 @@ pub struct Server {
     pub(crate) tree: Tree,
     /// All transactions up to this one are applied.
     pub(crate) applied: Zxid,
-    pub(crate) clients: SortedMap<NodeId, Attached>,
+    pub(crate) clients: SortedMap<NodeId, ClientConnection>,
     pub(crate) watches: Watches,
     pub(crate) leader: Option<Box<LeaderSide>>,
     /// Sessions that it heard from since it last told its leader.
@@ -131,7 +131,7 @@ impl Server {
     }
 
     /// The clients that are connected to it.
-    pub fn clients(&self) -> impl Iterator<Item = (NodeId, &Attached)> {
+    pub fn clients(&self) -> impl Iterator<Item = (NodeId, &ClientConnection)> {
         self.clients.iter()
     }
 
@@ -225,7 +225,7 @@ impl Server {
         self.leader = None;
         self.touched.clear();
         let clients: Vec<NodeId> = self.clients.iter().map(|(client, _)| client).collect();
-        clients.into_iter().for_each(|client| self.let_go(client, out));
+        clients.into_iter().for_each(|client| self.disconnect(client, out));
         for timer in [ServerTimer::Expire, ServerTimer::Touch, ServerTimer::Overdue] {
             out.cancel_timer(Timer::Server(timer));
         }
@@ -241,7 +241,7 @@ impl Server {
     pub(crate) fn expired(&mut self, now: Now, timer: ServerTimer, out: &mut impl Effects<Node>) {
         match timer {
             ServerTimer::Expire => self.expire_sessions(now, out),
-            ServerTimer::Touch => self.tell_touched(now, out),
+            ServerTimer::Touch => self.send_touched(now, out),
             ServerTimer::Overdue => self.delete_overdue(now, out),
         }
     }
@@ -262,14 +262,14 @@ impl Server {
         self.lead(now, own, &Request { session, cxid: Cxid(0), ask }, out);
     }
 
-    fn tell_touched(&mut self, now: Now, out: &mut impl Effects<Node>) {
+    fn send_touched(&mut self, now: Now, out: &mut impl Effects<Node>) {
         if self.breaks(Flaw::FollowerExpiry) {
             self.expire_here(now, out);
         }
         let sessions: Rc<[SessionId]> = self.touched.iter().map(|(session, ())| session).collect();
         self.touched.clear();
         if !sessions.is_empty() {
-            self.tell_leader(now, Between::Touch(sessions), out);
+            self.send_to_leader(now, Between::Touch(sessions), out);
         }
         let half = Micros(self.zab.config().tick.0 / 2);
         out.set_timer(Timer::Server(ServerTimer::Touch), Span::exactly(half));
@@ -283,7 +283,11 @@ impl Server {
             self.heard.remove(session);
             out.note(Note::Server(ServerNote::ExpiredHere { session }));
             let ask = Ask::Write(Rc::new(Op::Close));
-            self.tell_leader(now, Between::Request(Request { session, cxid: Cxid(0), ask }), out);
+            self.send_to_leader(
+                now,
+                Between::Request(Request { session, cxid: Cxid(0), ask }),
+                out,
+            );
         }
     }
 
@@ -302,18 +306,23 @@ impl Server {
     }
 
     /// Sends a packet to the leader, which may be this server.
-    pub(crate) fn tell_leader(&mut self, now: Now, packet: Between, out: &mut impl Effects<Node>) {
+    pub(crate) fn send_to_leader(
+        &mut self,
+        now: Now,
+        packet: Between,
+        out: &mut impl Effects<Node>,
+    ) {
         let Some(with) = self.zab.established() else { return };
         let own = self.zab.id();
         if with.leader == own {
-            self.hear_between(now, own, with.epoch, packet, out);
+            self.on_peer_packet(now, own, with.epoch, packet, out);
         } else {
             // A request promises nothing yet, so it need not wait for the disk.
             out.send_at_once(with.leader, Message::Between { epoch: with.epoch, packet });
         }
     }
 
-    pub(crate) fn hear_between(
+    pub(crate) fn on_peer_packet(
         &mut self,
         now: Now,
         from: NodeId,
@@ -391,12 +400,12 @@ impl Server {
         let under_way = self.zab.delivered() < self.zab.log().len();
         match (self.zab.proposed(), &mut self.leader) {
             (Some(last), Some(side)) if under_way => side.syncs.push((last, from, session, cxid)),
-            (Some(_), Some(_)) => self.tell_synced(from, session, cxid, out),
+            (Some(_), Some(_)) => self.send_synced(from, session, cxid, out),
             (None, _) | (_, None) => {}
         }
     }
 
-    fn tell_synced(
+    fn send_synced(
         &mut self,
         to: NodeId,
         session: SessionId,
@@ -433,7 +442,8 @@ impl Server {
     }
 
     fn finish(&mut self, zxid: Zxid, txn: &Txn, outcome: Outcome, out: &mut impl Effects<Node>) {
-        let attached = |(_, attached): &(NodeId, &Attached)| attached.session == txn.session;
+        let attached =
+            |(_, attached): &(NodeId, &ClientConnection)| attached.session == txn.session;
         let client = self.clients.iter().find(attached).map(|(client, _)| client);
         match txn.body {
             TxnBody::Open { timeout_ms } => {
@@ -448,7 +458,7 @@ impl Server {
                 self.heard.remove(txn.session);
                 if let Some(client) = client {
                     self.answer(client, txn.cxid, outcome, zxid, out);
-                    self.let_go(client, out);
+                    self.disconnect(client, out);
                 }
             }
             TxnBody::One(_) | TxnBody::All(_) | TxnBody::Failed(_) | TxnBody::FailedMulti(_) => {
@@ -465,7 +475,7 @@ impl Server {
             side.syncs.drain(..).partition(|(last, ..)| *last <= zxid);
         side.syncs = left;
         for (_, to, session, cxid) in done {
-            self.tell_synced(to, session, cxid, out);
+            self.send_synced(to, session, cxid, out);
         }
     }
 }

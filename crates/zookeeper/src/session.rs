@@ -11,7 +11,7 @@ use crate::path::Path;
 use crate::recipe::Wanted;
 use crate::tree::SessionId;
 use crate::txn::Cxid;
-use crate::walk::Errand;
+use crate::walk::WalkAction;
 
 /// A command of a person to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -40,7 +40,7 @@ pub enum ClientCommand {
     /// Go through a node and everything below it.
     Walk {
         /// What to do there.
-        errand: Errand,
+        action: WalkAction,
         /// The node.
         root: Path,
     },
@@ -134,9 +134,9 @@ impl Canonical for ClientCommand {
             }
             Self::Release => digest.word(4),
             Self::Renew => digest.word(5),
-            Self::Walk { errand, root } => {
+            Self::Walk { action, root } => {
                 digest.word(6);
-                errand.canonical(digest);
+                action.canonical(digest);
                 root.canonical(digest);
             }
         }

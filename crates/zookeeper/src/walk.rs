@@ -12,7 +12,7 @@ use crate::path::Path;
 
 /// What a client does on its way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Errand {
+pub enum WalkAction {
     /// It lists all nodes, and may watch each.
     List(Watch),
     /// It lists all nodes, and then deletes them, the last first.
@@ -22,7 +22,7 @@ pub enum Errand {
 /// A client on its way through the nodes below another.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Walk {
-    errand: Errand,
+    action: WalkAction,
     /// The nodes whose children it does not know yet. It has asked for those of the first.
     unknown: VecDeque<Path>,
     /// The nodes whose children it knows.
@@ -31,9 +31,9 @@ pub struct Walk {
 
 impl Walk {
     /// Begins at this node. Returns the first request.
-    pub(crate) fn begin(errand: Errand, root: &Path) -> (Self, Op) {
-        let walk = Self { errand, unknown: [root.clone()].into(), known: Vec::new() };
-        (walk, Op::Children { path: root.clone(), watch: errand.watch() })
+    pub(crate) fn begin(action: WalkAction, root: &Path) -> (Self, Op) {
+        let walk = Self { action, unknown: [root.clone()].into(), known: Vec::new() };
+        (walk, Op::Children { path: root.clone(), watch: action.watch() })
     }
 
     /// Takes an answer. Returns the next requests; none if it has ended.
@@ -48,11 +48,11 @@ impl Walk {
         self.known.extend(self.unknown.pop_front());
         self.unknown.extend(names.iter().map(|name| path.child(name)));
         if let Some(next) = self.unknown.front() {
-            return vec![Op::Children { path: next.clone(), watch: self.errand.watch() }];
+            return vec![Op::Children { path: next.clone(), watch: self.action.watch() }];
         }
-        match self.errand {
-            Errand::List(_) => Vec::new(),
-            Errand::Delete => {
+        match self.action {
+            WalkAction::List(_) => Vec::new(),
+            WalkAction::Delete => {
                 let delete = |path: Path| Op::Delete { path, version: None };
                 std::mem::take(&mut self.known).into_iter().rev().map(delete).collect()
             }
@@ -60,7 +60,7 @@ impl Walk {
     }
 }
 
-impl Errand {
+impl WalkAction {
     const fn watch(self) -> Watch {
         match self {
             Self::List(watch) => watch,
@@ -69,7 +69,7 @@ impl Errand {
     }
 }
 
-impl Canonical for Errand {
+impl Canonical for WalkAction {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(match self {
             Self::List(Watch::No) => 1,

@@ -130,7 +130,7 @@ impl Watches {
 
     /// Sets the watches of an earlier connection again, and returns events for the changes since
     /// then. A client never hears of a node that came and went meanwhile (`DataTree.setWatches`).
-    pub fn set_again(&mut self, tree: &Tree, client: NodeId, again: &Rewatch) -> Vec<WatchEvent> {
+    pub fn restore(&mut self, tree: &Tree, client: NodeId, again: &Rewatch) -> Vec<WatchEvent> {
         let mut heard = BTreeSet::new();
         let mut say = |kind, path: &Path| heard.insert(WatchEvent { kind, path: path.clone() });
         for path in &again.data {

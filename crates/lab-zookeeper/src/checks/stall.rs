@@ -8,7 +8,7 @@ use lab::fuzz::{self, Expected};
 use lab::kit::{Cluster, Fuzzing, Node, notes};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use sim::{Event, World};
-use zab::{Role, Round, Standing, Zxid};
+use zab::{Role, Round, ServerState, Zxid};
 use zookeeper::{Note, ServerNote, TxnBody};
 
 use super::vote_suppression::VoteSuppression;
@@ -182,14 +182,14 @@ impl ProgressTracker {
     }
 
     fn lead(&self, world: &World<Cluster>, core: NodeSet) -> Lead {
-        let in_step = |leader: NodeId| {
+        let synchronised = |leader: NodeId| {
             servers(world).any(|(node, server)| {
                 let with = server.zab().established().map(|with| with.leader);
                 core.contains(node) && with == Some(leader)
             })
         };
         let leading =
-            servers(world).filter(|(node, server)| server.zab().leads() && in_step(*node));
+            servers(world).filter(|(node, server)| server.zab().leads() && synchronised(*node));
         let best = leading.max_by_key(|(_, server)| server.zab().current());
         let Some((node, server)) = best else { return Lead::Nobody };
         if !core.contains(node) {
@@ -221,7 +221,7 @@ fn is_left_out(world: &World<Cluster>, core: NodeSet, leader: NodeId) -> bool {
         let Role::Looking(election) = server.zab().role() else { return false };
         let say_so = [&election.received, &election.settled].map(|ballots| {
             let say_so = ballots.iter().filter(|(_, heard)| {
-                heard.standing != Standing::Looking && heard.vote.leader == leader
+                heard.server_state != ServerState::Looking && heard.vote.leader == leader
             });
             say_so.map(|(voter, _)| voter).collect()
         });

@@ -5,7 +5,9 @@ use lab::kit::Cluster;
 use protocol::NodeId;
 use scene::{StateLine, Tone};
 use sim::World;
-use zookeeper::{Answer, Client, Link, Manner, Op, Running, SessionId, SessionState, Stage, Stays};
+use zookeeper::{
+    Answer, Client, Link, LockKind, Op, Running, SessionId, SessionState, Stage, Stays,
+};
 
 use crate::observed_state::{Line, ObservedState};
 use crate::system::{host, leader, server};
@@ -146,9 +148,9 @@ pub(crate) fn role(client: &Client) -> (&'static str, Tone) {
     };
     let Some(recipe) = client.recipe() else { return offline };
     match &recipe.running {
-        Running::Contender(contender) => match (&contender.stage, contender.manner) {
-            (Stage::Acting, Manner::Leader | Manner::Herd) => ("Leading", Tone::Good),
-            (Stage::Acting, Manner::Lock | Manner::ReadLock | Manner::WriteLock) => {
+        Running::Contender(contender) => match (&contender.stage, contender.lock_kind) {
+            (Stage::Acting, LockKind::Leader | LockKind::Herd) => ("Leading", Tone::Good),
+            (Stage::Acting, LockKind::Lock | LockKind::ReadLock | LockKind::WriteLock) => {
                 ("Lock holder", Tone::Good)
             }
             (Stage::Waiting(_) | Stage::Watching(_), _) if connected => ("Waiting", Tone::Plain),

@@ -5,7 +5,7 @@ use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
-use zab::{Heard, Learning, Reign, Role};
+use zab::{Heard, LeaderPhase, Learning, Role};
 use zookeeper::Server;
 
 use super::{short, tone, vote_tone};
@@ -20,14 +20,14 @@ pub(crate) fn phase(server: &Server) -> &'static str {
         Role::Looking(_) => "Looking",
         Role::Following(following) => match following.learning {
             Learning::Asked => "Discovery",
-            Learning::Accepted | Learning::InStep => "Synchronisation",
+            Learning::Accepted | Learning::Synchronised => "Synchronisation",
             Learning::Serving if zab.config().observers.contains(zab.id()) => "Observer",
             Learning::Serving => "Follower",
         },
-        Role::Leading(leading) => match leading.reign {
-            Reign::Discovery | Reign::Proposed => "Discovery",
-            Reign::Synchronisation => "Synchronisation",
-            Reign::Broadcast => "Leader",
+        Role::Leading(leading) => match leading.phase {
+            LeaderPhase::Discovery | LeaderPhase::Proposed => "Discovery",
+            LeaderPhase::Synchronisation => "Synchronisation",
+            LeaderPhase::Broadcast => "Leader",
         },
     }
 }
@@ -95,11 +95,11 @@ fn tally(server: &Server) -> Option<Tally> {
     let (label, servers) = match zab.role() {
         Role::Looking(election) => ("votes", election.proposal.map(|_| same_votes(server))?),
         Role::Following(_) => return None,
-        Role::Leading(leading) => match leading.reign {
-            Reign::Discovery => ("servers", leading.connected),
-            Reign::Proposed => ("ACKEPOCHs", leading.accepted),
-            Reign::Synchronisation => ("ACKs", leading.in_step),
-            Reign::Broadcast => {
+        Role::Leading(leading) => match leading.phase {
+            LeaderPhase::Discovery => ("servers", leading.connected),
+            LeaderPhase::Proposed => ("ACKEPOCHs", leading.accepted),
+            LeaderPhase::Synchronisation => ("ACKs", leading.synchronised),
+            LeaderPhase::Broadcast => {
                 let oldest = zab.log().with(zab.delivered() + 1, |entry| entry.zxid)?;
                 ("ACKs", zab.acknowledged_by(oldest))
             }

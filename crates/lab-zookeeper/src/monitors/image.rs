@@ -22,7 +22,7 @@ impl SingleSystemImage {
         let Link::Connected(at) = known.link() else { return None };
         let server = server(world, at)?;
         let (_, attached) = server.clients().find(|(node, _)| *node == client)?;
-        let serves = attached.standing == Attachment::Served
+        let serves = attached.attachment == Attachment::Served
             && Some(attached.session) == known.session().map(|session| session.id);
         (serves && server.applied() < known.seen()).then_some(at)
     }

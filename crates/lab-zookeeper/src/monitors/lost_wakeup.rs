@@ -15,13 +15,13 @@ use crate::system::{client, host, server};
 /// No client waits longer than its session timeout for the deletion of a node that its server does
 /// not have. By then, a client that missed the notification knows that its connection broke.
 #[derive(Clone, Debug, Default)]
-pub(super) struct NoVainWait {
+pub(super) struct NoLostWakeup {
     /// The time since which each client seems to wait in vain.
     since: Rc<SortedMap<NodeId, Micros>>,
 }
 
 /// The node that a client now seems to wait for in vain, and its timeout in milliseconds.
-fn vain(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
+fn missing(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
     let client = client(world, node).filter(|_| !host(world, node).paused)?;
     let Stage::Waiting(on) = &client.recipe()?.contender()?.stage else { return None };
     let Link::Connected(at) = client.link() else { return None };
@@ -37,7 +37,7 @@ fn vain(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
     (!there && !under_way()).then_some((on.clone(), client.session()?.timeout_ms))
 }
 
-impl Monitor<Cluster> for NoVainWait {
+impl Monitor<Cluster> for NoLostWakeup {
     fn property(&self) -> Property {
         Property {
             name: "No vain wait",
@@ -50,7 +50,7 @@ impl Monitor<Cluster> for NoVainWait {
         let now = world.now();
         let mut broken = None;
         for (node, _) in world.hosts() {
-            match vain(world, node) {
+            match missing(world, node) {
                 None if self.since.contains(node) => {
                     Rc::make_mut(&mut self.since).remove(node);
                 }

@@ -49,7 +49,7 @@ pub fn all() -> Vec<Box<dyn Monitor<Cluster>>> {
         Box::new(image::SingleSystemImage),
         Box::new(recipe::OwnSession),
         Box::new(recipe::StopsInDoubt),
-        Box::new(lost_wakeup::NoVainWait::default()),
+        Box::new(lost_wakeup::NoLostWakeup::default()),
         Box::new(watches::WatchBeforeData::default()),
         Box::new(clients::LinearizableWrites::default()),
         Box::new(timely::LiveQuorum::default()),

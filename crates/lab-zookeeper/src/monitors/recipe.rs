@@ -14,7 +14,7 @@ use protocol::{NodeId, SortedMap};
 use sim::{Event, World, touched};
 use verify::{Monitor, Property};
 use zab::Zxid;
-use zookeeper::{Answer, Client, Contender, Manner, Output, Path, SessionState, Stage};
+use zookeeper::{Answer, Client, Contender, LockKind, Output, Path, SessionState, Stage};
 
 use crate::system::{client, servers};
 
@@ -131,7 +131,7 @@ impl Monitor<Cluster> for OneFirst {
                     self.reads(node, client.seen());
                 }
                 // Readers share a lock.
-                Output::Acts(true) if concludes && contender.manner != Manner::ReadLock => {
+                Output::Acts(true) if concludes && contender.lock_kind != LockKind::ReadLock => {
                     if let Some((first, zxid)) = self.acts(node, &contender.root) {
                         let [first, second] = [first, node].map(|node| world.name(node));
                         let root = &contender.root;

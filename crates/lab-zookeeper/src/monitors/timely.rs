@@ -23,7 +23,7 @@ pub(super) struct LiveQuorum {
     arrivals: Arrivals,
     /// The last half tick seen of each leader.
     counted: Rc<SortedMap<NodeId, u64>>,
-    heard: Rc<BTreeMap<Learner, Word>>,
+    heard: Rc<BTreeMap<Learner, LastContact>>,
 }
 
 /// A leader and one of its learners.
@@ -31,38 +31,38 @@ type Learner = (NodeId, NodeId);
 
 /// The last message of a learner that counts for its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Word {
+struct LastContact {
     /// The half tick in which the message arrived.
     at: u64,
     /// The learner counts as alive for this many half ticks after that.
     timeout: u64,
     /// True once the learner has the leader's history. Before that, only its first message counts,
     /// and for longer.
-    in_step: bool,
+    synchronised: bool,
 }
 
 impl LiveQuorum {
     /// The first message of a learner arrives at its leader.
     fn connects(&mut self, learner: Learner, at: u64, timeout: u64) {
-        let word = Word { at, timeout, in_step: false };
+        let word = LastContact { at, timeout, synchronised: false };
         Rc::make_mut(&mut self.heard).insert(learner, word);
     }
 
     /// A later message of a learner arrives.
     fn hears(&mut self, learner: Learner, at: u64, timeout: u64) {
         if let Some(word) = Rc::make_mut(&mut self.heard).get_mut(&learner)
-            && word.in_step
+            && word.synchronised
         {
             (word.at, word.timeout) = (at, timeout);
         }
     }
 
     /// The learner now has its leader's history.
-    fn is_in_step(&mut self, learner: Learner) {
-        if self.heard.get(&learner).is_some_and(|word| !word.in_step)
+    fn is_synchronised(&mut self, learner: Learner) {
+        if self.heard.get(&learner).is_some_and(|word| !word.synchronised)
             && let Some(word) = Rc::make_mut(&mut self.heard).get_mut(&learner)
         {
-            word.in_step = true;
+            word.synchronised = true;
         }
     }
 
@@ -139,8 +139,8 @@ impl Monitor<Cluster> for LiveQuorum {
             return None;
         };
         for (learner, known) in leading.learners.iter() {
-            if known.step == LearnerStep::InStep {
-                self.is_in_step((node, learner));
+            if known.step == LearnerStep::Synchronised {
+                self.is_synchronised((node, learner));
             }
         }
         let before = self.counted.get(node).copied();
@@ -332,7 +332,7 @@ mod tests {
         quorum.connects(learner, 4, init);
         quorum.hears(learner, 8, sync);
         assert!(quorum.lives(learner, 34) && !quorum.lives(learner, 35), "it is being brought up");
-        quorum.is_in_step(learner);
+        quorum.is_synchronised(learner);
         assert!(quorum.lives(learner, 34), "until it speaks again");
         quorum.hears(learner, 20, sync);
         assert!(quorum.lives(learner, 30) && !quorum.lives(learner, 31));

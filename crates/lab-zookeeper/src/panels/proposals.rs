@@ -78,7 +78,8 @@ fn progress(world: &World<Cluster>, node: NodeId) -> Option<Progress> {
     let known = leading.learners.get(node)?;
     let log = leads.zab().log();
     // By acknowledging the epoch, a learner has acknowledged the whole history before it.
-    let before = if known.step == LearnerStep::InStep { leads.zab().current() } else { Epoch(0) };
+    let before =
+        if known.step == LearnerStep::Synchronised { leads.zab().current() } else { Epoch(0) };
     let acked = known.acked.max(Zxid::new(before, 0));
     let matched = crate::history::place(log, acked);
     Some(Progress { matched, next: None })

@@ -5,7 +5,7 @@ use lab::kit::Cluster;
 use protocol::{NodeId, NodeSet};
 use scene::{QuorumPanel, QuorumPart, VoteMark};
 use sim::World;
-use zab::{Epoch, Reign, Role};
+use zab::{Epoch, LeaderPhase, Role};
 use zookeeper::Server;
 
 use crate::depict;
@@ -75,31 +75,31 @@ fn decision(world: &World<Cluster>, node: NodeId, server: &Server) -> (String, N
                 NodeSet::default(),
             )
         }
-        Role::Leading(leading) => match leading.reign {
-            Reign::Discovery => {
+        Role::Leading(leading) => match leading.phase {
+            LeaderPhase::Discovery => {
                 let about = format!(
                     "{name} proposes an epoch once a quorum has reported its accepted epoch."
                 );
                 (about, leading.connected)
             }
-            Reign::Proposed => {
+            LeaderPhase::Proposed => {
                 let epoch = leading.epoch.0;
                 let about =
                     format!("{name} starts synchronisation once a quorum accepts epoch {epoch}.");
                 (about, leading.accepted)
             }
-            Reign::Synchronisation => {
+            LeaderPhase::Synchronisation => {
                 let about = format!("{name} leads once a quorum has acknowledged NEWLEADER.");
-                (about, leading.in_step)
+                (about, leading.synchronised)
             }
-            Reign::Broadcast if proposed(server) < leading.epoch => {
+            LeaderPhase::Broadcast if proposed(server) < leading.epoch => {
                 let epoch = leading.epoch.0;
                 let about = format!(
                     "Epoch {epoch} has no proposal yet. These servers acknowledged NEWLEADER."
                 );
-                (about, leading.in_step)
+                (about, leading.synchronised)
             }
-            Reign::Broadcast => {
+            LeaderPhase::Broadcast => {
                 let zxid = leading.proposed;
                 let what = depict::short(zxid);
                 let about = if zab.delivered() == zab.log().len() {

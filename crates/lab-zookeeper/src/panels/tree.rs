@@ -2,9 +2,9 @@
 //!
 //! Left out: ZooKeeper's own nodes under `/zookeeper`.
 
+mod clients;
 mod elsewhere;
 mod gone;
-mod people;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -15,11 +15,11 @@ use protocol::{Digest, NodeId};
 use scene::{Tone, TreeChange, TreeNode, TreePanel, TreeShape};
 use sim::World;
 use zab::Zxid;
-use zookeeper::{Change, Lifetime, Manner, Path, Sequential, Server, Stage, TxnBody, Znode};
+use zookeeper::{Change, Lifetime, LockKind, Path, Sequential, Server, Stage, TxnBody, Znode};
 
+use self::clients::Clients;
 use self::elsewhere::Elsewhere;
 use self::gone::Gone;
-use self::people::People;
 use crate::history;
 use crate::observed_state::ObservedState;
 use crate::system::{leader, servers};
@@ -35,13 +35,13 @@ pub(super) fn panel(world: &World<Cluster>, seen: &ObservedState, of: Option<u8>
     let chosen = of.map(NodeId).and_then(find);
     let leads = || leader(world).and_then(|(node, _)| find(node));
     let fullest = || all.iter().max_by_key(|(_, server)| server.applied());
-    let people = People::of(world, seen);
+    let clients = Clients::of(world, seen);
     let Some((node, shown)) = chosen.or_else(leads).or_else(fullest) else {
-        return unavailable(world, seen, &people);
+        return unavailable(world, seen, &clients);
     };
     let (node, shown) = (*node, &**shown);
     let (nodes, at) = (Vec::new(), BTreeMap::new());
-    let mut drawn = Drawn { world, all: &all, shown, people: &people, nodes, at };
+    let mut drawn = Drawn { world, all: &all, shown, clients: &clients, nodes, at };
     let gone = gone::all(world, shown);
     drawn.grow(&Path::root(), None, &gone);
     let (nodes, at) = (drawn.nodes, drawn.at);
@@ -50,18 +50,18 @@ pub(super) fn panel(world: &World<Cluster>, seen: &ObservedState, of: Option<u8>
         if shown.zab().leads() { format!("leader, epoch {epoch}") } else { lag(world, shown) };
     TreePanel {
         title: format!("Znode tree on {} ({role})", world.name(node)),
-        about: people.about(),
+        about: clients.about(),
         of: node.0,
         holders: servers(world).map(|(node, _)| node.0).collect(),
-        watches: people.watches(world, &at),
+        watches: clients.watches(world, &at),
         told: seen.told,
-        watchers: people.cards(world),
+        watchers: clients.cards(world),
         nodes,
     }
 }
 
 /// Only the root, so that the panel keeps its place while no server runs.
-fn unavailable(world: &World<Cluster>, seen: &ObservedState, people: &People) -> TreePanel {
+fn unavailable(world: &World<Cluster>, seen: &ObservedState, clients: &Clients) -> TreePanel {
     let root = TreeNode {
         id: id(Zxid(0), &Path::root()),
         path: "/".to_owned(),
@@ -79,12 +79,12 @@ fn unavailable(world: &World<Cluster>, seen: &ObservedState, people: &People) ->
     };
     TreePanel {
         title: "Znode tree".to_owned(),
-        about: people.about(),
+        about: clients.about(),
         of: 0,
         holders: Vec::new(),
         watches: Vec::new(),
         told: seen.told,
-        watchers: people.cards(world),
+        watchers: clients.cards(world),
         nodes: vec![root],
     }
 }
@@ -100,7 +100,7 @@ struct Drawn<'a> {
     world: &'a World<Cluster>,
     all: &'a Loaded<'a>,
     shown: &'a Server,
-    people: &'a People,
+    clients: &'a Clients,
     nodes: Vec<TreeNode>,
     /// The index in `nodes` of each path.
     at: BTreeMap<Path, u32>,
@@ -160,8 +160,8 @@ impl Drawn<'_> {
         } else {
             TreeChange::None
         };
-        let owner = znode.owner().and_then(|session| self.people.owner(session));
-        let leads = self.people.acts_with(path);
+        let owner = znode.owner().and_then(|session| self.clients.owner(session));
+        let leads = self.clients.acts_with(path);
         TreeNode {
             id: id(znode.czxid, path),
             path: path.as_str().to_owned(),
@@ -171,7 +171,7 @@ impl Drawn<'_> {
             numbered: is_numbered(self.shown, path, znode.czxid),
             words: self.words(path, znode, owner),
             tone: if leads { Tone::Good } else { Tone::Plain },
-            ringed: leads || self.people.contend_below(path),
+            ringed: leads || self.clients.contend_below(path),
             owner,
             change,
             differs: self.differs(path, znode),
@@ -191,7 +191,7 @@ impl Drawn<'_> {
         if is_numbered(self.shown, path, znode.czxid) {
             words.push("sequential".to_owned());
         }
-        words.extend(owner.map(|place| self.people.name(self.world, place)));
+        words.extend(owner.map(|place| self.clients.name(self.world, place)));
         let own = znode.children.iter().filter(|name| path.child(name).is_reserved()).count();
         match znode.children.len() - own {
             0 if own > 0 => words.push("/zookeeper only".to_owned()),
@@ -252,7 +252,7 @@ impl Drawn<'_> {
             tone: Tone::Bad,
             ringed: false,
             owner: match one.lifetime {
-                Lifetime::Ephemeral(session) => self.people.owner(session),
+                Lifetime::Ephemeral(session) => self.clients.owner(session),
                 Lifetime::Persistent | Lifetime::Container | Lifetime::Ttl(_) => None,
             },
             change: TreeChange::Gone,
@@ -323,8 +323,8 @@ fn facts(znode: &Znode) -> Vec<(String, String)> {
 }
 
 /// True if the recipe is a leader election, and not a lock.
-const fn is_election(manner: Manner) -> bool {
-    matches!(manner, Manner::Leader | Manner::Herd)
+const fn is_election(lock_kind: LockKind) -> bool {
+    matches!(lock_kind, LockKind::Leader | LockKind::Herd)
 }
 
 /// True if the client believes that it leads or holds the lock.

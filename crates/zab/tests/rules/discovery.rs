@@ -2,8 +2,8 @@
 
 use protocol::{Input, NodeId};
 use synod_zab::{
-    Config, Connection, Disk, Epoch, FromLeader, FromLearner, GaveUp, Learning, Message, Note,
-    Reign, Role, Zxid,
+    Config, Connection, Disk, Epoch, FromLeader, FromLearner, GaveUp, LeaderPhase, Learning,
+    Message, Note, Role, Zxid,
 };
 
 use crate::election::disk;
@@ -77,10 +77,13 @@ fn asking(disk: Disk<crate::net::Op, crate::net::State>) -> (Net, Connection) {
     net.boot(node(0));
     let leading = |from: u8| {
         let vote = synod_zab::Vote { epoch: Epoch(1), zxid: Zxid(0), leader: node(2) };
-        let standing =
-            if from == 2 { synod_zab::Standing::Leading } else { synod_zab::Standing::Following };
+        let server_state = if from == 2 {
+            synod_zab::ServerState::Leading
+        } else {
+            synod_zab::ServerState::Following
+        };
         let notification =
-            synod_zab::Notification { vote: Some(vote), round: synod_zab::Round(9), standing };
+            synod_zab::Notification { vote: Some(vote), round: synod_zab::Round(9), server_state };
         Input::Message { from: node(from), message: Message::Notification(notification) }
     };
     net.step(node(0), leading(1));
@@ -150,7 +153,7 @@ fn a_leader_never_takes_a_follower_that_is_ahead_and_never_its_history() {
         let notification = synod_zab::Notification {
             vote: Some(vote),
             round: synod_zab::Round(1),
-            standing: synod_zab::Standing::Looking,
+            server_state: synod_zab::ServerState::Looking,
         };
         let message = Message::Notification(notification);
         net.step(node(0), Input::Message { from: node(from), message });
@@ -165,7 +168,7 @@ fn a_leader_never_takes_a_follower_that_is_ahead_and_never_its_history() {
     let ahead = FromLearner::AckEpoch { current: Some(Epoch(1)), last: Zxid(0x1_0000_0002) };
     say(&mut net, ahead);
     let Role::Leading(leading) = net.server(0).role() else { panic!("it leads") };
-    assert_eq!(leading.reign, Reign::Proposed, "that ack does not count");
+    assert_eq!(leading.phase, LeaderPhase::Proposed, "that ack does not count");
     assert!(net.kinds(0, 1).ends_with(&["close"]), "the follower is sent away");
     assert_eq!(net.server(0).log().len(), 1, "and nothing is taken from it");
     net.run_ms(30_000);

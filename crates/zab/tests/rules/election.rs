@@ -2,7 +2,7 @@
 
 use protocol::{Input, Micros, NodeId};
 use synod_zab::{
-    Config, Disk, Entry, Epoch, Message, Note, Notification, Role, Round, Standing, Timer, Vote,
+    Config, Disk, Entry, Epoch, Message, Note, Notification, Role, Round, ServerState, Timer, Vote,
     Zxid,
 };
 
@@ -22,9 +22,9 @@ pub(crate) fn disk(current: u32, zxids: &[(u32, u32)]) -> Disk<Op, State> {
     disk
 }
 
-fn said(leader: u8, epoch: u32, round: u64, standing: Standing) -> Message<Op, State> {
+fn said(leader: u8, epoch: u32, round: u64, server_state: ServerState) -> Message<Op, State> {
     let vote = Vote { epoch: Epoch(epoch), zxid: Zxid(0), leader: node(leader) };
-    Message::Notification(Notification { vote: Some(vote), round: Round(round), standing })
+    Message::Notification(Notification { vote: Some(vote), round: Round(round), server_state })
 }
 
 fn hear(net: &mut Net, to: u8, from: u8, message: Message<Op, State>) {
@@ -84,7 +84,7 @@ fn the_current_epoch_counts_and_not_the_accepted_one() {
 #[test]
 fn a_better_vote_is_taken_over_and_told_to_everyone() {
     let mut net = alone();
-    hear(&mut net, 0, 1, said(1, 0, 1, Standing::Looking));
+    hear(&mut net, 0, 1, said(1, 0, 1, ServerState::Looking));
     assert_eq!(proposal(&net), Some(1));
     let told = net.sent.iter().filter(|(_, _, message)| message.kind() == "notification").count();
     assert_eq!(told, 2, "both others are told");
@@ -93,19 +93,19 @@ fn a_better_vote_is_taken_over_and_told_to_everyone() {
 #[test]
 fn a_worse_vote_changes_nothing() {
     let mut net = alone();
-    hear(&mut net, 0, 2, said(2, 0, 1, Standing::Looking));
+    hear(&mut net, 0, 2, said(2, 0, 1, ServerState::Looking));
     net.sent.clear();
     // A later vote, which is worse.
-    hear(&mut net, 0, 1, said(1, 0, 1, Standing::Looking));
+    hear(&mut net, 0, 1, said(1, 0, 1, ServerState::Looking));
     assert_eq!(proposal(&net), Some(2));
 }
 
 #[test]
 fn a_later_round_clears_the_votes_and_restarts_from_the_better_of_both() {
     let mut net = alone_of(5);
-    hear(&mut net, 0, 1, said(1, 5, 1, Standing::Looking));
+    hear(&mut net, 0, 1, said(1, 5, 1, ServerState::Looking));
     // The vote of round 7 is worse than the vote of round 1, and better than its own first one.
-    hear(&mut net, 0, 2, said(2, 0, 7, Standing::Looking));
+    hear(&mut net, 0, 2, said(2, 0, 7, ServerState::Looking));
     assert_eq!((net.server(0).round(), proposal(&net)), (Round(7), Some(2)));
     let Role::Looking(election) = net.server(0).role() else { panic!("it looks") };
     assert!(election.received.of(node(1)).is_none(), "the vote of round 1 is forgotten");
@@ -114,9 +114,9 @@ fn a_later_round_clears_the_votes_and_restarts_from_the_better_of_both() {
 #[test]
 fn an_earlier_round_is_ignored_and_answered() {
     let mut net = alone();
-    hear(&mut net, 0, 2, said(0, 0, 7, Standing::Looking));
+    hear(&mut net, 0, 2, said(0, 0, 7, ServerState::Looking));
     net.sent.clear();
-    hear(&mut net, 0, 1, said(1, 9, 3, Standing::Looking));
+    hear(&mut net, 0, 1, said(1, 9, 3, ServerState::Looking));
     assert_ne!(proposal(&net), Some(1));
     assert!(net.sent.iter().any(|(_, to, _)| *to == node(1)), "it hears of round 7");
 }
@@ -126,21 +126,21 @@ fn a_server_that_has_a_leader_answers_with_it() {
     let mut net = Net::new(three());
     net.run_ms(5_000);
     net.sent.clear();
-    hear(&mut net, 1, 0, said(0, 0, 50, Standing::Looking));
+    hear(&mut net, 1, 0, said(0, 0, 50, ServerState::Looking));
     let (_, to, message) = net.sent.last().expect("an answer");
     let Message::Notification(answer) = message else { panic!("a vote: {message:?}") };
-    assert_eq!((*to, answer.standing), (node(0), Standing::Following));
+    assert_eq!((*to, answer.server_state), (node(0), ServerState::Following));
     assert_eq!(answer.vote.map(|vote| vote.leader), Some(node(2)));
 }
 
 #[test]
 fn a_quorum_is_waited_out_before_it_counts() {
     let mut net = alone();
-    hear(&mut net, 0, 1, said(1, 0, 1, Standing::Looking));
+    hear(&mut net, 0, 1, said(1, 0, 1, ServerState::Looking));
     assert!(net.noted(0, |note| matches!(note, Note::SawQuorum { .. })));
     net.run_ms(199);
     assert!(net.is_looking(0), "it still waits whether anything better comes");
-    hear(&mut net, 0, 2, said(2, 0, 1, Standing::Looking));
+    hear(&mut net, 0, 2, said(2, 0, 1, ServerState::Looking));
     assert_eq!(proposal(&net), Some(2), "and it does");
 }
 
@@ -175,11 +175,11 @@ fn a_server_without_weight_votes_and_never_leads() {
 fn an_existing_leader_is_joined_only_where_a_quorum_and_it_itself_say_so() {
     // A quorum follows a leader that has not spoken itself.
     let mut net = alone();
-    hear(&mut net, 0, 1, said(2, 1, 9, Standing::Following));
+    hear(&mut net, 0, 1, said(2, 1, 9, ServerState::Following));
     assert!(net.is_looking(0), "one follower is no quorum");
-    hear(&mut net, 0, 0, said(2, 1, 9, Standing::Following));
+    hear(&mut net, 0, 0, said(2, 1, 9, ServerState::Following));
     assert!(net.is_looking(0), "the leader itself has not said that it leads");
-    hear(&mut net, 0, 2, said(2, 1, 9, Standing::Leading));
+    hear(&mut net, 0, 2, said(2, 1, 9, ServerState::Leading));
     let Role::Following(following) = net.server(0).role() else { panic!("it follows") };
     assert_eq!((following.leader, net.server(0).round()), (node(2), Round(9)));
 }
@@ -202,8 +202,8 @@ fn a_late_server_joins_whatever_the_others_voted_with_at_first() {
 #[test]
 fn a_vote_of_a_stranger_or_for_one_counts_for_nothing() {
     let mut net = alone();
-    hear(&mut net, 0, 9, said(2, 9, 1, Standing::Looking));
-    hear(&mut net, 0, 1, said(9, 9, 1, Standing::Looking));
+    hear(&mut net, 0, 9, said(2, 9, 1, ServerState::Looking));
+    hear(&mut net, 0, 1, said(9, 9, 1, ServerState::Looking));
     assert_eq!(proposal(&net), Some(0));
     net.step(node(0), Input::Timer(Timer::Notify));
     assert!(net.is_looking(0));
@@ -223,10 +223,10 @@ fn who_votes_answers_an_observer_and_an_observer_answers_nobody() {
         };
         net.sent.iter().filter(told).count()
     };
-    let asked = Notification { vote: None, round: Round(9), standing: Standing::Looking };
+    let asked = Notification { vote: None, round: Round(9), server_state: ServerState::Looking };
     hear(&mut net, 0, 3, Message::Notification(asked));
     assert_eq!(told(&net, 0, 3), 1);
     // A vote of an earlier round. A voter would answer it, and be answered in turn.
-    hear(&mut net, 3, 0, said(0, 0, 0, Standing::Looking));
+    hear(&mut net, 3, 0, said(0, 0, 0, ServerState::Looking));
     assert_eq!(told(&net, 3, 0), 0);
 }

@@ -157,7 +157,7 @@ impl Net {
         self.held.insert((NodeId(from), NodeId(to)));
     }
 
-    pub(crate) fn let_go(&mut self, from: u8, to: u8) {
+    pub(crate) fn disconnect(&mut self, from: u8, to: u8) {
         self.held.remove(&(NodeId(from), NodeId(to)));
     }
 

@@ -140,7 +140,7 @@ fn a_server_that_asks_in_a_session_that_has_moved_lets_its_client_go() {
     net.run_ms(200);
     assert_eq!(at(&net, 0), followers[1]);
     net.ask(0, "set /p new").unwrap();
-    net.let_go(client, followers[0]);
+    net.disconnect(client, followers[0]);
     net.run_ms(1_000);
     let moved = |note: &Note| matches!(note, Note::Server(ServerNote::SessionMoved { .. }));
     // The end of the connection may come first. In both cases the write does nothing.

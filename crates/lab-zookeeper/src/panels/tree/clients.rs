@@ -18,7 +18,7 @@ use crate::system::{client, leader, servers};
 use crate::words;
 
 /// A client, with the election or lock that it takes part in.
-struct Person {
+struct ClientInfo {
     node: NodeId,
     name: String,
     contender: Option<Contender>,
@@ -27,27 +27,27 @@ struct Person {
 }
 
 /// All clients, and the client of each session.
-pub(super) struct People {
-    all: Vec<Person>,
+pub(super) struct Clients {
+    all: Vec<ClientInfo>,
     seen: ObservedState,
 }
 
-impl People {
+impl Clients {
     pub(super) fn of(world: &World<Cluster>, seen: &ObservedState) -> Self {
         let clients = world.config().roster.clients();
-        let person = |node| {
+        let info = |node| {
             let client = client(world, node);
             let contender = client.and_then(|client| client.recipe()?.contender().cloned());
             let waits = client.is_some_and(depict::client::is_waiting);
-            Person { node, name: world.name(node), contender, waits }
+            ClientInfo { node, name: world.name(node), contender, waits }
         };
-        Self { all: clients.map(person).collect(), seen: seen.clone() }
+        Self { all: clients.map(info).collect(), seen: seen.clone() }
     }
 
     /// The index of the client of this session, also of a past one.
     pub(super) fn owner(&self, session: SessionId) -> Option<u32> {
         let client = self.seen.owner(session)?;
-        let place = self.all.iter().position(|person| person.node == client)?;
+        let place = self.all.iter().position(|info| info.node == client)?;
         u32::try_from(place).ok()
     }
 
@@ -55,8 +55,8 @@ impl People {
         world.name(self.all[place as usize].node)
     }
 
-    fn contenders(&self) -> impl Iterator<Item = (&Person, &Contender)> {
-        self.all.iter().filter_map(|person| Some((person, person.contender.as_ref()?)))
+    fn contenders(&self) -> impl Iterator<Item = (&ClientInfo, &Contender)> {
+        self.all.iter().filter_map(|info| Some((info, info.contender.as_ref()?)))
     }
 
     /// True if a client leads or holds a lock with this node.
@@ -71,18 +71,18 @@ impl People {
 
     /// The clients that lead or hold a lock, and the number that wait, in a sentence for each.
     pub(super) fn about(&self) -> String {
-        let roots: BTreeMap<&Path, Vec<(&Person, &Contender)>> =
-            self.contenders().fold(BTreeMap::new(), |mut roots, (person, it)| {
-                roots.entry(&it.root).or_default().push((person, it));
+        let roots: BTreeMap<&Path, Vec<(&ClientInfo, &Contender)>> =
+            self.contenders().fold(BTreeMap::new(), |mut roots, (info, it)| {
+                roots.entry(&it.root).or_default().push((info, it));
                 roots
             });
         let sentences = roots.iter().filter_map(|(root, all)| {
             let acting: Vec<&str> = all
                 .iter()
                 .filter(|(_, it)| acts(&it.stage))
-                .map(|(person, _)| person.name.as_str())
+                .map(|(info, _)| info.name.as_str())
                 .collect();
-            let leads = is_election(all.first()?.1.manner);
+            let leads = is_election(all.first()?.1.lock_kind);
             let who = match (&acting[..], leads) {
                 ([], true) => format!("No client leads {root}"),
                 ([], false) => format!("No client holds {root}"),
@@ -91,7 +91,7 @@ impl People {
                 (many, true) => format!("{} each act as leader of {root}", many.join(" and ")),
                 (many, false) => format!("{} each act as holder of {root}", many.join(" and ")),
             };
-            let waits = all.iter().filter(|(person, _)| person.waits).count();
+            let waits = all.iter().filter(|(info, _)| info.waits).count();
             Some(match waits {
                 0 => format!("{who}."),
                 1 => format!("{who}; 1 waits."),
@@ -102,7 +102,7 @@ impl People {
     }
 
     pub(super) fn cards(&self, world: &World<Cluster>) -> Vec<TreeWatcher> {
-        self.all.iter().map(|person| person.card(world, &self.seen)).collect()
+        self.all.iter().map(|info| info.card(world, &self.seen)).collect()
     }
 
     /// The watches at the servers, and the notifications in flight.
@@ -112,7 +112,7 @@ impl People {
         at: &BTreeMap<Path, u32>,
     ) -> Vec<TreeWatch> {
         let place = |node: NodeId| {
-            let place = self.all.iter().position(|person| person.node == node)?;
+            let place = self.all.iter().position(|info| info.node == node)?;
             u32::try_from(place).ok()
         };
         let mut watches = Vec::new();
@@ -139,7 +139,7 @@ impl People {
     }
 }
 
-impl Person {
+impl ClientInfo {
     fn card(&self, world: &World<Cluster>, seen: &ObservedState) -> TreeWatcher {
         let host = world.host(self.node);
         let Some(client) = client(world, self.node) else {
