@@ -81,7 +81,7 @@ test("the search finds the flaw that takes three ballots, names its bounds, and 
   await page.selectOption("#seek-flaw", "lowest-report");
   await page.getByRole("button", { name: "Check", exact: true }).press("Enter");
   await page.waitForSelector("text=Safe proposals is violated");
-  await eventually.match(() => page.textContent(".sought"), /Disks are faster than messages/);
+  await eventually.match(() => page.textContent(".model-check-progress"), /Disks are faster than messages/);
   await page.getByRole("button", { name: "Open the run" }).press("Enter");
   await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
   await api(page).seek(60000000);

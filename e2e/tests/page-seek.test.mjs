@@ -90,7 +90,7 @@ test("a search is stopped, and the page goes on meanwhile", async () => {
 test("an impossible bound is refused in the dialog", async () => {
   const page = await synod.openPage();
   await search(page, { crashes: "300" });
-  await page.waitForSelector(".sought [role=alert]");
+  await page.waitForSelector(".model-check-progress [role=alert]");
   await page.done();
 });
 

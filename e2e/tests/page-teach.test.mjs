@@ -134,7 +134,7 @@ test("an injected bug is shown with its cost, and is shown again when the link o
   const page = await synod.openPage();
   await api(page).pause();
   await page.keyboard.press("r");
-  const card = page.locator(".rule-card", { hasText: "figure 8" }).first();
+  const card = page.locator(".bug-card", { hasText: "figure 8" }).first();
   const label = await card.locator("h3").textContent();
   await eventually.match(() => card.textContent(), /Consequence/);
   await card.getByRole("button", { name: "Inject" }).click();

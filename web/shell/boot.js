@@ -36,8 +36,8 @@ window.synodShell = {
       button: fragment ? "Reopen the run" : "Try again",
     });
   },
-  /** Checks a model in a worker; `hear` is told the progress. Returns a function that stops it. */
-  seek,
+  /** Runs a model check or an experiment in a worker, and reports to `onProgress`. Returns a function that stops it. */
+  startJob,
   /** Where a reopened run should pause, once, or null. */
   reopenAtUs: takeReopenAt(),
 };
@@ -112,7 +112,7 @@ async function compile() {
   }
 }
 
-function seek(request, hear) {
+function startJob(request, onProgress) {
   let [worker, source, stopped] = [];
   workerScript
     .then((scripts) => {
@@ -122,11 +122,11 @@ function seek(request, hear) {
       // From a blob, because only there the content policy of the page holds in the worker.
       source = URL.createObjectURL(new Blob(scripts, { type: "text/javascript" }));
       worker = new Worker(source, { type: "module" });
-      worker.onmessage = ({ data }) => hear(data);
-      worker.onerror = (event) => hear(`\t\t\t\t\twrong\t${event.message ?? "The background worker failed"}`);
+      worker.onmessage = ({ data }) => onProgress(data);
+      worker.onerror = (event) => onProgress(`\t\t\t\t\twrong\t${event.message ?? "The background worker failed"}`);
       worker.postMessage({ program, request });
     })
-    .catch((error) => hear(`\t\t\t\t\twrong\t${error.message}`));
+    .catch((error) => onProgress(`\t\t\t\t\twrong\t${error.message}`));
   return () => {
     stopped = true;
     worker?.terminate();

@@ -37,7 +37,7 @@ use yew::{AttrValue, Callback, Component, Context, Html, NodeRef};
 pub(crate) use player::{SPEEDS, line_end_us};
 pub(crate) use run::{System, Trouble, TroubleKind, spoken};
 
-use crate::dialogs::{Card, Draft, Sought, Tried};
+use crate::dialogs::{Card, Draft, ExperimentProgress, ModelCheckProgress};
 use crate::intent::{Intent, SingleKeys, Tab, Turn};
 use crate::look::ByAddress;
 use crate::panels::{NOW_ID, PANEL_ID, STORY_ID};
@@ -47,10 +47,10 @@ use crate::ports::document::{self, OpenDialog};
 use crate::ports::files::{Opening, Painting};
 use crate::ports::focus::FocusKeeper;
 use crate::ports::frames::{self, FrameSource};
+use crate::ports::job::Job;
 use crate::ports::later::Later;
 use crate::ports::listener::Listener;
 use crate::ports::media::Theme;
-use crate::ports::model_check::Seeking;
 use crate::stage::{Pointed, Slot};
 use course::Course;
 use drawer::Drawer;
@@ -88,9 +88,9 @@ pub(crate) enum Msg {
     /// The open dialog was closed.
     DialogClosed,
     /// A progress line of the model check.
-    Sought(String),
+    ModelCheckProgress(String),
     /// A progress line of the experiment.
-    Tried(String),
+    ExperimentProgress(String),
     /// A pointer event on this stage.
     Pointed(Slot, Pointed),
     /// The user asks for something on this stage.
@@ -121,10 +121,10 @@ const NOT_COPIED: &str = "This browser did not allow copying";
 pub(crate) enum Dialog {
     Gallery,
     Editor,
-    Words,
-    Rules,
+    Glossary,
+    Bugs,
     Time,
-    Seek,
+    ModelCheck,
     Compare,
     Experiments,
     Share,
@@ -213,16 +213,16 @@ pub(crate) struct App {
     /// The scenarios, read when the gallery opens.
     cards: ByAddress<Vec<Card>>,
     /// The glossary, read when it opens, and the text that filters it.
-    words: ByAddress<Vec<Word>>,
+    glossary: ByAddress<Vec<Word>>,
     filter: String,
     /// The text in the editor.
     draft: Draft,
     /// The running model check, and the progress of the last one.
-    seeking: Option<Seeking>,
-    sought: Option<Sought>,
+    model_check_job: Option<Job>,
+    model_check: Option<ModelCheckProgress>,
     /// The running experiment, and the results of the last one.
-    trying: Option<Seeking>,
-    tried: Option<ByAddress<Result<Tried, String>>>,
+    experiment_job: Option<Job>,
+    experiment: Option<ByAddress<Result<ExperimentProgress, String>>>,
     notice: Option<Notice>,
     /// Why the last command to a client was refused.
     refused: Option<AttrValue>,
@@ -304,8 +304,8 @@ impl Component for App {
                 self.open_dialog = None;
                 true
             }
-            Msg::Sought(line) => self.sought(&line),
-            Msg::Tried(line) => self.tried(&line),
+            Msg::ModelCheckProgress(line) => self.update_model_check(&line),
+            Msg::ExperimentProgress(line) => self.update_experiment(&line),
             Msg::Pointed(slot, pointed) => {
                 let turned = pointed.begins() && self.turn_to(slot);
                 self.pointed(ctx, &pointed) || turned

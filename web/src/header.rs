@@ -121,9 +121,9 @@ fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
                     { item(Action::CopyTable, intent) }
                 </div>
             }
-            { group("menu-group", &[Action::Compare, Action::Experiments, Action::Seek, Action::Rules, Action::Editor]) }
+            { group("menu-group", &[Action::Compare, Action::Experiments, Action::ModelCheck, Action::Bugs, Action::Editor]) }
             { group("menu-group", &[Action::Metrics, Action::Settings, Action::OpenFile, Action::SaveFile]) }
-            { group("menu-group", &[Action::Words, Action::Legend, Action::Help, Action::Theme, Action::FullScreen]) }
+            { group("menu-group", &[Action::Glossary, Action::Legend, Action::Help, Action::Theme, Action::FullScreen]) }
         </>
     };
     menu("tools", "quiet has-arrow", label, body)

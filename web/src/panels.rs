@@ -23,4 +23,4 @@ pub(crate) use notices::Notices;
 pub(crate) use script::NOW_ID;
 pub(crate) use side::{PANEL_ID, Side, SideProps, tab_id};
 pub(crate) use story::STORY_ID;
-pub(crate) use tree::{Tree, TreeProps, room_within, sign_id, still as tree_still};
+pub(crate) use tree::{Tree, TreeProps, room_within, sign_id, thumbnail as tree_thumbnail};

@@ -15,22 +15,22 @@ impl App {
     pub(super) fn open_editor(&mut self) {
         self.pause();
         if !self.draft.own {
-            self.retell();
+            self.reset_draft();
         }
         self.dialog = Some(Dialog::Editor);
     }
 
     /// Fills the editor with the text of this run.
-    pub(super) fn retell(&mut self) {
+    pub(super) fn reset_draft(&mut self) {
         let saved = self.pane.run.lab.saved(OpensAt::Start);
-        self.tell(&saved);
+        self.fill_draft(&saved);
     }
 
     /// Fills the editor with a scenario that repeats the user's faults and commands.
     pub(super) fn record(&mut self) {
         match self.pane.run.lab.record() {
             Ok(recorded) => {
-                self.tell(&recorded.run);
+                self.fill_draft(&recorded.run);
                 self.draft.own = true;
                 self.notice = recorded.differs.map(|why| Notice::Said(why.into()));
             }
@@ -38,7 +38,7 @@ impl App {
         }
     }
 
-    fn tell(&mut self, saved: &SavedRun) {
+    fn fill_draft(&mut self, saved: &SavedRun) {
         self.draft = Draft { text: file::write(saved).into(), ..Draft::default() };
     }
 
@@ -72,9 +72,9 @@ impl App {
 
     /// Opens the glossary at a word.
     pub(super) fn look_up(&mut self, word: &str) {
-        self.words = ByAddress::new(glossary::words());
+        self.glossary = ByAddress::new(glossary::words());
         self.filter = apart(word);
-        self.dialog = Some(Dialog::Words);
+        self.dialog = Some(Dialog::Glossary);
     }
 }
 

@@ -3,46 +3,48 @@
 use yew::{Context, Html, html};
 
 use super::{App, Msg};
-use crate::dialogs::{Experiments, Tried};
+use crate::dialogs::{ExperimentProgress, Experiments};
 use crate::look::ByAddress;
-use crate::ports::model_check::Seeking;
+use crate::ports::job::Job;
 
 impl App {
     /// Starts an experiment, and ends a running one.
-    pub(super) fn try_out(&mut self, ctx: &Context<Self>, request: &str) {
-        self.trying = None;
-        let tried = Tried::begun(request).and_then(|tried| {
-            let told = ctx.link().callback(Msg::Tried);
-            self.trying = Some(Seeking::start(&format!("experiment\t{request}"), told)?);
-            Ok(tried)
+    pub(super) fn start_experiment(&mut self, ctx: &Context<Self>, request: &str) {
+        self.experiment_job = None;
+        let progress = ExperimentProgress::started(request).and_then(|progress| {
+            let on_progress = ctx.link().callback(Msg::ExperimentProgress);
+            self.experiment_job = Some(Job::start(&format!("experiment\t{request}"), on_progress)?);
+            Ok(progress)
         });
-        self.tried = Some(ByAddress::new(tried));
+        self.experiment = Some(ByAddress::new(progress));
     }
 
     /// Adds the results in a progress line of the worker.
-    pub(super) fn tried(&mut self, line: &str) -> bool {
-        let Some(Ok(tried)) = self.tried.as_deref().filter(|_| self.trying.is_some()) else {
+    pub(super) fn update_experiment(&mut self, line: &str) -> bool {
+        let Some(Ok(progress)) =
+            self.experiment.as_deref().filter(|_| self.experiment_job.is_some())
+        else {
             return false;
         };
-        let mut tried = tried.clone();
-        let added = tried.add(line).map(|()| tried);
-        if added.as_ref().is_ok_and(|tried| !tried.runs) {
-            self.trying = None;
+        let mut progress = progress.clone();
+        let added = progress.add(line).map(|()| progress);
+        if added.as_ref().is_ok_and(|progress| !progress.running) {
+            self.experiment_job = None;
         }
-        self.tried = Some(ByAddress::new(added));
+        self.experiment = Some(ByAddress::new(added));
         true
     }
 
     /// The content of the dialog.
     pub(super) fn experiments(&self) -> Html {
-        let (system, tried) = (self.pane.run.system, self.tried.clone());
-        html! { <Experiments {system} {tried} intent={self.intent.clone()} /> }
+        let (system, progress) = (self.pane.run.system, self.experiment.clone());
+        html! { <Experiments {system} {progress} intent={self.intent.clone()} /> }
     }
 
-    pub(super) fn stop_trying(&mut self) {
-        self.trying = None;
-        if let Some(Ok(tried)) = self.tried.as_deref() {
-            self.tried = Some(ByAddress::new(Ok(tried.stopped())));
+    pub(super) fn stop_experiment(&mut self) {
+        self.experiment_job = None;
+        if let Some(Ok(progress)) = self.experiment.as_deref() {
+            self.experiment = Some(ByAddress::new(Ok(progress.stopped())));
         }
     }
 }

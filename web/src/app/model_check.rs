@@ -5,51 +5,51 @@ use yew::Context;
 
 use super::run::{Origin, Run};
 use super::{App, Msg, Notice};
-use crate::dialogs::Sought;
+use crate::dialogs::ModelCheckProgress;
 use crate::ports::document;
-use crate::ports::model_check::Seeking;
+use crate::ports::job::Job;
 
 impl App {
     /// Starts a model check, and ends a running one.
-    pub(super) fn seek(&mut self, ctx: &Context<Self>, request: &str) {
-        self.seeking = None;
-        let told = ctx.link().callback(Msg::Sought);
-        let begun = ModelCheck::bounds(request)
-            .and_then(|bounds| Ok((bounds, Seeking::start(request, told)?)));
-        self.sought = Some(match begun {
-            Ok((bounds, seeking)) => {
-                self.seeking = Some(seeking);
-                Sought::begun(bounds)
+    pub(super) fn start_model_check(&mut self, ctx: &Context<Self>, request: &str) {
+        self.model_check_job = None;
+        let on_progress = ctx.link().callback(Msg::ModelCheckProgress);
+        let started = ModelCheck::bounds(request)
+            .and_then(|bounds| Ok((bounds, Job::start(request, on_progress)?)));
+        self.model_check = Some(match started {
+            Ok((bounds, job)) => {
+                self.model_check_job = Some(job);
+                ModelCheckProgress::started(bounds)
             }
-            Err(why) => Sought::wrong(why),
+            Err(why) => ModelCheckProgress::failed(why),
         });
     }
 
     /// Handles a progress line of the search.
-    pub(super) fn sought(&mut self, line: &str) -> bool {
-        if self.seeking.is_none() {
+    pub(super) fn update_model_check(&mut self, line: &str) -> bool {
+        if self.model_check_job.is_none() {
             return false;
         }
-        let sought = self.sought.take().unwrap_or_default().read(line);
-        if !sought.runs {
-            self.seeking = None;
+        let progress = self.model_check.take().unwrap_or_default().read(line);
+        if !progress.running {
+            self.model_check_job = None;
         }
-        self.sought = Some(sought);
+        self.model_check = Some(progress);
         true
     }
 
-    pub(super) fn stop_seeking(&mut self) {
-        self.seeking = None;
-        if let Some(sought) = &mut self.sought {
-            sought.runs = false;
+    pub(super) fn stop_model_check(&mut self) {
+        self.model_check_job = None;
+        if let Some(progress) = &mut self.model_check {
+            progress.running = false;
         }
     }
 
     /// Opens the run that was found, as a scenario with captions.
-    pub(super) fn open_found(&mut self) {
-        let Some(sought) = &self.sought else { return };
+    pub(super) fn open_counterexample(&mut self) {
+        let Some(progress) = &self.model_check else { return };
         let system = self.pane.run.system;
-        let found = Run::open(system, sought.run(system.name), Origin::Page);
+        let found = Run::open(system, progress.run(system.name), Origin::Page);
         let story = found.and_then(|found| found.lab.narrated().map_err(|why| why.to_string()));
         let opened = story.and_then(|story| self.open(story, Origin::Scenario));
         match opened {

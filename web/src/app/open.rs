@@ -35,9 +35,9 @@ impl App {
     }
 
     /// Shows the bugs that can be injected, with their example scenarios.
-    pub(super) fn show_rules(&mut self) {
+    pub(super) fn show_bugs(&mut self) {
         self.find_cards();
-        self.dialog = Some(Dialog::Rules);
+        self.dialog = Some(Dialog::Bugs);
     }
 
     /// Reads the scenarios on first use. They are kept, with their thumbnails.
@@ -121,7 +121,7 @@ impl App {
     }
 
     /// Restarts the script with this bug injected, or with none.
-    pub(super) fn break_rule(&mut self, flaw: Option<&'static Flaw>) {
+    pub(super) fn inject_bug(&mut self, flaw: Option<&'static Flaw>) {
         let needs = flaw.map_or(&[][..], |flaw| flaw.needs);
         let name = flaw.map_or("none", |flaw| flaw.name);
         let flaw = [("flaw", name)];

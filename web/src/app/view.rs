@@ -6,7 +6,7 @@ use super::pane::Pane;
 use super::{App, Dialog, Msg, Notice};
 use crate::caption::{Caption, Guide, Violation};
 use crate::dialogs::{
-    Compare, Editor, Gallery, Help, Menu, Rules, Seek, Share, Time, Words, frame,
+    Bugs, Compare, Editor, Gallery, Glossary, Help, Menu, ModelCheck, Share, Time, frame,
 };
 use crate::header::Header;
 use crate::intent::Tab;
@@ -142,16 +142,16 @@ impl App {
                 let (draft, notice) = (self.draft.clone(), self.sentence());
                 (title("Scenario editor"), "wide", html! { <Editor {draft} {notice} {intent} /> })
             }
-            Some(Dialog::Words) => {
-                let (all, filter) = (self.words.clone(), self.filter.clone());
-                (title("Glossary"), "", html! { <Words {all} {filter} {intent} /> })
+            Some(Dialog::Glossary) => {
+                let (all, filter) = (self.glossary.clone(), self.filter.clone());
+                (title("Glossary"), "", html! { <Glossary {all} {filter} {intent} /> })
             }
-            Some(Dialog::Rules) => {
+            Some(Dialog::Bugs) => {
                 let (flaws, now) = (self.pane.run.system.flaws, self.pane.shown.frame.flaw);
                 (
                     title("Inject a bug"),
                     "wide",
-                    html! { <Rules {flaws} {now} system={self.pane.run.system.title} cards={self.cards.clone()} {intent} /> },
+                    html! { <Bugs {flaws} {now} system={self.pane.run.system.title} cards={self.cards.clone()} {intent} /> },
                 )
             }
             Some(Dialog::Time) => {
@@ -159,11 +159,12 @@ impl App {
                     (self.pane.run.is_stopped(), self.pane.run.system.has_leader);
                 (title("Playback"), "", html! { <Time {stopped} {has_leader} {intent} /> })
             }
-            Some(Dialog::Seek) => {
+            Some(Dialog::ModelCheck) => {
                 let (flaws, now) = (self.pane.run.system.flaws, self.pane.shown.frame.flaw);
                 let invariants = self.pane.shown.frame.invariants.clone();
-                let (lab, sought) = (self.pane.run.system.name, self.sought.clone());
-                let dialog = html! { <Seek {lab} {flaws} {now} {invariants} {sought} {intent} /> };
+                let (lab, progress) = (self.pane.run.system.name, self.model_check.clone());
+                let dialog =
+                    html! { <ModelCheck {lab} {flaws} {now} {invariants} {progress} {intent} /> };
                 (title("Model check"), "", dialog)
             }
             Some(Dialog::Menu) => {

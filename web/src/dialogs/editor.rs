@@ -55,7 +55,7 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
             <div class="button-row">
                 { button(Action::Apply, "primary", &props.intent) }
                 { button(Action::Record, "", &props.intent) }
-                { button(Action::Retell, "", &props.intent) }
+                { button(Action::ResetDraft, "", &props.intent) }
             </div>
             if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
             <p class="hint">{ "Your draft is kept until you close the page, even if it has errors." }</p>

@@ -15,22 +15,22 @@ use crate::ports::events;
 
 /// An experiment and its results so far.
 #[derive(Clone)]
-pub(crate) struct Tried {
+pub(crate) struct ExperimentProgress {
     experiment: Experiment,
     outcomes: Vec<(usize, Vec<Option<u64>>)>,
     /// Is it running?
-    pub(crate) runs: bool,
+    pub(crate) running: bool,
 }
 
-impl Tried {
+impl ExperimentProgress {
     /// An experiment that has just begun. The error is a message for the user.
-    pub(crate) fn begun(request: &str) -> Result<Self, String> {
-        Ok(Self { experiment: Experiment::read(request)?, outcomes: Vec::new(), runs: true })
+    pub(crate) fn started(request: &str) -> Result<Self, String> {
+        Ok(Self { experiment: Experiment::read(request)?, outcomes: Vec::new(), running: true })
     }
 
     /// The same, ended by the user.
     pub(crate) fn stopped(&self) -> Self {
-        Self { runs: false, ..self.clone() }
+        Self { running: false, ..self.clone() }
     }
 
     /// Reads a line of the worker: the rate, then what `catalog::experiment::Slices` answers.
@@ -41,7 +41,7 @@ impl Tried {
             return Err(part(6).to_owned());
         }
         self.outcomes.extend(outcomes(part(6)));
-        self.runs = part(5).is_empty();
+        self.running = part(5).is_empty();
         Ok(())
     }
 }
@@ -52,14 +52,14 @@ pub(crate) struct ExperimentsProps {
     /// The system of this run.
     pub(crate) system: System,
     /// The last experiment, or why it did not begin.
-    pub(crate) tried: Option<ByAddress<Result<Tried, String>>>,
+    pub(crate) progress: Option<ByAddress<Result<ExperimentProgress, String>>>,
     /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
 impl PartialEq for ExperimentsProps {
     fn eq(&self, other: &Self) -> bool {
-        self.system.name == other.system.name && self.tried == other.tried
+        self.system.name == other.system.name && self.progress == other.progress
     }
 }
 
@@ -87,9 +87,12 @@ pub(crate) fn Experiments(props: &ExperimentsProps) -> Html {
         let [question, place, delay, fsync, seeds] =
             [QUESTION_ID, PLACE_ID, DELAY_ID, FSYNC_ID, SEEDS_ID].map(events::value_of);
         let request = [&question, lab, &place, &delay, &fsync, &seeds].join("\t");
-        intent.emit(Intent::Try(request));
+        intent.emit(Intent::Experiment(request));
     };
-    let runs = props.tried.as_deref().is_some_and(|it| it.as_ref().is_ok_and(|tried| tried.runs));
+    let running = props
+        .progress
+        .as_deref()
+        .is_some_and(|it| it.as_ref().is_ok_and(|progress| progress.running));
     html! {
         <>
             <p class="about">{ format!("Simulates {} with many seeds in the background. Each cell shows the median, and its line spans p10 to p90.", props.system.title) }</p>
@@ -110,22 +113,22 @@ pub(crate) fn Experiments(props: &ExperimentsProps) -> Html {
                 { field(SEEDS_ID, "Runs per row", "Each run uses a different seed; more runs reduce noise", html! { <input class="field" type="number" id={SEEDS_ID} min="1" max="1000" placeholder="20" /> }) }
                 <div class="button-row">
                     <button type="submit" class="button primary" id="try">{ "Run" }</button>
-                    if runs { { button(Action::StopTrying, "", &props.intent) } }
-                    { props.tried.as_deref().map(progress) }
+                    if running { { button(Action::StopExperiment, "", &props.intent) } }
+                    { props.progress.as_deref().map(status) }
                 </div>
             </form>
-            if let Some(Ok(tried)) = props.tried.as_deref() { { table(tried) } }
+            if let Some(Ok(progress)) = props.progress.as_deref() { { table(progress) } }
         </>
     }
 }
 
-fn progress(tried: &Result<Tried, String>) -> Html {
-    let tried = match tried {
-        Ok(tried) => tried,
+fn status(progress: &Result<ExperimentProgress, String>) -> Html {
+    let progress = match progress {
+        Ok(progress) => progress,
         Err(why) => return html! { <p class="dialog-notice" role="alert">{ why.clone() }</p> },
     };
-    let (done, all) = (tried.outcomes.len(), tried.experiment.runs());
-    let words = match (tried.runs, done == all) {
+    let (done, all) = (progress.outcomes.len(), progress.experiment.runs());
+    let words = match (progress.running, done == all) {
         (false, false) => format!("Stopped after {done} of {all} runs"),
         _ => format!("{done} of {all} runs"),
     };
@@ -138,9 +141,9 @@ fn progress(tried: &Result<Tried, String>) -> Html {
 }
 
 /// The rows with a small chart in each cell.
-fn table(tried: &Tried) -> Html {
-    let Experiment { factors, measures, advice, .. } = &tried.experiment;
-    let rows = tried.experiment.rows(&tried.outcomes);
+fn table(progress: &ExperimentProgress) -> Html {
+    let Experiment { factors, measures, advice, .. } = &progress.experiment;
+    let rows = progress.experiment.rows(&progress.outcomes);
     let highest = |nth: usize| {
         let spreads = rows.iter().filter_map(|row| row.spreads[nth]);
         spreads.map(|spread| spread.high).max().unwrap_or(0).max(1)

@@ -7,9 +7,9 @@ use crate::intent::Intent;
 use crate::look::ByAddress;
 use crate::ports::events;
 
-/// See [`Words`].
+/// See [`Glossary`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct WordsProps {
+pub(crate) struct GlossaryProps {
     /// All words.
     pub(crate) all: ByAddress<Vec<Word>>,
     /// The text to search for.
@@ -20,7 +20,7 @@ pub(crate) struct WordsProps {
 
 /// The dialog.
 #[function_component]
-pub(crate) fn Words(props: &WordsProps) -> Html {
+pub(crate) fn Glossary(props: &GlossaryProps) -> Html {
     let intent = props.intent.clone();
     let oninput = move |event: InputEvent| intent.emit(Intent::Filter(events::typed(&event)));
     let found = found(&props.all, &props.filter.to_ascii_lowercase());

@@ -46,9 +46,9 @@ const FROM_HERE: [Action; 7] = [
     Action::Until,
     Action::Gallery,
     Action::Editor,
-    Action::Words,
-    Action::Rules,
-    Action::Seek,
+    Action::Glossary,
+    Action::Bugs,
+    Action::ModelCheck,
     Action::Share,
 ];
 

@@ -10,9 +10,9 @@ use crate::ports::events;
 
 /// The last reported progress of a search.
 #[derive(Clone, Default, PartialEq)]
-pub(crate) struct Sought {
+pub(crate) struct ModelCheckProgress {
     /// Is it running?
-    pub(crate) runs: bool,
+    pub(crate) running: bool,
     /// Its bounds, in sentences.
     bounds: String,
     /// States per second.
@@ -24,15 +24,15 @@ pub(crate) struct Sought {
     end: String,
     /// The violated invariant, or the error message.
     what: String,
-    seen: String,
+    evidence: String,
     settings: String,
     steps: String,
 }
 
-impl Sought {
+impl ModelCheckProgress {
     /// A search that has just begun.
-    pub(crate) fn begun(bounds: String) -> Self {
-        Self { runs: true, bounds, ..Self::default() }
+    pub(crate) fn started(bounds: String) -> Self {
+        Self { running: true, bounds, ..Self::default() }
     }
 
     /// Reads a line of the worker: the rate, then the fields that `catalog::ModelCheck` writes.
@@ -40,10 +40,10 @@ impl Sought {
         let mut parts = line.split('\t').map(str::to_owned);
         let mut part = || parts.next().unwrap_or_default();
         let (rate, states, _steps, depth) = (part(), part(), part(), part());
-        let (frontier, end, what, seen) = (part(), part(), part(), part());
+        let (frontier, end, what, evidence) = (part(), part(), part(), part());
         let (settings, steps) = (part(), part());
         Self {
-            runs: end.is_empty(),
+            running: end.is_empty(),
             bounds: self.bounds,
             rate,
             states,
@@ -51,14 +51,14 @@ impl Sought {
             frontier,
             end,
             what,
-            seen,
+            evidence,
             settings,
             steps,
         }
     }
 
     /// A search that could not begin.
-    pub(crate) fn wrong(why: String) -> Self {
+    pub(crate) fn failed(why: String) -> Self {
         Self { end: "wrong".to_owned(), what: why, ..Self::default() }
     }
 
@@ -75,7 +75,7 @@ impl Sought {
         };
         SavedRun {
             title: format!("Counterexample to {}", self.what),
-            about: self.seen.clone(),
+            about: self.evidence.clone(),
             config: self.settings.lines().filter_map(setting).collect(),
             clock: ClockMode::Stopped,
             interventions: self.steps.lines().filter_map(step).collect(),
@@ -85,9 +85,9 @@ impl Sought {
     }
 }
 
-/// See [`Seek`].
+/// See [`ModelCheck`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct SeekProps {
+pub(crate) struct ModelCheckProps {
     /// The name of the system.
     pub(crate) lab: &'static str,
     /// The bugs that can be injected.
@@ -97,19 +97,19 @@ pub(crate) struct SeekProps {
     /// The invariants of this run.
     pub(crate) invariants: Vec<InvariantStatus>,
     /// The progress of the search, if there is one.
-    pub(crate) sought: Option<Sought>,
+    pub(crate) progress: Option<ModelCheckProgress>,
     /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
 /// The dialog.
 #[function_component]
-pub(crate) fn Seek(props: &SeekProps) -> Html {
+pub(crate) fn ModelCheck(props: &ModelCheckProps) -> Html {
     let (intent, lab) = (props.intent.clone(), props.lab);
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         let parts = FIELDS.map(|(id, ..)| events::value_of(id));
-        intent.emit(Intent::Search(format!("{lab}\t{}", parts.join("\t"))));
+        intent.emit(Intent::ModelCheck(format!("{lab}\t{}", parts.join("\t"))));
     };
     let mut invariants: Vec<&str> =
         props.invariants.iter().map(|invariant| invariant.name.as_str()).collect();
@@ -126,13 +126,13 @@ pub(crate) fn Seek(props: &SeekProps) -> Html {
         <>
             <p>{ "Explores every order of events in a small cluster, within bounds, and checks the invariants in each state. The search is breadth-first, so it finds a shortest counterexample." }</p>
             <form class="settings" {onsubmit}>
-                { list(0, props.rules(), "None (correct protocol)", now) }
+                { list(0, props.bug_options(), "None (correct protocol)", now) }
                 { list(1, choices(invariants, ""), "All", "") }
                 { number(2) }{ number(3) }{ number(4) }{ number(5) }
                 <div class="button-row">
-                    if let Some(sought) = &props.sought { { told(sought, &props.intent) } }
+                    if let Some(progress) = &props.progress { { report(progress, &props.intent) } }
                     <button type="submit" class="button primary">{ "Check" }</button>
-                    if props.sought.as_ref().is_some_and(|sought| sought.runs) { { button(Action::StopSeek, "", &props.intent) } }
+                    if props.progress.as_ref().is_some_and(|progress| progress.running) { { button(Action::StopModelCheck, "", &props.intent) } }
                 </div>
             </form>
         </>
@@ -149,7 +149,7 @@ const FIELDS: [(&str, &str, &str); 6] = [
     ("seek-states", "State limit", "About 10 million by default"),
 ];
 
-impl SeekProps {
+impl ModelCheckProps {
     /// The preselected bug: the one in this run, or else the first that a model check finds.
     fn chosen(&self) -> &'static str {
         let first = self.flaws.iter().find(|flaw| flaw.searched);
@@ -157,7 +157,7 @@ impl SeekProps {
     }
 
     /// The bugs, grouped by whether a model check finds them.
-    fn rules(&self) -> Html {
+    fn bug_options(&self) -> Html {
         let now = self.chosen();
         let group = |searched: bool, label: &'static str| {
             let flaws = self.flaws.iter().filter(|flaw| flaw.searched == searched);
@@ -204,8 +204,9 @@ fn field(place: usize, input: Html) -> Html {
     look::field(id, label, hint, input)
 }
 
-fn told(sought: &Sought, intent: &Callback<Intent>) -> Html {
-    let Sought { bounds, rate, states, depth, frontier, end, what, seen, .. } = sought;
+fn report(progress: &ModelCheckProgress, intent: &Callback<Intent>) -> Html {
+    let ModelCheckProgress { bounds, rate, states, depth, frontier, end, what, evidence, .. } =
+        progress;
     let so_far = if states.is_empty() {
         "Starting…".to_owned()
     } else {
@@ -214,8 +215,8 @@ fn told(sought: &Sought, intent: &Callback<Intent>) -> Html {
     let verdict = match end.as_str() {
         "found" => html! {
             <>
-                <p class="rule-now">{ format!("{what} is violated: {seen}.") }</p>
-                <p>{ button(Action::OpenFound, "primary", intent) }</p>
+                <p class="model-check-violation">{ format!("{what} is violated: {evidence}.") }</p>
+                <p>{ button(Action::OpenCounterexample, "primary", intent) }</p>
             </>
         },
         "complete" => {
@@ -225,8 +226,8 @@ fn told(sought: &Sought, intent: &Callback<Intent>) -> Html {
             html! { <p><b>{ format!("No violation in {states} states. The search reached its state or depth limit, so it is incomplete.") }</b></p> }
         }
         "wrong" => html! { <p class="dialog-notice" role="alert">{ what.clone() }</p> },
-        _ if sought.runs => Html::default(),
+        _ if progress.running => Html::default(),
         _ => html! { <p><b>{ format!("Stopped. No violation in {states} states.") }</b></p> },
     };
-    html! { <div class="sought" aria-live="polite">if end != "wrong" { <p class="hint">{ bounds.clone() }</p><p class="hint">{ so_far }</p> }{ verdict }</div> }
+    html! { <div class="model-check-progress" aria-live="polite">if end != "wrong" { <p class="hint">{ bounds.clone() }</p><p class="hint">{ so_far }</p> }{ verdict }</div> }
 }

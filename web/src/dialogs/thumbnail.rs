@@ -54,7 +54,7 @@ fn draw(card: &catalog::Card) -> Html {
     let (width, height) =
         tree.as_ref().map_or(ROOM, |tree| (tree.drawing.width, tree.drawing.height));
     let body = match &tree {
-        Some(tree) => panels::tree_still(&tree.drawing, frame.scene.at_us),
+        Some(tree) => panels::tree_thumbnail(&tree.drawing, frame.scene.at_us),
         None => stage(&ByAddress::new(frame)),
     };
     let class = tree.map(|_| "tree-drawing");

@@ -164,7 +164,7 @@ struct Says {
 }
 
 /// The tree at this time as a thumbnail, without controls.
-pub(crate) fn still(tree: &TreeDrawing, at_us: u64) -> Html {
+pub(crate) fn thumbnail(tree: &TreeDrawing, at_us: u64) -> Html {
     let cards = drawing(tree, |it| {
         let kind =
             if matches!(it.what, TreeThing::Watcher(_)) { "tree-watcher" } else { "tree-node" };

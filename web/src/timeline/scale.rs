@@ -60,7 +60,7 @@ mod tests {
     }
 
     #[test]
-    fn early_pause_points_stay_apart_and_can_be_sought() {
+    fn early_pause_points_stay_apart_and_can_be_reached() {
         let pause_points = [0, 15_000, 25_000, 25_000, 40_000, 900_000];
         let scale = Scale::new(1_200_000, &pause_points);
         assert!(0.05 < scale.fraction(25_000) - scale.fraction(15_000));

@@ -12,9 +12,9 @@ use crate::look::ByAddress;
 const LIVENESS_NOTE: &str =
     ", a liveness property that the page does not check: watch for elections and commits to stall";
 
-/// See [`Rules`].
+/// See [`Bugs`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct RulesProps {
+pub(crate) struct BugsProps {
     /// The bugs that can be injected.
     pub(crate) flaws: &'static [Flaw],
     /// The bug that is injected in this run.
@@ -29,21 +29,21 @@ pub(crate) struct RulesProps {
 
 /// The dialog.
 #[function_component]
-pub(crate) fn Rules(props: &RulesProps) -> Html {
+pub(crate) fn Bugs(props: &BugsProps) -> Html {
     html! {
         <>
             <p>{ "Each bug disables one rule of the protocol and restarts this run. Most rules matter only \
                 during failures, so add a crash or a partition and see which invariant is violated, or open \
                 an example." }</p>
             if props.now.is_some() {
-                <p class="button-row">{ start(None, "Remove the bug", &props.intent) }</p>
+                <p class="button-row">{ inject_button(None, "Remove the bug", &props.intent) }</p>
             }
-            <ul class="rules">{ for props.flaws.iter().map(|it| rule(it, props)) }</ul>
+            <ul class="bugs">{ for props.flaws.iter().map(|it| card(it, props)) }</ul>
         </>
     }
 }
 
-impl RulesProps {
+impl BugsProps {
     /// The scenario of this system with this bug, if there is one.
     fn scenario(&self, flaw: &Flaw) -> Option<usize> {
         self.cards
@@ -52,20 +52,20 @@ impl RulesProps {
     }
 }
 
-fn rule(flaw: &'static Flaw, rules: &RulesProps) -> Html {
-    let is_on = rules.now.is_some_and(|now| now.name == flaw.name);
+fn card(flaw: &'static Flaw, props: &BugsProps) -> Html {
+    let is_on = props.now.is_some_and(|now| now.name == flaw.name);
     let liveness = if flaw.breaks == [PROGRESS] { LIVENESS_NOTE } else { "" };
     html! {
-        <li class={classes!("rule-card", is_on.then_some("is-on"))}>
+        <li class={classes!("bug-card", is_on.then_some("is-on"))}>
             <h3>{ flaw.label }</h3>
             <p>{ flaw.instead }</p>
-            <p class="rule-cost"><b>{ "Consequence: " }</b>{ flaw.cost }</p>
+            <p><b>{ "Consequence: " }</b>{ flaw.cost }</p>
             <p class="hint">{ flaw.source }{ " · Can violate " }{ flaw.breaks.join(", ") }{ liveness }</p>
-            if is_on { <p class="rule-now">{ "Injected in this run" }</p> }
+            if is_on { <p class="bug-active">{ "Injected in this run" }</p> }
             <div class="button-row">
-                if !is_on { { start(Some(flaw), "Inject", &rules.intent) } }
-                if let Some(place) = rules.scenario(flaw) {
-                    { watch(place, flaw, &rules.intent) }
+                if !is_on { { inject_button(Some(flaw), "Inject", &props.intent) } }
+                if let Some(place) = props.scenario(flaw) {
+                    { example_button(place, flaw, &props.intent) }
                 }
             </div>
         </li>
@@ -73,16 +73,20 @@ fn rule(flaw: &'static Flaw, rules: &RulesProps) -> Html {
 }
 
 /// A button that opens a scenario with this bug.
-fn watch(place: usize, flaw: &'static Flaw, intent: &Callback<Intent>) -> Html {
+fn example_button(place: usize, flaw: &'static Flaw, intent: &Callback<Intent>) -> Html {
     let intent = intent.clone();
     let onclick = move |_| intent.emit(Intent::Scenario(place));
     let name = format!("Open example: {}", flaw.label);
     html! { <button type="button" class="button small" aria-label={name} {onclick}>{ "Open example" }</button> }
 }
 
-fn start(flaw: Option<&'static Flaw>, label: &'static str, intent: &Callback<Intent>) -> Html {
+fn inject_button(
+    flaw: Option<&'static Flaw>,
+    label: &'static str,
+    intent: &Callback<Intent>,
+) -> Html {
     let intent = intent.clone();
-    let onclick = move |_| intent.emit(Intent::Break(flaw));
+    let onclick = move |_| intent.emit(Intent::InjectBug(flaw));
     let name = flaw.map(|flaw| format!("{label}: {}", flaw.label));
     html! { <button type="button" class="button small" aria-label={name} {onclick}>{ label }</button> }
 }
