@@ -125,7 +125,7 @@ impl Fuzzing for ZooKeeper {
             set("committed-log", rng.one(["0", "1", "2", "5", "500"]));
             set("disk-log", rng.one(["0", "2", "10", "10000"]));
             set("snapshot-count", rng.one(["off", "off", "2", "5", "20"]));
-            // The leader gives up when the counter of its epoch is used up.
+            // The leader steps down when the counter of its epoch is used up.
             if rng.permille(100) {
                 set("counter-start", &(u64::from(u32::MAX) - rng.between(3, 40)).to_string());
             }

@@ -1,5 +1,5 @@
 //! Facts about the clients that no node keeps for long: the number of watch notifications, the
-//! client of each session, and the last lines on each client's screen. A client that crashes
+//! client of each session, and the last lines on each client's console. A client that crashes
 //! forgets the first two, and starts with an empty screen.
 
 use std::collections::VecDeque;

@@ -23,7 +23,7 @@ impl<T: Content, S: Content> Zab<T, S> {
     }
 
     /// Proposes a transaction as leader, and returns its number. If the counter is used up, the
-    /// leader gives up, so that the next transaction has a new epoch (ZOOKEEPER-1277).
+    /// leader steps down, so that the next transaction has a new epoch (ZOOKEEPER-1277).
     pub fn propose(&mut self, txn: T, out: &mut impl Effects<Self>) -> Result<Zxid, NotLeading> {
         let proposed = self.proposed().ok_or(NotLeading)?;
         let Some(zxid) = proposed.next() else {

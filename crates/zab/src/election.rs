@@ -19,7 +19,7 @@ const LATE_MAX: Micros = Micros(1_000);
 /// The state of a server that looks for a leader.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Election {
-    /// Its vote; an observer has none before it hears one.
+    /// Its vote; an observer has none before it receives one.
     pub proposal: Option<Vote>,
     /// The votes of this round, its own included (`recvset`).
     pub received: Ballots,
@@ -27,7 +27,7 @@ pub struct Election {
     pub settled: Ballots,
     /// The silence after which it sends its vote again.
     pub wait: Micros,
-    /// True while a quorum votes like it, and it only waits for a better vote.
+    /// True while a quorum has the same vote, and it only waits for a better vote.
     pub finalizing: bool,
 }
 
@@ -92,7 +92,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         }
     }
 
-    /// Sends its vote at once. It is no promise, so it need not wait for the disk.
+    /// Sends its vote at once. A vote is not binding, so it need not wait for the disk.
     fn send_vote(&self, to: NodeId, out: &mut impl Effects<Self>) {
         out.send_at_once(to, Message::Notification(self.notification()));
     }
@@ -208,7 +208,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         self.count_votes(out);
     }
 
-    /// Begins `finalizeWait` if a quorum of this round votes like it.
+    /// Begins `finalizeWait` if a quorum of this round has the same vote.
     fn count_votes(&mut self, out: &mut impl Effects<Self>) {
         let (round, config) = (self.round, self.config.clone());
         let Some(election) = self.election() else { return };

@@ -11,6 +11,6 @@ pub enum Flaw {
     /// A follower keeps transactions that its leader does not have (`LearnerHandler.syncFollower`:
     /// TRUNC).
     NoTrunc,
-    /// A leader goes on without a quorum of live followers (`Leader.lead`, the check each tick).
+    /// A leader continues without a quorum of live followers (`Leader.lead`, the check each tick).
     ServeWithoutQuorum,
 }

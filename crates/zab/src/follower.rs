@@ -83,7 +83,8 @@ impl<T: Content, S: Content> Zab<T, S> {
         self.to_leader(FromLearner::Info { accepted }, out);
     }
 
-    /// Sends a packet after all earlier writes, because it may tell of an epoch or of transactions.
+    /// Sends a packet after all earlier writes, because it may refer to an epoch or of
+    /// transactions.
     fn to_leader(&self, packet: FromLearner, out: &mut impl Effects<Self>) {
         let Role::Following(following) = &self.role else { return };
         let (to, connection) = (following.leader, following.connection);
@@ -138,7 +139,7 @@ impl<T: Content, S: Content> Zab<T, S> {
             FromLeader::UpToDate => self.serve(out),
             FromLeader::Ping => {
                 let (to, connection) = (following.leader, following.connection);
-                // It promises nothing, so it need not wait for the disk.
+                // It is not binding, so it need not wait for the disk.
                 let pong = Message::ToLeader { connection, packet: FromLearner::Pong };
                 out.send_at_once(to, pong);
             }
@@ -163,7 +164,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         }
     }
 
-    /// Accepts an epoch, and has it on disk before it says so (`registerWithLeader`). An epoch
+    /// Accepts an epoch, and has it on disk before it replies (`registerWithLeader`). An epoch
     /// below its accepted one is refused. The paper says f.a in V.C but means f.p, as in IV.
     fn accept_epoch(&mut self, epoch: Epoch, out: &mut impl Effects<Self>) {
         let (last, current) = (self.last_zxid(), self.current);

@@ -18,17 +18,17 @@ use crate::store::{self, Content, Image, Record};
 pub struct Leading {
     /// Its phase.
     pub phase: LeaderPhase,
-    /// Its epoch, once proposed. Before that, an epoch above all that it has heard of.
+    /// Its epoch, once proposed. Before that, an epoch above all that it has seen.
     pub epoch: Epoch,
     /// The state of each learner.
     pub learners: SortedMap<NodeId, Learner>,
-    /// The voters that have told the epoch that they accepted last (`connectingFollowers`).
+    /// The voters that have reported the epoch that they accepted last (`connectingFollowers`).
     pub connected: NodeSet,
     /// The voters that have accepted its epoch (`electingFollowers`).
     pub accepted: NodeSet,
     /// The voters that have its history on disk (`newLeaderProposal`).
     pub synchronised: NodeSet,
-    /// Its own writes under way: its proposals, and the current epoch, as the beginning of that
+    /// Its own writes in flight: its proposals, and the current epoch, as the beginning of that
     /// epoch.
     pub writes: Vec<(WriteId, Zxid)>,
     /// Its log is on its own disk up to this transaction.
@@ -61,16 +61,16 @@ pub struct Learner {
     pub step: LearnerStep,
     /// Everything up to here is on its disk.
     pub acked: Zxid,
-    /// The half tick by which it must have said something (`tickOfNextAckDeadline`).
+    /// The half tick by which it must have sent a message (`tickOfNextAckDeadline`).
     pub deadline: u64,
 }
 
 /// The progress of a learner, as its leader knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LearnerStep {
-    /// It told its accepted epoch.
+    /// It reported its accepted epoch.
     Informed,
-    /// It was told the new epoch.
+    /// It was sent the new epoch.
     Asked,
     /// It accepted the new epoch, and waits until a quorum has.
     Accepted {
@@ -212,8 +212,8 @@ impl<T: Content, S: Content> Zab<T, S> {
         }
     }
 
-    /// Once a quorum has told its accepted epochs, proposes one above all of them. The leader has
-    /// that on its own disk before it tells anyone.
+    /// Once a quorum has reported its accepted epochs, proposes one above all of them. The leader
+    /// has that on its own disk before it sends it.
     fn propose_epoch(&mut self, out: &mut impl Effects<Self>) {
         let Role::Leading(leading) = &mut self.role else { return };
         if !self.config.is_quorum(leading.connected) {
@@ -242,7 +242,7 @@ impl<T: Content, S: Content> Zab<T, S> {
     }
 
     /// Handles ACKEPOCH. A follower that is ahead is refused: a leader never takes over a history
-    /// (`waitForEpochAck`; the paper would, Zab l.1.2). Without a quorum the leader gives up in
+    /// (`waitForEpochAck`; the paper would, Zab l.1.2). Without a quorum the leader steps down in
     /// time.
     fn take_epoch_ack(
         &mut self,

@@ -10,8 +10,8 @@
 //! It needs streams between servers: messages arrive in order and once, and each end learns when a
 //! stream breaks.
 //!
-//! Invariant: a server tells others of an epoch, or acknowledges a transaction, only when it is on
-//! its disk. A leader counts its own copy only then.
+//! Invariant: a server announces an epoch, or acknowledges a transaction, only when it is on its
+//! disk. A leader counts its own copy only then.
 //!
 //! Invariant: a server that begins to serve has every transaction that a quorum acknowledged in
 //! earlier epochs.

@@ -43,7 +43,7 @@ pub struct Notification {
 /// A packet from a learner to a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FromLearner {
-    /// FOLLOWERINFO or OBSERVERINFO (Zab: CEPOCH): it asks to follow, and tells the epoch that it
+    /// FOLLOWERINFO or OBSERVERINFO (Zab: CEPOCH): it asks to follow, and reports the epoch that it
     /// accepted last.
     Info {
         /// Its accepted epoch.

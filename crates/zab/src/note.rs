@@ -17,13 +17,13 @@ pub enum Note {
     Looked { round: Round, vote: Option<Vote> },
     /// It joined a later round, and forgot the votes of its own (`lookForLeader`).
     JoinedRound { round: Round, from: NodeId, vote: Option<Vote> },
-    /// It heard a better vote and changed its own (`totalOrderPredicate`).
+    /// It received a better vote and changed its own (`totalOrderPredicate`).
     ChangedVote { vote: Vote, instead_of: Option<Vote>, from: NodeId },
     /// It ignored a vote.
     IgnoredVote { from: NodeId, why: Refusal },
     /// It answered a vote with its own: the other is behind, or looks for a leader that it knows.
     AnsweredVote { to: NodeId },
-    /// A quorum votes like it, and it waits for a better vote (`finalizeWait`).
+    /// A quorum has the same vote, and it waits for a better vote (`finalizeWait`).
     SawQuorum { vote: Vote, voters: NodeSet, need: u64 },
     /// It sent its vote again after a silence, and will next wait for `next_ms`.
     VotedAgain { round: Round, next_ms: u64 },
@@ -86,7 +86,7 @@ pub enum Refusal {
     NoBetter,
 }
 
-/// Why a server gives up leading or following.
+/// Why a server stops leading or following.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GaveUp {
     /// No quorum in `initLimit` ticks, before it was established.

@@ -6,7 +6,7 @@ use protocol::Log;
 use crate::numbers::Zxid;
 use crate::store::{Entry, zxid_at};
 
-/// The state of the leader that decides.
+/// The history of the leader, from which it plans a synchronisation.
 #[derive(Clone, Debug)]
 pub struct LeaderHistory<'a, T: Clone + Eq> {
     /// Its log.

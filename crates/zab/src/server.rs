@@ -21,13 +21,13 @@ use crate::vote::{Heard, ServerState};
 pub enum Timer {
     /// No vote has come for a while, so it sends its own again.
     Notify,
-    /// A quorum votes like it, and no better vote has come.
+    /// A quorum has the same vote, and no better vote has come.
     Finalize,
     /// No leader was established in time.
     Init,
-    /// Half a tick of a leader is over: it pings, and counts its followers every other time.
+    /// Half a tick has passed at a leader: it pings, and counts its followers every other time.
     Tick,
-    /// A learner has not heard its leader for too long.
+    /// A learner has timed out waiting for its leader.
     Silence,
     /// A learner tries again to connect to a leader that refused it.
     Connect,

@@ -148,7 +148,7 @@ impl Client {
         }
     }
 
-    /// Begins a recipe. If the same one runs already, it goes on; another one first releases what
+    /// Begins a recipe. If the same one runs already, it continues; another one first releases what
     /// it holds.
     fn begin(&mut self, wanted: Wanted, out: &mut impl Effects<Node>) {
         if self.recipe.as_ref().is_some_and(|recipe| recipe.runs(&wanted)) {
@@ -324,7 +324,7 @@ impl Client {
         self.forget_session(out);
     }
 
-    /// Continues without the session, whether that still lives or not.
+    /// Continues without the session, whether or not it has expired.
     fn forget_session(&mut self, out: &mut impl Effects<Node>) {
         self.session = None;
         self.remembered.clear();
@@ -364,8 +364,8 @@ impl Client {
         }
     }
 
-    /// Gives up a session that it asked to close but has no server for. It tries no other server
-    /// (`SendThread.run`), so the session lives until its timeout.
+    /// Abandons a session that it asked to close but has no server for. It tries no other server
+    /// (`SendThread.run`), so the session remains until its timeout.
     fn leave(&mut self, out: &mut impl Effects<Node>) {
         if let Some(session) = self.session {
             out.note(Note::Client(ClientNote::GaveUp { session: session.id }));

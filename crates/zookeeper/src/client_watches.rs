@@ -1,4 +1,4 @@
-//! The watches that a client's library remembers (`ZKWatchManager`): which watcher hears of which
+//! The watches that a client's library remembers (`ZKWatchManager`): which watcher receives which
 //! change, and which watches are set again on the next connection.
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -23,7 +23,7 @@ pub enum Code {
     RuntimeInconsistency,
     /// In a multi, an operation before the one that failed: it was undone.
     RolledBack,
-    /// The session is over.
+    /// The session has ended.
     SessionExpired,
     /// The session is at another server now.
     SessionMoved,

@@ -27,7 +27,7 @@ pub struct Service {
     /// `maxSessionTimeout`: 20 ticks by default.
     pub session_max_ms: u64,
     /// `znode.container.checkIntervalMs`: how often a leader looks for empty containers and nodes
-    /// whose time to live is over.
+    /// whose TTL has expired.
     pub container_check: Micros,
     /// `snapCount`: number of transactions after which a server saves a snapshot. None for never.
     pub snapshot_count: Option<u64>,

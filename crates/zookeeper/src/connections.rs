@@ -37,7 +37,7 @@ pub struct ClientConnection {
 pub enum Attachment {
     /// Its session is being created.
     Opening,
-    /// The leader is asked whether its session lives.
+    /// The leader is asked whether its session is valid.
     Revalidating,
     /// It is served.
     Served,
@@ -166,7 +166,7 @@ impl Server {
         self.clients.insert(client, attached);
     }
 
-    /// As leader: checks whether a session lives, and if so records that it has moved to that
+    /// As leader: checks whether a session is valid, and if so records that it has moved to that
     /// server.
     pub(crate) fn revalidate(
         &mut self,
@@ -228,7 +228,7 @@ impl Server {
         self.to_client(client, ToClient::Connected { session }, out);
     }
 
-    /// Records that a client was heard from. A learner tells its leader with the next ping.
+    /// Records a heartbeat of a client. A learner reports it to its leader with the next ping.
     fn touch(&mut self, now: Now, client: NodeId) {
         let Some(attached) = self.clients.get(client) else { return };
         let (session, timeout_ms) = (attached.session, attached.timeout_ms);

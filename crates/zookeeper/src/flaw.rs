@@ -13,13 +13,13 @@ pub enum Flaw {
     /// A client whose node is the lowest leads, even if another session owns that node
     /// (CURATOR-696).
     IgnoreOwner,
-    /// A client that has lost its connection goes on leading, or keeps its lock (Curator,
+    /// A client that has lost its connection keeps leading, or keeps its lock (Curator,
     /// `LeaderSelector`, error handling).
     ActWhileSuspended,
     /// A server serves a client that has seen newer transactions than the server has
     /// (`ZooKeeperServer`: "client must try another server").
     ServeAheadClient,
-    /// A server that has not heard a client for its timeout ends the session, even if the client is
-    /// at another server (only the leader has a `SessionTrackerImpl`).
+    /// A server without a heartbeat from a client for its timeout ends the session, even if the
+    /// client is at another server (only the leader has a `SessionTrackerImpl`).
     FollowerExpiry,
 }

@@ -83,14 +83,14 @@ impl Gatherer {
                     Stays::No => {}
                 }
             }
-            // It never hears whether it took the element.
+            // It never learns whether it took the element.
             Cause::Suspended => self.taking = None,
             Cause::Lost => {
                 self.session = None;
                 if matches!(self.purpose, Purpose::Member(_)) {
                     self.done = false;
                 }
-                // Its node goes with the session.
+                // Its node is deleted with the session.
                 if self.stays == Stays::Leaving {
                     self.stays = Stays::No;
                 }
@@ -224,13 +224,13 @@ impl Gatherer {
         }
     }
 
-    /// Leaves. It waits for the answer to its cleanup, or to a deletion under way, because no other
+    /// Leaves. It waits for the answer to its cleanup, or to a deletion in flight, because no other
     /// client can get that element any more.
     fn leave(&mut self, reaction: &mut Reaction) {
         let waits = match &self.purpose {
             Purpose::Member(name) if self.session.is_some() => {
-                // Another session may own the node, and its own last request may still be under
-                // way.
+                // Another session may own the node, and its own last request may still be in
+                // flight.
                 if !std::mem::take(&mut self.done) {
                     reaction.asks.push(Op::Sync { path: self.root.clone() });
                 }

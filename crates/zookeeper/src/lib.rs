@@ -7,12 +7,13 @@
 //! a session, moves from server to server, and runs a [`Recipe`]. A [`Node`] is a server or a
 //! client, as the simulator runs it.
 //!
-//! Invariant: a client hears of a change that it watches before any answer can show that change.
+//! Invariant: a client is notified of a change that it watches before any reply can show that
+//! change.
 //!
 //! Invariant: within one session a client never sees an older state than before, because a server
 //! that is behind the client refuses it.
 //!
-//! Invariant: a session ends only by a transaction, and never before its timeout is over by the
+//! Invariant: a session ends only by a transaction, and never before its timeout has passed by the
 //! leader's clock.
 //!
 //! One rule at a time can be switched off: see [`Flaw`] and [`zab::Flaw`].

@@ -16,7 +16,7 @@ use crate::tree::SessionId;
 pub enum LockKind {
     /// An election in which each client watches the node before its own.
     Leader,
-    /// An election in which all watch the lowest node, so that all wake when it goes.
+    /// An election in which all watch the lowest node, so that all wake when it is deleted.
     Herd,
     /// An exclusive lock.
     Lock,
@@ -62,8 +62,8 @@ pub struct Contender {
     pub own: Option<Path>,
     /// Its progress.
     pub stage: Stage,
-    /// Number of watch events that it received: one when the node before its own goes, or with
-    /// [`LockKind::Herd`] one for each release of any contender.
+    /// Number of watch events that it received: one when the node before its own is deleted, or
+    /// with [`LockKind::Herd`] one for each release of any contender.
     pub woken: u64,
     guid: String,
     attempts: u32,
@@ -132,8 +132,8 @@ impl Contender {
             Cause::Lost => {
                 self.stop(Code::SessionExpired, reaction);
                 self.session = None;
-                // A node that it was releasing goes with the session. Otherwise the GUID stays, so
-                // that it finds and checks a node of the old session that is still there.
+                // A node that it was releasing is deleted with the session. Otherwise the GUID
+                // stays, so that it finds and checks a node of the old session that is still there.
                 self.stage = if self.is_over() { Stage::Released } else { Stage::Idle };
             }
             Cause::Answered(op, outcome) => self.answered(op, outcome, flaw, reaction),
@@ -275,7 +275,7 @@ impl Contender {
                 self.own = Some(path);
             }
             (None, _) => {
-                // Its node was never created, went with its session, or was deleted by somebody.
+                // Its node was never created, ended with its session, or was deleted by somebody.
                 self.own = None;
                 self.attempts += 1;
                 self.create(reaction);
@@ -340,7 +340,7 @@ impl Contender {
     }
 
     /// Deletes its node. If it may have one that is not confirmed yet, it waits for that answer
-    /// first: a node left behind would block everyone after it for as long as its session lives.
+    /// first: a node left behind would block everyone after it for as long as its session is open.
     fn release(&mut self, reaction: &mut Reaction) {
         if self.stage == Stage::Acting {
             reaction.acts = Some(false);

@@ -68,10 +68,10 @@ pub enum Between {
     Revalidated {
         /// The session.
         session: SessionId,
-        /// Its timeout, or none if it is over.
+        /// Its timeout, or none if it has expired.
         timeout_ms: Option<u64>,
     },
-    /// Answer to PING: these sessions were heard from.
+    /// Answer to PING: these sessions were active.
     Touch(Rc<[SessionId]>),
 }
 
@@ -117,7 +117,7 @@ pub enum ToServer {
         /// The operation.
         op: Rc<Op>,
     },
-    /// Shows that the client lives.
+    /// A heartbeat.
     Ping,
     /// The client closes the connection.
     Close,
@@ -128,7 +128,7 @@ pub enum ToServer {
 pub enum ToClient {
     /// Answer to a request to connect (`ConnectResponse`).
     Connected {
-        /// Session, password and timeout, or none if the session is over.
+        /// Session, password and timeout, or none if the session has ended.
         session: Option<(SessionId, Password, u64)>,
     },
     /// The answer to a request.

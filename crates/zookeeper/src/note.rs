@@ -33,7 +33,7 @@ pub enum ServerNote {
     Opening { client: NodeId, session: SessionId, asked_ms: u64, timeout_ms: u64 },
     /// It accepted a client with an existing session.
     Moved { client: NodeId, session: SessionId },
-    /// The session that a client came with is over.
+    /// The session that a client presented has ended.
     Over { client: NodeId, session: SessionId },
     /// The password is wrong.
     WrongPassword { client: NodeId, session: SessionId },
@@ -41,13 +41,14 @@ pub enum ServerNote {
     Forwarded { session: SessionId, cxid: Cxid, leader: NodeId },
     /// As leader, it turned a write into a transaction (`PrepRequestProcessor`).
     Prepared { zxid: Zxid, txn: Transaction },
-    /// As leader it heard nothing of a session for its timeout, rounded up to ticks.
+    /// As leader it received no heartbeat of a session for its timeout, rounded up to ticks.
     Expired { session: SessionId },
     /// It ended a session by its own clock, because a rule is switched off.
     ExpiredHere { session: SessionId },
     /// It applied a transaction.
     Applied { zxid: Zxid, txn: Transaction, outcome: Outcome },
-    /// It told a client of a change that the client watches, before the client can see that change.
+    /// It notified a client of a change that the client watches, before the client can see that
+    /// change.
     Notified { client: NodeId, event: WatchEvent },
     /// It answered a read from its own tree, which may be old.
     Read { client: NodeId, cxid: Cxid, zxid: Zxid },
@@ -57,7 +58,8 @@ pub enum ServerNote {
     SessionMoved { client: NodeId, session: SessionId },
     /// It closes a client's connection.
     LetGo { client: NodeId },
-    /// As leader, it deletes an empty container or a node whose time is over (`ContainerManager`).
+    /// As leader, it deletes an empty container or a node whose TTL has expired
+    /// (`ContainerManager`).
     Overdue { path: Path },
 }
 
@@ -71,9 +73,9 @@ pub enum ClientNote {
     Connected { server: NodeId, session: SessionId, timeout_ms: u64 },
     /// It lost its server. Its pending requests may have been done or not.
     Suspended { server: NodeId, why: Lost },
-    /// It learned that its session is over.
+    /// It learned that its session has ended.
     Lost { session: SessionId },
-    /// It gave up its session without closing it; the session lives until its timeout.
+    /// It abandoned its session without closing it; the session remains until its timeout.
     GaveUp { session: SessionId },
     /// It closed its session.
     Closed { session: SessionId },
@@ -110,7 +112,7 @@ pub enum ClientNote {
 /// How a client lost its server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lost {
-    /// It heard nothing for two thirds of its timeout.
+    /// It received nothing for two thirds of its timeout.
     Silence,
     /// The stream broke, or either side closed it.
     Closed,

@@ -46,7 +46,7 @@ pub(crate) fn prepare(ahead: &Tree, asked: Asked, op: &Op) -> TxnBody {
     }
 }
 
-/// Deletes a container, or a node whose time is over, if it is still empty (`deleteContainer`).
+/// Deletes a container, or a node whose TTL has expired, if it is still empty (`deleteContainer`).
 pub(crate) fn prepare_overdue(ahead: &Tree, path: &Path) -> Option<Change> {
     let node = ahead.get(path).filter(|node| node.children.is_empty())?;
     match node.lifetime {

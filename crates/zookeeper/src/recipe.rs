@@ -67,7 +67,7 @@ pub enum Cause {
     Notified(WatchEvent),
     /// The client has no server.
     Suspended,
-    /// The session is over.
+    /// The session has ended.
     Lost,
     /// A person wants the recipe to release what it holds.
     Release,

@@ -31,9 +31,9 @@ pub type Disk = zab::Disk<Transaction, Rc<Tree>>;
 pub enum ServerTimer {
     /// A leader looks for expired sessions, at the end of each tick.
     Expire,
-    /// A learner tells its leader which sessions it heard from.
+    /// A learner reports its active sessions to its leader.
     Touch,
-    /// A leader looks for empty containers and nodes whose time is over.
+    /// A leader looks for empty containers and nodes whose TTL has expired.
     Overdue,
 }
 
@@ -61,9 +61,9 @@ pub struct Server {
     pub(crate) clients: SortedMap<NodeId, ClientConnection>,
     pub(crate) watches: Watches,
     pub(crate) leader: Option<Box<LeaderSide>>,
-    /// Sessions that it heard from since it last told its leader.
+    /// The sessions that were active since its last report to the leader.
     pub(crate) touched: SortedMap<SessionId, ()>,
-    /// When it last heard from each session, and the timeout; only where a rule is switched off.
+    /// The last heartbeat and the timeout of each session; only with an injected bug.
     pub(crate) heard: SortedMap<SessionId, (Micros, u64)>,
     pub(crate) incarnation: u32,
     pub(crate) sessions_made: u32,
@@ -206,8 +206,7 @@ impl Server {
         if !self.zab.leads() {
             return;
         }
-        // A new leader does not know when a session was last heard from: each gets its whole
-        // timeout.
+        // A new leader does not know when a session was last active: each gets its whole timeout.
         let mut tracker = Tracker::new(tick);
         for (session, timeout_ms) in self.tree.sessions() {
             tracker.track(session, timeout_ms, None, now.monotonic);
@@ -246,7 +245,7 @@ impl Server {
         }
     }
 
-    /// Proposes the end of expired sessions. A session is over once that transaction is applied.
+    /// Proposes the end of expired sessions. A session has ended once that transaction is applied.
     fn expire_sessions(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let Some(side) = &self.leader else { return };
         for session in side.tracker.expired(now.monotonic) {
@@ -275,7 +274,7 @@ impl Server {
         out.set_timer(Timer::Server(ServerTimer::Touch), Span::exactly(half));
     }
 
-    /// The rule that is switched off: this server's clock decides, even if others heard the client.
+    /// The injected bug: this server's clock decides, even if the client is active elsewhere.
     fn expire_here(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let over = |(heard, ms): (Micros, u64)| heard.0 + ms * 1_000 <= now.monotonic.0;
         let ended = self.heard.iter().filter(|(_, last)| over(**last)).map(|(session, _)| session);
@@ -317,7 +316,7 @@ impl Server {
         if with.leader == own {
             self.on_peer_packet(now, own, with.epoch, packet, out);
         } else {
-            // A request promises nothing yet, so it need not wait for the disk.
+            // A request is not binding, so it need not wait for the disk.
             out.send_at_once(with.leader, Message::Between { epoch: with.epoch, packet });
         }
     }

@@ -30,7 +30,7 @@ pub enum ClientCommand {
         /// The timeout to ask for, or none for the same as before.
         timeout_ms: Option<u64>,
     },
-    /// Give up the session without closing it, and begin another. Curator does this by its own
+    /// Abandon the session without closing it, and begin another. Curator does this by its own
     /// clock after a whole timeout without a server, though the session may live.
     Renew,
     /// Begin a recipe in place of the current one.
@@ -49,9 +49,9 @@ pub enum ClientCommand {
 /// The timers of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ClientTimer {
-    /// It has said nothing for a third of its timeout.
+    /// It has sent nothing for a third of its timeout.
     Ping,
-    /// It has heard nothing for two thirds of its timeout, or no server accepted it in time.
+    /// It has received nothing for two thirds of its timeout, or no server accepted it in time.
     Silence,
     /// It is time to try the next server.
     Reconnect,
@@ -73,11 +73,11 @@ pub enum Link {
 pub enum SessionState {
     /// There is no session yet.
     None,
-    /// The session lives, and the client is served.
+    /// The session is valid, and the client is served.
     Connected,
     /// The client has no server: the session may live or not.
     Suspended,
-    /// The session is over.
+    /// The session has ended.
     Lost,
     /// The session was closed.
     Closed,

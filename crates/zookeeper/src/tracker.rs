@@ -16,7 +16,7 @@ pub struct Tracker {
 /// A session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Tracked {
-    /// The session is over after this long without a message.
+    /// The session expires after this long without a message.
     pub timeout: Micros,
     /// Earliest end of the session by the leader's clock, at the end of a tick.
     pub deadline: Micros,
@@ -50,7 +50,7 @@ impl Tracker {
         self.sessions.insert(session, Tracked { timeout, deadline, owner, closing: false });
     }
 
-    /// Extends the deadline of a session that was heard from. Returns whether the session lives.
+    /// Extends the deadline of an active session. Returns whether the session is valid.
     pub fn touch(&mut self, session: SessionId, now: Micros) -> bool {
         let tick = self.tick;
         let Some(tracked) = self.sessions.get_mut(session) else { return false };
@@ -86,7 +86,7 @@ impl Tracker {
         }
     }
 
-    /// Removes a session that is over.
+    /// Removes a session that has ended.
     pub fn forget(&mut self, session: SessionId) {
         self.sessions.remove(session);
     }

@@ -327,7 +327,7 @@ impl Tree {
         }
     }
 
-    /// Empty containers that once had a child, and empty nodes whose time to live is over
+    /// Empty containers that once had a child, and empty nodes whose TTL has expired
     /// (`ContainerManager.getCandidates`).
     pub fn overdue(&self, now_ms: u64) -> Vec<Path> {
         let is_overdue = |node: &Znode| match node.lifetime {

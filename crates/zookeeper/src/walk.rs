@@ -10,7 +10,7 @@ use protocol::{Canonical, Digest};
 use crate::op::{Answer, Op, Outcome, Watch};
 use crate::path::Path;
 
-/// What a client does on its way.
+/// What a client does with each znode of a subtree.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum WalkAction {
     /// It lists all nodes, and may watch each.

@@ -8,8 +8,8 @@ use crate::op::{EventKind, Reach, Rewatch, WatchEvent};
 use crate::path::Path;
 use crate::tree::{Touched, Tree};
 
-/// Watches by node, each with the clients that set it. A client hears of one change once, even if
-/// it watched several times.
+/// Watches by node, each with the clients that set it. A client is notified of one change once,
+/// even if it watched several times.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watches {
     data: BTreeMap<Path, NodeSet>,
@@ -78,7 +78,7 @@ impl Watches {
         data.chain(child).chain(always)
     }
 
-    /// The clients that hear of a change, with their events, in order. Watches that are not
+    /// The clients to notify of a change, with their events, in order. Watches that are not
     /// persistent are used up.
     pub fn trigger(&mut self, touched: &Touched) -> Vec<(NodeId, WatchEvent)> {
         let mut heard = Vec::new();
@@ -95,7 +95,7 @@ impl Watches {
             Touched::Deleted(path) => {
                 let clients = self.take_data(path);
                 tell(clients, EventKind::Deleted, path, &mut heard);
-                // A client that watched both hears of the deletion once.
+                // A client that watched both is notified of the deletion once.
                 let children = self.child.remove(path).unwrap_or_default();
                 tell(children.without(clients), EventKind::Deleted, path, &mut heard);
                 self.tell_parent(path, &mut heard);
@@ -117,7 +117,7 @@ impl Watches {
         once.union(always.collect())
     }
 
-    /// Reports a change of a list of children. Recursive watches hear of the child itself instead.
+    /// Reports a change of a list of children. Recursive watches fire for the child itself instead.
     fn tell_parent(&mut self, path: &Path, heard: &mut Vec<(NodeId, WatchEvent)>) {
         let Some(parent) = path.parent() else { return };
         let once = self.child.remove(&parent).unwrap_or_default();
@@ -129,7 +129,8 @@ impl Watches {
     }
 
     /// Sets the watches of an earlier connection again, and returns events for the changes since
-    /// then. A client never hears of a node that came and went meanwhile (`DataTree.setWatches`).
+    /// then. A client is never notified of a znode that was created and deleted meanwhile
+    /// (`DataTree.setWatches`).
     pub fn restore(&mut self, tree: &Tree, client: NodeId, again: &Rewatch) -> Vec<WatchEvent> {
         let mut heard = BTreeSet::new();
         let mut say = |kind, path: &Path| heard.insert(WatchEvent { kind, path: path.clone() });

@@ -58,9 +58,9 @@ impl StallCause {
     /// When this cause is expected and therefore no violation.
     pub(super) const fn expected(self) -> Expected {
         match self {
-            // A vote says which history a server has, not which servers can hear it. Each server
-            // counts only the votes that it hears itself. Every message restarts the resend timer
-            // of a vote. Followers do not compare the speed of leaders.
+            // A vote says which history a server has, not which servers can reach it. Each server
+            // counts only the votes that it receives itself. Every message restarts the resend
+            // timer of a vote. Followers do not compare the speed of leaders.
             Self::VotesOutside
             | Self::ElectedOutside
             | Self::VoteSuppressed
@@ -95,7 +95,7 @@ pub(super) struct ProgressTracker {
     vote_suppression: VoteSuppression,
 }
 
-/// The leader of the healthy servers when the time is over.
+/// The leader of the healthy servers at the deadline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Lead {
     /// A healthy server, established for at least the longest election wait. `open` is true if it

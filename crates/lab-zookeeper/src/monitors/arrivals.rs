@@ -1,11 +1,11 @@
-//! The message that arrived in a step. The world no longer has it, so this keeps those under way.
+//! The message that arrived in a step. The world no longer has it, so this keeps those in flight.
 
 use lab::kit::{Cluster, Node};
 use rpds::RedBlackTreeMap;
 use sim::{Event, PacketId, World};
 use zookeeper::Message;
 
-/// Messages under way that a monitor needs. The world shows them too.
+/// Messages in flight that a monitor needs. The world shows them too.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Arrivals {
     under_way: RedBlackTreeMap<PacketId, Message>,

@@ -25,8 +25,8 @@ pub(super) struct Integrity {
 }
 
 impl Integrity {
-    /// Records the proposals of a server that was leader when this step began. It may have given up
-    /// in the same step, if its counter was used up between two proposals.
+    /// Records the proposals of a server that was leader when this step began. It may have stepped
+    /// down in the same step, if its counter was used up between two proposals.
     fn note(&mut self, node: NodeId, leads: Option<Epoch>, log: &ServerLog) {
         let led = leads.or_else(|| self.led.get(node).copied());
         if let Some(epoch) = led {
@@ -105,7 +105,7 @@ impl Monitor<Cluster> for PrimaryIntegrity {
         let zab = server.zab();
         let newest =
             self.0.log.with(self.0.log.len(), |entry| entry.zxid.epoch()).unwrap_or_default();
-        // An old leader need not have the transactions of a successor that it has not heard of.
+        // An old leader need not have the transactions of a successor that it does not know.
         if zab.leads() && newest <= zab.current() && !self.0.is_within(zab.log()) {
             let epoch = zab.current().0;
             return Some(format!(

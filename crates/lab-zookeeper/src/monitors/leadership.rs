@@ -58,7 +58,7 @@ impl Monitor<Cluster> for OneLeader {
 }
 
 /// The epochs on the disk of each server never decrease: the accepted one, and the one that it was
-/// last in step with.
+/// last synchronised with.
 #[derive(Clone, Debug, Default)]
 pub(super) struct EpochsGrow {
     epochs: Rc<SortedMap<NodeId, [Epoch; 2]>>,

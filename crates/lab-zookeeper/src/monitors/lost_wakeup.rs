@@ -1,5 +1,5 @@
 //! No vain wait: a client that waits in an election or for a lock waits for a node that exists, or
-//! a notification of its deletion is under way.
+//! a notification of its deletion is in flight.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -16,11 +16,11 @@ use crate::system::{client, host, server};
 /// not have. By then, a client that missed the notification knows that its connection broke.
 #[derive(Clone, Debug, Default)]
 pub(super) struct NoLostWakeup {
-    /// The time since which each client seems to wait in vain.
+    /// The time since which each client seems to have missed its wakeup.
     since: Rc<SortedMap<NodeId, Micros>>,
 }
 
-/// The node that a client now seems to wait for in vain, and its timeout in milliseconds.
+/// The deleted znode that a client still waits for, and its timeout in milliseconds.
 fn missing(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
     let client = client(world, node).filter(|_| !host(world, node).paused)?;
     let Stage::Waiting(on) = &client.recipe()?.contender()?.stage else { return None };

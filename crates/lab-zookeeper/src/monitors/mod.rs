@@ -5,7 +5,7 @@
 //! runs one node, so most monitors look only at that node and at new entries of its log.
 //!
 //! Left out: two clients that act at the same time. This is no violation, because a client cannot
-//! know that its session is over before it is told.
+//! know that its session has ended before it is told.
 
 mod arrivals;
 mod clients;

@@ -1,4 +1,5 @@
-//! Total order with agreement and primary order (Zab §III), and the order of each client's requests.
+//! Total order with agreement and primary order (Zab §III), and the order of each client's
+//! requests.
 
 use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};

@@ -2,7 +2,7 @@
 //! client concludes from the same list of nodes that it is first.
 //!
 //! Two clients that act at the same time are no violation, because a client cannot know that its
-//! session is over before it is told. Violations are a client that acts with the node of another
+//! session has ended before it is told. Violations are a client that acts with the node of another
 //! session, and two clients that come to the same conclusion from reads at the same zxid.
 
 use std::collections::BTreeMap;

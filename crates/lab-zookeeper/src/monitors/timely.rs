@@ -71,7 +71,7 @@ impl LiveQuorum {
         self.heard.get(&learner).is_some_and(|word| now <= word.at + word.timeout)
     }
 
-    /// Forgets everything that a server heard as leader.
+    /// Forgets everything that a server received as leader.
     fn forget(&mut self, leader: NodeId) {
         if self.heard.keys().any(|(of, _)| *of == leader) {
             Rc::make_mut(&mut self.heard).retain(|(of, _), _| *of != leader);
@@ -104,7 +104,8 @@ impl LiveQuorum {
         }
     }
 
-    /// The servers that should count as alive: the leader, and connected learners heard in time.
+    /// The servers that should count as alive: the leader, and connected learners that replied in
+    /// time.
     fn live(&self, leading: &Leading, leader: NodeId) -> NodeSet {
         let learners = leading.learners.iter().map(|(node, _)| node);
         let in_time = |node: &NodeId| self.lives((leader, *node), leading.half_ticks);
@@ -170,7 +171,7 @@ pub(super) struct NeverEarly {
     arrivals: Arrivals,
     /// The length of each server's log after its last step.
     seen: Rc<SortedMap<NodeId, u64>>,
-    /// For each leader and session: when the leader last heard of it, by its monotonic clock, and
+    /// For each leader and session: when the leader last saw it active, by its monotonic clock, and
     /// the timeout.
     heard: Rc<BTreeMap<(NodeId, SessionId), (Micros, Micros)>>,
 }
@@ -182,7 +183,7 @@ impl NeverEarly {
         Rc::make_mut(&mut self.heard).insert((leader, session), (now, timeout));
     }
 
-    /// The leader hears of a session.
+    /// The leader learns that a session is active.
     fn hears(&mut self, leader: NodeId, session: SessionId, now: Micros) {
         if let Some((last, _)) = Rc::make_mut(&mut self.heard).get_mut(&(leader, session)) {
             *last = now;
@@ -195,7 +196,7 @@ impl NeverEarly {
         known.is_some_and(|(last, timeout)| now.0 < last.0 + timeout.0)
     }
 
-    /// Forgets everything that a server heard as leader.
+    /// Forgets everything that a server received as leader.
     fn forget(&mut self, leader: NodeId) {
         if self.heard.keys().any(|(of, _)| *of == leader) {
             Rc::make_mut(&mut self.heard).retain(|(of, _), _| *of != leader);
@@ -203,7 +204,7 @@ impl NeverEarly {
     }
 }
 
-/// True for messages by which a leader can hear of a session.
+/// True for messages by which a leader can learn that a session is active.
 const fn is_word(message: &Message) -> bool {
     matches!(
         message,
@@ -212,8 +213,8 @@ const fn is_word(message: &Message) -> bool {
     )
 }
 
-/// The sessions that a leader hears of by this message, from a server of its epoch or from a client
-/// that is connected to it.
+/// The sessions that a leader sees active in this message, from a server of its epoch or from a
+/// client that is connected to it.
 fn sessions_in(leader: &Server, from: NodeId, message: &Message) -> Rc<[SessionId]> {
     match message {
         Message::Between { epoch, packet } => {
@@ -265,7 +266,7 @@ impl Monitor<Cluster> for NeverEarly {
             return None;
         }
         let now = world.host(node)?.clocks.at(world.now()).monotonic;
-        // A new leader does not know when each session was last heard of, so all timeouts restart.
+        // A new leader does not know when each session was last active, so all timeouts restart.
         if outputs(events).any(|(_, output)| matches!(output, Output::Serves(_))) {
             self.forget(node);
             for (session, timeout_ms) in server.tree().sessions() {
@@ -343,7 +344,7 @@ mod tests {
         assert!(!quorum.lives(learner, 31));
     }
 
-    /// Ends a session that began at 500 ms with a timeout of 1 s, and was heard of at these times.
+    /// Ends a session that began at 500 ms with a timeout of 1 s, and was active at these times.
     /// Returns true if the end is early.
     fn early(ended_ms: u64, heard_ms: &[u64]) -> bool {
         let mut monitor = NeverEarly::default();

@@ -1,7 +1,7 @@
 //! Watches: each one reports once, and before the client can read the change.
 //!
-//! The monitors compare the requests of a client with what it hears. They check watches that report
-//! once; persistent ones report every time and are left out.
+//! The monitors compare the requests of a client with what it receives. They check watches that
+//! report once; persistent ones report every time and are left out.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
@@ -120,12 +120,12 @@ fn begun(events: &[Event<Node>]) -> impl Iterator<Item = NodeId> {
     )
 }
 
-/// True if the client learns by this output that its session is over, and so are its watches.
+/// True if the client learns by this output that its session has ended, and so are its watches.
 const fn is_over(output: &Output) -> bool {
     matches!(output, Output::Turned(SessionState::Lost | SessionState::Closed))
 }
 
-/// A client that watches a node hears of a change before it reads the change.
+/// A client that watches a znode is notified of a change before it reads the change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct WatchBeforeData {
     asked: Asked,
@@ -218,8 +218,8 @@ pub(super) struct OneReport {
 }
 
 impl OneReport {
-    /// Records the outputs of one step. They hold at most one event, which each watcher hears in
-    /// turn. Returns the client and the node if too many watchers heard it.
+    /// Records the outputs of one step. They hold at most one event, which each watcher receives in
+    /// turn. Returns the client and the node if too many watchers received it.
     fn take(&mut self, told: &[(NodeId, &Output)]) -> Option<(NodeId, Path)> {
         let mut reported: Option<(NodeId, &WatchEvent)> = None;
         let mut too_often = None;
@@ -399,7 +399,7 @@ mod tests {
         assert!(!then(&[get(2, Watch::No), data(2, 9)]), "data are not what it watches");
     }
 
-    /// True if more watchers hear an event than requested it. Each item is a step.
+    /// True if more watchers receive an event than requested it. Each item is a step.
     fn too_often(steps: &[&[Output]]) -> bool {
         let mut monitor = OneReport::default();
         steps.iter().any(|step| {

@@ -70,7 +70,7 @@ fn row(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
 }
 
 /// The last entry that a learner has acknowledged, as its leader knows. There is no next entry to
-/// send, because a learner in step is sent each proposal at once.
+/// send, because a synchronised learner is sent each proposal at once.
 fn progress(world: &World<Cluster>, node: NodeId) -> Option<Progress> {
     world.host(node).filter(|host| host.lost.is_none())?;
     let (_, leads) = leader(world)?;
