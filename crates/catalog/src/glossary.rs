@@ -1,23 +1,23 @@
-//! The glossary: every technical word of the page, with one sentence and its source.
+//! The glossary: the technical terms of the page, each with a definition and a source.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// A word of the glossary.
+/// An entry of the glossary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Word {
-    /// The word.
+    /// The headword.
     pub term: &'static str,
-    /// Its meaning.
+    /// Its definition, in one sentence.
     pub sentence: &'static str,
     /// Its source.
     pub source: &'static str,
 }
 
-/// A line for each word, with a tab before its sentence and one before its source.
+/// One entry per line: headword, definition and source, separated by tabs.
 const WORDS: &str = include_str!("glossary.txt");
 
-/// All words, in alphabetical order.
+/// All entries, in alphabetical order.
 pub fn words() -> Vec<Word> {
     let word = |line: &'static str| {
         let mut parts = line.split('\t');
@@ -27,29 +27,57 @@ pub fn words() -> Vec<Word> {
     WORDS.lines().map(word).collect()
 }
 
-/// The word that a short text of the page begins with: `commit 3` begins with the commit index.
-pub fn explain(text: &str) -> Option<Word> {
-    // The page asks for every label in every frame. Of entries that begin alike, the first wins.
+/// Words that begin labels in the picture but are not headwords, and the entries that explain them.
+const FORMS: &[(&str, &str)] = &[
+    ("byzantine", "Byzantine fault"),
+    ("commit", "Commit index"),
+    ("equivocates", "Equivocation"),
+    ("learned", "Learner"),
+    ("preparing", "Prepare"),
+    ("promised", "Promise"),
+    ("proposing", "Accept"),
+    ("token", "Fencing token"),
+];
+
+/// The entry for the longest term that a label begins with: `commit 3` gives the commit index.
+pub fn explain(label: &str) -> Option<Word> {
+    // The page looks up every label in every frame.
     static INDEX: LazyLock<BTreeMap<String, Word>> = LazyLock::new(|| {
-        words().into_iter().rev().map(|word| (first_word(word.term), word)).collect()
+        let form = |word: Word| {
+            let forms = FORMS.iter().filter(move |(_, term)| *term == word.term);
+            forms.map(move |(form, _)| ((*form).to_owned(), word))
+        };
+        let headwords = words().into_iter().map(|word| (word.term.to_lowercase(), word));
+        headwords.chain(words().into_iter().flat_map(form)).collect()
     });
-    INDEX.get(&first_word(text)).copied()
+    let label = label.to_lowercase();
+    let is_break = |letter: char| !letter.is_alphanumeric() && letter != '-';
+    let breaks = label.rmatch_indices(is_break).map(|(at, _)| at);
+    std::iter::once(label.len()).chain(breaks).find_map(|end| INDEX.get(&label[..end]).copied())
 }
 
-/// The paper or book that a source such as `Raft 5.4.2` is in.
+/// The paper that a citation such as `Raft §5.4.2` refers to.
 pub fn paper(source: &str) -> Option<Word> {
     static PAPERS: LazyLock<Vec<(String, Word)>> = LazyLock::new(|| {
         let named = |word: Word| Some((word.term.strip_prefix(PAPER)?.to_lowercase(), word));
         words().into_iter().filter_map(named).collect()
     });
     let source = source.to_lowercase();
-    PAPERS.iter().find(|(name, _)| source.starts_with(name)).map(|(_, word)| *word)
+    let cited = PAPERS.iter().filter(|(name, _)| source.starts_with(name));
+    cited.max_by_key(|(name, _)| name.len()).map(|(_, word)| *word)
 }
 
-/// Before the names of papers in the glossary.
+/// The prefix of headwords that name papers.
 const PAPER: &str = "Paper: ";
 
-fn first_word(text: &str) -> String {
-    let ends = |letter: char| !letter.is_alphanumeric() && letter != '-';
-    text.split(ends).next().unwrap_or_default().to_lowercase()
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_form_leads_to_its_entry() {
+        for (form, term) in FORMS {
+            assert_eq!(explain(form).map(|word| word.term), Some(*term));
+        }
+    }
 }
