@@ -9,7 +9,7 @@ use sim::World;
 use verify::Rng;
 
 use crate::note::servers;
-use crate::panels::speaker;
+use crate::panels::highest_proposer;
 use crate::system::{MultiPaxos, disk, nodes, server};
 
 /// Two servers start a ballot, and each has a client that writes.
@@ -148,7 +148,7 @@ impl Fuzzing for MultiPaxos {
         later: Option<NodeId>,
     ) -> Option<String> {
         let config = nodes(world.config());
-        let (leader, _) = speaker(world).filter(|_| later.is_none())?;
+        let (leader, _) = highest_proposer(world).filter(|_| later.is_none())?;
         let has_disk = |node: &NodeId| world.host(*node).is_some_and(|host| host.lost.is_none());
         let all: Vec<NodeId> = config.servers.iter().filter(has_disk).collect();
         let out = rng.pick(&all)?;

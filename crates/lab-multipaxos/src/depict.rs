@@ -9,7 +9,7 @@ use sim::World;
 use store::{Answer, Client, How, Outcome, Phase};
 
 use crate::note::tone;
-use crate::panels::speaker;
+use crate::panels::highest_proposer;
 use crate::system::{disk, nodes, server};
 use crate::tag::reply;
 
@@ -128,7 +128,9 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let (all, need) = (config.members.count(), majority(config.members.count()));
     let running = config.members.iter().filter(|node| server(world, *node).is_some());
     let up = running.count() as u64;
-    let (headline, section) = match speaker(world).map(|(node, it)| (world.name(node), it.role())) {
+    let (headline, section) = match highest_proposer(world)
+        .map(|(node, it)| (world.name(node), it.role()))
+    {
         Some((name, Role::Leading(leading))) => {
             (format!("{name} is the leader in ballot {}.", leading.promises.ballot()), "3")
         }

@@ -8,7 +8,7 @@ use protocol::NodeId;
 use sim::World;
 use store::{Client, Phase};
 
-use crate::message::told;
+use crate::message::outcome_text;
 use crate::note::servers;
 use crate::system::{disk, nodes, server};
 
@@ -115,7 +115,7 @@ fn of_client(config: &Config, client: &Client) -> Fields {
     fields.push(("Operations that wait", client.queued().to_string()));
     fields.extend(client.session().map(|session| ("Session", session.0.to_string())));
     if let Some((operation, outcome)) = client.last() {
-        let outcome = outcome.map_or("nothing".to_owned(), told);
+        let outcome = outcome.map_or("nothing".to_owned(), outcome_text);
         fields.extend([("Ended", operation.short()), ("with", outcome)]);
     }
     fields

@@ -18,43 +18,43 @@ use clients::Clients;
 /// All invariants, in the order of the page.
 pub(crate) const ALL: &[Invariant<Past>] = &[
     invariant(
-        |_, past| past.found(Broken::Agreement),
+        |_, past| past.found(Property::Agreement),
         "Agreement",
         "At most one value is chosen for each slot",
         "Paxos Made Simple §2.1, §3",
     ),
     invariant(
-        |_, past| past.found(Broken::Validity),
+        |_, past| past.found(Property::Validity),
         "Validity",
         "A chosen request was sent by a client",
         "Paxos Made Simple §2.1",
     ),
     invariant(
-        |_, past| past.found(Broken::OneValue),
+        |_, past| past.found(Property::OneValue),
         "One value per ballot",
         "At most one value is accepted for each slot and ballot",
         "Paxos Made Simple §2.2, §2.5",
     ),
     invariant(
-        |_, past| past.found(Broken::Safe),
+        |_, past| past.found(Property::Safe),
         "Safe proposals",
         "An accepted value matches any value that a lower ballot could choose",
         "Paxos Made Simple §2.2, P2c",
     ),
     invariant(
-        |_, past| past.found(Broken::Promises),
+        |_, past| past.found(Property::Promises),
         "Kept promises",
         "An acceptor never accepts a ballot below its promise",
         "Paxos Made Simple §2.2, P1a",
     ),
     invariant(
-        |_, past| past.found(Broken::Order),
+        |_, past| past.found(Property::Order),
         "Execution in order",
         "Servers execute chosen commands in slot order, and each request only once",
         "Paxos Made Simple §3; Paxos Made Moderately Complex, Figure 1",
     ),
     invariant(
-        |_, past: &Past| past.found(Broken::Clients),
+        |_, past: &Past| past.found(Property::Clients),
         "Linearizability",
         "Each operation appears to take effect atomically between its request and its reply",
         "Herlihy and Wing 1990",
@@ -64,7 +64,7 @@ pub(crate) const ALL: &[Invariant<Past>] = &[
 
 /// The invariants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-enum Broken {
+enum Property {
     Agreement,
     Validity,
     OneValue,
@@ -78,7 +78,7 @@ enum Broken {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Past {
     /// The evidence for the first violation of each invariant.
-    broken: SortedMap<Broken, String>,
+    violations: SortedMap<Property, String>,
     /// The learned values, up to the first gap.
     chosen: Log<Value>,
     /// The learned values after that gap.
@@ -86,7 +86,7 @@ pub(crate) struct Past {
     /// The result of executing these slots without an injected bug.
     state: State,
     /// The acceptances that have not been sent yet.
-    untold: Vec<(NodeId, Proposal)>,
+    unsent: Vec<(NodeId, Proposal)>,
     /// The proposals for each slot that some server has not executed yet.
     proposals: SortedMap<Slot, Proposals>,
     /// Every server has executed the slots up to here.
@@ -114,7 +114,7 @@ impl Memory for Past {
             match event {
                 Event::Sent(id) => {
                     if let Some(packet) = world.packet(*id) {
-                        self.hear(world, id.from(), packet.message.get());
+                        self.record_sent(world, id.from(), packet.message.get());
                     }
                 }
                 Event::Note { node, note } => self.note(world, *node, note.get()),
@@ -122,7 +122,7 @@ impl Memory for Past {
                 Event::Started(node) if nodes(world.config()).servers.contains(*node) => {
                     self.executed.insert(*node, disk(world, *node).checkpoint.executed());
                 }
-                Event::Stopped(node) => self.untold.retain(|(acceptor, _)| acceptor != node),
+                Event::Stopped(node) => self.unsent.retain(|(acceptor, _)| acceptor != node),
                 Event::Started(_)
                 | Event::Lost { .. }
                 | Event::Wrote { .. }
@@ -147,18 +147,18 @@ impl Past {
         }
     }
 
-    fn found(&self, what: Broken) -> Option<String> {
-        self.broken.get(what).cloned()
+    fn found(&self, what: Property) -> Option<String> {
+        self.violations.get(what).cloned()
     }
 
-    fn report(&mut self, what: Broken, words: impl FnOnce() -> String) {
-        if !self.broken.contains(what) {
-            self.broken.insert(what, words());
+    fn report(&mut self, what: Property, words: impl FnOnce() -> String) {
+        if !self.violations.contains(what) {
+            self.violations.insert(what, words());
         }
     }
 
     /// Records a Promise or Accepted sent to another server.
-    fn hear(&mut self, world: &World<Cluster>, from: NodeId, message: &Message) {
+    fn record_sent(&mut self, world: &World<Cluster>, from: NodeId, message: &Message) {
         if let Message::Promise(promise) = message {
             self.promise(from, promise.ballot);
         } else if let Message::Accepted { ballot, slot } = message {
@@ -171,12 +171,12 @@ impl Past {
             if let Some(promised) = self.promised.get(node).copied()
                 && proposal.ballot < promised
             {
-                self.report(Broken::Promises, || {
-                    let (name, proposal) = (world.name(node), words(proposal));
+                self.report(Property::Promises, || {
+                    let (name, proposal) = (world.name(node), describe(proposal));
                     format!("{name} accepted {proposal} after promising ballot {promised}")
                 });
             }
-            self.untold.push((node, proposal.clone()));
+            self.unsent.push((node, proposal.clone()));
         } else if let Note::CountedPromise { acceptor, ballot, .. } = note {
             self.promise(*acceptor, *ballot);
         } else if let Note::CountedAccepted { acceptor, ballot, slot, .. } = note {
@@ -184,7 +184,7 @@ impl Past {
         } else if let Note::Executed { slot, value: Value::Request(request), .. } = note
             && let Some(first) = self.clients.first_slot(request).filter(|first| first < slot)
         {
-            self.report(Broken::Order, || {
+            self.report(Property::Order, || {
                 let (name, operation) = (world.name(node), request.operation);
                 format!("{name} executed “{operation}” twice, in slots {} and {}", first.0, slot.0)
             });
@@ -198,7 +198,7 @@ impl Past {
             Output::Executed { slot, value } => {
                 let last = self.executed.insert(node, *slot).unwrap_or_default();
                 if last.next() != *slot {
-                    self.report(Broken::Order, || {
+                    self.report(Property::Order, || {
                         let (name, value) = (world.name(node), short(value));
                         format!("{name} executed {value} in slot {} after slot {}", slot.0, last.0)
                     });
@@ -212,7 +212,7 @@ impl Past {
             Output::Client(ClientOutput::Answered { serial, answer }) => {
                 if let Some(words) = self.clients.answer(node, *serial, *answer, config) {
                     let name = world.name(node);
-                    self.report(Broken::Clients, || {
+                    self.report(Property::Clients, || {
                         format!("{name} received “{words}”, which is not linearizable")
                     });
                 }
@@ -233,8 +233,8 @@ impl Past {
         let is_it = |(node, it): &(NodeId, Proposal)| {
             (*node, it.ballot, it.slot) == (acceptor, ballot, slot)
         };
-        let Some(at) = self.untold.iter().position(is_it) else { return };
-        let (_, proposal) = self.untold.remove(at);
+        let Some(at) = self.unsent.iter().position(is_it) else { return };
+        let (_, proposal) = self.unsent.remove(at);
         if slot <= self.done {
             return;
         }
@@ -244,15 +244,15 @@ impl Past {
         }
         let proposals = self.proposals.entry(slot);
         proposals.add(acceptor, &proposal);
-        let other = proposals.other_value().map(words);
-        let is_unsafe = proposals.unsafe_one().map(words);
+        let other = proposals.other_value().map(describe);
+        let is_unsafe = proposals.unsafe_one().map(describe);
         if let Some(other) = other {
-            self.report(Broken::OneValue, || {
-                format!("Both {} and {other} were accepted", words(&proposal))
+            self.report(Property::OneValue, || {
+                format!("Both {} and {other} were accepted", describe(&proposal))
             });
         }
         if let Some(it) = is_unsafe {
-            self.report(Broken::Safe, || {
+            self.report(Property::Safe, || {
                 format!("{it} was accepted, although a lower ballot may have chosen another value")
             });
         }
@@ -265,7 +265,7 @@ impl Past {
     fn choose(&mut self, world: &World<Cluster>, slot: Slot, value: &Value) {
         if let Some(before) = self.chosen_for(slot) {
             if before != *value {
-                self.report(Broken::Agreement, || {
+                self.report(Property::Agreement, || {
                     let (one, other) = (short(&before), short(value));
                     format!("Both {one} and {other} are chosen for slot {}", slot.0)
                 });
@@ -275,7 +275,7 @@ impl Past {
         if let Value::Request(request) = value
             && !self.clients.has_invoked(request)
         {
-            self.report(Broken::Validity, || {
+            self.report(Property::Validity, || {
                 format!(
                     "{} is chosen for slot {}, but no client requested it",
                     short(value),
@@ -301,12 +301,12 @@ impl Past {
         if self.done < done {
             self.done = done;
             self.proposals.retain(|slot, _| done < slot);
-            self.untold.retain(|(_, it)| done < it.slot);
+            self.unsent.retain(|(_, it)| done < it.slot);
         }
     }
 }
 
-fn words(it: &Proposal) -> String {
+fn describe(it: &Proposal) -> String {
     format!("{} for slot {} in ballot {}", short(&it.value), it.slot.0, it.ballot)
 }
 

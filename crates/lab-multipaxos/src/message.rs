@@ -120,14 +120,14 @@ fn client(message: &store::Message) -> (char, PacketKind, Option<Ballot>, &'stat
                 Outcome::Applied(_) | Outcome::Read { .. } => Granted,
                 Outcome::NotLeader(_) | Outcome::Unknown => Refused,
             };
-            (kind, "Reply: {outcome}", vec![("outcome", told(*outcome))])
+            (kind, "Reply: {outcome}", vec![("outcome", outcome_text(*outcome))])
         }
     };
     ('C', kind, None, template, fields)
 }
 
 /// The outcome of a request, without the request. Traces store these strings.
-pub(crate) fn told(outcome: Outcome) -> String {
+pub(crate) fn outcome_text(outcome: Outcome) -> String {
     let found =
         |value: Option<store::Word>| value.map_or("unset".to_owned(), |value| value.to_string());
     match outcome {

@@ -105,7 +105,7 @@ fn ballot_of(world: &World<Cluster>, slot: Slot, value: &Value) -> Option<Ballot
 }
 
 /// The server with the highest ballot of its own.
-pub(crate) fn speaker(world: &World<Cluster>) -> Option<(NodeId, &Server)> {
+pub(crate) fn highest_proposer(world: &World<Cluster>) -> Option<(NodeId, &Server)> {
     let all = nodes(world.config()).servers.iter();
     let running = all.filter_map(|node| Some((node, server(world, node)?)));
     running.filter(|(_, it)| it.role().ballot().is_some()).max_by_key(|(_, it)| it.role().ballot())
@@ -116,15 +116,15 @@ fn quorum(world: &World<Cluster>) -> QuorumPanel {
     let config = nodes(world.config());
     let about = "A quorum of promises makes a server the leader for all slots. A value is chosen \
                  for a slot when a quorum accepts it in one ballot.";
-    let speaker = speaker(world).map(|(_, it)| it);
-    let (members, promised) = match speaker.map(|it| (it.members(), it.role())) {
+    let proposer = highest_proposer(world).map(|(_, it)| it);
+    let (members, promised) = match proposer.map(|it| (it.members(), it.role())) {
         None => (config.members, NodeSet::default()),
         Some((members, Role::Following { .. })) => (members, NodeSet::default()),
         Some((members, Role::Preparing(promises))) => (members, promises.acceptors()),
         Some((members, Role::Leading(leading))) => (members, leading.promises.acceptors()),
     };
     let mut parts = vec![part("Promises".to_owned(), members, promised)];
-    if let Some(Role::Leading(leading)) = speaker.map(Server::role)
+    if let Some(Role::Leading(leading)) = proposer.map(Server::role)
         && 1 < leading.next.0
     {
         let (slot, ballot) = (Slot(leading.next.0 - 1), leading.promises.ballot());

@@ -53,7 +53,7 @@ pub(crate) struct Past {
     /// The highest ballot that each acceptor has promised.
     promised: SortedMap<NodeId, Ballot>,
     /// The first acceptance below a promise.
-    broken: Option<(NodeId, Proposal, Ballot)>,
+    below_promise: Option<(NodeId, Proposal, Ballot)>,
     /// The learned values, each with the first node that learned it.
     learned: SortedMap<Value, NodeId>,
 }
@@ -123,7 +123,7 @@ impl Past {
             return;
         }
         if let Some(promised) = self.promised.get(acceptor).filter(|it| proposal.ballot < **it) {
-            self.broken.get_or_insert((acceptor, proposal, *promised));
+            self.below_promise.get_or_insert((acceptor, proposal, *promised));
         }
         // P2c depends on lower ballots only, so proposals below this one need no new check.
         if self.lowest_unsafe.is_none_or(|lowest| proposal <= lowest) {
@@ -199,7 +199,7 @@ fn safe_proposals(_: &World<Cluster>, past: &Past) -> Option<String> {
 }
 
 fn kept_promises(world: &World<Cluster>, past: &Past) -> Option<String> {
-    let (acceptor, accepted, promised) = past.broken?;
+    let (acceptor, accepted, promised) = past.below_promise?;
     let (name, promised) = (world.name(acceptor), number(promised));
     Some(format!("{name} accepted {} after promising ballot {promised}", proposal(accepted)))
 }

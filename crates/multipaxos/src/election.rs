@@ -94,7 +94,7 @@ impl Server {
             open: SortedMap::default(),
             queue: self.take_lost_requests(last, out),
             lease: Lease::default(),
-            told: Progress { executed, next: executed.next() },
+            at_last_heartbeat: Progress { executed, next: executed.next() },
         });
         out.cancel_timer(Timer::Election);
         self.tell_all(now, out);
@@ -131,8 +131,9 @@ impl Server {
         let Role::Leading(leading) = &mut self.role else { return };
         let length = self.config.lease.map(LeaseTerms::usable);
         let round = length.map(|length| leading.lease.begin(now.monotonic, length));
-        let (ballot, executed) = (leading.promises.ballot(), leading.told.executed);
-        leading.told = Progress { executed: self.replica.executed(), next: leading.next };
+        let (ballot, executed) = (leading.promises.ballot(), leading.at_last_heartbeat.executed);
+        leading.at_last_heartbeat =
+            Progress { executed: self.replica.executed(), next: leading.next };
         let mut to = self.config.servers;
         if round.is_none() {
             to.remove(self.id);

@@ -102,7 +102,12 @@ impl Server {
     }
 
     /// Sends what a server lacks: the chosen values, and its checkpoint if it has dropped some.
-    pub(crate) fn help(&mut self, server: NodeId, executed: Slot, out: &mut impl Effects<Node>) {
+    pub(crate) fn send_missing(
+        &mut self,
+        server: NodeId,
+        executed: Slot,
+        out: &mut impl Effects<Node>,
+    ) {
         let state = Rc::clone(self.replica.checkpoint());
         let checkpoint = Some(state.executed()).filter(|slot| executed < *slot);
         let values = self.replica.chosen().after(executed);

@@ -107,7 +107,7 @@ impl Server {
         }
         let Role::Leading(leading) = &self.role else { return };
         let mut lost = Vec::new();
-        let is_old = |slot: Slot| slot < leading.told.next;
+        let is_old = |slot: Slot| slot < leading.at_last_heartbeat.next;
         for (slot, open) in leading.open.iter().filter(|(slot, _)| is_old(*slot)) {
             let members = self.replica.state().members_of(slot, &self.config);
             lost.push((members.without(open.accepted), Message::Accept(open.proposal.clone())));

@@ -39,7 +39,7 @@ pub struct Leadership {
     pub(crate) lease: Lease,
     /// Its progress at the last heartbeat. Messages since then may still be in flight, so only what
     /// is older is presumed lost.
-    pub(crate) told: Progress,
+    pub(crate) at_last_heartbeat: Progress,
 }
 
 /// An open slot of a leader.
@@ -76,7 +76,7 @@ impl Role {
             Self::Leading(leading) => {
                 leading.lease.view(hasher);
                 (&leading.promises, leading.next, &leading.open, &leading.queue).hash(hasher);
-                leading.told.hash(hasher);
+                leading.at_last_heartbeat.hash(hasher);
             }
         }
     }

@@ -145,7 +145,7 @@ impl Server {
                 self.ask_if_behind(from, executed, out);
             }
             Message::Extended { ballot, round } => self.extend_lease(from, ballot, round),
-            Message::Ask { executed } => self.help(from, executed, out),
+            Message::Ask { executed } => self.send_missing(from, executed, out),
             Message::Checkpoint(state) => self.install_checkpoint(from, state, out),
         }
     }

@@ -70,7 +70,7 @@ impl Acceptor {
             self.save(Record::Accepted(proposal), config, out);
         }
         out.note(Note::Accepted { proposal });
-        (Message::Accepted(proposal), config.hear_of_accepted(from))
+        (Message::Accepted(proposal), config.accepted_recipients(from))
     }
 
     /// Changes its state and writes the change. The answer waits for the write (2.5).

@@ -18,7 +18,7 @@ use crate::value::Value;
 pub struct Client {
     config: Rc<Config>,
     /// The value that it proposes by itself.
-    idea: Value,
+    own_value: Value,
     /// The value that it has proposed, while it waits for the answer.
     open: Option<Value>,
     chosen: Option<Value>,
@@ -33,7 +33,7 @@ impl Client {
         let nth = id.0 - servers;
         let first = config.proposers.first().expect("a cluster has a proposer");
         let proposer = (0..nth).fold(first, |proposer, _| config.proposer_after(proposer));
-        Self { config, idea: Value::letter(nth), open: None, chosen: None, proposer }
+        Self { config, own_value: Value::letter(nth), open: None, chosen: None, proposer }
     }
 
     /// The value that it has proposed, while it waits for the answer.
@@ -53,7 +53,7 @@ impl Client {
 
     /// See [`Node::view`].
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        (self.idea, self.open, self.chosen, self.proposer).hash(hasher);
+        (self.own_value, self.open, self.chosen, self.proposer).hash(hasher);
     }
 
     pub(crate) fn step(&mut self, input: &Input<Node>, out: &mut impl Effects<Node>) {
@@ -61,7 +61,7 @@ impl Client {
             Input::Start => {
                 self.config.think.iter().for_each(|think| out.set_timer(Timer::Think, *think));
             }
-            Input::Message { from: _, message: Message::Chosen(value) } => self.hear(value, out),
+            Input::Message { from: _, message: Message::Chosen(value) } => self.learn(value, out),
             Input::Timer(Timer::Think) => self.think(out),
             Input::Timer(Timer::Answer) => self.ask_next(out),
             Input::Command(Command::Propose { value, proposer }) => {
@@ -79,7 +79,7 @@ impl Client {
     /// Proposes a value of its own, unless a command came first.
     fn think(&mut self, out: &mut impl Effects<Node>) {
         if self.open.is_none() && self.chosen.is_none() {
-            self.propose(self.idea, None, out);
+            self.propose(self.own_value, None, out);
         }
     }
 
@@ -107,7 +107,7 @@ impl Client {
         out.set_timer(Timer::Answer, Span::exactly(self.config.client_timeout));
     }
 
-    fn hear(&mut self, chosen: Value, out: &mut impl Effects<Node>) {
+    fn learn(&mut self, chosen: Value, out: &mut impl Effects<Node>) {
         let Some(own) = self.open.take() else { return };
         self.chosen = Some(chosen);
         out.note(Note::HeardAnswer { own, chosen });

@@ -81,7 +81,7 @@ impl Config {
     }
 
     /// The nodes that an acceptor tells of a proposal by this proposer.
-    pub(crate) fn hear_of_accepted(&self, proposer: NodeId) -> NodeSet {
+    pub(crate) fn accepted_recipients(&self, proposer: NodeId) -> NodeSet {
         match self.learning {
             Learning::AllToAll => self.proposers.union(self.learners),
             Learning::Distinguished => self.learners.first().into_iter().collect(),
@@ -90,7 +90,7 @@ impl Config {
     }
 
     /// The nodes that this one tells which value is chosen.
-    pub(crate) fn hear_of_chosen(&self, learner: NodeId) -> NodeSet {
+    pub(crate) fn chosen_recipients(&self, learner: NodeId) -> NodeSet {
         if self.learning == Learning::Distinguished && self.learners.first() == Some(learner) {
             self.proposers.union(self.learners)
         } else {

@@ -162,7 +162,7 @@ impl Server {
         let Some(learner) = &mut self.learner else { return };
         if let Some(value) = learner.count(from, proposal, &self.config, out) {
             self.learn(value, out);
-            let mut others = self.config.hear_of_chosen(self.id);
+            let mut others = self.config.chosen_recipients(self.id);
             others.remove(self.id);
             self.send_all(others, Message::Chosen(value), out);
         }
