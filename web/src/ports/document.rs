@@ -3,8 +3,7 @@
 use scene::within;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Element, HtmlDialogElement, HtmlElement, HtmlSelectElement, HtmlTextAreaElement, Node,
-    SvgElement,
+    Element, HtmlDialogElement, HtmlElement, HtmlSelectElement, HtmlTextAreaElement, SvgElement,
 };
 use yew::{Callback, KeyboardEvent};
 
@@ -176,18 +175,20 @@ pub(crate) fn scroll_up(ids: &[&str]) {
     }
 }
 
-/// Moves the focus to the next of these buttons, or to the one before.
+/// Moves the focus to the next of these buttons that is visible, or to the one before.
 pub(crate) fn focus_next(buttons: &str, turn: Turn) {
-    let Ok(buttons) = page().query_selector_all(buttons) else { return };
-    let here = page().active_element().map(Node::from);
-    let at = (0..buttons.length()).find(|place| buttons.get(*place) == here);
-    let there = match turn {
-        Turn::On => at.map_or(0, |at| at + 1),
-        Turn::Back => at.unwrap_or(0) + buttons.length().max(1) - 1,
-    };
-    let next = buttons.get(there % buttons.length().max(1));
-    if let Some(button) = next.and_then(|button| button.dyn_into::<Element>().ok()) {
-        give_focus(&button);
+    let Ok(found) = page().query_selector_all(buttons) else { return };
+    let mut buttons: Vec<Element> = (0..found.length())
+        .filter_map(|place| found.get(place)?.dyn_into::<Element>().ok())
+        .filter(|button| 0.0 < button.get_bounding_client_rect().width())
+        .collect();
+    if turn == Turn::Back {
+        buttons.reverse();
+    }
+    let here = page().active_element();
+    let at = buttons.iter().position(|button| Some(button) == here.as_ref());
+    if let Some(next) = buttons.iter().cycle().nth(at.map_or(0, |at| at + 1)) {
+        give_focus(next);
     }
 }
 

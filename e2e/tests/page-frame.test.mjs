@@ -1,0 +1,209 @@
+// The frame of the page: how much of the window is picture, what surrounds it, and where the focus goes.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { betweenFrames, jumpToPausePoint, stopped } from "../lib/playback.mjs";
+import { arrive, recorded } from "../lib/scenarios.mjs";
+import { SIZES, api, axe, screenshot, start } from "../lib/synod.mjs";
+import { eventually } from "../lib/wait.mjs";
+
+const SYSTEMS = ["raft", "zookeeper", "paxos", "multipaxos", "pbft", "redis"];
+const HALL = { width: 1920, height: 1080 };
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+/** The picture's share of the window, the words and controls visible outside it, and all text that is cut off. */
+function measure(page) {
+  return page.evaluate(() => {
+    const picture = document.querySelector(".picture");
+    const box = (element) => element.getBoundingClientRect();
+    const isVisible = (element) => {
+      const { width, height, right } = box(element);
+      return element.checkVisibility() && width > 1 && height > 1 && right > 0 && !element.closest(".unseen");
+    };
+    const outside = (selector) => [...document.querySelectorAll(selector)].filter((it) => !picture.contains(it) && isVisible(it));
+    const ownText = (element) =>
+      element.selectedOptions?.[0].text ??
+      [...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.data).join(" ");
+    const stage = box(picture.querySelector(".stage-room"));
+    const drawn = [...picture.querySelectorAll(".cluster :is(.actor, .tier-title)")].map(box);
+    const extent = (from, to) => Math.max(...drawn.map((it) => it[to])) - Math.min(...drawn.map((it) => it[from]));
+    const texts = [...document.querySelectorAll(".headline, .crumb-title, .verb, .key-table :is(.cell-text, .grid .cell, th, .grid-remark)")];
+    return {
+      share: (box(picture).width * box(picture).height) / (innerWidth * innerHeight),
+      fills: [extent("left", "right") / stage.width, extent("top", "bottom") / stage.height],
+      stage: [stage.x, stage.y, stage.width, stage.height],
+      words: outside(".page *").flatMap((it) => ownText(it).split(/\s+/)).filter((word) => /\w/.test(word)),
+      controls: outside("button, select, input, summary, a[href], [tabindex='0']").map((it) => it.ariaLabel ?? it.textContent),
+      cut: texts
+        .filter((it) => isVisible(it) && (it.scrollWidth > it.clientWidth + 1 || it.scrollHeight > it.clientHeight + 2))
+        .map((it) => it.textContent),
+    };
+  });
+}
+
+async function assertPictureFirst(page, where) {
+  const { share, fills, words, controls, cut, stage } = await measure(page);
+  assert.ok(share >= 0.7, `${where}: the picture takes ${share} of the window`);
+  assert.ok(Math.max(...fills) >= 0.8 && Math.min(...fills) >= 0.5, `${where}: the drawing fills ${fills} of its room`);
+  assert.ok(words.length > 15 && words.length <= 110, `${where}: ${words.length} words: ${words.join(" ")}`);
+  assert.ok(controls.length > 10 && controls.length <= 20, `${where}: ${controls.length} controls: ${controls.join(", ")}`);
+  assert.deepEqual(cut, [], `${where}: text is cut off`);
+  return stage;
+}
+
+async function open(name, options) {
+  const page = await synod.openPage(options);
+  await api(page).open(recorded(name).text);
+  await api(page).pause();
+  await api(page).seek(0);
+  return page;
+}
+
+const focused = (page) => page.evaluate(() => document.activeElement.id);
+
+for (const system of SYSTEMS) {
+  test(`${system}: the picture comes first on the home page and at the pause points of three scenarios`, async () => {
+    const page = await synod.openPage();
+    await eventually.deepEqual(() => page.locator("#system-field option").evaluateAll((all) => all.map((it) => it.value)), SYSTEMS);
+    await page.selectOption("#system-field", system);
+    await api(page).pause();
+    await api(page).seek(400_000);
+    await assertPictureFirst(page, "home");
+    await page.click("#do-introduction");
+    for (let scenario = 1; scenario <= 3; scenario += 1) {
+      await api(page).pause();
+      const title = await page.textContent("h1");
+      const count = (await api(page).state()).frame.plan.filter((it) => it.beat).length;
+      assert.ok(count > 0, `${title} has pause points`);
+      const stages = new Set();
+      for (let presses = 0; (await page.textContent("#do-continue")) !== "Next scenario"; presses += 1) {
+        // A violation stops the run, too.
+        assert.ok(presses < count + 4, `${title} comes to its end`);
+        await jumpToPausePoint(page);
+        stages.add(String(await assertPictureFirst(page, `${title}, ${await page.textContent(".pause-number")}`)));
+      }
+      assert.equal(stages.size, 1, `${title}: the layout does not jump: ${[...stages].join(" / ")}`);
+      await page.click("#do-continue");
+      await eventually.notEqual(() => page.textContent("h1"), title);
+    }
+    await page.done();
+  });
+}
+
+test("Enter on Continue walks a scenario and opens the next one, and the focus stays on the button", async () => {
+  const page = await synod.openPage();
+  await page.focus("#do-introduction");
+  await page.keyboard.press("Enter");
+  await stopped(page);
+  const title = await page.textContent("h1");
+  let asked = false;
+  while ((await page.textContent("#do-continue")) === "Continue") {
+    assert.equal(await focused(page), "do-continue");
+    if ((await page.locator(".question").count()) > 0) {
+      asked = true;
+      // A press right after a question has appeared is ignored.
+      await page.waitForTimeout(700);
+    }
+    await betweenFrames(page, async () => {
+      await page.keyboard.press("Enter");
+      assert.equal(await page.textContent("#do-continue"), "Skip ahead");
+      await page.keyboard.press("Enter");
+    });
+    await stopped(page);
+  }
+  assert.ok(asked, "the introduction asks a question");
+  await page.keyboard.press("Enter");
+  await eventually.notEqual(() => page.textContent("h1"), title);
+  assert.equal(await focused(page), "do-continue");
+  await page.done();
+});
+
+test("menus, the drawer and buttons that disappear hand the focus on", async () => {
+  const page = await synod.openPage();
+  await api(page).pause();
+  await api(page).seek(1_000_000);
+  const press = async (...keys) => {
+    for (const key of keys) {
+      await page.keyboard.press(key);
+    }
+  };
+  await page.focus("#tools-button");
+  await press("Enter", "ArrowDown", "Enter");
+  await eventually.match(() => page.textContent(".dialog-title"), /Compare/);
+  await press("Escape");
+  await eventually.equal(() => focused(page), "tools-button");
+  await press("Enter", "ArrowUp", "Escape");
+  assert.equal(await page.isVisible("#tools"), false);
+  assert.equal(await focused(page), "tools-button");
+
+  await press("m");
+  await eventually.equal(() => focused(page), "tab-faults");
+  await press("Escape");
+  await eventually.equal(() => focused(page), "do-details");
+  assert.equal(await page.locator(".drawer").count(), 0);
+
+  await press("x");
+  await page.focus("#faults-button");
+  await press("Enter", "Tab", "Enter");
+  await eventually.equal(() => page.locator("#faults-button").count(), 0, "the only fault is healed");
+  assert.equal(await focused(page), "do-play");
+  await page.focus("#do-lecture");
+  await press("Enter");
+  assert.equal(await focused(page), "do-lecture", "the button that leaves the lecture view");
+  await page.done();
+});
+
+test("the text of the picture follows the caption while the run plays", async () => {
+  const page = await synod.openPage();
+  await page.selectOption(".footer > .speeds", { label: "1/10×" });
+  await eventually.match(() => page.textContent("[aria-label='Cluster as text']"), /leader/i);
+  assert.equal((await api(page).state()).playing, true);
+  await page.done();
+});
+
+test("a violation opens by itself, whole, without moving or covering the picture", async () => {
+  const { untilUs } = recorded("old-term-entry-broken.toml");
+  for (const options of [{}, { hash: "lecture=on", size: HALL }]) {
+    const page = await open("old-term-entry-broken.toml", options);
+    const { stage } = await measure(page);
+    assert.equal(await page.locator(".violation").count(), 0);
+    await arrive(api(page).seek, untilUs);
+    await eventually.match(() => page.textContent(".violation"), /Invariant violated at .*Leader Completeness.*entry 2/);
+    assert.ok(await page.locator(".violation p").evaluate((it) => it.scrollHeight <= it.clientHeight + 1), "it is whole");
+    const [report, picture] = [await page.locator(".violation").boundingBox(), await page.locator(".picture").boundingBox()];
+    assert.ok(report.y + report.height <= picture.y);
+    assert.deepEqual((await measure(page)).stage, stage);
+    assert.ok(await page.isVisible(".bug-badge"));
+    assert.ok(await page.isVisible(".key-table .cell.is-committed >> nth=0"), "the logs are part of the picture");
+    assert.deepEqual(await axe(page), []);
+    await page.click("#close-violation");
+    await eventually.equal(() => page.locator(".violation").count(), 0);
+    await page.done();
+  }
+});
+
+test("a phone shows the picture and a one-row player without scrolling, and a sheet when a node is tapped", async () => {
+  const page = await open("leader-crash.toml", { size: SIZES.phone, touch: true });
+  await eventually.match(() => page.textContent(".is-note q"), /leader/i, "the author's note");
+  await jumpToPausePoint(page);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
+  assert.ok((await page.locator(".footer").boundingBox()).height < 60);
+  for (const selector of ["#do-continue", "#do-play", ".key-table"]) {
+    const { y, height } = await page.locator(selector).boundingBox();
+    assert.ok(y >= 0 && y + height <= SIZES.phone.height, selector);
+  }
+  assert.deepEqual((await measure(page)).cut, []);
+  await page.tap("#actor-1");
+  await eventually.equal(() => page.textContent(".inspect-title"), "s2");
+  await screenshot(page, "phone-sheet");
+  await page.tap("#sheet-crash");
+  await eventually.equal(() => page.textContent("#sheet-crash"), "Restart s2");
+  await page.tap("#close-details");
+  await eventually.equal(() => page.locator(".drawer").count(), 0);
+  await page.done();
+});
