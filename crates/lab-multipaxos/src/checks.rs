@@ -70,7 +70,7 @@ impl ModelChecking for MultiPaxos {
     fn needs_clock(&self, config: &kit::Config) -> Option<&'static str> {
         let config = nodes(config);
         (config.lease.is_some() && config.flaw != Some(Flaw::LeaseBroken)).then_some(
-            "Setting “reads”: leases depend on time, which a model check does not advance",
+            "Setting “reads”: a lease runs by the clock, which a model check does not advance",
         )
     }
 }
