@@ -1,17 +1,17 @@
-//! Orders that a person gives to a node.
+//! Commands that an operator gives to a node.
 
 use protocol::{Canonical, Digest, NodeId};
 use raft::Change;
 use store::ClientCommand;
 
-/// An order to a server or a client.
+/// A command to a server or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum NodeCommand {
-    /// Orders a client to request an operation.
+    /// Tells a client to request an operation.
     Client(ClientCommand),
-    /// Orders a server to change the membership.
+    /// Tells a server to change the membership.
     Change(Change),
-    /// Orders a server to transfer its leadership to this one (thesis 3.10).
+    /// Tells a server to transfer its leadership to this one (thesis 3.10).
     Transfer(NodeId),
     /// Makes a server a cluster of its own (etcd's `--force-new-cluster`).
     ForceNewCluster,

@@ -16,7 +16,7 @@ pub enum Note {
 }
 
 /// An action of the store side of a server.
-#[expect(missing_docs, reason = "the fields are said by the line of their variant")]
+#[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerNote {
     /// It appended a request to its log.
@@ -24,7 +24,7 @@ pub enum ServerNote {
     /// It does not lead and redirected the client (thesis 6.2).
     Redirected { client: NodeId, leader: Option<NodeId> },
     /// A leader turned a client away, because it hands its leadership over (thesis 3.10).
-    HandingOver { client: NodeId },
+    Transferring { client: NodeId },
     /// It applied an entry (Raft 5.3).
     Applied { index: Index, request: Option<Request> },
     /// It skipped an entry, because its request was applied before or its session is closed (thesis

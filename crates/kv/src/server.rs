@@ -110,7 +110,7 @@ impl Server {
             }
             Err(NotLeader { leader }) => {
                 out.note(Note::Server(if self.raft.leads() {
-                    ServerNote::HandingOver { client }
+                    ServerNote::Transferring { client }
                 } else {
                     ServerNote::Redirected { client, leader }
                 }));
@@ -143,7 +143,7 @@ impl Server {
         self.take(outputs, out);
     }
 
-    /// Asks the Raft side to hand its leadership over.
+    /// Asks the Raft side to transfer its leadership.
     pub(crate) fn transfer(&mut self, to: NodeId, out: &mut impl Effects<Node>) {
         let mut inner = Nested::within(out);
         self.raft.transfer(to, &mut inner);
@@ -203,9 +203,9 @@ impl Server {
         assert_eq!(index, self.applied.next(), "entries are applied in order");
         self.applied = index;
         let (term, request) = (entry.term, entry.op.clone());
-        let came = request.as_deref().map(|command| self.run(index, command));
-        let answer = came.map(Applied::answer);
-        out.note(Note::Server(match (&request, came) {
+        let result = request.as_deref().map(|command| self.run(index, command));
+        let answer = result.map(Applied::answer);
+        out.note(Note::Server(match (&request, result) {
             (Some(request), Some(Applied::Before(answer))) => {
                 ServerNote::Filtered { request: Rc::clone(request), index, answer }
             }

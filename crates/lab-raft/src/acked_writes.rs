@@ -17,7 +17,7 @@ const WRITES_MAX: usize = 3;
 
 /// The latest acknowledged writes of each client.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Told {
+pub(crate) struct AckedWrites {
     /// The last answer to each client that it has not received yet.
     sent: SortedMap<NodeId, Write>,
     /// The answers that each client has received, the latest first.
@@ -31,7 +31,7 @@ struct Write {
     at: Position,
 }
 
-impl Told {
+impl AckedWrites {
     /// Records the events of a step of `server`, or of a client if there is none.
     pub(crate) fn observe(
         this: &mut Rc<Self>,
@@ -64,7 +64,7 @@ impl Told {
     /// A row for each write of each client, the latest first.
     pub(crate) fn panel(&self, world: &World<Cluster>) -> Option<TablePanel> {
         let row = |client: NodeId, write: &Write| {
-            (client.0, vec![write.request.operation.to_string(), fate(world, write)])
+            (client.0, vec![write.request.operation.to_string(), status(world, write)])
         };
         let rows: Vec<_> = (self.heard.iter())
             .flat_map(|(client, writes)| writes.iter().map(move |write| row(client, write)))
@@ -78,7 +78,7 @@ impl Told {
     pub(crate) fn facts(&self, world: &World<Cluster>, client: NodeId) -> Option<FactGroup> {
         let fact = |write: &Write| Fact {
             label: write.request.operation.to_string(),
-            value: fate(world, write),
+            value: status(world, write),
             changed: false,
         };
         let facts = self.heard.get(client)?.iter().map(fact).collect();
@@ -87,7 +87,7 @@ impl Told {
 }
 
 /// The servers that have a write now.
-fn fate(world: &World<Cluster>, write: &Write) -> String {
+fn status(world: &World<Cluster>, write: &Write) -> String {
     let has = |node: NodeId| {
         let (log, at) = (log_of(world, node), write.at);
         // Compacted entries were committed.

@@ -213,10 +213,10 @@ mod tests {
             ("check-quorum", "maybe", "Setting “check-quorum”"),
             ("election-timeout", "soon", "preset"),
             ("election-timeout", "50ms", "not longer than the heartbeat interval, 50ms"),
-            ("heartbeat-interval", "11s", "from 1ms to 10s"),
+            ("heartbeat-interval", "11s", "from 1 ms to 10 s"),
             ("max-inflight", "65", "from 1 to 64"),
-            ("flaw", "all", "old-term-commit"),
-            ("think", "1us", "from 1ms"),
+            ("bug", "all", "old-term-commit"),
+            ("think", "1us", "from 1 ms"),
             ("colour", "red", "no such setting"),
         ] {
             let error = ClusterConfig::read(&[setting(key, value)]).unwrap_err();

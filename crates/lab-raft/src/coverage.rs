@@ -49,13 +49,13 @@ goals! {
     Answered: "client answered",
     InDoubt: "client in doubt",
     Refused: "client rejected by every server",
-    SentOn: "client redirected",
+    Redirected: "client redirected",
     Registered: "client has a session",
     Filtered: "retry deduplicated",
     SessionGone: "session expired",
     LostUnsynced: "unsynced entry lost in a power failure",
     CrashWithSends: "crash with sends waiting for the disk",
-    BeganAgain: "server restarted",
+    Restarted: "server restarted",
     DiskLost: "disk lost",
     AllDown: "all servers down",
     Changed: "single-server membership change",
@@ -124,7 +124,7 @@ impl CoverageTracker {
                     self.look_at(world, *node, *note, see);
                 }
                 Event::Note { note: Note::Client(ClientNote::SentOn { .. }), .. } => {
-                    see(CoverageGoal::SentOn);
+                    see(CoverageGoal::Redirected);
                 }
                 Event::Note { note: Note::Client(ClientNote::Registered { .. }), .. } => {
                     see(CoverageGoal::Registered);
@@ -147,7 +147,7 @@ impl CoverageTracker {
                 Event::Output { output: Output::Unknown { .. }, .. } => see(CoverageGoal::InDoubt),
                 Event::Output { output: Output::Failed { .. }, .. } => see(CoverageGoal::Refused),
                 Event::Started(node) if world.host(*node).is_some_and(|host| host.boots > 1) => {
-                    see(CoverageGoal::BeganAgain);
+                    see(CoverageGoal::Restarted);
                 }
                 Event::Stopped(_) if servers(world).next().is_none() => see(CoverageGoal::AllDown),
                 Event::Lost { why: Loss::Chance, .. } => see(CoverageGoal::LostByChance),
@@ -209,7 +209,7 @@ impl CoverageTracker {
             Raft::LeftCluster { .. } => see(CoverageGoal::Left),
             Raft::Needed { .. } => see(CoverageGoal::Needed),
             Raft::RefusedChange { .. } => see(CoverageGoal::ChangeRefused),
-            Raft::ToldToCampaign { .. } => see(CoverageGoal::Transferred),
+            Raft::ReceivedTimeoutNow { .. } => see(CoverageGoal::Transferred),
             Raft::TransferAborted { .. } => see(CoverageGoal::TransferAborted),
             Raft::InstalledSnapshot { .. } => see(CoverageGoal::Installed),
             Raft::KeptLog { .. } => see(CoverageGoal::KeptLog),
@@ -235,7 +235,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_sight_has_a_name_of_its_own() {
+    fn every_goal_has_a_name_of_its_own() {
         assert_eq!(CoverageGoal::Elected.name(), NAMES[0]);
         assert_eq!(CoverageGoal::LostAtDown.name(), NAMES[NAMES.len() - 1]);
         for (place, name) in NAMES.iter().enumerate() {

@@ -139,7 +139,7 @@ fn flow(flow: &Flow) -> String {
     match flow {
         Flow::OneByOne => String::new(),
         Flow::Probe => ", probing".to_owned(),
-        Flow::Replicate { under_way } => format!(", {} in flight", under_way.len()),
+        Flow::Replicate { in_flight } => format!(", {} in flight", in_flight.len()),
         Flow::Snapshot { last } => format!(", installing the snapshot up to {}", last.0),
     }
 }
@@ -163,11 +163,11 @@ fn of_client(world: &World<Cluster>, client: &kv::Client) -> (String, Vec<FactGr
     facts.push(fact("Presumed leader", name(config, client.favourite())));
     facts.push(fact("Queued operations", client.queued()));
     facts.extend(client.session().map(|session| fact("Session", session.0)));
-    if let Some((operation, came)) = client.last() {
+    if let Some((operation, result)) = client.last() {
         facts.push(fact("Last operation", operation));
         facts.push(fact(
             "Last result",
-            came.map_or("no reply".to_owned(), |came| outcome(config, came)),
+            result.map_or("no reply".to_owned(), |result| outcome(config, result)),
         ));
     }
     (subtitle, vec![group("Volatile state (in memory)", facts)])

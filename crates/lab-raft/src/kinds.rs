@@ -1,4 +1,4 @@
-//! The kinds of messages, under the names that a person types: `lose append 1000`.
+//! The kinds of messages, under the names that a user types: `lose append 1000`.
 
 use kv::How;
 use protocol::NodeId;
@@ -28,7 +28,7 @@ pub(crate) const ALL: &[&str] = &[
 
 /// The kinds that fuzz runs lose by name. The others came later, and drawing them too would change
 /// the result of every seed.
-pub(crate) const SWEPT: &[&str] = ALL.split_at(9).0;
+pub(crate) const FUZZED: &[&str] = ALL.split_at(9).0;
 
 /// True if this node sends messages of this kind with these settings.
 pub(crate) fn is_sent(config: &ClusterConfig, node: NodeId, kind: &str) -> bool {

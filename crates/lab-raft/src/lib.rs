@@ -2,6 +2,7 @@
 //! pictures for them.
 
 mod acked_writes;
+mod admin;
 mod assumptions;
 mod config;
 pub mod coverage;
@@ -16,7 +17,6 @@ mod messages;
 pub mod monitors;
 mod notes;
 mod offers;
-mod orders;
 mod panels;
 mod quorum;
 mod scenarios;

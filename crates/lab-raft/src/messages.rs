@@ -24,7 +24,7 @@ pub(crate) fn fields(from: NodeId, message: &kv::Message) -> Data {
             ("ClientRead", data! { op: serial.0, key: key.to_string(), how: how(*way) })
         }
         kv::Message::Reply { serial, outcome } => {
-            ("ClientReply", with(data! { op: serial.0 }, came(*outcome)))
+            ("ClientReply", with(data! { op: serial.0 }, outcome_fields(*outcome)))
         }
     };
     with(data! { type: kind }, fields)
@@ -130,7 +130,7 @@ pub(crate) fn asked(client: NodeId, serial: Serial, operation: Operation) -> Dat
 }
 
 /// The result of a request, as a server reports it.
-fn came(outcome: Outcome) -> Data {
+fn outcome_fields(outcome: Outcome) -> Data {
     match outcome {
         Outcome::Applied(Answer::Done) => data! { outcome: "done" },
         Outcome::Applied(Answer::Value(value)) => data! { outcome: "value", value: text(value) },

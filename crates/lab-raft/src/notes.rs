@@ -6,13 +6,13 @@ use lab::kit::{Data, Datum, NoteData, Sentences};
 use lab::{MarkKind, NoteText, data};
 use protocol::NodeId;
 use raft::{
-    AppendRefusal, Asks, BadChange, ChangeRefusal, Effective, Index, Note, Position, ReplyIgnored,
-    TransferRefusal, VoteRefusal,
+    AppendRefusal, BadChange, CampaignReason, ChangeRefusal, Effective, Index, Note, Position,
+    ReplyIgnored, TransferRefusal, VoteRefusal,
 };
 
+use crate::admin::{bad_change, change_words};
 use crate::config::{ClusterConfig, name};
 use crate::flaws;
-use crate::orders::{bad_change, change_words};
 
 pub(crate) const SENTENCES: Sentences =
     Sentences { lines: include_str!("notes.txt"), of_flaws: flaws::SHOW };
@@ -78,14 +78,18 @@ fn of_raft(config: &ClusterConfig, note: &Note) -> Parts {
         Note::SteppedDown { term, led, from } => {
             ("stepped_down", data! { term: term.0, led: led, from: from })
         }
-        Note::Campaigned { term, last, asks } => {
-            let more = data! { because: why_asks(asks) };
+        Note::Campaigned { term, last, reason } => {
+            let more = data! { because: campaign_reason(reason) };
             return ("campaigned", data! { term: term.0, last: place(last) }, more);
         }
-        Note::PreCampaigned { term, last, asks } => {
-            let more = match asks {
-                Asks::Leaving | Asks::Needed => data! { because: why_asks(asks) },
-                Asks::TimedOut | Asks::WouldWin | Asks::Told => Data::new(),
+        Note::PreCampaigned { term, last, reason } => {
+            let more = match reason {
+                CampaignReason::Leaving | CampaignReason::Needed => {
+                    data! { because: campaign_reason(reason) }
+                }
+                CampaignReason::TimedOut
+                | CampaignReason::WonPreVote
+                | CampaignReason::Transfer => Data::new(),
             };
             return ("pre_campaigned", data! { term: term.0, last: place(last) }, more);
         }
@@ -195,7 +199,7 @@ fn of_raft(config: &ClusterConfig, note: &Note) -> Parts {
         Note::ReadReady { asker, index } => ("read_ready", data! { asker: asker, index: index.0 }),
         Note::Transferring { to } => ("transferring", data! { to: to }),
         Note::SentTimeoutNow { to } => ("sent_timeout_now", data! { to: to }),
-        Note::ToldToCampaign { leader, term } => {
+        Note::ReceivedTimeoutNow { leader, term } => {
             ("told_to_campaign", data! { leader: leader, term: term.0 })
         }
         Note::TransferAborted { to } => ("transfer_aborted", data! { to: to }),
@@ -203,7 +207,7 @@ fn of_raft(config: &ClusterConfig, note: &Note) -> Parts {
             let why = match why {
                 TransferRefusal::NotLeader => "not_leader",
                 TransferRefusal::Itself => "itself",
-                TransferRefusal::UnderWay => "under_way",
+                TransferRefusal::InProgress => "under_way",
                 TransferRefusal::NoVoter => "no_voter",
             };
             ("refused_transfer", data! { to: to, why: why })
@@ -213,17 +217,17 @@ fn of_raft(config: &ClusterConfig, note: &Note) -> Parts {
     (code, fields, Data::new())
 }
 
-const fn why_asks(asks: Asks) -> &'static str {
-    match asks {
-        Asks::TimedOut => "Its election timeout expired. Raft §5.2",
-        Asks::Leaving => {
+const fn campaign_reason(reason: CampaignReason) -> &'static str {
+    match reason {
+        CampaignReason::TimedOut => "Its election timeout expired. Raft §5.2",
+        CampaignReason::Leaving => {
             "The change that removes it may not be committed yet, and others may lack that entry. Raft thesis §4.2.2"
         }
-        Asks::Needed => {
+        CampaignReason::Needed => {
             "It is not a voter in its own configuration, but a candidate that needs its vote lacks its entries. Raft thesis §4.2.2"
         }
-        Asks::WouldWin => "A majority granted its PreVote. Raft thesis §9.6",
-        Asks::Told => "The leader sent it TimeoutNow. Raft thesis §3.10",
+        CampaignReason::WonPreVote => "A majority granted its PreVote. Raft thesis §9.6",
+        CampaignReason::Transfer => "The leader sent it TimeoutNow. Raft thesis §3.10",
     }
 }
 
@@ -306,7 +310,7 @@ fn of_server(note: &ServerNote) -> Parts {
         ServerNote::Redirected { client, leader } => {
             ("redirected", data! { client: *client, leader: *leader })
         }
-        ServerNote::HandingOver { client } => {
+        ServerNote::Transferring { client } => {
             let fields = data! { client: *client, leader: None::<NodeId> };
             return ("redirected", fields, data! { hands_over: true });
         }

@@ -7,7 +7,7 @@ use protocol::NodeId;
 use raft::Change;
 use sim::{Choice, World};
 
-use crate::orders::bad_change;
+use crate::admin::bad_change;
 use crate::script;
 use crate::system::{Cluster, leader, server};
 
@@ -62,7 +62,7 @@ fn time_out(world: &World<Cluster>, node: NodeId) -> MenuAction {
 fn orders(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
     let name = world.name(node);
     let leads = leader(world);
-    let hand_over = order(
+    let transfer = order(
         world,
         NodeCommand::Transfer(node),
         "transfer",
@@ -75,7 +75,7 @@ fn orders(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
         }),
     );
     if !world.config().may_change() {
-        return vec![hand_over];
+        return vec![transfer];
     }
     let change = |change: Change, verb, label: String, help| {
         let refused = leads.and_then(|(_, server)| {
@@ -103,7 +103,7 @@ fn orders(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
         )
     };
     vec![
-        hand_over,
+        transfer,
         change(
             Change::AddLearner(node),
             "member-learn",
@@ -122,7 +122,7 @@ fn orders(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
 
 fn order(
     world: &World<Cluster>,
-    told: NodeCommand,
+    command: NodeCommand,
     verb: &str,
     label: String,
     help: &str,
@@ -131,7 +131,7 @@ fn order(
     let leads = leader(world);
     let (words, disabled) = match leads {
         Some((node, _)) => {
-            let choice = Choice::Command(node, Box::new(told));
+            let choice = Choice::Command(node, Box::new(command));
             let stands = world.check(&choice).err();
             let stands = stands.map(|why| format!("Leader {}: {why}", world.name(node)));
             (script::words(world, &choice), refused.or(stands))

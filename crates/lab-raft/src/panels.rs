@@ -17,7 +17,7 @@ pub(crate) fn all(world: &World<Cluster>, seen: &ObservedState, first: Option<u6
         Panel::Quorum(quorum::panel(world)),
         Panel::Table(contents(world)),
     ];
-    panels.extend(seen.told().panel(world).map(Panel::Table));
+    panels.extend(seen.acked_writes().panel(world).map(Panel::Table));
     panels
 }
 

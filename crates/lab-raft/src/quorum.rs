@@ -11,7 +11,7 @@ use crate::system::{Cluster, leader, server, servers};
 
 /// The server whose view counts: the leader, or else the latest candidate, or else the server with
 /// the latest term.
-pub(crate) fn speaker(world: &World<Cluster>) -> Option<(NodeId, &kv::Server)> {
+pub(crate) fn reference_server(world: &World<Cluster>) -> Option<(NodeId, &kv::Server)> {
     let latest = |asks: bool| {
         let all = servers(world)
             .filter(|(_, server)| !(asks && matches!(server.raft().role(), Role::Follower)));
@@ -24,7 +24,7 @@ pub(crate) fn speaker(world: &World<Cluster>) -> Option<(NodeId, &kv::Server)> {
 pub(crate) fn too_few(world: &World<Cluster>) -> Option<String> {
     let up: NodeSet = servers(world).map(|(node, _)| node).collect();
     let raft = &world.config().store.raft;
-    let (members, counting) = if let Some((_, server)) = speaker(world) {
+    let (members, counting) = if let Some((_, server)) = reference_server(world) {
         (*server.raft().configuration(), server.raft().counting())
     } else {
         let half = raft.breaks(raft::Flaw::HalfQuorum);
@@ -77,7 +77,7 @@ fn replicas(raft: &Raft<kv::Request>, index: u64) -> NodeSet {
 /// The quorum panel, from the view of that server.
 pub(crate) fn panel(world: &World<Cluster>) -> QuorumPanel {
     let title = "Quorum".to_owned();
-    let Some((node, server)) = speaker(world) else {
+    let Some((node, server)) = reference_server(world) else {
         let about = "All servers are down.".to_owned();
         return QuorumPanel { title, about, parts: Vec::new(), others: Vec::new() };
     };

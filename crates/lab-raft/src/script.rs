@@ -8,9 +8,9 @@ use raft::{Index, Role, Term};
 use sim::{Choice, Event, World};
 use verify::ActionError;
 
+use crate::admin;
+use crate::admin::change_words;
 use crate::config::ClusterConfig;
-use crate::orders;
-use crate::orders::change_words;
 use crate::quorum;
 use crate::system::{Cluster, leader, server, servers};
 
@@ -108,7 +108,7 @@ pub(crate) fn holds(
 }
 
 fn logs_agree(world: &World<Cluster>) -> bool {
-    let Some((_, first)) = quorum::speaker(world) else { return false };
+    let Some((_, first)) = quorum::reference_server(world) else { return false };
     let (first, last) = (first.raft(), first.raft().log().len());
     let agrees = |node: NodeId| {
         let Some(raft) = server(world, node).map(kv::Server::raft) else { return false };
@@ -127,7 +127,7 @@ pub(crate) fn choice(world: &World<Cluster>, words: &str) -> Result<Choice<kv::N
     let words = Roles::resolve(|| roles(world), &config.roster, words)?;
     let list: Vec<&str> = words.split_whitespace().collect();
     match list.as_slice() {
-        ["member" | "transfer" | "force-new-cluster", ..] => orders::choice(world, &list),
+        ["member" | "transfer" | "force-new-cluster", ..] => admin::choice(world, &list),
         [name, rest @ ..] if let Some(client) = config.roster.node(name) => {
             if client.0 < config.servers {
                 return Err(ActionError::Never(format!(
@@ -164,7 +164,7 @@ fn roles(world: &World<Cluster>) -> Roles {
         follower: first(|role| *role == Role::Follower),
         candidate: (true, first(|role| matches!(role, Role::Candidate { .. }))),
         crashed: crashed(world, &servers),
-        voters: match quorum::speaker(world) {
+        voters: match quorum::reference_server(world) {
             Some((_, server)) => server.raft().configuration().all_voters().iter().collect(),
             None => world.config().store.raft.members.clone(),
         },
@@ -174,7 +174,7 @@ fn roles(world: &World<Cluster>) -> Roles {
 
 fn command(world: &World<Cluster>, words: &[&str]) -> Result<ClientCommand, ActionError> {
     let (words, server) = match words {
-        [operation @ .., "to", name] => (operation, Some(orders::server(world, name)?)),
+        [operation @ .., "to", name] => (operation, Some(admin::server(world, name)?)),
         operation => (operation, None),
     };
     let operation = Operation::read(words).map_err(ActionError::Never)?;
@@ -184,7 +184,7 @@ fn command(world: &World<Cluster>, words: &[&str]) -> Result<ClientCommand, Acti
 /// The words for a choice; [`choice`] reads them back.
 pub(crate) fn words(world: &World<Cluster>, choice: &Choice<kv::Node>) -> String {
     let name = |node: NodeId| world.name(node);
-    choice_words(choice, &world.config().roster, &TIMERS, &|node, told| match told {
+    choice_words(choice, &world.config().roster, &TIMERS, &|node, command| match command {
         NodeCommand::Change(change) => {
             format!("{} to {}", change_words(world.config(), *change), name(node))
         }

@@ -37,12 +37,12 @@ impl Searched for Cluster {
         let known = USUAL.iter().find(|usual| Some(usual.flaw) == flaw);
         let needs =
             FLAWS.iter().find(|known| Some(known.name) == flaw).map_or(&[][..], |flaw| flaw.needs);
-        known.unwrap_or(&HONEST).bounds(&[("think", "off")], flaw, needs)
+        known.unwrap_or(&CORRECT).bounds(&[("think", "off")], flaw, needs)
     }
 }
 
 /// Default bounds without a flaw: one election, one entry, and no faults.
-const HONEST: Usual = Usual {
+const CORRECT: Usual = Usual {
     flaw: "",
     servers: "3",
     settings: &[],
@@ -59,44 +59,44 @@ const USUAL: &[Usual] = &[
         timeouts: &[("election", 2)],
         crashes: 1,
         workload: &[],
-        ..HONEST
+        ..CORRECT
     },
     Usual {
         flaw: "commit-past-match",
         settings: &[("max-inflight", "1")],
         timeouts: &[("election", 2), ("heartbeat", 1)],
         workload: &[],
-        ..HONEST
+        ..CORRECT
     },
     Usual {
         flaw: "truncate-always",
         settings: &[("max-inflight", "1")],
         timeouts: &[("election", 1), ("heartbeat", 1)],
         workload: &[],
-        ..HONEST
+        ..CORRECT
     },
     Usual {
         flaw: "pre-vote-counted",
         settings: &[("pre-vote", "on")],
         timeouts: &[("election", 2)],
         workload: &[],
-        ..HONEST
+        ..CORRECT
     },
-    Usual { flaw: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..HONEST },
+    Usual { flaw: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..CORRECT },
     Usual {
         flaw: "vote-cleared",
         // With both off, a server steps down sooner, and its log gets no longer than the others'.
         settings: &[("pre-vote", "off"), ("noop", "off")],
         timeouts: &[("election", 2)],
         workload: &[],
-        ..HONEST
+        ..CORRECT
     },
     Usual {
         flaw: "old-append-reply",
         timeouts: &[("election", 2)],
         crashes: 1,
         workload: &[],
-        ..HONEST
+        ..CORRECT
     },
     Usual {
         flaw: "votes-counted-twice",
@@ -104,10 +104,10 @@ const USUAL: &[Usual] = &[
         timeouts: &[("election", 2)],
         duplicates: 2,
         workload: &[],
-        ..HONEST
+        ..CORRECT
     },
-    Usual { flaw: "ack-before-disk", workload: &[], ..HONEST },
-    Usual { flaw: "answer-before-commit", timeouts: &[("election", 2)], ..HONEST },
+    Usual { flaw: "ack-before-disk", workload: &[], ..CORRECT },
+    Usual { flaw: "answer-before-commit", timeouts: &[("election", 2)], ..CORRECT },
 ];
 
 #[cfg(test)]

@@ -67,16 +67,16 @@ stalls! {
     LearnerAhead: "learner ahead of voters",
         "only a learner has the last, uncommitted entry, and it starts no election",
         "Raft thesis §4.2.1";
-    DeafLeader: "leader cannot receive",
+    SendOnlyLeader: "leader cannot receive",
         "it follows an outside leader whose heartbeats arrive, but which gets no replies from a majority",
         "Raft thesis §6.2";
-    LameLeader: "leader partly connected",
+    PartlyConnectedLeader: "leader partly connected",
         "it follows an outside leader that reaches a majority, but replicates no new entry in time",
         "Howard and Abraham 2021";
     OldEntriesWait: "only old-term entries",
         "its leader has only entries of earlier terms, which it cannot commit without a new one",
         "Raft §5.4.2, §8";
-    NothingAsked: "no requests reach the leader",
+    NoRequests: "no requests reach the leader",
         "it has a leader, but the clients are waiting for other servers", "Raft thesis §6.2";
     FollowersBehind: "followers far behind",
         "a follower that its leader needs for a quorum does not catch up in time",
@@ -88,9 +88,9 @@ stalls! {
 impl StallCause {
     /// Tells whether these settings allow the stall, so that it is no violation.
     pub fn expected(self, config: &ClusterConfig) -> Expected {
-        if !self.is_borne(config) {
+        if !self.is_tolerated(config) {
             Expected::Never
-        } else if self.outlasts_mending(config) {
+        } else if self.outlasts_healing(config) {
             Expected::Always
         } else {
             Expected::WhileBroken
@@ -98,17 +98,17 @@ impl StallCause {
     }
 
     /// True if the stall can persist after all faults are repaired.
-    fn outlasts_mending(self, config: &ClusterConfig) -> bool {
+    fn outlasts_healing(self, config: &ClusterConfig) -> bool {
         let workload = &config.store.workload;
         // Removed servers are healthy, too. The others may have to ignore them.
         let removed = self == Self::RemovedDisrupts && !config.store.raft.ignore_candidates;
         // Without sessions, a write that was lost with a server is not repeated. The client then
         // only asks the next leader for a read, which adds no entry.
-        let lost = self == Self::NothingAsked && !workload.sessions && workload.reads != How::Log;
+        let lost = self == Self::NoRequests && !workload.sessions && workload.reads != How::Log;
         removed || lost
     }
 
-    fn is_borne(self, config: &ClusterConfig) -> bool {
+    fn is_tolerated(self, config: &ClusterConfig) -> bool {
         let raft = &config.store.raft;
         match self {
             // Only pre-vote keeps a server that misses its leader from deposing it with a later
@@ -127,16 +127,16 @@ impl StallCause {
             }
             // Unless a leader that hears nobody steps down, servers that hear it refuse those that do
             // not.
-            Self::DeafLeader | Self::CandidatesIgnored => !raft.step_down,
+            Self::SendOnlyLeader | Self::CandidatesIgnored => !raft.step_down,
             // Raft replaces silent leaders, but not leaders that are heard and commit nothing.
-            Self::LameLeader => true,
+            Self::PartlyConnectedLeader => true,
             Self::OldEntriesWait => !raft.noop,
-            // With few entries in a message, a long log takes long. More messages under way help
+            // With few entries in a message, a long log takes long. More messages in flight help
             // only until one overtakes another.
             Self::FollowersBehind => raft.batch < 16,
             // Clients that ask one server after another, with growing delays, may need more than
             // half of the time that elections leave them.
-            Self::NothingAsked => 5 * raft.election.max.0 <= search(config).0,
+            Self::NoRequests => 5 * raft.election.max.0 <= search(config).0,
             Self::NobodyCampaigns
             | Self::VotesSplit
             | Self::LogsBehind
@@ -150,7 +150,7 @@ impl StallCause {
     }
 }
 
-/// Time that a client may need to ask every server in vain, since some may be down for good.
+/// Time that a client may need to ask every server in vain, since some may be down permanently.
 pub(crate) fn search(config: &ClusterConfig) -> Micros {
     let workload = &config.store.workload;
     let one_us = workload.timeout.0 + (workload.backoff.0 << 5);
@@ -182,7 +182,7 @@ mod tests {
         let etcd = |config: ClusterConfig| {
             config.with_raft(|raft| raft.election.max = Micros::from_millis(2_000))
         };
-        let (lame, asked) = (StallCause::LameLeader, StallCause::NothingAsked);
+        let (lame, asked) = (StallCause::PartlyConnectedLeader, StallCause::NoRequests);
         for (config, stalls) in [
             (etcd(prompt(cluster(true, true, true))), vec![lame]),
             (
@@ -194,7 +194,7 @@ mod tests {
                 vec![
                     StallCause::CandidatesIgnored,
                     StallCause::RemovedDisrupts,
-                    StallCause::DeafLeader,
+                    StallCause::SendOnlyLeader,
                     lame,
                 ],
             ),
@@ -236,11 +236,7 @@ mod tests {
                 (workload.sessions, workload.reads) = (sessions, reads);
                 workload.timeout = Micros::from_millis(60_000);
             });
-            assert_eq!(
-                StallCause::NothingAsked.expected(&config),
-                expected,
-                "{sessions} {reads:?}"
-            );
+            assert_eq!(StallCause::NoRequests.expected(&config), expected, "{sessions} {reads:?}");
         }
     }
 

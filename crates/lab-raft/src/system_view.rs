@@ -193,7 +193,7 @@ impl SystemView for Cluster {
         node: NodeId,
     ) -> (String, Vec<FactGroup>) {
         let (subtitle, mut groups) = facts::of_node(world, node);
-        groups.extend(seen.told().facts(world, node));
+        groups.extend(seen.acked_writes().facts(world, node));
         (subtitle, groups)
     }
 

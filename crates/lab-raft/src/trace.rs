@@ -61,7 +61,7 @@ impl Traced for Cluster {
     }
 }
 
-/// Adds an answer to an operation: the value that was read, or what became of a swap.
+/// Adds an answer to an operation: the value that was read, or the result of a swap.
 fn add_answer(line: &mut Data, answer: Answer) {
     let text = |word: Option<kv::Word>| Datum::from(word.map(|word| word.to_string()));
     let value = line.iter_mut().find(|(name, _)| *name == "value").map(|(_, value)| value);

@@ -107,7 +107,7 @@ fn a_restarted_server_knows_of_no_commitment_and_catches_up() {
 }
 
 #[test]
-fn a_server_that_returns_after_up_to_fifty_commits_breaks_no_promise_and_catches_up() {
+fn a_server_that_returns_after_up_to_fifty_commits_violates_no_invariant_and_catches_up() {
     for commits in 1..=50 {
         let batch = [1, 2, 8][commits as usize % 3];
         let config = quiet(3).with_raft(|raft| raft.batch = batch);
@@ -153,8 +153,11 @@ fn a_server_alone_goes_on_if_it_is_made_a_cluster_of_its_own() {
         let mut lab = played(&script, 1_500_000);
         let frame = lab.frame(Window::default());
         assert!(frame.violation.is_none(), "{:?}", frame.violation);
-        let told =
-            lab.story(100).lines.into_iter().any(|line| line.text.contains("reply: get x returned 1"));
+        let told = lab
+            .story(100)
+            .lines
+            .into_iter()
+            .any(|line| line.text.contains("reply: get x returned 1"));
         assert_eq!(told, forced);
     }
 }

@@ -1,4 +1,4 @@
-//! Pause points (beats): a run stops there for its reader, and the stop changes nothing.
+//! Pause points: a run stops there for its reader, and the stop changes nothing.
 
 use lab::{Frame, NextPausePoint, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
 use sim::saved::{Expect, SavedRun, file};
@@ -230,7 +230,7 @@ fn taking_back_what_was_done_at_a_pause_point_leads_back_to_it() {
 }
 
 #[test]
-fn only_a_promise_that_is_watched_can_be_expected_to_break() {
+fn only_an_invariant_that_is_watched_can_be_expected_to_break() {
     let breaks = |name: &str| {
         let expect = Some(Expect::Breaks(name.to_owned()));
         RunController::<Cluster>::open(&SavedRun { expect, ..lesson() }).err().map(|why| why.words)

@@ -49,11 +49,11 @@ fn any_words(lab: &mut RunController<Cluster>, rng: &mut Rng) -> Option<String> 
             as u64;
     let offers = lab.console(what.as_ref()).into_iter().flat_map(|group| group.offers);
     let can = |offer: &MenuAction| {
-        let is_borne = match offer.verb.as_str() {
+        let is_tolerated = match offer.verb.as_str() {
             "wipe" => majority(5) + gone < 5,
             verb => verb != "force-new-cluster",
         };
-        offer.disabled.is_none() && is_borne
+        offer.disabled.is_none() && is_tolerated
     };
     let offers: Vec<MenuAction> = offers.filter(can).collect();
     let offer = offers.get(rng.below(offers.len().max(1)))?;
@@ -63,7 +63,7 @@ fn any_words(lab: &mut RunController<Cluster>, rng: &mut Rng) -> Option<String> 
 }
 
 #[test]
-fn no_mischief_breaks_a_promise_or_the_replay() {
+fn no_mischief_breaks_a_invariant_or_the_replay() {
     let seeds = std::env::var("SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(60);
     let mut verbs = std::collections::BTreeSet::new();
     for seed in 0..seeds {

@@ -10,14 +10,14 @@ use synod_lab_raft::coverage::CoverageGoal;
 use verify::RandomFaults;
 
 use crate::common::Watched;
-use crate::coverage::{Seed, Sights};
+use crate::coverage::{CoverageCounts, Seed};
 
 const SEEDS: u64 = 500;
 const STEPS: u64 = 2_000;
 
 #[test]
-fn messages_and_timers_in_any_order_break_no_promise() {
-    let mut goals = Sights::default();
+fn messages_and_timers_in_any_order_violate_no_invariant() {
+    let mut goals = CoverageCounts::default();
     for seed in 0..SEEDS {
         goals.add(walk(seed));
     }
@@ -34,7 +34,7 @@ fn messages_and_timers_in_any_order_break_no_promise() {
         CoverageGoal::Committed,
         CoverageGoal::OldEntryWaits,
         CoverageGoal::LostUnsynced,
-        CoverageGoal::BeganAgain,
+        CoverageGoal::Restarted,
     ]);
 }
 
@@ -46,7 +46,7 @@ struct FaultProfile {
     in_order: u64,
 }
 
-fn walk(seed: u64) -> Sights {
+fn walk(seed: u64) -> CoverageCounts {
     let _seed = Seed(seed);
     let mut rng = RandomFaults::new(seed, 1);
     let servers = 1 + u8::try_from(rng.below(5)).expect("it is small");
@@ -71,7 +71,7 @@ fn walk(seed: u64) -> Sights {
         timers: 1 + rng.below(200),
         in_order: rng.below(100),
     };
-    let mut goals = Sights::default();
+    let mut goals = CoverageCounts::default();
     for _ in 0..STEPS {
         let Some(choice) = pick(&watched, &mut rng, &profile) else { continue };
         if let Choice::Fault(fault) = &choice {

@@ -136,7 +136,10 @@ fn an_intervention_that_no_longer_applies_is_listed() {
     digest_at(&mut again, 2 * SECOND);
     let skipped = again.frame(lab::Window::default()).skipped;
     assert_eq!(skipped.len(), 1);
-    assert_eq!((skipped[0].words.as_str(), skipped[0].why.as_str()), ("crash s1", "The node is down"));
+    assert_eq!(
+        (skipped[0].words.as_str(), skipped[0].why.as_str()),
+        ("crash s1", "The node is down")
+    );
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn every_scenario_can_be_taught_with() {
     }
 }
 
-/// Reaches the beats by playing, and by going from one to the next.
+/// Reaches the pause points by playing, and by going from one to the next.
 #[test]
 fn every_scenario_pauses_at_its_pause_points_in_order() {
     for scenario in told() {
@@ -113,7 +113,7 @@ fn every_scenario_pauses_at_its_pause_points_in_order() {
 
 /// A violation due to a broken assumption is told from one due to a switched-off rule.
 #[test]
-fn a_broken_promise_names_the_assumption_that_the_run_did_not_keep() {
+fn a_violation_names_the_assumption_that_the_run_did_not_keep() {
     for scenario in SCENARIOS {
         let run = file::read(scenario.toml).expect("the file is valid");
         let mut lab = RunController::<Cluster>::open(&run).expect("the run is valid");

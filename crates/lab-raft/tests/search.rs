@@ -51,7 +51,7 @@ fn one_election_and_one_entry_without_faults_are_searched_completely() {
 
 /// The complete search takes minutes, so the default tier limits its depth.
 #[test]
-fn a_crash_and_a_lost_message_break_no_promise() {
+fn a_crash_and_a_lost_message_violate_no_invariant() {
     let (depth, expected) = if test_tier::is_long() {
         (1_000, (6_270_987, 35_506_947, 32, 0, Some(End::Complete)))
     } else {
@@ -84,7 +84,7 @@ fn violation(run: &SavedRun) -> Option<(String, u64)> {
 }
 
 #[test]
-fn a_flaw_is_found_as_fast_as_by_hand_and_its_link_breaks_the_same_promise() {
+fn a_flaw_is_found_as_fast_as_by_hand_and_its_link_breaks_the_same_invariant() {
     let slow = SLOW.iter().filter(|_| test_tier::is_long());
     for (flaw, invariant, by_hand) in BY_HAND.iter().chain(slow) {
         let (run, bounds) = flawed(flaw);

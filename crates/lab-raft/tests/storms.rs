@@ -14,24 +14,24 @@ use synod_lab_raft::coverage::CoverageGoal;
 use verify::RandomFaults;
 
 use crate::common::Watched;
-use crate::coverage::{Seed, Sights};
+use crate::coverage::{CoverageCounts, Seed};
 
 const SEEDS: u64 = 2_000;
 const ROUNDS: u64 = 4;
 const THREADS: u64 = 2;
 
 #[test]
-fn two_thousand_storms_break_no_promise_and_work_goes_on_after_each() {
+fn two_thousand_storms_violate_no_invariant_and_work_goes_on_after_each() {
     let halves = (0..THREADS).map(|half| {
         std::thread::spawn(move || {
-            let mut goals = Sights::default();
+            let mut goals = CoverageCounts::default();
             for seed in (0..SEEDS).filter(|seed| seed % THREADS == half) {
                 goals.add(random_faults(seed));
             }
             goals
         })
     });
-    let mut goals = Sights::default();
+    let mut goals = CoverageCounts::default();
     for half in halves.collect::<Vec<_>>() {
         goals.add(half.join().expect("no storm broke a promise"));
     }
@@ -54,10 +54,10 @@ fn two_thousand_storms_break_no_promise_and_work_goes_on_after_each() {
         CoverageGoal::Answered,
         CoverageGoal::InDoubt,
         CoverageGoal::Refused,
-        CoverageGoal::SentOn,
+        CoverageGoal::Redirected,
         CoverageGoal::LostUnsynced,
         CoverageGoal::CrashWithSends,
-        CoverageGoal::BeganAgain,
+        CoverageGoal::Restarted,
         CoverageGoal::LostByChance,
         CoverageGoal::LostAtCut,
         CoverageGoal::LostAtDown,
@@ -65,14 +65,14 @@ fn two_thousand_storms_break_no_promise_and_work_goes_on_after_each() {
 }
 
 /// Several phases with random faults, each followed by one without.
-fn random_faults(seed: u64) -> Sights {
+fn random_faults(seed: u64) -> CoverageCounts {
     let _seed = Seed(seed);
     let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
     let config = settings(&mut rng);
     let mut watched = Watched::new(&config, network(&mut rng, seed));
     let mut random_faults = RandomFaults::new(seed, config.servers);
     let mildness = 1 + rng.below(6);
-    let mut goals = Sights::default();
+    let mut goals = CoverageCounts::default();
     for _ in 0..ROUNDS {
         let end = Micros(watched.now().0 + 100_000 + rng.below(1_500_000));
         fault_phase(&mut watched, &mut random_faults, mildness, end, &mut goals);
@@ -94,7 +94,7 @@ fn fault_phase(
     random_faults: &mut RandomFaults,
     mildness: u64,
     end: Micros,
-    goals: &mut Sights,
+    goals: &mut CoverageCounts,
 ) {
     let next = |random_faults: &mut RandomFaults, at: Micros| {
         Micros(at.0 + mildness * (random_faults.pause(at).0 - at.0))
@@ -174,7 +174,7 @@ fn heal(watched: &mut Watched) {
 }
 
 /// Plays on until an entry is committed that was appended after this call.
-fn commits_something_new(watched: &mut Watched, until: Micros, goals: &mut Sights) -> bool {
+fn commits_something_new(watched: &mut Watched, until: Micros, goals: &mut CoverageCounts) -> bool {
     let mut fresh = BTreeMap::new();
     while watched.step(until) {
         goals.look(watched.run.world(), &watched.events);

@@ -27,7 +27,7 @@ pub struct Config {
     /// Does a leader step down when no majority answers it (thesis 6.2)? In etcd, `CheckQuorum` is
     /// both rules.
     pub step_down: bool,
-    /// The most messages with entries under way to a follower that keeps up (etcd's `max-inflight`,
+    /// The most messages with entries in flight to a follower that keeps up (etcd's `max-inflight`,
     /// at least 1). None for the way of the paper: each message waits for the answer to the one
     /// before, and heartbeats carry missing entries.
     pub inflight: Option<u64>,

@@ -32,7 +32,7 @@ pub enum Counting {
     Union,
 }
 
-/// A change that a person asks for.
+/// A change that an operator asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
     /// One more voter, which may have been a learner.

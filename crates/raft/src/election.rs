@@ -8,7 +8,7 @@ use protocol::{Canonical, Effects, Micros, NodeId, NodeSet, Now, Span, WriteId};
 use crate::flaw::Flaw;
 use crate::log;
 use crate::message::{Message, RequestVote, VoteReply};
-use crate::note::{Asks, Note, ReplyIgnored, VoteRefusal};
+use crate::note::{CampaignReason, Note, ReplyIgnored, VoteRefusal};
 use crate::numbers::Term;
 use crate::reads::Reads;
 use crate::server::{Output, Raft, Role, Timer};
@@ -93,14 +93,14 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// Handles the election timeout: campaigns, or first asks whether it could win.
     pub(crate) fn time_out(&mut self, now: Now, out: &mut impl Effects<Self>) {
         let needed = std::mem::take(&mut self.needed);
-        let asks = if self.configuration().is_voter(self.id) {
-            Asks::TimedOut
+        let reason = if self.configuration().is_voter(self.id) {
+            CampaignReason::TimedOut
         } else if self.may_campaign() {
-            Asks::Leaving
+            CampaignReason::Leaving
         } else {
-            Asks::Needed
+            CampaignReason::Needed
         };
-        if self.is_silent(now) || (asks == Asks::Needed && !needed) {
+        if self.is_silent(now) || (reason == CampaignReason::Needed && !needed) {
             // Otherwise it would send clients to a leader that is long gone (thesis 6.2).
             self.leader = None;
             self.wait_for_leader(out);
@@ -109,26 +109,27 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             // itself.
             self.wait_for_leader(out);
         } else if self.config.pre_vote {
-            self.pre_campaign(asks, out);
+            self.pre_campaign(reason, out);
         } else {
-            self.ask_for_votes(asks, out);
+            self.ask_for_votes(reason, out);
         }
     }
 
     /// Starts an election: the next term, a vote for itself, and `RequestVote` to every server
     /// (5.2).
-    pub(crate) fn ask_for_votes(&mut self, asks: Asks, out: &mut impl Effects<Self>) {
+    pub(crate) fn ask_for_votes(&mut self, reason: CampaignReason, out: &mut impl Effects<Self>) {
         assert!(!self.leads(), "a leader has no election timer");
         self.term = Term(self.term.0 + 1);
         self.voted_for = Some(self.id);
         self.leader = None;
         let last = log::last(&self.log);
-        out.note(Note::Campaigned { term: self.term, last, asks });
+        out.note(Note::Campaigned { term: self.term, last, reason });
         let own_vote = self.save_vote(out);
         self.role = Role::Candidate { tally: Tally::default(), own_vote };
         self.wait_for_leader(out);
         for peer in self.peers() {
-            let (transfer, counts) = (asks == Asks::Told, self.configuration().is_voter(peer));
+            let (transfer, counts) =
+                (reason == CampaignReason::Transfer, self.configuration().is_voter(peer));
             let request = RequestVote { term: self.term, last, transfer, counts };
             self.send_vote(peer, Message::RequestVote(request), out);
         }
@@ -157,7 +158,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         let refusal = self.refusal(candidate, request);
         if let Some(why) = refusal {
             out.note(Note::RefusedVote { candidate, term: self.term, why });
-            self.is_asked_in_vain(candidate, request, why, out);
+            self.notice_if_needed(candidate, request, why, out);
         } else {
             out.note(Note::Granted { candidate, term: self.term });
             self.needed = false;
@@ -257,7 +258,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             progress,
             heard: NodeSet::default(),
             transfer: None,
-            told: false,
+            sent_timeout_now: false,
             left_at,
             reads,
         };

@@ -14,10 +14,10 @@
 //!
 //! Snapshots compact the log (7). Membership changes one server at a time (thesis 4.1) or through a
 //! joint configuration (6); [`Effective`] says when a change takes effect. A leader transfers its
-//! leadership when a person orders it (thesis 3.10). Reads need no log entry: a leader proves that
+//! leadership on request (thesis 3.10). Reads need no log entry: a leader proves that
 //! it still leads by a round of messages or by a lease (thesis 6.4).
 //!
-//! If a majority is lost for good, a person can make one server a cluster of its own
+//! If a majority is permanently lost, an operator can make one server a cluster of its own
 //! ([`Raft::force_new_cluster`]).
 //!
 //! Left out: snapshots in several chunks, and witnesses, which vote and keep no data.
@@ -51,7 +51,7 @@ pub use message::{
     Append, AppendReply, AppendResult, Confirm, InstallSnapshot, Message, ReadAnswer, ReadQuestion,
     RequestVote, TimeoutNow, VoteReply,
 };
-pub use note::{AppendRefusal, Asks, Note, ReplyIgnored, VoteRefusal};
+pub use note::{AppendRefusal, CampaignReason, Note, ReplyIgnored, VoteRefusal};
 pub use numbers::{Index, Position, Term};
 pub use progress::{Flow, Progress};
 pub use reads::{ReadId, Reads};

@@ -9,7 +9,7 @@ use crate::reconfigure::ChangeRefusal;
 use crate::transfer::TransferRefusal;
 
 /// Something a server did.
-#[expect(missing_docs, reason = "the fields are said by the line of their variant")]
+#[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
     /// It started from its disk (figure 2).
@@ -19,9 +19,9 @@ pub enum Note {
     /// It stopped leading or asking to lead (5.1, 5.2).
     SteppedDown { term: Term, led: bool, from: NodeId },
     /// It asks for votes (5.2).
-    Campaigned { term: Term, last: Position, asks: Asks },
+    Campaigned { term: Term, last: Position, reason: CampaignReason },
     /// Its election timer expired and it asks whether it could win this next term (thesis 9.6).
-    PreCampaigned { term: Term, last: Position, asks: Asks },
+    PreCampaigned { term: Term, last: Position, reason: CampaignReason },
     /// It would vote for this candidate in this next term (thesis 9.6).
     WouldGrant { candidate: NodeId, term: Term },
     /// A server would vote for it (thesis 9.6).
@@ -105,7 +105,7 @@ pub enum Note {
     /// It told the target, which has its whole log, to ask for votes at once (thesis 3.10).
     SentTimeoutNow { to: NodeId },
     /// Its leader told it to ask for votes at once (thesis 3.10).
-    ToldToCampaign { leader: NodeId, term: Term },
+    ReceivedTimeoutNow { leader: NodeId, term: Term },
     /// It gave up a leadership transfer (thesis 3.10).
     TransferAborted { to: NodeId },
     /// It refused a leadership transfer.
@@ -116,7 +116,7 @@ pub enum Note {
 
 /// Why a server asks for votes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Asks {
+pub enum CampaignReason {
     /// Its election timer expired (5.2).
     TimedOut,
     /// The same, and a change that may not be committed takes its vote away (thesis 4.2.2).
@@ -124,9 +124,9 @@ pub enum Asks {
     /// The same, and others need its entries, though it has no vote: see [`Note::Needed`].
     Needed,
     /// A majority said that it would vote for it (thesis 9.6).
-    WouldWin,
-    /// Its leader told it to (thesis 3.10).
-    Told,
+    WonPreVote,
+    /// Its leader sent it `TimeoutNow` (thesis 3.10).
+    Transfer,
 }
 
 /// Why a vote was refused.

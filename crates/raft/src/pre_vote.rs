@@ -9,7 +9,7 @@ use protocol::{Canonical, Effects, Micros, NodeId, Now};
 use crate::flaw::Flaw;
 use crate::log;
 use crate::message::{Message, RequestVote, VoteReply};
-use crate::note::{Asks, Note, ReplyIgnored, VoteRefusal};
+use crate::note::{CampaignReason, Note, ReplyIgnored, VoteRefusal};
 use crate::numbers::Term;
 use crate::server::{Raft, Role};
 use crate::tally::{Tally, Verdict, Vote};
@@ -28,11 +28,11 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Asks every server for a pre-vote in the next term. Its own term and vote do not change.
-    pub(crate) fn pre_campaign(&mut self, asks: Asks, out: &mut impl Effects<Self>) {
+    pub(crate) fn pre_campaign(&mut self, reason: CampaignReason, out: &mut impl Effects<Self>) {
         let (term, last) = (self.next_term(), log::last(&self.log));
         self.leader = None;
         self.role = Role::PreCandidate { tally: Tally::default() };
-        out.note(Note::PreCampaigned { term, last, asks });
+        out.note(Note::PreCampaigned { term, last, reason });
         self.wait_for_leader(out);
         for peer in self.peers() {
             let counts = self.configuration().is_voter(peer);
@@ -70,7 +70,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             Some(why) => Note::RefusedVote { candidate, term, why },
         });
         if let Some(why) = refusal {
-            self.is_asked_in_vain(candidate, request, why, out);
+            self.notice_if_needed(candidate, request, why, out);
         }
         out.send(candidate, Message::PreVoteReply(VoteReply { term, granted }));
     }
@@ -113,7 +113,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             Vote::Refused => Note::HeardRefusal { voter, term },
         });
         match tally.verdict(&configuration, counting) {
-            Verdict::Won => self.ask_for_votes(Asks::WouldWin, out),
+            Verdict::Won => self.ask_for_votes(CampaignReason::WonPreVote, out),
             Verdict::Lost | Verdict::Open => {}
         }
     }

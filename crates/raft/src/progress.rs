@@ -21,10 +21,10 @@ pub enum Flow {
     OneByOne,
     /// It is unknown where its log matches: one message at a time, until one is accepted (etcd).
     Probe,
-    /// It keeps up: several messages may be under way, and `next` assumes that they arrive (etcd).
+    /// It keeps up: several messages may be in flight, and `next` assumes that they arrive (etcd).
     Replicate {
-        /// The last entry of each message under way, in the order they were sent.
-        under_way: Vec<Index>,
+        /// The last entry of each message in flight, in the order they were sent.
+        in_flight: Vec<Index>,
     },
     /// It was sent a snapshot, and gets no entries until it has that (etcd).
     Snapshot {
@@ -55,11 +55,11 @@ impl Progress {
         &self.flow
     }
 
-    /// True if another message with entries may be sent, with at most `inflight` under way.
+    /// True if another message with entries may be sent, with at most `inflight` in flight.
     pub const fn is_ready(&self, inflight: u64) -> bool {
         match &self.flow {
             Flow::OneByOne | Flow::Probe => !self.waiting,
-            Flow::Replicate { under_way } => (under_way.len() as u64) < inflight,
+            Flow::Replicate { in_flight } => (in_flight.len() as u64) < inflight,
             Flow::Snapshot { last: _ } => false,
         }
     }
@@ -68,8 +68,8 @@ impl Progress {
     pub fn sent(&mut self, last: Index) {
         match &mut self.flow {
             Flow::OneByOne | Flow::Probe => self.waiting = true,
-            Flow::Replicate { under_way } => {
-                under_way.push(last);
+            Flow::Replicate { in_flight } => {
+                in_flight.push(last);
                 self.next = last.next();
             }
             Flow::Snapshot { last: _ } => {}
@@ -95,13 +95,13 @@ impl Progress {
             Flow::OneByOne => false,
             Flow::Snapshot { last } if self.matched < *last => false,
             Flow::Probe | Flow::Snapshot { .. } => {
-                self.flow = Flow::Replicate { under_way: Vec::new() };
+                self.flow = Flow::Replicate { in_flight: Vec::new() };
                 self.next = self.matched.next();
                 true
             }
-            Flow::Replicate { under_way } => {
+            Flow::Replicate { in_flight } => {
                 let matched = self.matched;
-                under_way.retain(|last| *last > matched);
+                in_flight.retain(|last| *last > matched);
                 false
             }
         }

@@ -74,10 +74,10 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// True if it may answer a read at once, because by its own clock no other server can lead yet
     /// (6.4.1). A leader that has told another server to ask for votes has no lease any more.
     pub fn has_lease(&self, now: Now) -> bool {
-        let Role::Leader { reads, told, .. } = &self.role else { return false };
+        let Role::Leader { reads, sent_timeout_now, .. } = &self.role else { return false };
         let lasts = self.lease_us();
         let fresh = |from: Micros| now.monotonic.0 < from.0 + lasts;
-        !*told
+        !*sent_timeout_now
             && !self.is_transferring()
             && self.has_own_commit()
             && reads.lease_from.is_some_and(fresh)

@@ -33,7 +33,7 @@ use crate::server::{Entry, Raft, Record, Role, Timer};
 pub enum ChangeRefusal {
     /// This server does not lead.
     NotLeader,
-    /// A leadership transfer is under way (thesis 3.10).
+    /// A leadership transfer is in progress (thesis 3.10).
     Transferring,
     /// The previous change is not committed yet (thesis 4.1).
     Pending,
@@ -228,7 +228,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// its own vote does not count. It does not campaign if it hears a leader or grants a vote
     /// within an election timeout (thesis 4.2.2: a server outside the configuration may still be
     /// needed).
-    pub(crate) fn is_asked_in_vain(
+    pub(crate) fn notice_if_needed(
         &mut self,
         candidate: NodeId,
         request: RequestVote,

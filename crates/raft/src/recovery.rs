@@ -1,4 +1,4 @@
-//! A new cluster of one server, for the case that a majority is lost for good (etcd's
+//! A new cluster of one server, for the case that a majority is permanently lost (etcd's
 //! `--force-new-cluster`).
 //!
 //! Raft has no such step, because it is not safe: entries that only the lost servers had are gone,

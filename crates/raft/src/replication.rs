@@ -62,7 +62,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
     }
 
-    /// Sends missing entries to a follower until `inflight` messages are under way. Returns true if
+    /// Sends missing entries to a follower until `inflight` messages are in flight. Returns true if
     /// it sent any.
     fn send_window(&mut self, to: NodeId, inflight: u64, out: &mut impl Effects<Self>) -> bool {
         let mut sent = false;

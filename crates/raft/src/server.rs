@@ -54,7 +54,7 @@ pub struct Disk<O: Clone + Eq + Hash> {
     /// Configurations up to here are applied. Used only with [`Effective::Applied`]; etcd saves its
     /// whole commit index instead.
     pub configured: Index,
-    /// True if a person made this server a cluster of its own.
+    /// True if an operator made this server a cluster of its own.
     pub forced: bool,
 }
 
@@ -84,7 +84,7 @@ pub enum Record<O: Clone + Eq> {
     },
     /// The configurations up to here are applied.
     Configured(Index),
-    /// The same, and the last of them was forced on the server by a person.
+    /// The same, and the last of them was forced on the server by an operator.
     Forced(Index),
     /// A snapshot from the leader, which replaces the log.
     Installed {
@@ -173,11 +173,11 @@ pub enum Role {
         progress: SortedMap<NodeId, Progress>,
         /// The servers that have answered since the last quorum check.
         heard: NodeSet,
-        /// The leadership transfer under way, if any (thesis 3.10).
+        /// The leadership transfer in progress, if any (thesis 3.10).
         transfer: Option<Transfer>,
         /// True once it has sent `TimeoutNow` in this term. The target can win although others
         /// still hear this leader.
-        told: bool,
+        sent_timeout_now: bool,
         /// The length of its log when it found that the applied configuration gives it no vote.
         left_at: Option<Index>,
         /// Its rounds, its lease and the reads that wait (thesis 6.4).
@@ -318,10 +318,10 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         match &self.role {
             Role::Follower => 0_u8.hash(hasher),
             Role::Candidate { tally, own_vote: _ } => (1_u8, tally).hash(hasher),
-            Role::Leader { progress, heard, transfer, told, left_at, reads } => {
+            Role::Leader { progress, heard, transfer, sent_timeout_now, left_at, reads } => {
                 (2_u8, progress, heard).hash(hasher);
-                // It ends the leader's lease for good.
-                told.then_some(0_u8).iter().for_each(|told| told.hash(hasher));
+                // It ends the leader's lease permanently.
+                sent_timeout_now.then_some(0_u8).iter().for_each(|sent| sent.hash(hasher));
                 left_at.iter().for_each(|index| index.hash(hasher));
                 reads.view(hasher);
                 transfer.iter().for_each(|transfer| transfer.hash(hasher));
@@ -378,7 +378,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             Message::Confirmed(reply) => self.take_confirmed(from, reply, out),
             Message::ReadIndex(question) => self.answer_read_index(now, from, question, out),
             Message::ReadIndexReply(answer) => Self::take_read_index(answer, out),
-            Message::TimeoutNow(told) => self.campaign_now(from, told, out),
+            Message::TimeoutNow(message) => self.campaign_now(from, message, out),
             Message::Snapshot(install) => self.answer_snapshot(now, from, &install, out),
             Message::PreVote(request) => self.answer_pre_vote(now, from, request, out),
             Message::PreVoteReply(reply) => self.count_pre_vote(from, reply, out),

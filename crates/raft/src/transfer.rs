@@ -6,17 +6,17 @@ use std::hash::Hash;
 use protocol::{Canonical, Effects, NodeId, Span};
 
 use crate::message::{Message, TimeoutNow};
-use crate::note::{Asks, Note, ReplyIgnored};
+use crate::note::{CampaignReason, Note, ReplyIgnored};
 use crate::numbers::Index;
 use crate::server::{Raft, Role, Timer};
 
-/// A leadership transfer under way.
+/// A leadership transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Transfer {
     /// The target.
     pub to: NodeId,
-    /// Has it been told to ask for votes?
-    pub told: bool,
+    /// True once `TimeoutNow` has been sent to it.
+    pub sent_timeout_now: bool,
 }
 
 /// Why a leadership transfer is refused.
@@ -26,8 +26,8 @@ pub enum TransferRefusal {
     NotLeader,
     /// The target is the leader itself.
     Itself,
-    /// A transfer to that server is already under way.
-    UnderWay,
+    /// A transfer to that server is already in progress.
+    InProgress,
     /// The target has no vote, so it cannot lead.
     NoVoter,
 }
@@ -35,7 +35,7 @@ pub enum TransferRefusal {
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// Begins a leadership transfer. The leader accepts no operations until it has succeeded, or an
     /// election timeout has passed. A new target replaces the first. If the target is the leader
-    /// itself, it takes back what is under way (etcd, `TestLeaderTransferBack`).
+    /// itself, it aborts the current transfer (etcd, `TestLeaderTransferBack`).
     pub fn transfer(&mut self, to: NodeId, out: &mut impl Effects<Self>) {
         let votes = self.configuration().is_voter(to);
         let Role::Leader { transfer, .. } = &mut self.role else {
@@ -51,8 +51,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             Some(TransferRefusal::Itself)
         } else if !votes {
             Some(TransferRefusal::NoVoter)
-        } else if transfer.is_some_and(|under_way| under_way.to == to) {
-            Some(TransferRefusal::UnderWay)
+        } else if transfer.is_some_and(|in_flight| in_flight.to == to) {
+            Some(TransferRefusal::InProgress)
         } else {
             None
         };
@@ -60,8 +60,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             out.note(Note::RefusedTransfer { to, why });
             return;
         }
-        let before = transfer.replace(Transfer { to, told: false });
-        if let Some(Transfer { to: other, told: _ }) = before {
+        let before = transfer.replace(Transfer { to, sent_timeout_now: false });
+        if let Some(Transfer { to: other, sent_timeout_now: _ }) = before {
             out.note(Note::TransferAborted { to: other });
         }
         out.note(Note::Transferring { to });
@@ -70,12 +70,12 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.tell_target(out);
     }
 
-    /// Is a leadership transfer under way?
+    /// Is a leadership transfer in progress?
     pub(crate) const fn is_transferring(&self) -> bool {
         self.transfer_target().is_some()
     }
 
-    /// The target of the leadership transfer under way.
+    /// The target of the leadership transfer in progress.
     pub(crate) const fn transfer_target(&self) -> Option<NodeId> {
         match &self.role {
             Role::Leader { transfer: Some(transfer), .. } => Some(transfer.to),
@@ -89,14 +89,16 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// Tells the target to ask for votes, once it has the whole log.
     pub(crate) fn tell_target(&mut self, out: &mut impl Effects<Self>) {
         let last = Index(self.log.len());
-        let Role::Leader { transfer: Some(transfer), progress, told, .. } = &mut self.role else {
+        let Role::Leader { transfer: Some(transfer), progress, sent_timeout_now, .. } =
+            &mut self.role
+        else {
             return;
         };
         let has_all = progress.get(transfer.to).is_some_and(|known| known.matched() == last);
-        if transfer.told || !has_all {
+        if transfer.sent_timeout_now || !has_all {
             return;
         }
-        (transfer.told, *told) = (true, true);
+        (transfer.sent_timeout_now, *sent_timeout_now) = (true, true);
         let to = transfer.to;
         out.note(Note::SentTimeoutNow { to });
         out.send_at_once(to, Message::TimeoutNow(TimeoutNow { term: self.term }));
@@ -106,7 +108,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// votes if it has the whole log, and otherwise gives up.
     pub(crate) fn end_transfer(&mut self, out: &mut impl Effects<Self>) {
         self.tell_target(out);
-        if matches!(&self.role, Role::Leader { transfer: Some(transfer), .. } if !transfer.told) {
+        if matches!(&self.role, Role::Leader { transfer: Some(transfer), .. } if !transfer.sent_timeout_now)
+        {
             self.abort_transfer(out);
         }
     }
@@ -114,7 +117,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// Gives up the transfer, for example after an election timeout.
     pub(crate) fn abort_transfer(&mut self, out: &mut impl Effects<Self>) {
         let Role::Leader { transfer, .. } = &mut self.role else { return };
-        if let Some(Transfer { to, told: _ }) = transfer.take() {
+        if let Some(Transfer { to, sent_timeout_now: _ }) = transfer.take() {
             out.note(Note::TransferAborted { to });
         }
     }
@@ -123,15 +126,15 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     pub(crate) fn campaign_now(
         &mut self,
         leader: NodeId,
-        told: TimeoutNow,
+        message: TimeoutNow,
         out: &mut impl Effects<Self>,
     ) {
         let follows = matches!(self.role, Role::Follower) && self.configuration().is_voter(self.id);
-        if told.term < self.term || !follows {
+        if message.term < self.term || !follows {
             out.note(Note::IgnoredReply { from: leader, why: ReplyIgnored::OldTerm });
             return;
         }
-        out.note(Note::ToldToCampaign { leader, term: self.term });
-        self.ask_for_votes(Asks::Told, out);
+        out.note(Note::ReceivedTimeoutNow { leader, term: self.term });
+        self.ask_for_votes(CampaignReason::Transfer, out);
     }
 }

@@ -89,7 +89,7 @@ impl Client {
         if let Phase::Asking { request, server, attempts, in_doubt } = &self.phase {
             (request.operation, server, attempts, in_doubt).hash(hasher);
         }
-        // The serial number counts, because an answer to an earlier request may still be under way.
+        // The serial number counts, because an answer to an earlier request may still be in flight.
         (self.serial, self.favourite, &self.queue, self.session).hash(hasher);
     }
 
@@ -300,10 +300,10 @@ impl Client {
     fn finish(
         &mut self,
         operation: Operation,
-        came: Option<Outcome>,
+        result: Option<Outcome>,
         out: &mut impl Effects<Self>,
     ) {
-        self.last = Some((operation, came));
+        self.last = Some((operation, result));
         self.phase = Phase::Idle;
         if operation == Operation::Register && self.session.is_none() {
             self.fail_waiting(out);

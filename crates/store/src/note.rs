@@ -8,7 +8,7 @@ use crate::request::Request;
 use crate::word::Word;
 
 /// An action of a client.
-#[expect(missing_docs, reason = "the fields are said by the line of their variant")]
+#[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientNote {
     /// It asked a server for the first time.

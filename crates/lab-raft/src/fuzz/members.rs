@@ -126,7 +126,7 @@ pub(crate) fn order(world: &World<Cluster>, rng: &mut Rng, to: Option<NodeId>) -
         let to = one(rng, all)?;
         return Some(format!("transfer {} to {}", name(to), name(leader)));
     }
-    // An order to a named server changes one member; joint changes go to any leader.
+    // A command to a named server changes one member; joint changes go to any leader.
     let kinds = if to.is_some() { 7 } else { 9 };
     let drawn = rng.below(kinds);
     let (change, words) = draw_change(rng, drawn, (now, all), &name)?;
@@ -152,11 +152,11 @@ pub(crate) fn rival_orders(
     let friend = one(rng, all.without(of_first.all_voters()))?;
     let changes = [(of_first, Change::Add(friend)), (of_second, Change::Remove(first))];
     let left = with_disks(world);
-    let is_borne = |(now, change): &(Configuration, Change)| {
+    let is_tolerated = |(now, change): &(Configuration, Change)| {
         now.after(*change).is_ok_and(|next| decides(&[next], left))
     };
     let name = |node| world.name(node);
-    changes.iter().all(is_borne).then(|| {
+    changes.iter().all(is_tolerated).then(|| {
         let add = format!("member add {} to {}", name(friend), name(first));
         let remove = format!("member remove {} to {}", name(first), name(second));
         (friend, [add, remove])

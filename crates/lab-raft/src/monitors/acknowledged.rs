@@ -24,7 +24,7 @@ pub(super) struct AcknowledgedWrites {
     /// The last answer to each client that it has not received yet.
     sent: Rc<SortedMap<NodeId, Acknowledged>>,
     /// The received answer with the longest log.
-    told: Option<Acknowledged>,
+    acked: Option<Acknowledged>,
     /// The leader of the latest term, with its log at its election.
     leader: Option<(Term, NodeId, ServerLog)>,
 }
@@ -48,8 +48,8 @@ impl AcknowledgedWrites {
     fn heard(&mut self, client: NodeId, serial: Serial) -> Option<&Acknowledged> {
         self.sent.get(client).filter(|write| write.request.serial == serial)?;
         let write = Rc::make_mut(&mut self.sent).remove(client)?;
-        if self.told.as_ref().is_none_or(|told| told.log.len() < write.log.len()) {
-            self.told = Some(write);
+        if self.acked.as_ref().is_none_or(|acked| acked.log.len() < write.log.len()) {
+            self.acked = Some(write);
         }
         self.lost()
     }
@@ -65,8 +65,8 @@ impl AcknowledgedWrites {
 
     fn lost(&self) -> Option<&Acknowledged> {
         let (term, _, log) = self.leader.as_ref()?;
-        let told = self.told.as_ref().filter(|told| told.term < *term)?;
-        (log.common(&told.log) < told.log.len()).then_some(told)
+        let acked = self.acked.as_ref().filter(|acked| acked.term < *term)?;
+        (log.common(&acked.log) < acked.log.len()).then_some(acked)
     }
 }
 
@@ -104,7 +104,7 @@ impl Monitor<Cluster> for AcknowledgedWrites {
     }
 
     fn remember(&self, into: &mut dyn Hasher) {
-        (&self.sent, &self.told, &self.leader).hash(&mut { into });
+        (&self.sent, &self.acked, &self.leader).hash(&mut { into });
     }
 
     fn copy(&self) -> Box<dyn Monitor<Cluster>> {

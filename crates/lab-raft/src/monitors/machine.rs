@@ -24,7 +24,7 @@ pub(super) struct StateMachineSafety {
 
 /// The effect of an entry on a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Did {
+enum Effect {
     /// Its operation was applied.
     Applied,
     /// An earlier answer was repeated.
@@ -33,33 +33,38 @@ enum Did {
 
 /// A violation by an applied entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
-enum Wrong {
+enum Violation {
     /// Another one was applied at this index before.
     Differs(Entry<Request>),
     /// No server has applied the entry before it.
     Skips,
     /// The entry had this other effect on the first server.
-    Unlike(Did),
+    OtherEffect(Effect),
 }
 
 impl StateMachineSafety {
     /// Checks an entry that a server applied.
-    fn applied(&mut self, index: Index, entry: &Entry<Request>, did: Did) -> Option<Wrong> {
+    fn applied(
+        &mut self,
+        index: Index,
+        entry: &Entry<Request>,
+        effect: Effect,
+    ) -> Option<Violation> {
         match self.first.with(index.0, |first| first == entry) {
             Some(true) => {
                 let repeated = self.repeated.contains(index);
-                let first = if repeated { Did::Repeated } else { Did::Applied };
-                (first != did).then_some(Wrong::Unlike(first))
+                let first = if repeated { Effect::Repeated } else { Effect::Applied };
+                (first != effect).then_some(Violation::OtherEffect(first))
             }
-            Some(false) => self.first.get(index.0).map(Wrong::Differs),
+            Some(false) => self.first.get(index.0).map(Violation::Differs),
             None if index.0 == self.first.len() + 1 => {
                 self.first.push(entry.clone());
-                if did == Did::Repeated {
+                if effect == Effect::Repeated {
                     Rc::make_mut(&mut self.repeated).insert(index, ());
                 }
                 None
             }
-            None => Some(Wrong::Skips),
+            None => Some(Violation::Skips),
         }
     }
 
@@ -72,7 +77,7 @@ impl StateMachineSafety {
     }
 }
 
-fn said(entry: &Entry<Request>) -> String {
+fn describe(entry: &Entry<Request>) -> String {
     let operation = entry.op.as_ref().map_or_else(
         || crate::depict::without_command(entry),
         |command| command.operation.to_string(),
@@ -103,20 +108,20 @@ impl Monitor<Cluster> for StateMachineSafety {
                 self.share(&raft.log().history());
             }
             let repeats = events.iter().any(|event| repeats(event, *index));
-            let did = if repeats { Did::Repeated } else { Did::Applied };
-            let wrong = self.applied(*index, entry, did)?;
-            let (name, new, at) = (world.name(*node), said(entry), index.0);
+            let effect = if repeats { Effect::Repeated } else { Effect::Applied };
+            let wrong = self.applied(*index, entry, effect)?;
+            let (name, new, at) = (world.name(*node), describe(entry), index.0);
             Some(match wrong {
-                Wrong::Differs(first) => {
-                    format!("{name} applied {new} at index {at}, where {} was applied", said(&first))
+                Violation::Differs(first) => {
+                    format!("{name} applied {new} at index {at}, where {} was applied", describe(&first))
                 }
-                Wrong::Unlike(Did::Applied) => {
+                Violation::OtherEffect(Effect::Applied) => {
                     format!("{name} did not apply {new} at index {at}, which another server applied")
                 }
-                Wrong::Unlike(Did::Repeated) => {
+                Violation::OtherEffect(Effect::Repeated) => {
                     format!("{name} applied {new} at index {at}, which another server did not apply")
                 }
-                Wrong::Skips => format!("{name} applied {new} at index {at}, but no server has applied the previous entry"),
+                Violation::Skips => format!("{name} applied {new} at index {at}, but no server has applied the previous entry"),
             })
         })
     }
@@ -144,15 +149,15 @@ mod tests {
         for (index, applied, wrong) in [
             (2, entry(1, 2), None),
             (3, entry(2, 3), None),
-            (2, entry(1, 9), Some(Wrong::Differs(entry(1, 2)))),
-            (1, entry(2, 1), Some(Wrong::Differs(entry(1, 1)))),
-            (4, entry(2, 4), Some(Wrong::Skips)),
+            (2, entry(1, 9), Some(Violation::Differs(entry(1, 2)))),
+            (1, entry(2, 1), Some(Violation::Differs(entry(1, 1)))),
+            (4, entry(2, 4), Some(Violation::Skips)),
         ] {
             let mut seen = StateMachineSafety::default();
-            assert_eq!(seen.applied(Index(1), &entry(1, 1), Did::Applied), None);
-            assert_eq!(seen.applied(Index(2), &entry(1, 2), Did::Applied), None);
+            assert_eq!(seen.applied(Index(1), &entry(1, 1), Effect::Applied), None);
+            assert_eq!(seen.applied(Index(2), &entry(1, 2), Effect::Applied), None);
             assert_eq!(
-                seen.applied(Index(index), &applied, Did::Applied),
+                seen.applied(Index(index), &applied, Effect::Applied),
                 wrong,
                 "{applied:?} at {index}"
             );
@@ -161,10 +166,16 @@ mod tests {
 
     #[test]
     fn an_entry_that_is_applied_here_and_only_answered_there_is_seen() {
-        for first in [Did::Applied, Did::Repeated] {
+        for first in [Effect::Applied, Effect::Repeated] {
             for (second, wrong) in [
-                (Did::Applied, (first != Did::Applied).then_some(Wrong::Unlike(first))),
-                (Did::Repeated, (first != Did::Repeated).then_some(Wrong::Unlike(first))),
+                (
+                    Effect::Applied,
+                    (first != Effect::Applied).then_some(Violation::OtherEffect(first)),
+                ),
+                (
+                    Effect::Repeated,
+                    (first != Effect::Repeated).then_some(Violation::OtherEffect(first)),
+                ),
             ] {
                 let mut seen = StateMachineSafety::default();
                 assert_eq!(seen.applied(Index(1), &entry(1, 1), first), None);
@@ -175,24 +186,24 @@ mod tests {
 
     #[test]
     fn what_the_first_server_did_is_part_of_its_memory() {
-        let memory = |did: Did| {
+        let memory = |effect: Effect| {
             let mut seen = StateMachineSafety::default();
-            seen.applied(Index(1), &entry(1, 1), did);
+            seen.applied(Index(1), &entry(1, 1), effect);
             let mut hasher = std::hash::DefaultHasher::new();
             seen.remember(&mut hasher);
             hasher.finish()
         };
-        assert_ne!(memory(Did::Applied), memory(Did::Repeated));
+        assert_ne!(memory(Effect::Applied), memory(Effect::Repeated));
     }
 
     #[test]
     fn sharing_a_log_takes_nothing_from_it_for_granted() {
         let mut seen = StateMachineSafety::default();
         seen.share(&log(&[1, 1]));
-        assert_eq!(seen.applied(Index(1), &entry(3, 1), Did::Applied), None);
+        assert_eq!(seen.applied(Index(1), &entry(3, 1), Effect::Applied), None);
         assert_eq!(
-            seen.applied(Index(1), &entry(1, 1), Did::Applied),
-            Some(Wrong::Differs(entry(3, 1)))
+            seen.applied(Index(1), &entry(1, 1), Effect::Applied),
+            Some(Violation::Differs(entry(3, 1)))
         );
     }
 }

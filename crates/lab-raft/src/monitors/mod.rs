@@ -104,7 +104,7 @@ mod tests {
     }
 
     #[test]
-    fn every_promise_has_a_name_of_its_own() {
+    fn every_invariant_has_a_name_of_its_own() {
         let invariants: Vec<_> =
             all(&ClusterConfig::new(3, 1)).iter().map(|monitor| monitor.property()).collect();
         for (i, invariant) in invariants.iter().enumerate() {

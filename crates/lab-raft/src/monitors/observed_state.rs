@@ -9,14 +9,14 @@ use sim::{Event, World, touched};
 use verify::ChangeSet;
 
 use super::ServerLog;
-use crate::acked_writes::Told;
+use crate::acked_writes::AckedWrites;
 use crate::system::{Cluster, server};
 
 /// The state of each server after its last step; none for one that is down.
 #[derive(Clone, Debug, Default)]
 pub struct ObservedState {
     servers: Vec<Option<NodeState>>,
-    told: Rc<Told>,
+    acked_writes: Rc<AckedWrites>,
 }
 
 #[derive(Clone, Debug)]
@@ -38,8 +38,8 @@ pub(super) const OUTPUT: ChangeSet = ChangeSet::flag(3);
 
 impl ObservedState {
     /// The writes that were acknowledged to clients.
-    pub(crate) fn told(&self) -> &Told {
-        &self.told
+    pub(crate) fn acked_writes(&self) -> &AckedWrites {
+        &self.acked_writes
     }
 
     /// The parts of the state that this step changed; all parts if it started or stopped a node.
@@ -49,7 +49,7 @@ impl ObservedState {
         events: &[Event<kv::Node>],
     ) -> ChangeSet {
         let Some(node) = touched(events) else { return ChangeSet::NONE };
-        Told::observe(&mut self.told, server(world, node), events);
+        AckedWrites::observe(&mut self.acked_writes, server(world, node), events);
         let mut changed = self.differs(world, node);
         for event in events {
             match event {

@@ -83,20 +83,22 @@ impl Facts {
             Lead::Inside { has_new: true, is_heard: true, .. } => StallCause::FollowersBehind,
             Lead::Inside { has_new: true, .. } => StallCause::NotCommitted,
             Lead::Inside { has_old: true, .. } => StallCause::OldEntriesWait,
-            Lead::Inside { .. } => StallCause::NothingAsked,
-            Lead::Outside { is_answered: false } => StallCause::DeafLeader,
-            Lead::Outside { is_answered: true } => StallCause::LameLeader,
+            Lead::Inside { .. } => StallCause::NoRequests,
+            Lead::Outside { is_answered: false } => StallCause::SendOnlyLeader,
+            Lead::Outside { is_answered: true } => StallCause::PartlyConnectedLeader,
             Lead::Nobody if let Some(stall) = kept => stall,
             Lead::Nobody if led_outside && matches!(followed, Some(false)) => {
-                StallCause::DeafLeader
+                StallCause::SendOnlyLeader
             }
-            Lead::Nobody if led_outside && matches!(followed, Some(true)) => StallCause::LameLeader,
+            Lead::Nobody if led_outside && matches!(followed, Some(true)) => {
+                StallCause::PartlyConnectedLeader
+            }
             // Each disruption restarts the election. A removed server outside counts as any other.
             Lead::Nobody if disturbed > 1 && removed <= disturbed => StallCause::Disrupted,
             Lead::Nobody if removed > 1 => StallCause::RemovedDisrupts,
             Lead::Nobody if disturbed > 1 => StallCause::Disrupted,
-            Lead::Nobody if matches!(followed, Some(false)) => StallCause::DeafLeader,
-            Lead::Nobody if matches!(followed, Some(true)) => StallCause::LameLeader,
+            Lead::Nobody if matches!(followed, Some(false)) => StallCause::SendOnlyLeader,
+            Lead::Nobody if matches!(followed, Some(true)) => StallCause::PartlyConnectedLeader,
             Lead::Nobody if let Some(stall) = idle => stall,
             Lead::Nobody if campaigns == 0 => StallCause::NobodyCampaigns,
             Lead::Nobody if hears + taken + behind < 2 * overruled => StallCause::Overruled,
@@ -148,22 +150,22 @@ mod tests {
                 Facts { behind: 3, kept: Some(StallCause::LearnerAhead), ..QUIET },
                 StallCause::LearnerAhead,
             ),
-            (Facts { taken: 3, followed: Some(false), ..QUIET }, StallCause::DeafLeader),
-            (Facts { taken: 3, followed: Some(true), ..QUIET }, StallCause::LameLeader),
+            (Facts { taken: 3, followed: Some(false), ..QUIET }, StallCause::SendOnlyLeader),
+            (Facts { taken: 3, followed: Some(true), ..QUIET }, StallCause::PartlyConnectedLeader),
             (
                 Facts { taken: 3, followed: Some(true), disturbed: 2, ..QUIET },
                 StallCause::Disrupted,
             ),
             (
                 Facts { followed: Some(true), disturbed: 2, led_outside: true, ..QUIET },
-                StallCause::LameLeader,
+                StallCause::PartlyConnectedLeader,
             ),
             (
-                Facts { hears: 9, idle: Some(StallCause::NothingAsked), ..QUIET },
-                StallCause::NothingAsked,
+                Facts { hears: 9, idle: Some(StallCause::NoRequests), ..QUIET },
+                StallCause::NoRequests,
             ),
             (
-                Facts { removed: 3, idle: Some(StallCause::NothingAsked), ..QUIET },
+                Facts { removed: 3, idle: Some(StallCause::NoRequests), ..QUIET },
                 StallCause::RemovedDisrupts,
             ),
             (Facts { taken: 3, disturbed: 2, removed: 3, ..QUIET }, StallCause::RemovedDisrupts),
@@ -171,9 +173,9 @@ mod tests {
             (Facts { taken: 9, behind: 2, overruled: 6, ..QUIET }, StallCause::Overruled),
             (Facts { taken: 9, behind: 3, overruled: 6, ..QUIET }, StallCause::VotesSplit),
             (Facts { taken: 3, hears: 6, unaware: 1, ..QUIET }, StallCause::LearnerRefuses),
-            (led(Lead::Outside { is_answered: false }), StallCause::DeafLeader),
-            (led(Lead::Outside { is_answered: true }), StallCause::LameLeader),
-            (led(inside(false, false, false)), StallCause::NothingAsked),
+            (led(Lead::Outside { is_answered: false }), StallCause::SendOnlyLeader),
+            (led(Lead::Outside { is_answered: true }), StallCause::PartlyConnectedLeader),
+            (led(inside(false, false, false)), StallCause::NoRequests),
             (led(inside(false, true, true)), StallCause::OldEntriesWait),
             (led(inside(true, true, true)), StallCause::FollowersBehind),
             (led(inside(true, false, true)), StallCause::NotCommitted),

@@ -289,7 +289,7 @@ fn idle(world: &World<Cluster>, core: NodeSet) -> Option<StallCause> {
         core.contains(*node) && raft.leads() && counts && !waits_for_noop(raft)
     };
     let (_, server) = servers(world).find(leads)?;
-    Some(if has_old(server.raft()) { StallCause::OldEntriesWait } else { StallCause::NothingAsked })
+    Some(if has_old(server.raft()) { StallCause::OldEntriesWait } else { StallCause::NoRequests })
 }
 
 /// True if it has uncommitted entries of earlier terms.
@@ -387,7 +387,7 @@ mod tests {
     fn time_is_spent_under_whoever_led_until_then() {
         let mut spent = Spent::default();
         let (idle, old) =
-            (Rule::Idle(StallCause::NothingAsked), Rule::Idle(StallCause::OldEntriesWait));
+            (Rule::Idle(StallCause::NoRequests), Rule::Idle(StallCause::OldEntriesWait));
         for (at, rule) in [(5, idle), (7, Rule::Outside), (12, Rule::Nobody), (14, old), (15, old)]
         {
             spent.go_on(Micros(at));

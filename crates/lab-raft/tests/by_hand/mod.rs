@@ -75,7 +75,7 @@ fn broken(run: &SavedRun) -> Option<String> {
 }
 
 #[test]
-fn every_script_breaks_its_promise_and_needs_each_of_its_steps() {
+fn every_script_breaks_its_invariant_and_needs_each_of_its_steps() {
     for Hand { flaw, invariant, run } in hands() {
         let known = ENTRY.flaws.iter().find(|known| known.name == flaw).unwrap();
         assert!(known.breaks.contains(&invariant), "{flaw}: {invariant}");

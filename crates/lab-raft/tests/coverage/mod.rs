@@ -8,13 +8,13 @@ use synod_lab_raft::coverage::{CoverageGoal, CoverageTracker, look_before};
 
 /// How often each coverage goal was reached, in one run or in several.
 #[derive(Debug, Default)]
-pub(crate) struct Sights {
+pub(crate) struct CoverageCounts {
     seen: BTreeMap<&'static str, u64>,
     steps: u64,
     tracker: CoverageTracker,
 }
 
-impl Sights {
+impl CoverageCounts {
     /// Counts steps.
     pub(crate) fn steps(&mut self, steps: u64) {
         self.steps += steps;

@@ -28,7 +28,7 @@ fn pick(rng: &mut RandomFaults, below: u64) -> usize {
     usize::try_from(rng.below(below)).expect("it is small")
 }
 
-/// Orders a random membership change now and then, valid or not.
+/// Tells a random membership change now and then, valid or not.
 fn changes_their_mind(world: &World<Cluster>, rng: &mut RandomFaults) -> Option<String> {
     let servers = world.config().servers;
     let mut name = || {
@@ -49,10 +49,10 @@ fn changes_their_mind(world: &World<Cluster>, rng: &mut RandomFaults) -> Option<
 }
 
 #[test]
-fn clusters_whose_members_change_keep_every_promise() {
+fn clusters_whose_members_change_keep_every_invariant() {
     let random_faults =
         RandomFaultRuns { config: &|rng| changing(rng, None), person: changes_their_mind };
-    random_faults.is_borne(
+    random_faults.is_tolerated(
         1_000,
         &[
             ("one at a time", |note| {
@@ -61,7 +61,7 @@ fn clusters_whose_members_change_keep_every_promise() {
             ("joint", |note| matches!(note, Note::Raft(Raft::InForce { joint: true, .. }))),
             ("left", |note| matches!(note, Note::Raft(Raft::LeftCluster { .. }))),
             ("needed", |note| matches!(note, Note::Raft(Raft::Needed { .. }))),
-            ("transfer", |note| matches!(note, Note::Raft(Raft::ToldToCampaign { .. }))),
+            ("transfer", |note| matches!(note, Note::Raft(Raft::ReceivedTimeoutNow { .. }))),
             ("aborted", |note| matches!(note, Note::Raft(Raft::TransferAborted { .. }))),
             ("refused", |note| matches!(note, Note::Raft(Raft::RefusedChange { .. }))),
         ],

@@ -1,4 +1,4 @@
-//! Random faults in a cluster, with orders by a person now and then.
+//! Random faults in a cluster, with orders by an operator now and then.
 
 use protocol::{Micros, NodeId, Span};
 use raft::Note;
@@ -8,7 +8,7 @@ use sim::{Choice, Event, Fault, Setup, Step, World};
 use synod_lab_raft::{Cluster, ClusterConfig};
 use verify::{Plan, RandomFaults, Run, Subject};
 
-/// The next order of a person, if any.
+/// The next order of an operator, if any.
 pub(crate) type Person = fn(&World<Cluster>, &mut RandomFaults) -> Option<String>;
 /// True for the notes that reach a coverage goal.
 pub(crate) type CoverageGoal = fn(&kv::Note) -> bool;
@@ -36,7 +36,7 @@ pub(crate) fn nobody(_: &World<Cluster>, _: &mut RandomFaults) -> Option<String>
 
 impl RandomFaultRuns<'_> {
     /// Asserts that no run breaks an invariant or stops progress, and that each goal is reached.
-    pub(crate) fn is_borne(&self, seeds: u64, goals: &[(&str, CoverageGoal)]) {
+    pub(crate) fn is_tolerated(&self, seeds: u64, goals: &[(&str, CoverageGoal)]) {
         let mut seen = vec![0; goals.len()];
         for seed in 0..seeds {
             let past = self.fault_phase(seed, goals);

@@ -26,7 +26,7 @@ fn reads_by_read_index_are_fresh() {
     let config = |rng: &mut RandomFaults| reading(rng, How::ReadIndex, None);
     let read =
         |note: &Note| matches!(note, Note::Server(ServerNote::Read { how: How::ReadIndex, .. }));
-    RandomFaultRuns { config: &config, person: nobody }.is_borne(400, &[("read", read)]);
+    RandomFaultRuns { config: &config, person: nobody }.is_tolerated(400, &[("read", read)]);
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn reads_by_lease_are_fresh_while_clocks_run_alike() {
         |note: &Note| matches!(note, Note::Server(ServerNote::Read { how: How::ReadIndex, .. }));
     let goals: [(&str, crate::extensions::random_faults::CoverageGoal); 2] =
         [("by lease", leased), ("by asking", asked)];
-    RandomFaultRuns { config: &config, person: nobody }.is_borne(400, &goals);
+    RandomFaultRuns { config: &config, person: nobody }.is_tolerated(400, &goals);
 }
 
 #[test]

@@ -14,9 +14,9 @@ fn compacting(rng: &mut RandomFaults, flaw: Option<Flaw>) -> ClusterConfig {
 }
 
 #[test]
-fn clusters_that_compact_their_logs_keep_every_promise() {
+fn clusters_that_compact_their_logs_keep_every_invariant() {
     let random_faults = RandomFaultRuns { config: &|rng| compacting(rng, None), person: nobody };
-    random_faults.is_borne(
+    random_faults.is_tolerated(
         300,
         &[
             ("saved", |note| matches!(note, Note::Raft(Raft::SavedSnapshot { .. }))),

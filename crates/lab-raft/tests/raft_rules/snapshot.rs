@@ -219,7 +219,7 @@ fn who_was_sent_a_snapshot_gets_nothing_else_until_it_has_that() {
     let effects = leader.hear(2, matched(2, 5));
     assert!(notes(&effects).contains(&Note::Pipelined { follower: NodeId(2) }));
     assert_eq!(sends(&effects).len(), 1, "and the entry that waited");
-    assert_eq!(flow(&leader, 2).2, Flow::Replicate { under_way: vec![Index(6)] });
+    assert_eq!(flow(&leader, 2).2, Flow::Replicate { in_flight: vec![Index(6)] });
 }
 
 #[test]

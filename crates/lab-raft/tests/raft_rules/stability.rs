@@ -160,8 +160,8 @@ fn a_follower_that_keeps_up_gets_several_messages_and_no_more_than_fit() {
     leader.hear(1, refused(2, 3, at(0, 0)));
     let effects = leader.hear(1, matched(2, 1));
     assert_eq!(sent_to_1(&effects), [(1, 1), (2, 1)], "two at once");
-    let under_way = vec![Index(2), Index(3)];
-    assert_eq!(flow(&leader, 1), (4, Flow::Replicate { under_way }));
+    let in_flight = vec![Index(2), Index(3)];
+    assert_eq!(flow(&leader, 1), (4, Flow::Replicate { in_flight }));
     let effects = leader.hear(1, matched(2, 2));
     assert_eq!(sent_to_1(&effects), [(3, 1)], "an answer makes room");
     let effects = leader.hear(1, matched(2, 1));

@@ -86,7 +86,7 @@ fn meanwhile_it_takes_nothing_on_and_after_an_election_timeout_it_goes_on() {
 fn another_target_takes_the_place_of_the_first_and_the_same_one_changes_nothing() {
     let mut leader = leader();
     transfer(&mut leader, 2);
-    let (to, why) = (NodeId(2), TransferRefusal::UnderWay);
+    let (to, why) = (NodeId(2), TransferRefusal::InProgress);
     assert_eq!(notes(&transfer(&mut leader, 2)), [Note::RefusedTransfer { to, why }]);
     let effects = transfer(&mut leader, 1);
     assert!(notes(&effects).contains(&Note::TransferAborted { to }));

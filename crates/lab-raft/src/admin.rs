@@ -27,7 +27,7 @@ pub(crate) fn choice(
             (order, leads.ok_or_else(|| ActionError::Waits("waits for a leader".to_owned()))?)
         }
     };
-    let told = match words {
+    let command = match words {
         ["member", "add", name] => NodeCommand::Change(Change::Add(server(world, name)?)),
         ["member", "learn", name] => NodeCommand::Change(Change::AddLearner(server(world, name)?)),
         ["member", "promote", name] => NodeCommand::Change(Change::Promote(server(world, name)?)),
@@ -40,7 +40,7 @@ pub(crate) fn choice(
             return Err(ActionError::Never(format!("Enter a command such as {usage}")));
         }
     };
-    Ok(Choice::Command(to, Box::new(told)))
+    Ok(Choice::Command(to, Box::new(command)))
 }
 
 fn replace(
