@@ -60,7 +60,7 @@ fn a_bad_request_is_refused_in_words() {
         ("raft\t\tPeace", "Peace"),
         ("raft\t\t\tnone", "Setting “servers”"),
         ("raft\tno-such-rule", "Setting “bug”"),
-        ("raft\tlease-without-drift", "a lease runs by the clock"),
+        ("raft\tlease-without-drift", "leases need a running clock"),
     ] {
         let why = ModelCheck::new(request).map(|_| ()).unwrap_err();
         assert!(why.contains(words), "{request}: {why}");

@@ -310,6 +310,11 @@ fn nothing(progress: &Progress) -> String {
     }
 }
 
+/// A number with its noun: `1 crash`, `2 crashes`.
+fn count(number: u8, noun: &str, plural_suffix: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { plural_suffix })
+}
+
 fn said_bounds(run: &SavedRun, bounds: &Bounds) -> String {
     let settings =
         run.config.iter().map(|Setting { key, value }| format!("{} {value}", standard_key(key)));
@@ -317,13 +322,17 @@ fn said_bounds(run: &SavedRun, bounds: &Bounds) -> String {
     let before = run.interventions.len();
     parts.extend((0 < before).then(|| format!("a prefix of {before} steps")));
     match &bounds.timeouts {
-        Timeouts::Any(most) => parts.push(format!("{most} timeouts")),
+        Timeouts::Any(most) => parts.push(count(*most, "timeout", "s")),
         Timeouts::Each(list) => {
-            parts.extend(list.iter().map(|(name, most)| format!("{most} {name} timeouts")));
+            parts.extend(
+                list.iter().map(|(name, most)| count(*most, &format!("{name} timeout"), "s")),
+            );
         }
     }
     let Bounds { crashes, drops, duplicates, workload, .. } = bounds;
-    parts.push(format!("{crashes} crashes, {drops} drops, {duplicates} duplicates"));
+    parts.push(count(*crashes, "crash", "es"));
+    parts.push(count(*drops, "drop", "s"));
+    parts.push(count(*duplicates, "duplicate", "s"));
     parts.extend((bounds.disks == Disks::Fast).then(|| "fast disks".to_owned()));
     parts.extend(workload.iter().map(|words| format!("“{words}”")));
     parts.extend(bounds.invariant.iter().map(|invariant| format!("only {invariant}")));

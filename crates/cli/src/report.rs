@@ -95,7 +95,8 @@ fn report_plan(played: &Played, out: &mut dyn Write) -> io::Result<()> {
             PlanState::Done(us) => format!("done at {}", show_us(*us)),
             PlanState::Refused(why) => format!("refused: {why}"),
         };
-        let what = if action.words.is_empty() { &action.caption } else { &action.words };
+        let texts = [&action.words, &action.caption, &action.ask];
+        let what = texts.into_iter().find(|text| !text.is_empty()).map_or("", String::as_str);
         writeln!(out, "  {}: {what} ({state})", action.trigger)?;
     }
     if !frame.skipped.is_empty() {

@@ -66,7 +66,7 @@ fn help_is_where_it_is_looked_for() {
     assert_eq!(all.status, 0);
     assert_eq!(synod(&["--help"], "").out, all.out);
     for command in
-        ["run", "link", "show", "draw", "scenarios", "sweep", "history", "check-history", "replay"]
+        ["run", "link", "show", "draw", "scenarios", "fuzz", "history", "check-history", "replay"]
     {
         assert!(all.out.contains(&format!("  {command} ")), "{command}");
         let help = synod(&[command, "--help"], "");
@@ -267,13 +267,13 @@ fn metrics_go_to_a_spreadsheet_or_to_prometheus() {
 fn a_comparison_is_played_and_converted_as_a_whole() {
     let toml = synod(&["scenarios", "leader-dies-twice"], "").out;
     let said = synod(&["run", "-"], &toml);
-    assert_eq!((said.status, said.out.matches("\nNumbers\n").count()), (0, 2), "{}", said.out);
+    assert_eq!((said.status, said.out.matches("\nMetrics\n").count()), (0, 2), "{}", said.out);
     assert!(said.out.contains("\nCompared with\n\nMulti-Paxos (Multi-Paxos, seed 5)\n"));
     let link = synod(&["link", "-"], &toml).out;
     assert!(link.contains("&with="), "{link}");
     assert_eq!(synod(&["run", "-"], &synod(&["show", "-"], &link).out).out, said.out);
     let broken = synod(&["scenarios", "one-fault-more"], "").out;
-    assert_eq!(synod(&["run", "-"], &broken).status, 1, "the second run breaks a promise");
+    assert_eq!(synod(&["run", "-"], &broken).status, 1, "the second run violates an invariant");
 }
 
 #[test]
@@ -305,7 +305,7 @@ fn an_experiment_gives_the_same_table_on_any_number_of_threads() {
 fn a_picture_of_paxos_has_its_ballots_in_place_of_logs() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../lab-paxos/scenarios/adopted-value.toml");
     let (with, without) = (synod(&["draw", file, "--logs"], ""), synod(&["draw", file], ""));
-    for words in [">1.2 by p2<", ">“x” chosen<", ">Ballot 1.2 must take “x”"] {
+    for words in [">1.2 by p2<", ">Ballots: x is chosen<"] {
         assert!(with.out.contains(words) && !without.out.contains(words), "{words}");
     }
 }

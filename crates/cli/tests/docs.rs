@@ -255,7 +255,9 @@ fn names_in_traces(scenarios: impl IntoIterator<Item = &'static str>) -> BTreeSe
 /// The names of all fields, and the words that say what a line is about.
 fn names_in_trace(toml: &str) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
-    for line in synod(&["run", "-", "--trace", "-"], toml).out.lines() {
+    let said = synod(&["run", "-", "--trace", "-"], toml);
+    assert_ne!(said.status, 2, "{}", said.err);
+    for line in said.out.lines() {
         let line: Value = serde_json::from_str(line).unwrap();
         collect(&line, &mut names);
         for note in line["notes"].as_array().into_iter().flatten() {
@@ -288,7 +290,7 @@ do = "c1 append x 7"
 
 [[action]]
 at = "1.2s"
-do = "loss 30%"
+do = "loss 300"
 
 [[action]]
 at = "2s"

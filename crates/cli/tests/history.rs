@@ -90,7 +90,7 @@ fn what_takes_too_long_is_unknown() {
     assert_eq!((said.status, &*said.out, &*said.err), (2, "unknown\n", ""));
     let said = check("register", &history);
     assert_eq!(said.status, 1, "within the usual bound it is decided: {}", said.out);
-    assert!(said.out.contains("line 26: process 20, read gave 99"), "{}", said.out);
+    assert!(said.out.contains("line 26: process 20, read returned 99"), "{}", said.out);
 }
 
 #[test]
@@ -140,7 +140,7 @@ fn a_line_that_is_wrong_is_named() {
         (
             "register",
             r#"{"process":0,"type":"ok","f":"read","value":1}"#,
-            "completes a read that it",
+            "completes `read` without",
         ),
         ("register", r#"{"process":0,"type":"ok","f":"write","key":"y"}"#, "on key \"x\""),
         (
@@ -179,7 +179,7 @@ fn a_line_that_is_wrong_is_named() {
         assert!(said.err.starts_with(&start) && said.err.contains(part), "{}", said.err);
     }
     let keyless = check("kv", r#"{"process":0,"type":"invoke","f":"get","value":null}"#);
-    assert!(keyless.err.contains("Line 1: a get needs a `key`"), "{}", keyless.err);
+    assert!(keyless.err.contains("Line 1: get needs a `key`"), "{}", keyless.err);
 }
 
 #[test]

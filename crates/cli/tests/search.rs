@@ -19,7 +19,7 @@ fn an_honest_search_says_what_it_looked_at_and_no_more() {
     let all = "Raft: no violation in 8329 states, which are all reachable states within the bounds; the maximum depth is 24 steps.\n";
     assert!(said.out.starts_with(all), "{}", said.out);
     assert!(said.out.contains("\nStates 8329, steps 26550, depth 24.\n"), "{}", said.out);
-    assert!(said.out.contains("servers 3, clients 1, think off, 1 election timeouts"));
+    assert!(said.out.contains("servers 3, clients 1, think off, 1 election timeout"));
 
     let some = synod(&["search", "raft", "--max-states", "500", "--crashes", "1"], "");
     assert_eq!(some.status, 0);
@@ -35,12 +35,12 @@ fn what_a_search_finds_plays_again_from_its_link() {
     let said = synod(&asked, "");
     assert_eq!(said.status, 1, "{}", said.err);
     let first =
-        "One vote per term is violated after 5 steps: s2 votes for s2 in term 1, after s1.\n";
+        "One vote per term is violated after 5 steps: s2 voted for both s1 and s2 in term 1.\n";
     assert!(said.out.starts_with(first), "{}", said.out);
     assert!(said.out.contains("\n   3  power s2\n"), "{}", said.out);
     let again = synod(&["run", link_in(&said.out)], "");
     assert_eq!(again.status, 1, "{}", again.err);
-    assert!(again.out.contains("\nOne vote per term at 0s, step 9: s2 votes for s2"));
+    assert!(again.out.contains("\nOne vote per term at 0s, step 9: s2 voted for both"));
     assert!(!again.out.contains("Skipped"), "{}", again.out);
 
     let leaders = synod(&[&asked[..], &["--promise", "Election Safety"]].concat(), "");
@@ -48,7 +48,7 @@ fn what_a_search_finds_plays_again_from_its_link() {
     let once = ["--timeouts", "1", "--ask", "-", "--set", "noop=off"];
     let mild = synod(&[&asked[..], &once[..]].concat(), "");
     assert_eq!(mild.status, 0, "there is no second candidate: {}", mild.out);
-    assert!(mild.out.contains("1 timeouts, 1 crashes"), "{}", mild.out);
+    assert!(mild.out.contains("1 timeout, 1 crash,"), "{}", mild.out);
     assert!(mild.out.contains("all reachable states"), "{}", mild.out);
 }
 
@@ -132,7 +132,11 @@ fn where_a_search_says_little_it_says_so() {
     let from = synod(&["search", "raft", "--from", "-", "--max-states", "100"], scripted);
     assert!(from.out.contains("is ignored") && !honest.out.contains("is ignored"));
     let lease = synod(&["search", "raft", "--flaw", "lease-without-drift"], "");
-    assert!(lease.status == 2 && lease.err.contains("a lease runs by the clock"), "{}", lease.err);
+    assert!(
+        lease.status == 2 && lease.err.contains("leases need a running clock"),
+        "{}",
+        lease.err
+    );
 }
 
 #[test]

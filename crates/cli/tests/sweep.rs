@@ -42,7 +42,7 @@ fn fuzzing_raft_violates_no_invariant_and_covers_everything() {
     let stalls = counts(&report, "Expected stalls with a healthy majority");
     let excused: u64 = stalls.iter().map(|(_, runs)| runs).sum();
     assert!((50..200).contains(&excused), "{excused} of 5000 runs: {stalls:?}");
-    for name in ["disrupted from outside", "leader that hears nobody", "leader of little use"] {
+    for name in ["disruptive server", "leader cannot receive", "leader partly connected"] {
         assert!(stalls.iter().any(|(stall, runs)| *stall == name && 0 < *runs), "{name}");
     }
 }
@@ -81,7 +81,7 @@ const NO_ORDERS: [&str; 2] =
 const RARE_OF_ZOOKEEPER: [&str; 1] = ["gave up: leader of an old epoch"];
 
 /// Coverage goals that 5,000 seeds may miss; 20,000 reach them (`docs/sweep.md`).
-const RARE: [&str; 2] = ["client refused everywhere", "session was over"];
+const RARE: [&str; 2] = ["client rejected by every server", "session expired"];
 
 /// The rows of a table, each with the number of runs in which it happened.
 fn counts<'a>(out: &'a str, title: &str) -> Vec<(&'a str, u64)> {

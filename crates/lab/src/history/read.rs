@@ -128,7 +128,7 @@ impl Reader {
         let mut ending = ending;
         if let Some(call) = self.read.history.open(process) {
             if model.word(&call.operation) != Some(f) {
-                return Err(format!("completes a {f} that it did not invoke"));
+                return Err(format!("completes `{f}` without invoking it"));
             }
             if key.0 != Value::Null && *key != call.key {
                 return Err(format!("invoked this {f} on key {}", call.key.0));

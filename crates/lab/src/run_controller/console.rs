@@ -94,7 +94,7 @@ impl dyn FaultContext {
             self.heals("skew", label, Fault::Skew(node, 0), "Sets its wall clock to the true time")
         };
         let jump = |s: i64| Fault::Jump(node, s * SECOND);
-        let label = format!("Step {name}'s clock");
+        let label = format!("Jump {name}'s clock");
         let steps = [-60, -1, 1, 60].map(|s| (ahead(s * SECOND), jump(s)));
         let first = jump(if clocks.skew_us <= 0 { 60 } else { -60 });
         let jump = self.in_steps(self.offer("jump", label, first, self.wall_clock()), steps);

@@ -27,7 +27,7 @@ impl dyn FaultContext {
         let mut offers: Vec<MenuAction> = self.verbs(node).into();
         offers.push(self.pause_offer(node));
         if self.depends_on_wall_clock() {
-            let label = format!("Step {}'s clock +10\u{a0}s", self.name(node));
+            let label = format!("Jump {}'s clock +10\u{a0}s", self.name(node));
             offers.push(self.offer(
                 "jump",
                 label,

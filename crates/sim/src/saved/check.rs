@@ -350,7 +350,7 @@ impl fmt::Display for Fault {
             Self::TooLong { length, max } => {
                 write!(f, "has {length} characters; enter at most {max}")
             }
-            Self::TooMany { count, max } => write!(f, "has {count} entries; the maximum is {max}"),
+            Self::TooMany { count, max } => write!(f, "{count} entries; the maximum is {max}"),
             Self::Unprintable => f.write_str("contains unprintable characters; remove them"),
             Self::Spaces => f.write_str("contains extra spaces; remove them"),
             Self::Twice => f.write_str("appears twice; remove one"),

@@ -278,7 +278,7 @@ fn rules_are_refused_with_their_lines() {
         assert_eq!(refusal(rest), words);
     }
     let many = "[[action]]\nat = \"1s\"\ndo = \"x\"\n".repeat(1_001);
-    assert_eq!(refusal(&many), "Line 2: actions: there are 1001, 1000 are allowed");
+    assert_eq!(refusal(&many), "Line 2: actions: 1001 entries; the maximum is 1000");
     let fault = Fault::TooLong { length: 81, max: 80 };
     let why = BadRun { place: Place::Title, fault };
     let title = format!("lab = \"raft\"\ntitle = \"{}\"", "é".repeat(81));
