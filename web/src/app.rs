@@ -9,6 +9,7 @@ mod drawer;
 mod editor;
 mod experiments;
 mod memory;
+mod messages;
 mod model_check;
 mod numbers;
 mod open;

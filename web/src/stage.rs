@@ -1,12 +1,15 @@
 //! The stage: the cluster as a drawing, and its messages on a canvas above it.
 
 mod actor;
+mod label;
 mod link;
+mod message;
 mod tile;
 
 use std::fmt::Display;
 
 use lab::{Frame, Selection};
+pub(crate) use message::messages;
 use scene::layout::Layout;
 use scene::shapes::{decimal, number};
 use scene::{ActorId, Point};
@@ -143,7 +146,8 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
     });
     html! {
         <g class={props.frame.scene.has_tiers().then_some("tiers")}>
-            if let Some(region) = &props.layout.minority { { tile::shade(region) } }
+            if let Some(region) = &props.layout.minority { { tile::shade("minority", region) } }
+            if let Some(region) = &props.layout.quorum { { tile::shade("quorum-shade", region) } }
             <g>{ for titles }</g>
             <g>{ link::links(props, intent) }</g>
             <g>{ for actor::actors(props, intent) }</g>

@@ -14,12 +14,12 @@ pub struct Scene {
     pub at_us: u64,
     /// Everyone on the stage, servers first, each group in the order of its numbers.
     pub actors: Vec<Actor>,
-    /// The columns from left to right; every actor is in one. Empty for a ring of servers with
-    /// client cards beside it.
+    /// The columns from left to right; every actor is in one. Empty for a ring of servers and
+    /// their clients.
     pub tiers: Vec<Tier>,
     /// The pairs that talk to each other, the lower id first. Only these have a line while idle.
     pub wires: Vec<(ActorId, ActorId)>,
-    /// Messages under way, held or about to be lost, in the order of their ids.
+    /// Messages in flight, held or about to be lost, in the order of their ids.
     pub packets: Vec<Packet>,
     /// Links with something to show: cut, slowed. A link without a fault has no line here.
     pub links: Vec<Link>,
@@ -68,13 +68,13 @@ pub struct Actor {
     pub dials: Vec<Dial>,
     /// The votes of a candidate: one mark for each server of the ring, in their order.
     pub votes: Vec<VoteMark>,
-    /// Whether it is one of a quorum that has chosen a value. It is lit up then.
+    /// Whether it is one of a quorum that has chosen a value. The quorum is shaded.
     pub in_quorum: bool,
     /// Whether it acts as a leader.
     pub is_leader: bool,
     /// Its epoch as people write it: `4`, or `1.2` for a ballot. None if it has no epoch.
     pub epoch: Option<String>,
-    /// The main line of a [`Shape::Box`]: `lock = c2`. On a narrow card it replaces the caption.
+    /// The main line of a [`Shape::Box`]: `lock = c2`.
     pub headline: String,
     /// The violation that it takes part in, as a short tag: `stale write`. Empty if there is none.
     pub alert: String,
@@ -89,6 +89,13 @@ pub struct Actor {
 impl Actor {
     /// [`Self::in_quorum`] in words.
     pub const IN_QUORUM: &str = "in a quorum that chose a value";
+
+    /// Its state lines, or the parts of its caption if it has none.
+    pub fn state_in_words(&self) -> impl Iterator<Item = &str> {
+        let caption = if self.state.is_empty() { self.caption.as_str() } else { "" };
+        let lines = self.state.iter().map(|line| line.text.as_str());
+        lines.chain(caption.split(" · ").filter(|part| !part.is_empty()))
+    }
 }
 
 /// One line of state beside a node: `promised 2.2`.
@@ -125,6 +132,18 @@ pub struct Tally {
     pub need: usize,
 }
 
+impl Tally {
+    /// The count in words: `2 of 3 votes`, or `4 votes, 3 needed` once it exceeds the quorum.
+    pub fn reading(&self) -> String {
+        let Self { label, have, need } = self;
+        if have <= need {
+            format!("{have} of {need} {label}")
+        } else {
+            format!("{have} {label}, {need} needed")
+        }
+    }
+}
+
 /// A time limit that runs out: a TTL, the validity of a lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Gauge {
@@ -158,7 +177,7 @@ pub enum Shape {
     Circle,
     /// A candidate.
     Diamond,
-    /// A node that lies: it shows others different faces.
+    /// A Byzantine node, drawn with spikes.
     Faces,
     /// A client.
     Card,
@@ -227,7 +246,7 @@ pub enum VoteMark {
     Refused,
 }
 
-/// A message under way.
+/// A message in flight.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Packet {
     /// Its name, as typed: `s1>s2#3`.
@@ -242,7 +261,7 @@ pub struct Packet {
     pub due_us: u64,
     /// The kind by one letter: `A`, `V`.
     pub letter: char,
-    /// A request is drawn filled, a reply hollow with its answer.
+    /// A request is drawn filled, a reply hollow.
     pub kind: PacketKind,
     /// The meaning of its colour.
     pub tone: Tone,
@@ -255,14 +274,21 @@ pub struct Packet {
     pub fate: Fate,
 }
 
+impl Packet {
+    /// Whether both belong to one broadcast: they have the same sender, send time and tag.
+    pub fn is_copy_of(&self, other: &Self) -> bool {
+        (self.from, self.sent_us) == (other.from, other.sent_us) && self.tag == other.tag
+    }
+}
+
 /// Request or reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum PacketKind {
-    /// Drawn filled, with its letter.
+    /// Drawn filled.
     Request,
-    /// Drawn hollow with `+`.
+    /// Drawn hollow.
     Granted,
-    /// Drawn hollow with `−`.
+    /// Drawn hollow and red, with a cross.
     Refused,
 }
 
@@ -277,6 +303,13 @@ pub enum Fate {
     Held,
     /// It waits at a paused or slow receiver, or at the end of a clogged link.
     Waiting,
+}
+
+impl Fate {
+    /// Whether the message travels along its link.
+    pub const fn moves(self) -> bool {
+        matches!(self, Self::Flying | Self::Lost)
+    }
 }
 
 /// A link with something to show.

@@ -37,6 +37,18 @@ impl Point {
         Self::new(self.x + right, self.y + down)
     }
 
+    /// This point moved by a multiple of a unit step.
+    #[must_use]
+    pub fn stepped(self, step: Self, distance: f64) -> Self {
+        self.moved(step.x * distance, step.y * distance)
+    }
+
+    /// This step turned to the right.
+    #[must_use]
+    pub fn turned(self) -> Self {
+        Self::new(-self.y, self.x)
+    }
+
     /// The unit step towards `other`; to the right if they are the same point.
     #[must_use]
     pub fn heading(self, other: Self) -> Self {
@@ -70,6 +82,18 @@ impl Rect {
     /// The box that extends by `reach` from its centre.
     pub fn around(centre: Point, reach: Point) -> Self {
         Self::new(centre.x - reach.x, centre.y - reach.y, reach.x * 2.0, reach.y * 2.0)
+    }
+
+    /// The square around a circle.
+    pub fn square(centre: Point, radius: f64) -> Self {
+        Self::around(centre, Point::new(radius, radius))
+    }
+
+    /// The smallest box that holds both.
+    #[must_use]
+    pub fn joined(&self, other: &Self) -> Self {
+        let (x, y) = (self.x.min(other.x), self.y.min(other.y));
+        Self::new(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
     }
 
     /// Its right side.
@@ -203,19 +227,6 @@ fn sine(angle: f64) -> f64 {
     sum
 }
 
-/// Moves the `count` best things to the front, the best first.
-pub(crate) fn best_first<T>(list: &mut [T], count: usize, worth: impl Fn(&T) -> f64) {
-    for place in 0..count.min(list.len()) {
-        let mut best = place;
-        for other in place + 1..list.len() {
-            if worth(&list[best]) < worth(&list[other]) {
-                best = other;
-            }
-        }
-        list.swap(place, best);
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::{Point, Rect, elapsed};
@@ -277,12 +288,5 @@ mod tests {
             let (found, known) = (super::unit(angle), Point::new(angle.cos(), angle.sin()));
             assert!(found.distance(known) < 1e-6, "{angle}: {found:?}, not {known:?}");
         }
-    }
-
-    #[test]
-    fn the_best_come_first() {
-        let mut list = [3.0, 9.0, 1.0, 7.0, 9.5];
-        super::best_first(&mut list, 3, |worth| *worth);
-        assert!(list[..3].iter().eq([9.5, 9.0, 7.0].iter()));
     }
 }

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::geometry::real;
 
-/// The role line of a label and the title of a card: sans, weight 550, in CSS pixels.
+/// The role line of a label and the title of a card: sans, weight 650, in CSS pixels.
 pub const ROLE_SIZE: f64 = 13.0;
 /// The caption line: monospaced, in CSS pixels.
 pub const CAPTION_SIZE: f64 = 12.0;
@@ -23,8 +23,6 @@ pub const HEADLINE_SIZE: f64 = 16.0;
 const REGULAR: f64 = 0.85;
 /// The width of the table's font where it is not bold, as a part of the bold width.
 const PLAIN: f64 = 0.9;
-/// From one line of a label to the next, in CSS pixels.
-pub const LINE_HEIGHT: f64 = 16.0;
 /// The width of one monospaced character, as a part of the size: 7.25 px at 12 px.
 pub const MONO_ADVANCE: f64 = 7.25 / 12.0;
 
@@ -47,6 +45,20 @@ pub enum Face {
     Text,
     /// Sans, regular, [`CAPTION_SIZE`].
     Note,
+}
+
+impl Face {
+    /// Its font size, in CSS pixels.
+    pub const fn size(self) -> f64 {
+        match self {
+            Self::Role | Self::Text => ROLE_SIZE,
+            Self::Caption | Self::Note => CAPTION_SIZE,
+            Self::Name => NAME_SIZE,
+            Self::Small => SMALL_SIZE,
+            Self::Tag => TAG_SIZE,
+            Self::Headline => HEADLINE_SIZE,
+        }
+    }
 }
 
 /// The width of a line of text in its face, in CSS pixels.
@@ -108,7 +120,7 @@ pub(crate) fn wrap(text: &str, face: Face, room: f64, lines_max: usize) -> Vec<S
         lines.push(line.to_owned());
         rest = after;
     }
-    lines.extend((!rest.is_empty()).then(|| fit_parts(rest, face, room)));
+    lines.extend((!rest.is_empty()).then(|| fit(rest, face, room)));
     lines
 }
 

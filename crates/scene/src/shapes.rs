@@ -1,39 +1,59 @@
 //! Outlines as SVG attribute values, shared by every painter, and the proportions of a node.
 
-use std::f64::consts::{FRAC_PI_2, FRAC_PI_3, TAU};
+use std::f64::consts::{FRAC_PI_2, TAU};
 
-use crate::form::Dial;
-use crate::geometry::{Point, elapsed, real, unit, within};
+use crate::form::{Dial, Shape};
+use crate::geometry::{Point, Rect, elapsed, real, unit, within};
 
-/// From the centre of a node to the corners of a leader's inner hexagon.
-pub fn hexagon_radius(radius: f64) -> f64 {
-    radius * 1.12
+/// The radius of a message that has a tag.
+pub const DOT_RADIUS: f64 = 6.0;
+/// The radius of a message without a tag, such as a heartbeat.
+pub const FAINT_RADIUS: f64 = 3.5;
+/// The opacity of such a message.
+pub const FAINT_OPACITY: f64 = 0.55;
+
+/// From the centre of a node to its farthest corner, as a part of its radius.
+const CORNER: f64 = 1.12;
+
+/// The outline of a node.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Outline {
+    /// A circle with the radius of the node.
+    Circle,
+    /// The value of `points=`.
+    Polygon(String),
+    /// A box with round corners.
+    Box(Rect),
 }
 
-/// From the centre of a node to the corners of a leader's second outline.
-pub fn hexagon_outer_radius(radius: f64) -> f64 {
-    radius * 1.32
-}
-
-/// The radius of each face of a liar, and how far each stands from the centre. Together they are as wide
-/// as a circle.
-pub fn faces(radius: f64) -> (f64, f64) {
-    (radius * 0.84, radius * 0.16)
-}
-
-/// From the centre of a node to the corners of a candidate's diamond.
-pub fn diamond_radius(radius: f64) -> f64 {
-    radius * 1.15
+/// The outline of a node of this shape. It stays inside the timer arc.
+pub fn outline(shape: Shape, centre: Point, radius: f64) -> Outline {
+    let polygon = |corners: usize, inner: f64| {
+        let corner = |k: usize| {
+            let part = if k.is_multiple_of(2) { CORNER } else { inner };
+            at_angle(centre, radius * part, real(k) * TAU / real(corners))
+        };
+        Outline::Polygon(points(&(0..corners).map(corner).collect::<Vec<_>>()))
+    };
+    match shape {
+        Shape::Circle => Outline::Circle,
+        Shape::Hexagon => polygon(6, CORNER),
+        Shape::Diamond => polygon(4, CORNER),
+        Shape::Faces => polygon(24, 0.84),
+        Shape::Card | Shape::Box => {
+            Outline::Box(Rect::around(centre, Point::new(radius * 0.95, radius * 0.74)))
+        }
+    }
 }
 
 /// From the centre of a node to the middle of its timer arc.
 pub fn arc_radius(radius: f64) -> f64 {
-    radius + within(radius * 0.28, 5.5, 13.0)
+    radius + within(radius * 0.27, 5.5, 13.0)
 }
 
 /// How thick a timer arc is.
 pub fn arc_width(radius: f64) -> f64 {
-    within(radius * 0.155, 3.0, 7.0)
+    within(radius * 0.13, 3.0, 7.0)
 }
 
 /// From the centre of a node to its outermost edge, arc and outlines included.
@@ -41,30 +61,10 @@ pub fn reach(radius: f64) -> f64 {
     arc_radius(radius) + arc_width(radius) / 2.0
 }
 
-/// The radius of a message.
-pub fn packet_radius(radius: f64) -> f64 {
-    within(radius * 0.34, 6.5, 12.0)
-}
-
-/// The radius of a vote mark inside a candidate.
-pub fn vote_radius(radius: f64) -> f64 {
-    within(radius * 0.1, 1.8, 4.5)
-}
-
-/// The size of a node's name.
-pub fn name_size(radius: f64) -> f64 {
-    within(radius * 0.53, 10.0, 22.0)
-}
-
-/// The size of the mark under a node's name. It is smaller where it shares its place with votes.
-pub fn mark_size(radius: f64, votes: usize) -> f64 {
-    let share = if votes == 0 { 0.44 } else { 0.35 };
-    within(radius * share, 8.5, 14.0)
-}
-
-/// The middle of the baseline of a node's name.
-pub fn name_baseline(centre: Point, radius: f64) -> Point {
-    centre.moved(0.0, radius * 0.05)
+/// The baselines and the sizes of a node's name and of the mark below it.
+pub fn name_and_mark(centre: Point, radius: f64) -> [(Point, f64); 2] {
+    let (name, mark) = (radius * 0.58, (radius * 0.41).max(10.0));
+    [(centre.moved(0.0, radius * 0.03), name), (centre.moved(0.0, radius * 0.03 + mark * 1.15), mark)]
 }
 
 /// The baseline and the size of a name that has no mark below it.
@@ -73,35 +73,10 @@ pub fn lone_name(name: &str, centre: Point, radius: f64) -> (Point, f64) {
     (centre.moved(0.0, size * 0.33), size)
 }
 
-/// Whether the mark under the name has room beside this many votes.
-pub fn shows_mark(radius: f64, votes: usize) -> bool {
-    votes <= 5 || 21.0 <= radius
-}
-
-/// Whether votes that have not come yet have room for a mark, among this many votes.
-pub fn shows_asked(radius: f64, votes: usize) -> bool {
-    votes <= 5 || 28.0 <= radius
-}
-
-/// The middle of the baseline of a node's mark.
-pub fn mark_baseline(centre: Point, radius: f64, votes: usize) -> Point {
-    centre.moved(0.0, radius * 0.05 + mark_size(radius, votes) * 1.2)
-}
-
-/// A hexagon with two horizontal sides, for `points=`.
-pub fn hexagon_points(centre: Point, radius: f64) -> String {
-    let corner = |k: usize| at_angle(centre, radius, real(k) * FRAC_PI_3);
-    points(&[corner(0), corner(1), corner(2), corner(3), corner(4), corner(5)])
-}
-
-/// A square on its corner, for `points=`.
-pub fn diamond_points(centre: Point, radius: f64) -> String {
-    points(&[
-        centre.moved(0.0, -radius),
-        centre.moved(radius, 0.0),
-        centre.moved(0.0, radius),
-        centre.moved(-radius, 0.0),
-    ])
+/// A diagonal cross, for `d=`.
+pub fn cross_path(at: Point, size: f64) -> String {
+    let [x, y, side] = [at.x - size, at.y - size, 2.0 * size].map(number);
+    format!("M{x} {y}l{side} {side}m0 -{side}l-{side} {side}")
 }
 
 /// An arc from the top, clockwise, for `d=`. A fraction of 1 is the whole circle, of 0 nothing.
@@ -153,29 +128,13 @@ pub fn decimal(value: f64, places: u32) -> String {
     format!("{sign}{whole}.{}", digits.trim_end_matches('0'))
 }
 
-/// The places of `count` things around a centre: the first at the top, then clockwise. Two stand
-/// side by side, one stands in the centre.
-pub(crate) fn ring(count: usize, centre: Point, reach: Point) -> Vec<Point> {
-    let start = match count {
-        1 => return vec![centre],
-        2 => TAU / 2.0,
-        _ => -FRAC_PI_2,
-    };
-    (0..count)
-        .map(|k| {
-            let heading = unit(start + real(k) * TAU / real(count));
-            centre.moved(reach.x * heading.x, reach.y * heading.y)
-        })
-        .collect()
-}
-
 fn at_angle(centre: Point, radius: f64, angle: f64) -> Point {
     let heading = unit(angle);
     centre.moved(radius * heading.x, radius * heading.y)
 }
 
 /// A list of points, for `points=`.
-pub(crate) fn points(corners: &[Point]) -> String {
+pub fn points(corners: &[Point]) -> String {
     let corners: Vec<String> =
         corners.iter().map(|at| format!("{},{}", number(at.x), number(at.y))).collect();
     corners.join(" ")
@@ -183,19 +142,16 @@ pub(crate) fn points(corners: &[Point]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{
-        arc_path, arc_radius, arc_width, diamond_points, diamond_radius, hexagon_outer_radius,
-        hexagon_points, reach, remaining,
-    };
-    use crate::form::Dial;
+    use super::{CORNER, Outline, arc_path, arc_radius, arc_width, outline, remaining};
+    use crate::form::{Dial, Shape};
     use crate::geometry::Point;
 
     const CENTRE: Point = Point::new(100.0, 50.0);
 
     #[test]
     fn outlines_are_written_as_points() {
-        assert_eq!(diamond_points(CENTRE, 10.0), "100,40 110,50 100,60 90,50");
-        assert_eq!(hexagon_points(CENTRE, 10.0), "110,50 105,58.7 95,58.7 90,50 95,41.3 105,41.3");
+        let diamond = Outline::Polygon("111.2,50 100,61.2 88.8,50 100,38.8".to_owned());
+        assert_eq!(outline(Shape::Diamond, CENTRE, 10.0), diamond);
     }
 
     #[test]
@@ -220,13 +176,11 @@ mod tests {
     }
 
     #[test]
-    fn every_outline_stays_within_reach() {
-        for radius in [10.0, 15.0, 22.0, 32.0, 46.0] {
-            assert!(hexagon_outer_radius(radius) + 0.8 <= reach(radius), "{radius}");
-            assert!(
-                diamond_radius(radius) + 1.0 <= arc_radius(radius) - arc_width(radius) / 2.0,
-                "{radius}"
-            );
+    fn no_outline_touches_the_timer() {
+        let stroke = 3.0;
+        for radius in [10.0, 15.0, 22.0, 31.0] {
+            let timer = arc_radius(radius) - arc_width(radius) / 2.0;
+            assert!(radius * CORNER + stroke / 2.0 < timer, "{radius}");
         }
     }
 }

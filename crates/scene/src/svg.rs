@@ -5,20 +5,19 @@
 
 mod grid;
 mod logs;
+mod messages;
+mod node;
 mod stage;
 #[cfg(test)]
 mod tests;
-mod tiers;
 mod tree;
 
 use std::fmt::Write as _;
 
 use crate::form::{Panel, Scene, Tone};
-use crate::geometry::{Point, real};
+use crate::geometry::{Point, Rect, real};
 use crate::layout::{Anchor, Layout};
-use crate::measure::{
-    CAPTION_SIZE, Face, HEADLINE_SIZE, NAME_SIZE, ROLE_SIZE, SMALL_SIZE, TAG_SIZE,
-};
+use crate::measure::Face;
 use crate::shapes::number;
 
 /// The colours of a picture, by purpose: the tokens of the page's style sheet.
@@ -126,6 +125,11 @@ impl Theme {
             Tone::Doubt => self.warn,
             Tone::Bad => self.bad,
         }
+    }
+
+    /// The colour of a line or a message of this tone.
+    fn stroke(&self, tone: Tone) -> &'static str {
+        if self.fill(tone) == self.panel { self.soft } else { self.fill(tone) }
     }
 
     /// The colour of text on a body of this tone.
@@ -241,8 +245,7 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
 
 /// The stage, with the notice of the scene below it.
 fn stage(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
-    let paint = if scene.has_tiers() { tiers::paint } else { stage::paint };
-    let mut body = paint(scene, layout, theme);
+    let mut body = stage::paint(scene, layout, theme);
     if !scene.notice.is_empty() {
         let set = Type::of(Face::Role, Anchor::Start, theme.text(Tone::Bad));
         write_text(&mut body, Point::new(12.0, layout.height + 14.0), set, &scene.notice);
@@ -257,7 +260,7 @@ fn stage_height(scene: &Scene, layout: &Layout) -> f64 {
 
 /// Who is in the picture, for those who do not see it.
 fn shown(scene: &Scene) -> String {
-    let all: Vec<String> = scene.actors.iter().map(stage::title).collect();
+    let all: Vec<String> = scene.actors.iter().map(node::title).collect();
     format!("{}.", all.join(", "))
 }
 
@@ -291,19 +294,35 @@ struct Type {
 
 impl Type {
     fn of(face: Face, anchor: Anchor, colour: &'static str) -> Self {
-        match face {
-            Face::Role => Self { size: ROLE_SIZE, weight: 550, mono: false, anchor, colour },
-            Face::Caption => Self { size: CAPTION_SIZE, weight: 400, mono: true, anchor, colour },
-            Face::Name => Self { size: NAME_SIZE, weight: 600, mono: true, anchor, colour },
-            Face::Small => Self { size: SMALL_SIZE, weight: 400, mono: false, anchor, colour },
-            Face::Headline => {
-                Self { size: HEADLINE_SIZE, weight: 700, mono: false, anchor, colour }
-            }
-            Face::Text => Self { size: ROLE_SIZE, weight: 400, mono: false, anchor, colour },
-            Face::Note => Self { size: CAPTION_SIZE, weight: 400, mono: false, anchor, colour },
-            Face::Tag => Self { size: TAG_SIZE, weight: 650, mono: false, anchor, colour },
-        }
+        let (weight, mono) = match face {
+            Face::Role | Face::Tag => (650, false),
+            Face::Caption => (400, true),
+            Face::Name => (600, true),
+            Face::Small | Face::Text | Face::Note => (400, false),
+            Face::Headline => (700, false),
+        };
+        Self { size: face.size(), weight, mono, anchor, colour }
     }
+}
+
+/// The attributes of a shape. `dashes` is the value of `stroke-dasharray=`.
+fn look(fill: &str, stroke: &str, width: f64, dashes: &str) -> String {
+    let width = number(width);
+    format!(
+        "fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"{width}\" stroke-dasharray=\"{dashes}\""
+    )
+}
+
+fn write_box(out: &mut String, area: Rect, rounding: f64, look: &str) {
+    let [x, y, width, height, rx] =
+        [area.x, area.y, area.width, area.height, rounding.min(area.height / 2.0)].map(number);
+    let size = format!("width=\"{width}\" height=\"{height}\" rx=\"{rx}\"");
+    push(out, format_args!("<rect x=\"{x}\" y=\"{y}\" {size} {look}/>"));
+}
+
+fn write_cross(out: &mut String, at: Point, size: f64, colour: &str) {
+    let (path, look) = (crate::shapes::cross_path(at, size), look("none", colour, 1.8, "none"));
+    push(out, format_args!("<path d=\"{path}\" {look} stroke-linecap=\"round\"/>"));
 }
 
 fn write_text(out: &mut String, at: Point, set: Type, text: &str) {

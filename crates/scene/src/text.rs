@@ -70,7 +70,7 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
         Life::Gone => parts.push("disk lost".to_owned()),
         Life::Paused => parts.push("paused".to_owned()),
     }
-    if crate::layout::is_cut_off(scene, actor) {
+    if scene.is_isolated(actor) {
         parts.push("cut off".to_owned());
     }
     parts.extend((!actor.alert.is_empty()).then(|| format!("violation: {}", actor.alert)));

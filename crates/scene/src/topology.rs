@@ -31,6 +31,14 @@ impl Scene {
         self.actors.iter().filter(move |other| other.id != actor.id && self.is_wired(actor, other))
     }
 
+    /// Whether the links to all its neighbours are cut.
+    pub(crate) fn is_isolated(&self, actor: &Actor) -> bool {
+        let mut neighbours = self.neighbours(actor).peekable();
+        !self.links.is_empty()
+            && neighbours.peek().is_some()
+            && neighbours.all(|other| self.is_cut(actor.id, other.id))
+    }
+
     /// The lines to draw: between neighbours, and wherever a message is in flight. Faulty ones are last,
     /// so that no other line hides them.
     pub fn connections(&self) -> Vec<Connection> {
@@ -94,7 +102,7 @@ impl Scene {
         if self.has_tiers() {
             self.wires.contains(&(a.id.min(b.id), a.id.max(b.id)))
         } else {
-            // The servers of a ring are peers, and idle lines to clients would cross the ring.
+            // The servers of a ring are peers, and idle lines to clients would clutter it.
             a.group == Group::Server && b.group == Group::Server
         }
     }

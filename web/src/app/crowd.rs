@@ -1,7 +1,7 @@
 //! An artificial scene with very many servers and messages, to measure the painter.
 
 use lab::Frame;
-use scene::layout::Plan;
+use scene::layout::arrange;
 use scene::{Actor, Fate, Packet, PacketKind, Scene, Tone};
 
 use super::App;
@@ -18,7 +18,7 @@ impl App {
         let Some(like) = self.pane.shown.frame.scene.actors.first().cloned() else { return 0.0 };
         let scene = crowded(&like, servers, packets, at_us);
         let (width, height) = self.pane.stage.size;
-        let layout = Plan::new(usize::from(servers), 0, width, height).place(&scene);
+        let layout = arrange(&scene, width, height);
         let shown = self.pane.shown.clone();
         self.pane.shown.frame =
             ByAddress::new(Frame { scene, ..self.pane.run.lab.frame(self.pane.window) });
@@ -48,7 +48,7 @@ fn crowded(like: &Actor, servers: u8, packets: u32, at_us: u64) -> Scene {
             kind: if nth.is_multiple_of(2) { PacketKind::Request } else { PacketKind::Granted },
             tone: Tone::Term(u64::from(nth % 6)),
             label: String::new(),
-            tag: String::new(),
+            tag: if nth.is_multiple_of(3) { "Request".to_owned() } else { String::new() },
             fate: Fate::Flying,
         }
     };

@@ -1,8 +1,8 @@
 //! One run as the page shows it. In a comparison two of them stand beside each other.
 
 use lab::{Narration, Selection, Window};
-use scene::layout::Layout;
-use scene::{Fate, Packet, PacketKind};
+use scene::layout::Traffic;
+use scene::shapes;
 use yew::html::Scope;
 use yew::{Callback, NodeRef};
 
@@ -15,7 +15,7 @@ use super::{App, Msg, Part};
 use crate::intent::Intent;
 use crate::look::ByAddress;
 use crate::panels::sign_id;
-use crate::ports::canvas::{Canvas, Sprite};
+use crate::ports::canvas::Canvas;
 use crate::ports::gauges;
 use crate::ports::size::SizeWatch;
 use crate::stage::{Picture, Pointed, Slot, dial_id, gauge_ids};
@@ -30,6 +30,8 @@ pub(super) struct Pane {
     pub(super) trees: Trees,
     pub(super) window: Window,
     pub(super) pointer: Pointer,
+    /// The messages as they were last painted.
+    pub(super) traffic: Traffic,
     /// The step of the violation whose notice the user has dismissed.
     pub(super) violation_read: Option<u64>,
     /// What happened since the run last stood still.
@@ -93,6 +95,7 @@ impl Pane {
             trees,
             window: Window::default(),
             pointer: Pointer::default(),
+            traffic: Traffic::default(),
             violation_read: None,
             recall: Recall::default(),
             stage: Measured::new(room),
@@ -164,12 +167,12 @@ impl Pane {
         self.paint_packets(at_us, motion);
         for actor in &self.shown.frame.scene.actors {
             for (dial_place, dial) in actor.dials.iter().enumerate() {
-                let left = self.shown.layout.arc(actor.id, dial, at_us);
+                let left = shapes::remaining(dial, at_us);
                 gauges::arc(&dial_id(self.slot, actor.id, dial_place), left);
             }
         }
         for place in &self.shown.layout.places {
-            if let Some(bar) = place.tile.as_ref().and_then(|tile| tile.gauge.as_ref()) {
+            if let Some(bar) = &place.label.gauge {
                 let [fill_id, reading_id] = gauge_ids(self.slot, place.id);
                 gauges::width(&fill_id, bar.filled(at_us).width);
                 gauges::text(&reading_id, &bar.gauge.reading(at_us));
@@ -183,64 +186,5 @@ impl Pane {
             };
             gauges::place(&self.slot.id(sign_id(sign_place)), sign.at(when));
         }
-    }
-
-    pub(super) fn paint_packets(&mut self, at_us: u64, motion: Motion) {
-        let (layout, scene) = (&self.shown.layout, &self.shown.frame.scene);
-        let chosen = match &self.selection {
-            Some(Selection::Packet(id)) => Some(id),
-            Some(Selection::Actor(_) | Selection::Link(..)) | None => None,
-        };
-        let packets = scene.packets.iter();
-        let sprites = packets.filter_map(|packet| {
-            let selected = chosen == Some(&packet.id);
-            Some(Sprite { selected, ..sprite(layout, packet, at_us, motion)? })
-        });
-        let sprites: Vec<Sprite> = sprites.collect();
-        if let Some(canvas) = &mut self.canvas {
-            canvas.paint((layout.width, layout.height), layout.zoom, &sprites);
-        }
-    }
-}
-
-/// A message on the canvas.
-fn sprite(layout: &Layout, packet: &Packet, at_us: u64, motion: Motion) -> Option<Sprite> {
-    let moves = packet.fate == Fate::Flying || packet.fate == Fate::Lost;
-    let still = motion == Motion::Still && moves;
-    let pose = layout.packet(packet, if still { end_of(packet) } else { at_us })?;
-    Some(Sprite {
-        at: (pose.point.x, pose.point.y),
-        tail: (moves && !still).then_some((pose.tail.x, pose.tail.y)),
-        trail: if still { trail(layout, packet) } else { Vec::new() },
-        tone: packet.tone,
-        glyph: match packet.kind {
-            PacketKind::Request => packet.letter,
-            PacketKind::Granted => '+',
-            PacketKind::Refused => '−',
-        },
-        filled: packet.kind == PacketKind::Request,
-        strength: pose.opacity,
-        held: matches!(packet.fate, Fate::Held | Fate::Waiting),
-        selected: false,
-        radius: layout.packet_radius,
-    })
-}
-
-/// Points on the way of a message, close enough to follow a curved wire.
-fn trail(layout: &Layout, packet: &Packet) -> Vec<(f64, f64)> {
-    const STEPS: u64 = 32;
-    let flight_us = end_of(packet).saturating_sub(packet.sent_us);
-    let poses = (0..=STEPS)
-        .filter_map(|step| layout.packet(packet, packet.sent_us + flight_us * step / STEPS));
-    poses.map(|pose| (pose.point.x, pose.point.y)).collect()
-}
-
-/// The time at which a message is as far along as it gets.
-pub(super) fn end_of(packet: &Packet) -> u64 {
-    if packet.fate == Fate::Lost {
-        // Halfway, before it disappears.
-        packet.sent_us + (packet.due_us - packet.sent_us) / 2
-    } else {
-        packet.due_us
     }
 }

@@ -5,15 +5,12 @@ use scene::Point;
 use scene::shapes::number;
 use yew::{AttrValue, Context};
 
-use super::pane::end_of;
 use super::{App, Dialog, Msg, Notice};
 use crate::look::ByAddress;
 use crate::ports::later::Later;
 use crate::ports::{document, gauges};
 use crate::stage::{LASSO, Pointed, actor_id};
 
-/// The reach of a message for a pointer, in radii of a message.
-const TOUCH: f64 = 1.9;
 /// The reach of a link for a pointer, in pixels of the stage.
 const LINK_REACH: f64 = 8.0;
 /// The duration of a long press, which opens the context menu.
@@ -55,7 +52,7 @@ impl App {
             Pointed::Menu(at, seen) => return self.open_menu_at(at, seen),
             Pointed::Down(at, seen, touch) => {
                 let at = point(at);
-                let ground = self.packet_at(at).or_else(|| self.actor_at(at)).is_none();
+                let ground = self.pane.packet_at(at).or_else(|| self.actor_at(at)).is_none();
                 self.pane.pointer = Pointer { down: Some(at), ..Pointer::default() };
                 if ground {
                     self.pane.pointer.line.push(at);
@@ -124,24 +121,8 @@ impl App {
 
     /// Finds what is at this point of the stage: a message, else a server or client, else a link.
     fn at_point(&self, at: Point) -> Option<Selection> {
-        let message = self.packet_at(at);
+        let message = self.pane.packet_at(at);
         message.or_else(|| self.actor_at(at)).or_else(|| self.link_at(at))
-    }
-
-    fn packet_at(&self, at: Point) -> Option<Selection> {
-        let now_us = self.pane.run.lab.position().at_us;
-        let (layout, scene) = (&self.pane.shown.layout, &self.pane.shown.frame.scene);
-        let nearest = scene
-            .packets
-            .iter()
-            .filter_map(|packet| {
-                let when = if self.player.discrete { end_of(packet) } else { now_us };
-                let place = layout.packet(packet, when)?.point;
-                Some((place.distance(at), packet))
-            })
-            .filter(|(distance, _)| *distance <= layout.packet_radius * TOUCH)
-            .min_by(|a, b| a.0.total_cmp(&b.0));
-        nearest.map(|(_, packet)| Selection::Packet(packet.id.clone()))
     }
 
     fn actor_at(&self, at: Point) -> Option<Selection> {
@@ -161,7 +142,7 @@ impl App {
 
     /// Selects the message under a click on the stage, or nothing.
     fn pick(&mut self, at: (f64, f64)) -> bool {
-        self.select(self.packet_at(point(at)));
+        self.select(self.pane.packet_at(point(at)));
         true
     }
 

@@ -4,8 +4,8 @@ use lab::{
     Frame, Inspection, MenuAction, MenuGroup, Narration, PlanState, Selection, Series, SettingForm,
     Simulation, Story, Timeline, TreeLook, TreeView,
 };
-use scene::layout::{Layout, Plan, TierPlan};
-use scene::{Group, Scene, Window};
+use scene::layout::{Layout, Plan};
+use scene::{Scene, Window};
 
 use crate::look::ByAddress;
 
@@ -59,14 +59,7 @@ pub(crate) struct Shown {
 #[derive(Clone)]
 struct Planned {
     room: Size,
-    plan: StagePlan,
-}
-
-#[derive(Clone)]
-enum StagePlan {
-    /// A ring for these numbers of servers and clients.
-    Ring((usize, usize), Plan),
-    Tiers(TierPlan),
+    plan: Plan,
 }
 
 impl Shown {
@@ -170,33 +163,14 @@ impl Shown {
 
 impl Planned {
     fn new(scene: &Scene, room: Size) -> Self {
-        let (width, height) = room;
-        let plan = if scene.has_tiers() {
-            StagePlan::Tiers(TierPlan::new(scene, width, height))
-        } else {
-            let (servers, clients) = counts(scene);
-            StagePlan::Ring((servers, clients), Plan::compact(servers, clients, width, height))
-        };
-        Self { room, plan }
+        Self { room, plan: Plan::new(scene, room.0, room.1) }
     }
 
     fn fits(&self, scene: &Scene, room: Size) -> bool {
-        self.room == room
-            && match &self.plan {
-                StagePlan::Ring(planned, _) => !scene.has_tiers() && *planned == counts(scene),
-                StagePlan::Tiers(plan) => plan.fits(scene),
-            }
+        self.room == room && self.plan.fits(scene)
     }
 
     fn place(&self, scene: &Scene) -> Layout {
-        match &self.plan {
-            StagePlan::Ring(_, plan) => plan.place(scene),
-            StagePlan::Tiers(plan) => plan.place(scene),
-        }
+        self.plan.place(scene)
     }
-}
-
-fn counts(scene: &Scene) -> (usize, usize) {
-    let clients = scene.actors.iter().filter(|actor| actor.group == Group::Client).count();
-    (scene.actors.len() - clients, clients)
 }

@@ -1,19 +1,18 @@
 //! Gallery thumbnails: each scenario at a characteristic moment, drawn as the page draws a run.
 
-use scene::layout::{Layout, arrange};
+use scene::layout::arrange;
 use scene::shapes::number;
-use scene::{Packet, PacketKind, Scene};
 use yew::{
-    Callback, Html, Properties, classes, function_component, html, use_effect_with,
+    Callback, Html, Properties, function_component, html, use_effect_with,
     use_force_update, use_mut_ref, use_node_ref,
 };
 
 use super::Card;
-use crate::look::{ByAddress, tone_class};
+use crate::look::ByAddress;
 use crate::panels;
 use crate::ports::later::Later;
 use crate::ports::visibility::VisibilityWatch;
-use crate::stage::{Picture, Slot, cluster, zoom};
+use crate::stage::{Picture, Slot, cluster, messages, zoom};
 
 /// The size at which it is laid out. The card shows it smaller.
 const ROOM: (f64, f64) = (552.0, 282.0);
@@ -73,30 +72,10 @@ fn stage(frame: &ByAddress<lab::Frame>) -> Html {
         selection: None,
         still: true,
     };
-    let Scene { packets, at_us, .. } = &frame.scene;
     html! {
         <g transform={zoom(&layout)}>
             { cluster(&props, &Callback::noop()) }
-            { for packets.iter().map(|packet| message(packet, &layout, *at_us)) }
-        </g>
-    }
-}
-
-/// Draws a message as the legend does: requests filled with their letter, answers hollow with their
-/// verdict.
-fn message(packet: &Packet, layout: &Layout, at_us: u64) -> Html {
-    let Some(pose) = layout.packet(packet, at_us) else { return Html::default() };
-    let radius = layout.packet_radius;
-    let (class, sign) = match packet.kind {
-        PacketKind::Request => ("body", packet.letter),
-        PacketKind::Granted => ("hollow", '+'),
-        PacketKind::Refused => ("hollow", '−'),
-    };
-    let (x, y) = (number(pose.point.x), number(pose.point.y));
-    html! {
-        <g class={classes!("legend-sign", tone_class(packet.tone))}>
-            <circle {class} cx={x.clone()} cy={y} r={number(radius)} />
-            <text {x} y={number(pose.point.y + radius * 0.4)}>{ sign }</text>
+            { messages(&frame.scene, &layout) }
         </g>
     }
 }

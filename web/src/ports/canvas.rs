@@ -1,40 +1,30 @@
 //! The canvas above the stage: each frame paints the messages in flight on it.
 
-use std::cell::Cell;
+use std::f64::consts::{FRAC_PI_2, TAU};
 
-use scene::Tone;
-use scene::within;
+use scene::layout::{Layout, Pill, Token, Traffic};
+use scene::shapes::{FAINT_OPACITY, number};
+use scene::{Packet, PacketKind, Point, Rect, Tone, within};
 use wasm_bindgen::{JsCast, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
 use super::{page, window};
 
-/// One message as it is painted.
-#[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Sprite {
-    /// Its position.
-    pub(crate) at: (f64, f64),
-    /// Where its tail ends; none for a message that does not move.
-    pub(crate) tail: Option<(f64, f64)>,
-    /// Its way from the sender, which is drawn with reduced motion; else empty.
-    pub(crate) trail: Vec<(f64, f64)>,
-    /// The tone, which decides its colour.
-    pub(crate) tone: Tone,
-    /// The sign in it: a letter, `+`, `−`.
-    pub(crate) glyph: char,
-    /// A request is filled, a reply hollow.
-    pub(crate) filled: bool,
-    /// Its opacity, from 0 to 1.
-    pub(crate) strength: f64,
-    /// Held, or waiting at its receiver: drawn with a dashed ring.
-    pub(crate) held: bool,
-    /// Selected by the user.
-    pub(crate) selected: bool,
-    /// Its radius.
-    pub(crate) radius: f64,
+/// The content of one frame.
+pub(crate) struct Painting<'a> {
+    /// The layout of the stage.
+    pub(crate) layout: &'a Layout,
+    /// The messages of the scene.
+    pub(crate) packets: &'a [Packet],
+    /// Their positions and labels.
+    pub(crate) traffic: &'a Traffic,
+    /// The index of the selected message.
+    pub(crate) selected: Option<usize>,
+    /// Whether the link of each message is coloured, in place of motion.
+    pub(crate) has_trails: bool,
 }
 
-/// From this number of messages on, each is drawn as a dot.
+/// From this number of messages on, each is drawn as a plain square.
 const CROWD: usize = 1_500;
 
 /// The colours of the theme in force, read from its tokens.
@@ -58,8 +48,6 @@ pub(crate) struct Canvas {
     size: (f64, f64),
     ratio: f64,
     zoom: f64,
-    /// The size of the font that is set. Resizing the canvas resets it.
-    font_size: Cell<Option<f64>>,
 }
 
 impl Canvas {
@@ -67,15 +55,7 @@ impl Canvas {
     pub(crate) fn new(element: HtmlCanvasElement) -> Option<Self> {
         let context = element.get_context("2d").ok()??.dyn_into().ok()?;
         let palette = Palette::read();
-        Some(Self {
-            element,
-            context,
-            palette,
-            size: (0.0, 0.0),
-            ratio: 1.0,
-            zoom: 1.0,
-            font_size: Cell::new(None),
-        })
+        Some(Self { element, context, palette, size: (0.0, 0.0), ratio: 1.0, zoom: 1.0 })
     }
 
     /// Reads the colours again: the theme changed.
@@ -84,38 +64,35 @@ impl Canvas {
         self.size = (0.0, 0.0);
     }
 
-    /// Paints the messages, and nothing else, on a canvas of this size, enlarged by `scale`.
-    pub(crate) fn paint(&mut self, size: (f64, f64), scale: f64, sprites: &[Sprite]) {
-        self.fit(size);
+    /// Clears the canvas and paints the messages: first the dots, then the labels.
+    pub(crate) fn paint(&mut self, painting: &Painting<'_>) {
+        let Layout { width, height, zoom, .. } = *painting.layout;
+        self.fit((width, height));
         let context = &self.context;
         context.set_transform(self.ratio, 0.0, 0.0, self.ratio, 0.0, 0.0).expect("six numbers");
-        context.clear_rect(0.0, 0.0, size.0, size.1);
-        context.scale(scale, scale).expect("two numbers");
-        context.set_text_align("center");
-        context.set_text_baseline("middle");
-        context.set_line_cap("round");
-        if sprites.len() < CROWD {
-            for alike in sprites.chunk_by(|one, next| one.radius.total_cmp(&next.radius).is_eq()) {
-                self.set_font(alike[0].radius);
-                alike.iter().for_each(|sprite| self.sprite(sprite));
-            }
+        context.clear_rect(0.0, 0.0, width, height);
+        context.scale(zoom, zoom).expect("two numbers");
+        let tokens = painting.traffic.tokens();
+        if tokens.len() < CROWD {
+            tokens.iter().for_each(|token| self.dot(token, painting));
+            painting.traffic.pills().iter().for_each(|pill| self.pill(pill, painting));
         } else {
-            self.crowd(sprites);
+            self.crowd(painting);
         }
         context.set_global_alpha(1.0);
     }
 
-    /// Draws each message as a dot, one colour after the other: there are too many to read any.
-    fn crowd(&self, sprites: &[Sprite]) {
-        let context = &self.context;
+    /// Draws squares, one colour after the other: there are too many messages to read any.
+    fn crowd(&self, painting: &Painting<'_>) {
         let Palette { terms, tones, soft, .. } = &self.palette;
         for colour in terms.iter().chain(tones).chain([soft]) {
-            context.set_fill_style_str(colour);
-            let alike =
-                |sprite: &&Sprite| std::ptr::eq(self.palette.tone(sprite.tone), colour.as_str());
-            for sprite in sprites.iter().filter(alike) {
-                let (side, (x, y)) = (sprite.radius, sprite.at);
-                context.fill_rect(x - side / 2.0, y - side / 2.0, side, side);
+            self.context.set_fill_style_str(colour);
+            let alike = |token: &&Token| {
+                std::ptr::eq(self.palette.tone(painting.packets[token.packet].tone), colour.as_str())
+            };
+            for token in painting.traffic.tokens().iter().filter(alike) {
+                let area = Rect::square(token.pose.point, token.radius);
+                self.context.fill_rect(area.x, area.y, area.width, area.height);
             }
         }
     }
@@ -132,85 +109,109 @@ impl Canvas {
         }
         self.size = size;
         self.ratio = ratio;
-        self.font_size.set(None);
         self.element.set_width((size.0 * ratio).max(1.0) as u32);
         self.element.set_height((size.1 * ratio).max(1.0) as u32);
+        // Resizing resets these. Setting a font recalculates all styles, so it is done only here.
+        self.context.set_font(&format!("500 {}px {}", number(Pill::FACE.size()), self.palette.font));
+        self.context.set_text_align("center");
+        self.context.set_line_cap("round");
     }
 
-    /// Setting a font makes the browser recalculate all styles, so it is set only when it changes.
-    fn set_font(&self, radius: f64) {
-        // An enlarged page is for a hall: its letters must be readable from the last row.
-        let size = if self.zoom < 1.2 { radius.round() } else { 12.0 };
-        if self.font_size.replace(Some(size)) != Some(size) {
-            let size = scene::shapes::number(size);
-            self.context.set_font(&format!("650 {size}px {}", self.palette.font));
+    fn dot(&self, token: &Token, painting: &Painting<'_>) {
+        let (Token { pose, radius, .. }, packet) = (*token, &painting.packets[token.packet]);
+        let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
+        if packet.fate.moves() {
+            let colour = self.palette.tone(packet.tone);
+            self.context.set_global_alpha(0.5 * opacity);
+            let trail = painting.has_trails.then(|| painting.layout.route(packet.from, packet.to));
+            match trail.flatten() {
+                Some(route) => self.line(route.points(), colour, radius * 0.5),
+                None => self.line(&[pose.tail, pose.point], colour, radius * 0.6),
+            }
+        }
+        self.context.set_global_alpha(opacity);
+        self.body(Rect::square(pose.point, radius), token, painting);
+        if packet.kind == PacketKind::Refused {
+            let (at, arm) = (pose.point, radius * 0.42);
+            for down in [arm, -arm] {
+                self.line(&[at.moved(-arm, -down), at.moved(arm, down)], self.palette.bad(), 1.6);
+            }
         }
     }
 
-    fn sprite(&self, sprite: &Sprite) {
-        let context = &self.context;
-        let colour = self.palette.tone(sprite.tone);
-        let (x, y) = sprite.at;
-        context.set_stroke_style_str(colour);
-        if !sprite.trail.is_empty() {
-            context.set_global_alpha(0.8 * sprite.strength);
-            context.set_line_width(2.5);
-            self.line(&sprite.trail);
+    fn pill(&self, pill: &Pill, painting: &Painting<'_>) {
+        let (context, palette) = (&self.context, &self.palette);
+        let packet = &painting.packets[pill.token.packet];
+        context.set_global_alpha(pill.token.pose.opacity);
+        if let Some(ends) = pill.tether() {
+            self.line(&<[Point; 2]>::from(ends), &palette.soft, 1.0);
         }
-        if let Some(tail) = sprite.tail {
-            context.set_global_alpha(0.38 * sprite.strength);
-            context.set_line_width(sprite.radius * 0.46);
-            self.line(&[tail, sprite.at]);
-        }
-        context.set_global_alpha(sprite.strength);
-        self.disc(sprite, colour);
-        context.set_fill_style_str(match sprite.tone {
-            _ if !sprite.filled => &self.palette.ink,
-            Tone::Term(_) | Tone::Value(_) => &self.palette.on_tone,
-            Tone::Plain | Tone::Good | Tone::Doubt | Tone::Bad => &self.palette.panel,
+        self.body(pill.area, &pill.token, painting);
+        context.set_fill_style_str(match (packet.kind, packet.tone) {
+            (PacketKind::Granted, _) => &palette.ink,
+            (PacketKind::Refused, _) => palette.bad(),
+            (PacketKind::Request, Tone::Term(_) | Tone::Value(_)) => &palette.on_tone,
+            (PacketKind::Request, _) => &palette.panel,
         });
-        let mut buffer = [0; 4];
-        context
-            .fill_text(intern(sprite.glyph.encode_utf8(&mut buffer)), x, y + 0.5)
-            .expect("a text at a point");
+        let at = pill.baseline();
+        context.fill_text(&pill.text, at.x, at.y).expect("a text at a point");
+        self.path(&pill.arrow());
+        context.fill();
     }
 
-    fn disc(&self, sprite: &Sprite, colour: &str) {
-        let context = &self.context;
-        if sprite.selected {
-            context.set_stroke_style_str(&self.palette.accent);
-            context.set_line_width(3.0);
-            self.ring(sprite.at, sprite.radius + 5.0);
+    /// A dot or a pill. A request is filled, a reply hollow, and a refusal red.
+    fn body(&self, area: Rect, token: &Token, painting: &Painting<'_>) {
+        let (context, palette) = (&self.context, &self.palette);
+        let packet = &painting.packets[token.packet];
+        if painting.selected == Some(token.packet) {
+            self.capsule(area.grown(4.0));
+            self.stroke(&palette.accent, 3.0);
         }
-        if sprite.held {
-            context.set_stroke_style_str(&self.palette.soft);
-            context.set_line_width(1.5);
-            let dashes = js_sys::Array::of2(&3.0.into(), &3.0.into());
-            context.set_line_dash(&dashes).expect("two lengths");
-            self.ring(sprite.at, sprite.radius + 4.0);
+        if !packet.fate.moves() {
+            context.set_line_dash(&js_sys::Array::of1(&3.0.into())).expect("one length");
+            self.capsule(area.grown(3.0));
+            self.stroke(&palette.soft, 1.2);
             context.set_line_dash(&js_sys::Array::new()).expect("no dashes");
         }
-        context.set_fill_style_str(if sprite.filled { colour } else { &self.palette.panel });
-        context.set_stroke_style_str(if sprite.filled { &self.palette.ink } else { colour });
-        context.set_line_width(if sprite.filled { 1.2 } else { sprite.radius * 0.27 });
-        self.circle(sprite.at, sprite.radius);
+        let colour = palette.tone(packet.tone);
+        let (fill, edge, width) = match packet.kind {
+            PacketKind::Request => (colour, &*palette.ink, 1.0),
+            PacketKind::Granted => (&*palette.panel, colour, token.radius * 0.38),
+            PacketKind::Refused => (&*palette.panel, palette.bad(), 1.6),
+        };
+        self.capsule(area);
+        context.set_fill_style_str(fill);
         context.fill();
-        context.stroke();
+        self.stroke(edge, width);
     }
 
-    fn ring(&self, at: (f64, f64), radius: f64) {
-        self.circle(at, radius);
-        self.context.stroke();
-    }
-
-    fn circle(&self, (x, y): (f64, f64), radius: f64) {
+    /// Begins the path of a box with round ends. That of a square is a circle.
+    fn capsule(&self, area: Rect) {
+        let (radius, y) = (area.height / 2.0, area.centre().y);
+        let arc = |x, from, to| self.context.arc(x, y, radius, from, to).expect("a positive radius");
         self.context.begin_path();
-        self.context.arc(x, y, radius, 0.0, std::f64::consts::TAU).expect("a radius above zero");
+        if area.width < area.height + 1.0 {
+            arc(area.x + radius, 0.0, TAU);
+        } else {
+            arc(area.x + radius, FRAC_PI_2, -FRAC_PI_2);
+            arc(area.right() - radius, -FRAC_PI_2, FRAC_PI_2);
+            self.context.close_path();
+        }
     }
 
-    fn line(&self, points: &[(f64, f64)]) {
+    fn path(&self, points: &[Point]) {
         self.context.begin_path();
-        points.iter().for_each(|(x, y)| self.context.line_to(*x, *y));
+        points.iter().for_each(|at| self.context.line_to(at.x, at.y));
+    }
+
+    fn line(&self, points: &[Point], colour: &str, width: f64) {
+        self.path(points);
+        self.stroke(colour, width);
+    }
+
+    fn stroke(&self, colour: &str, width: f64) {
+        self.context.set_stroke_style_str(colour);
+        self.context.set_line_width(width);
         self.context.stroke();
     }
 }
@@ -239,6 +240,10 @@ impl Palette {
             tones: ["--good", "--warn", "--bad"].map(token),
             font: token("--sans"),
         }
+    }
+
+    fn bad(&self) -> &str {
+        self.tone(Tone::Bad)
     }
 
     fn tone(&self, tone: Tone) -> &str {

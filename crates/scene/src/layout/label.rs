@@ -1,140 +1,242 @@
-//! The text of a label, cut to the available room: first the role and its fault, then as much of
-//! the caption as fits.
+//! The label of a node, fitted to its room. Text that is too large is set a little smaller. If that
+//! is not enough, the least important lines are left out; the tooltip of the node has them all.
 
-use super::slot::Slot;
-use super::{Anchor, Label, Line};
-use crate::form::{Actor, Life, Scene};
-use crate::geometry::{Point, Rect};
-use crate::measure::{self, Face, LINE_HEIGHT};
+mod rows;
 
-/// From the top of a line to its baseline.
-const ASCENT: f64 = 12.0;
-/// From the sides of a card to its text, where the card is not narrow.
-const CARD_INSET: f64 = 10.0;
+use rows::{Content, Row};
 
-/// The words for one state of an actor, for more and for less room.
-struct Wording {
-    whole: String,
-    head: String,
-    aside: &'static str,
-    single: String,
+use super::Anchor;
+use super::cell::{Align, Cell};
+use crate::form::{Actor, Gauge, Scene, Tally, Tone};
+use crate::geometry::{Point, Rect, real};
+use crate::measure::{self, Face};
+
+/// The least scale of a text.
+const SCALE_MIN: f64 = 0.76;
+/// From the sides of a chip to its text.
+const CHIP_PADDING: f64 = 6.0;
+/// From one pip of a tally to the next.
+const PIP_PITCH: f64 = 12.0;
+/// The widest remaining time that a gauge keeps room for.
+const WIDEST_TIME: &str = "00.0 s";
+/// The length of a gauge below a node.
+const GAUGE_WIDTH: f64 = 130.0;
+
+/// The role and the state of a node, beside it or on its card.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Label {
+    /// Its lines of text.
+    pub lines: Vec<LabelLine>,
+    /// The pips of its tally, one for each member that the quorum needs.
+    pub pips: Vec<Pip>,
+    /// Its time limit.
+    pub gauge: Option<GaugeBar>,
+    /// The box around all of these.
+    pub bounds: Rect,
 }
 
-/// Whether the links to all its neighbours are cut.
-pub(crate) fn is_cut_off(scene: &Scene, actor: &Actor) -> bool {
-    let mut neighbours = scene.neighbours(actor).peekable();
-    neighbours.peek().is_some() && neighbours.all(|other| scene.is_cut(actor.id, other.id))
+/// One line of a label.
+#[derive(Clone, Debug, PartialEq)]
+pub struct LabelLine {
+    /// Its text.
+    pub text: String,
+    /// Its place on the baseline.
+    pub at: Point,
+    /// The point of the text that `at` refers to.
+    pub anchor: Anchor,
+    /// Its font.
+    pub face: Face,
+    /// Its font size: that of the face, or less.
+    pub size: f64,
+    /// Its colours.
+    pub emphasis: Emphasis,
+    /// The box around it, which is its background if it is a chip.
+    pub area: Rect,
 }
 
-/// The label of a server.
-pub(super) fn beside(scene: &Scene, actor: &Actor, slot: &Slot) -> Label {
-    let wording = Wording::of(scene, actor);
-    let room = slot.room.width;
-    let fits = |text: &str| measure::width(text, Face::Role) <= room;
-    let texts: Vec<(String, Face)> = match slot.lines {
-        0 => Vec::new(),
-        1 if fits(&wording.whole) => vec![(wording.whole, Face::Role)],
-        1 => vec![(measure::fit(&wording.single, Face::Role, room), Face::Role)],
-        _ if fits(&wording.whole) => {
-            vec![
-                (wording.whole, Face::Role),
-                (measure::fit_parts(&actor.caption, Face::Caption, room), Face::Caption),
-            ]
-        }
-        _ => vec![
-            (measure::fit(&wording.head, Face::Role, room), Face::Role),
-            (measure::fit(wording.aside, Face::Caption, room), Face::Caption),
-        ],
+/// How a line of a label stands out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Emphasis {
+    /// Ordinary text.
+    Normal,
+    /// Secondary text, in the text colour of its tone.
+    Muted(Tone),
+    /// A chip with a coloured outline.
+    Outlined(Tone),
+    /// A chip that is filled with a colour.
+    Filled(Tone),
+    /// The role of a leader: a chip in inverse colours.
+    Leader,
+    /// A violation: a red chip.
+    Alert,
+}
+
+impl Emphasis {
+    /// Whether the line has a background.
+    pub const fn is_chip(self) -> bool {
+        !matches!(self, Self::Normal | Self::Muted(_))
+    }
+
+    const fn padding(self) -> f64 {
+        if self.is_chip() { 2.0 * CHIP_PADDING } else { 0.0 }
+    }
+}
+
+/// One member of a quorum in a tally.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pip {
+    /// Its middle.
+    pub centre: Point,
+    /// Its radius.
+    pub radius: f64,
+    /// Whether this member has been counted.
+    pub is_filled: bool,
+}
+
+/// A gauge in its place.
+#[derive(Clone, Debug, PartialEq)]
+pub struct GaugeBar {
+    /// The gauge; without its label where that has no room.
+    pub gauge: Gauge,
+    /// The full bar.
+    pub track: Rect,
+    /// The place of its reading, a [`Face::Note`], on the baseline.
+    pub at: Point,
+    /// The point of the reading that `at` refers to.
+    pub anchor: Anchor,
+}
+
+impl GaugeBar {
+    /// The part of the bar that is filled at this time.
+    pub fn filled(&self, at_us: u64) -> Rect {
+        Rect { width: self.track.width * self.gauge.fraction(at_us), ..self.track }
+    }
+}
+
+/// The label of an actor. `side` is the letter of its side of a partition.
+pub(super) fn set(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<char>) -> Label {
+    let room = cell.text;
+    let height = |rows: &[Row]| rows.iter().map(|row| row.content.height()).sum::<f64>();
+    let mut rows = rows::of(scene, actor, cell, side, rows::Density::Full);
+    if room.height < height(&rows) {
+        rows = rows::of(scene, actor, cell, side, rows::Density::Compact);
+    }
+    while 1 < rows.len() && room.height < height(&rows) * SCALE_MIN {
+        let least = rows.iter().map(|row| row.rank).max();
+        let last = rows.iter().rposition(|row| Some(row.rank) == least);
+        rows.remove(last.unwrap_or(0));
+    }
+    let scale = (room.height / height(&rows)).min(1.0);
+    let spare = room.height - height(&rows) * scale;
+    let mut y = match cell.align {
+        Align::Top => room.y,
+        Align::Middle => room.y + spare / 2.0,
+        Align::Bottom => room.y + spare,
     };
-    set(texts, slot.anchor, slot.room)
-}
-
-/// The text on the card of a client.
-pub(super) fn on_card(actor: &Actor, card: &Rect) -> Label {
-    let inset = CARD_INSET.min(card.width / 10.0);
-    let room = card.width - 2.0 * inset;
-    let whole = with_life(format!("{} {}", actor.role, actor.name), actor);
-    let (title, below) = if measure::width(&whole, Face::Role) <= room {
-        (whole.as_str(), actor.caption.as_str())
-    } else {
-        (actor.name.as_str(), standing(actor))
-    };
-    let mut texts = vec![(measure::fit(title.trim(), Face::Role, room), Face::Role)];
-    if 2.0 * LINE_HEIGHT <= card.height {
-        texts.push((measure::fit(below, Face::Caption, room), Face::Caption));
-    }
-    let lines = crate::geometry::real(texts.len());
-    let spread = if 56.0 <= card.height { 5.0 } else { 0.0 };
-    let top = card.y + (card.height - lines * LINE_HEIGHT - spread) / 2.0;
-    let slot = Rect::new(card.x + inset, top, room, lines * LINE_HEIGHT + spread);
-    let mut label = set(texts, Anchor::Start, slot);
-    if let Some(caption) = label.lines.get_mut(1) {
-        caption.at.y += spread;
-        label.bounds.height += spread;
-    }
-    label
-}
-
-/// The second line of a card whose title has room for the name only.
-fn standing(actor: &Actor) -> &str {
-    match actor.life {
-        Life::Crashed => "Down",
-        Life::Gone => "Gone",
-        Life::Paused => "Paused",
-        Life::Up if actor.headline.is_empty() => &actor.caption,
-        Life::Up => &actor.headline,
-    }
-}
-
-impl Wording {
-    fn of(scene: &Scene, actor: &Actor) -> Self {
-        let role = actor.role.as_str();
-        let of = |whole: String, head: &str, aside, single: &str| Self {
-            whole,
-            head: head.to_owned(),
-            aside,
-            single: single.to_owned(),
+    let mut label = Label::default();
+    let mut bounds: Option<Rect> = None;
+    for row in rows {
+        let area = Rect::new(room.x, y, room.width, row.content.height() * scale);
+        y = area.bottom();
+        let setting = Setting { area, anchor: cell.anchor, scale };
+        let taken = match row.content {
+            Content::Text(text, face, emphasis) => label.add_line(text, face, emphasis, setting),
+            Content::Tally(tally) => label.add_tally(tally, setting),
+            Content::Gauge(gauge) => label.add_gauge(gauge, setting),
+            Content::InlineGauge(gauge) => label.add_inline_gauge(gauge, setting),
         };
-        match actor.life {
-            Life::Crashed => of("Crashed, disk kept".into(), "Crashed", "disk kept", "Crashed"),
-            Life::Gone => of("Gone, disk lost".into(), "Gone", "disk lost", "Gone"),
-            Life::Paused => of(with_life(role.to_owned(), actor), role, "paused", "Paused"),
-            Life::Up if is_cut_off(scene, actor) => {
-                of(format!("{role}, cut off"), role, "cut off", role)
-            }
-            Life::Up => of(role.to_owned(), role, "", role),
+        bounds = Some(bounds.map_or(taken, |bounds| bounds.joined(&taken)));
+    }
+    Label { bounds: bounds.unwrap_or_default(), ..label }
+}
+
+/// The room of one row.
+#[derive(Clone, Copy)]
+struct Setting {
+    area: Rect,
+    anchor: Anchor,
+    scale: f64,
+}
+
+impl Setting {
+    /// The part of the row that something of at most this width takes.
+    fn part(&self, width: f64) -> Rect {
+        let width = width.min(self.area.width);
+        Rect { x: x_of(self.area, self.anchor) - x_of(Rect { width, ..Rect::default() }, self.anchor), width, ..self.area }
+    }
+}
+
+fn x_of(area: Rect, anchor: Anchor) -> f64 {
+    match anchor {
+        Anchor::Start => area.x,
+        Anchor::Middle => area.centre().x,
+        Anchor::End => area.right(),
+    }
+}
+
+/// Each of these returns the box that it has taken.
+impl Label {
+    fn add_line(&mut self, text: String, face: Face, emphasis: Emphasis, row: Setting) -> Rect {
+        let width = measure::width(&text, face) + emphasis.padding();
+        let scale = row.scale.min(row.area.width / width);
+        let part = row.part(width * scale);
+        let area = Rect { y: part.y + 0.75, height: part.height - 1.5, ..part };
+        let anchor = if emphasis.is_chip() { Anchor::Middle } else { row.anchor };
+        let size = face.size() * scale;
+        let at = Point::new(x_of(area, anchor), area.centre().y + size * 0.35);
+        self.lines.push(LabelLine { text, at, anchor, face, size, emphasis, area });
+        area
+    }
+
+    fn add_tally(&mut self, tally: Tally, row: Setting) -> Rect {
+        let text = tally.reading();
+        let (words, pips) = (measure::width(&text, Face::Text), real(tally.need) * PIP_PITCH + 3.0);
+        if row.area.width < (words + pips) * SCALE_MIN {
+            let fits = words * SCALE_MIN <= row.area.width;
+            let text = if fits { text } else { format!("{} of {}", tally.have, tally.need) };
+            return self.add_line(text, Face::Text, Emphasis::Normal, row);
         }
+        let scale = row.scale.min(row.area.width / (words + pips));
+        let whole = row.part((words + pips) * scale);
+        self.pips.extend((0..tally.need).map(|index| Pip {
+            centre: Point::new(whole.x + (real(index) + 0.5) * PIP_PITCH * scale, whole.centre().y),
+            radius: 4.5 * scale,
+            is_filled: index < tally.have,
+        }));
+        let area = Rect { x: whole.x + pips * scale, width: words * scale, ..whole };
+        let rest = Setting { area, anchor: Anchor::Start, scale };
+        self.add_line(text, Face::Text, Emphasis::Normal, rest);
+        whole
+    }
+
+    /// A bar with its reading below it.
+    fn add_gauge(&mut self, gauge: Gauge, row: Setting) -> Rect {
+        let width = measure::width(&format!("{} {WIDEST_TIME}", gauge.label), Face::Note);
+        let gauge = Gauge { label: if width <= row.area.width { gauge.label } else { "" }, ..gauge };
+        let area = gauge_area(row);
+        self.gauge = Some(GaugeBar {
+            gauge,
+            track: Rect { y: area.y + 3.0, height: 8.0, ..area },
+            at: Point::new(x_of(area, row.anchor), area.bottom() - 4.0),
+            anchor: row.anchor,
+        });
+        area
+    }
+
+    /// A bar with the remaining time beside it.
+    fn add_inline_gauge(&mut self, gauge: Gauge, row: Setting) -> Rect {
+        let area = gauge_area(row);
+        let width = area.width - measure::width(WIDEST_TIME, Face::Note) - 2.0;
+        self.gauge = Some(GaugeBar {
+            gauge: Gauge { label: "", ..gauge },
+            track: Rect::new(area.x, area.centre().y - 4.0, width, 8.0),
+            at: Point::new(area.right(), area.centre().y + 4.0),
+            anchor: Anchor::End,
+        });
+        area
     }
 }
 
-fn with_life(name: String, actor: &Actor) -> String {
-    match actor.life {
-        Life::Up => name,
-        Life::Paused => format!("{name}, paused"),
-        Life::Crashed => format!("{name}, crashed"),
-        Life::Gone => format!("{name}, disk lost"),
-    }
-}
-
-/// Sets lines from the top of the slot, so that the role does not move when a caption comes.
-fn set(texts: Vec<(String, Face)>, anchor: Anchor, slot: Rect) -> Label {
-    let x = match anchor {
-        Anchor::Start => slot.x,
-        Anchor::Middle => slot.x + slot.width / 2.0,
-        Anchor::End => slot.right(),
-    };
-    let mut lines = Vec::with_capacity(texts.len());
-    let (mut width, mut baseline) = (0.0_f64, slot.y + ASCENT);
-    for (text, face) in texts.into_iter().filter(|(text, _)| !text.is_empty()) {
-        width = width.max(measure::width(&text, face));
-        lines.push(Line { text, at: Point::new(x, baseline), face });
-        baseline += LINE_HEIGHT;
-    }
-    let left = match anchor {
-        Anchor::Start => x,
-        Anchor::Middle => x - width / 2.0,
-        Anchor::End => x - width,
-    };
-    let height = crate::geometry::real(lines.len()) * LINE_HEIGHT;
-    Label { anchor, lines, bounds: Rect::new(left, slot.y, width, height), slot }
+fn gauge_area(row: Setting) -> Rect {
+    if row.anchor == Anchor::Middle { row.part(GAUGE_WIDTH) } else { row.area }
 }

@@ -1,10 +1,18 @@
-//! The path of a wire, as a chain of straight segments.
+//! The path of a link, as a chain of straight segments.
 
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::geometry::{Point, Rect, within};
+use crate::form::ActorId;
+use crate::geometry::{Point, Rect, real, within};
 use crate::shapes;
+
+/// The number of straight segments in a curve.
+const SEGMENTS: usize = 20;
+
+/// The paths from senders to receivers.
+pub(super) type Routes = BTreeMap<(ActorId, ActorId), Route>;
 
 /// A path of at least two points.
 #[derive(Clone, Debug)]
@@ -29,6 +37,11 @@ impl Route {
 
     pub(super) fn reversed(&self) -> Self {
         Self::new(self.points.iter().rev().copied().collect())
+    }
+
+    /// Its points from the sender to the receiver.
+    pub fn points(&self) -> &[Point] {
+        &self.points
     }
 
     /// Its points as the value of `points=`.
@@ -71,11 +84,21 @@ impl Route {
         self.segments().map(to_segment).fold(f64::MAX, f64::min)
     }
 
-    pub(super) fn crosses(&self, area: &Rect) -> bool {
+    /// Whether it passes through the inside of an area.
+    pub fn crosses(&self, area: &Rect) -> bool {
         self.segments().any(|(start, end)| area.crosses(start, end))
     }
 
     fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
         self.points.windows(2).map(|ends| (ends[0], ends[1]))
     }
+}
+
+/// Points of a cubic Bézier curve, both ends included.
+pub(super) fn curve([start, first, second, end]: [Point; 4]) -> impl Iterator<Item = Point> {
+    (0..=SEGMENTS).map(move |step| {
+        let t = real(step) / real(SEGMENTS);
+        let middle = first.toward(second, t);
+        start.toward(first, t).toward(middle, t).toward(middle.toward(second.toward(end, t), t), t)
+    })
 }

@@ -1,55 +1,37 @@
-//! The layout of a scene with tiers: a titled column for each, or a row on an upright stage.
-//!
-//! Each node has a tile for its body and its texts, and wires run between the tiles. A stage that
-//! is too small for the smallest tiles shows the drawing scaled down, so nothing ever overlaps.
+//! Tiers: a titled band for each, divided into a cell for each node. The bands are columns, or rows
+//! on an upright stage, and links run between them. A stage that is too small for the smallest cells
+//! shows the drawing scaled down, so nothing ever overlaps.
 
-mod content;
-mod grid;
+mod form;
 #[cfg(test)]
 mod tests;
 mod wiring;
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
-pub use content::{AlertTag, GaugeBar, Tile};
-use grid::{Grid, Kind};
+use form::Form;
 
-use super::{Layout, Route, motion};
-use crate::form::{ActorId, Scene, Tier};
-use crate::geometry::{Point, Rect};
+use super::cell::{self, Axis, Cell, Kind, MARGIN};
+use super::plan::Arrangement;
+use crate::form::{Scene, Tier};
+use crate::geometry::{Point, Rect, real, within};
+use crate::measure::{self, Face};
 use crate::shapes::number;
 
-/// The radius of a message, which is also the distance that wires keep from tiles.
-const PACKET_RADIUS: f64 = 10.0;
-
-/// The path from each node to each other one.
-pub(super) type Routes = BTreeMap<(ActorId, ActorId), Route>;
-
-/// The part of a layout with tiers that stays the same during a run.
-#[derive(Clone, Debug, PartialEq)]
-pub struct TierPlan {
-    size: Point,
-    tiers: Vec<Tier>,
-    wires: Vec<(ActorId, ActorId)>,
-    grid: Grid,
-    routes: Rc<Routes>,
-}
-
-/// A shaded area behind some nodes and the wires between them.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Region {
-    /// The area behind each node.
-    pub areas: Vec<Rect>,
-    /// The [`Route::outline`] of each wire, to be drawn as a wide line.
-    pub wires: Vec<Rc<str>>,
-}
+/// The room for the titles.
+const TITLE: f64 = 22.0;
+/// The least and the greatest distance between two cells of a band.
+const GAP: (f64, f64) = (6.0, 60.0);
+/// The ratio of each scale that is tried to the one before.
+const ZOOM_STEP: f64 = 0.97;
 
 /// The heading of a tier.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Title {
     /// Its text, in capitals.
     pub text: String,
+    /// The box around it.
+    pub bounds: Rect,
     /// The middle of its baseline.
     at: Point,
     /// Whether it reads upwards, beside a row.
@@ -57,6 +39,17 @@ pub struct Title {
 }
 
 impl Title {
+    fn new(tier: &Tier, middle: f64, axis: Axis) -> Self {
+        let text = tier.title.to_uppercase();
+        let half = Point::new(measure::width(&text, Face::Tag) * 0.57, 7.0);
+        Self {
+            text,
+            bounds: axis.rect(Rect::around(Point::new(middle, TITLE - 12.0), half)),
+            at: axis.point(Point::new(middle, TITLE - 8.0)),
+            is_rotated: axis == Axis::Rows,
+        }
+    }
+
     /// The SVG transform that moves a centred text from the origin to its place.
     pub fn transform(&self) -> String {
         let rotation = if self.is_rotated { " rotate(-90)" } else { "" };
@@ -64,52 +57,113 @@ impl Title {
     }
 }
 
-impl TierPlan {
-    /// Finds tiles and routes for the tiers of a scene on a stage of this size.
-    pub fn new(scene: &Scene, width: f64, height: f64) -> Self {
-        let usable = |side: f64| if side.is_finite() { side.max(1.0) } else { 1.0 };
-        let size = Point::new(usable(width), usable(height));
-        let grid = Grid::new(scene, size);
-        let routes = Rc::new(wiring::routes(&grid));
-        Self { size, tiers: scene.tiers.clone(), wires: scene.wires.clone(), grid, routes }
-    }
+/// The cells of all tiers that have nodes.
+struct Grid {
+    axis: Axis,
+    zoom: f64,
+    titles: Vec<Title>,
+    bands: Vec<Vec<Cell>>,
+}
 
-    /// Whether it was made for the nodes and wires of this scene.
-    pub fn fits(&self, scene: &Scene) -> bool {
-        self.tiers == scene.tiers
-            && self.wires == scene.wires
-            && self.grid.bands.iter().all(|band| band.kind == Kind::of(scene, band.cells[0].id))
-    }
+/// The room that a tier needs besides its cells.
+struct Demand<'a> {
+    tier: &'a Tier,
+    kind: Kind,
+    /// The room after its last cell, for links that pass the tier.
+    lane: f64,
+    /// The room before the band, for links within the tier.
+    lead: f64,
+}
 
-    fn region(&self, scene: &Scene, side: &[ActorId]) -> Region {
-        let cells = self.grid.cells().filter(|cell| side.contains(&cell.id));
-        let wires = self.wires.iter().filter(|(a, b)| side.contains(a) && !scene.is_cut(*a, *b));
-        Region {
-            areas: cells.map(|cell| cell.frame.grown(5.0)).collect(),
-            wires: wires.filter_map(|ends| self.routes.get(ends)).map(Route::outline).collect(),
+/// Columns, unless rows can be drawn clearly larger.
+pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
+    let demands = demands(scene);
+    let [columns, rows] = [Axis::Columns, Axis::Rows].map(|axis| {
+        let mut zoom = cell::zoom_max(stage);
+        loop {
+            match Grid::at(zoom, axis, &demands, stage) {
+                Some(grid) => break grid,
+                None => zoom *= ZOOM_STEP,
+            }
         }
+    });
+    let grid = if columns.zoom * 1.15 < rows.zoom.min(1.0) { rows } else { columns };
+    let routes = Rc::new(wiring::routes(&grid));
+    Arrangement { zoom: grid.zoom, titles: grid.titles, cells: grid.bands.concat(), routes }
+}
+
+fn demands(scene: &Scene) -> Vec<Demand<'_>> {
+    let tiers: Vec<&Tier> = scene.tiers.iter().filter(|tier| !tier.actors.is_empty()).collect();
+    let tier_of = |id| tiers.iter().position(|tier| tier.actors.contains(id));
+    let spans: Vec<(usize, usize)> =
+        scene.wires.iter().filter_map(|(a, b)| tier_of(a).zip(tier_of(b))).collect();
+    let demand = |index: usize| {
+        let tier = tiers[index];
+        let kind = scene.actor(tier.actors[0]).map_or(Kind::RoundServer, Kind::of);
+        let is_passed = spans.iter().any(|&(a, b)| a.min(b) < index && index < a.max(b));
+        let lane = if is_passed { wiring::LANE - MARGIN } else { 0.0 };
+        // Later tiers have a gutter before them.
+        let needs_lead = index == 0 && spans.contains(&(0, 0));
+        let lead = if needs_lead { wiring::LANE + wiring::BULGE - MARGIN } else { 0.0 };
+        Demand { tier, kind, lane, lead }
+    };
+    (0..tiers.len()).map(demand).collect()
+}
+
+/// The least distance between two bands. Room for message labels comes before a larger scale.
+fn gutter(axis: Axis, zoom: f64) -> f64 {
+    match axis {
+        Axis::Columns => within(50.0 + (zoom - 0.85) * 400.0, 50.0, 135.0),
+        Axis::Rows => within(34.0 + (zoom - 0.85) * 150.0, 34.0, 64.0),
+    }
+}
+
+impl Grid {
+    /// The grid at this scale, if it fits.
+    fn at(zoom: f64, axis: Axis, demands: &[Demand<'_>], stage: Point) -> Option<Self> {
+        let stage = axis.point(Point::new(stage.x / zoom, stage.y / zoom));
+        let length = stage.y - TITLE - MARGIN;
+        let form = |it: &Demand<'_>| Form::fitting(it.kind, axis, it.pitch(length), 1.0 < zoom);
+        let forms: Vec<Form> = demands.iter().map(form).collect::<Option<_>>()?;
+        let gutters = real(demands.len().saturating_sub(1));
+        let widths = demands.iter().zip(&forms).map(|(it, form)| it.lead + form.least.x);
+        let spare = stage.x - widths.sum::<f64>() - gutters * gutter(axis, zoom) - 2.0 * MARGIN;
+        if spare < 0.0 {
+            return None;
+        }
+        // The bands get up to half of the spare width; gutters and margins share the rest.
+        let wanted: f64 = forms.iter().map(|form| form.most.x - form.least.x).sum();
+        let growth = (spare / 2.0 / wanted).min(1.0);
+        let spare = spare - growth * wanted;
+        let widening = spare / (gutters + 0.4);
+        let mut left = MARGIN + (spare - widening * gutters) / 2.0;
+        let mut grid = Self { axis, zoom, titles: Vec::new(), bands: Vec::new() };
+        for (demand, form) in demands.iter().zip(&forms) {
+            let width = form.least.toward(form.most, growth).x;
+            let area = Rect::new(left + demand.lead, TITLE, width, length);
+            left = area.right() + gutter(axis, zoom) + widening;
+            grid.titles.push(Title::new(demand.tier, area.centre().x, axis));
+            grid.bands.push(demand.cells(form, area, axis));
+        }
+        Some(grid)
+    }
+}
+
+impl Demand<'_> {
+    /// The greatest length of each cell in a band of this length.
+    fn pitch(&self, length: f64) -> f64 {
+        (length - self.lane + GAP.0) / real(self.tier.actors.len()) - GAP.0
     }
 
-    /// Lays out a scene by this plan.
-    pub fn place(&self, scene: &Scene) -> Layout {
-        let sides = scene.sides();
-        let places = self.grid.cells().filter_map(|cell| {
-            let side = sides.iter().zip('A'..='Z').find(|(side, _)| side.contains(&cell.id));
-            Some(content::place(scene, scene.actor(cell.id)?, cell, side.map(|(_, letter)| letter)))
-        });
-        Layout {
-            width: self.size.x,
-            height: self.size.y,
-            zoom: self.grid.zoom,
-            radius: grid::RADIUS_MAX,
-            packet_radius: PACKET_RADIUS,
-            narration: None,
-            verbs: None,
-            titles: self.grid.bands.iter().map(|band| band.title.clone()).collect(),
-            places: places.collect(),
-            minority: sides.first().map(|side| self.region(scene, side)),
-            routes: Rc::clone(&self.routes),
-            queues: motion::queues(&scene.packets),
-        }
+    fn cells(&self, form: &Form, area: Rect, axis: Axis) -> Vec<Cell> {
+        let (count, room) = (real(self.tier.actors.len()), area.height - self.lane);
+        let length = self.pitch(area.height).min(form.most.y);
+        let gap = within((room - count * length) / (count - 0.6), GAP.0, GAP.1);
+        let top = area.y + (room - count * (length + gap) + gap) / 2.0;
+        let cell = |(index, id): (usize, &_)| {
+            let frame = Rect::new(area.x, top + real(index) * (length + gap), area.width, length);
+            form.cell(*id, axis.rect(frame), axis)
+        };
+        self.tier.actors.iter().enumerate().map(cell).collect()
     }
 }

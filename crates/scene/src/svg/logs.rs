@@ -1,6 +1,8 @@
 //! Logs side by side below the stage: one row for each server, the term as number and colour,
 //! committed entries solid, the others dashed.
 
+use std::ops::Range;
+
 use super::{Theme, Type, push, write_text};
 use crate::form::{Cell, LogPanel, LogRow, Scene, Tone};
 use crate::geometry::{Point, real};
@@ -45,7 +47,8 @@ pub(super) fn paint(scene: &Scene, log: &LogPanel, at: Point, width: f64, theme:
     let head = |anchor| Type { size: 11.0, weight: 400, mono: true, anchor, colour: theme.soft };
     write_text(&mut out, at.moved(NAMES_X, 24.0), head(Anchor::Start), &log.title);
     let cell = cell_width(log);
-    for (column, index) in (log.first..).take(columns(cell, width)).enumerate() {
+    let indexes = newest(log, columns(cell, width));
+    for (column, index) in indexes.clone().enumerate() {
         let middle = at.moved(CELLS_X + real(column) * (cell + GAP) + cell / 2.0, 24.0);
         write_text(&mut out, middle, head(Anchor::Middle), &log.head(index));
     }
@@ -59,7 +62,7 @@ pub(super) fn paint(scene: &Scene, log: &LogPanel, at: Point, width: f64, theme:
             set,
             name.map_or("", |actor| actor.name.as_str()),
         );
-        cells(&mut out, log, row, top.moved(CELLS_X, 1.0), columns(cell, width), theme);
+        cells(&mut out, log, row, top.moved(CELLS_X, 1.0), indexes.clone(), theme);
     }
     out
 }
@@ -73,9 +76,17 @@ fn columns(cell: f64, width: f64) -> usize {
     columns
 }
 
-fn cells(out: &mut String, log: &LogPanel, row: &LogRow, at: Point, columns: usize, theme: &Theme) {
+/// The indexes of the last columns: logs differ at their ends.
+fn newest(log: &LogPanel, columns: usize) -> Range<u64> {
+    let columns = columns as u64;
+    let end = (log.last + 1).min(log.first + LogPanel::COLUMNS_MAX);
+    let first = end.saturating_sub(columns).max(log.first);
+    first..first + columns
+}
+
+fn cells(out: &mut String, log: &LogPanel, row: &LogRow, at: Point, indexes: Range<u64>, theme: &Theme) {
     let width = cell_width(log);
-    for (column, index) in (log.first..).take(columns).enumerate() {
+    for (column, index) in indexes.enumerate() {
         let corner = at.moved(real(column) * (width + GAP), 0.0);
         match row.cells.iter().find(|cell| cell.index == index) {
             Some(cell) => entry(out, cell, &log.text(cell), corner, width, theme),

@@ -3,14 +3,19 @@
 //! Wires bend in the gutters and pass a tier through a gap between its cells. All coordinates are
 //! those of columns until a route is finished.
 
-use super::grid::{BULGE, Band, Cell, Grid, LANE};
-use super::{PACKET_RADIUS, Routes};
+use super::Grid;
 use crate::form::ActorId;
 use crate::geometry::{Point, Rect, real};
+use crate::layout::cell::Cell;
+use crate::layout::route::{Routes, curve};
 use crate::layout::{Body, Route};
 
-/// The number of straight segments in a curve.
-const SEGMENTS: usize = 20;
+/// The distance that wires keep from cells.
+const CLEARANCE: f64 = 8.0;
+/// The width that a message needs to pass between two cells.
+pub(super) const LANE: f64 = 2.0 * CLEARANCE + 2.0;
+/// How far a wire within a tier bulges out at most.
+pub(super) const BULGE: f64 = 20.0;
 const LEFT: f64 = -1.0;
 const RIGHT: f64 = 1.0;
 
@@ -50,8 +55,8 @@ impl Grid {
     /// ends. With 0 they bend in the gutters only, which are always free.
     fn bundle(&self, first: usize, last: usize, slack: f64) -> Routes {
         let mut routes = Routes::new();
-        for (index, from) in self.bands[first].cells.iter().enumerate() {
-            let partners = &self.bands[last].cells[if first == last { index + 1 } else { 0 }..];
+        for (index, from) in self.bands[first].iter().enumerate() {
+            let partners = &self.bands[last][if first == last { index + 1 } else { 0 }..];
             for (skipped, to) in partners.iter().enumerate() {
                 let points = if first == last {
                     self.within_tier(from, to, skipped, slack)
@@ -70,10 +75,10 @@ impl Grid {
         let frame = self.frame(cell);
         let edge = frame.centre().moved(side * frame.width / 2.0, shift * frame.height);
         let rim = match cell.body {
-            Body::Node { radius, .. } if !cell.is_framed => cell.centre.moved(side * radius, 0.0),
+            Body::Node { radius } if !cell.is_framed => cell.centre.moved(side * radius, 0.0),
             Body::Node { .. } | Body::Card(_) => edge,
         };
-        Port { rim, clear: Point::new(edge.x + side * PACKET_RADIUS, rim.y) }
+        Port { rim, clear: Point::new(edge.x + side * CLEARANCE, rim.y) }
     }
 
     /// An arc beside the tier, wider the more nodes it skips.
@@ -91,7 +96,7 @@ impl Grid {
         [start.rim].into_iter().chain(arc).chain([end.rim]).collect()
     }
 
-    fn across_tiers(&self, from: &Cell, to: &Cell, passed: &[Band], slack: f64) -> Vec<Point> {
+    fn across_tiers(&self, from: &Cell, to: &Cell, passed: &[Vec<Cell>], slack: f64) -> Vec<Point> {
         // Wires fan out along a frame in the order of their other ends.
         let drop = self.frame(to).centre().y - self.frame(from).centre().y;
         let shift = 0.3 * drop / (drop.abs() + 150.0);
@@ -100,7 +105,7 @@ impl Grid {
         let mut at = start.clear.toward(start.rim, slack);
         for band in passed {
             let y = self.lane(band, f64::midpoint(start.rim.y, end.rim.y));
-            let frame = self.frame(&band.cells[0]).grown(PACKET_RADIUS);
+            let frame = self.frame(&band[0]).grown(CLEARANCE);
             points.extend(bend(at, Point::new(frame.x, y)));
             at = Point::new(frame.right(), y);
         }
@@ -115,12 +120,12 @@ impl Grid {
             (true, false) => Some(cell.text),
             (true, true) => None,
         };
-        self.cells().filter_map(obstacle).all(|area| !route.crosses(&area.grown(PACKET_RADIUS)))
+        self.bands.iter().flatten().filter_map(obstacle).all(|area| !route.crosses(&area.grown(CLEARANCE)))
     }
 
     /// The passage through a band that is nearest to `wanted`: a wide gap, or after the last cell.
-    fn lane(&self, band: &Band, wanted: f64) -> f64 {
-        let frames: Vec<Rect> = band.cells.iter().map(|cell| self.frame(cell)).collect();
+    fn lane(&self, band: &[Cell], wanted: f64) -> f64 {
+        let frames: Vec<Rect> = band.iter().map(|cell| self.frame(cell)).collect();
         let gaps = frames.windows(2).filter(|pair| LANE <= pair[1].y - pair[0].bottom());
         let last = frames[frames.len() - 1].bottom() + LANE / 2.0;
         gaps.map(|pair| f64::midpoint(pair[0].bottom(), pair[1].y))
@@ -132,13 +137,4 @@ impl Grid {
 fn bend(from: Point, to: Point) -> impl Iterator<Item = Point> {
     let pull = (to.x - from.x) * 0.4;
     curve([from, from.moved(pull, 0.0), to.moved(-pull, 0.0), to])
-}
-
-/// Points of a cubic Bézier curve, both ends included.
-fn curve([start, first, second, end]: [Point; 4]) -> impl Iterator<Item = Point> {
-    (0..=SEGMENTS).map(move |step| {
-        let t = real(step) / real(SEGMENTS);
-        let middle = first.toward(second, t);
-        start.toward(first, t).toward(middle, t).toward(middle.toward(second.toward(end, t), t), t)
-    })
 }

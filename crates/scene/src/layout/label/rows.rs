@@ -1,0 +1,180 @@
+//! The content of a label from top to bottom: role, state, tally, gauge and alert.
+
+use super::{Emphasis, SCALE_MIN};
+use crate::form::{Actor, Gauge, Group, Life, Scene, Shape, StateLine, Tally, Tone};
+use crate::layout::Body;
+use crate::layout::cell::{Align, Cell};
+use crate::measure::{self, Face};
+
+pub(super) struct Row {
+    pub(super) content: Content,
+    pub(super) rank: Rank,
+}
+
+pub(super) enum Content {
+    Text(String, Face, Emphasis),
+    Tally(Tally),
+    Gauge(Gauge),
+    InlineGauge(Gauge),
+}
+
+/// The importance of a row, the highest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Rank {
+    Role,
+    Alert,
+    Gauge,
+    Chip,
+    Tally,
+    State,
+    Note,
+}
+
+/// How much room the content takes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Density {
+    Full,
+    /// With a gauge of one line, and without a role that the title of the tier has already.
+    Compact,
+}
+
+impl Content {
+    pub(super) const fn height(&self) -> f64 {
+        match self {
+            Self::Text(_, Face::Headline, _) => 21.0,
+            Self::Text(_, Face::Note, _) | Self::InlineGauge(_) => 16.0,
+            Self::Text(..) | Self::Tally(_) => 19.0,
+            Self::Gauge(_) => 28.0,
+        }
+    }
+}
+
+pub(super) fn of(
+    scene: &Scene,
+    actor: &Actor,
+    cell: &Cell,
+    side: Option<char>,
+    density: Density,
+) -> Vec<Row> {
+    let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width };
+    match cell.body {
+        Body::Node { .. } => rows.role(scene, actor, cell, density),
+        Body::Card(_) => rows.heading(scene, actor, density),
+    }
+    let head = rows.all.len();
+    if let Some(gauge) = actor.gauge {
+        let content = if density == Density::Full { Content::Gauge } else { Content::InlineGauge };
+        rows.all.push(Row { content: content(gauge), rank: Rank::Gauge });
+    }
+    actor.state.iter().for_each(|line| rows.state(line));
+    if actor.state.is_empty() && actor.tally.is_none() {
+        rows.caption(actor);
+    }
+    rows.all.extend(actor.tally.map(|it| Row { content: Content::Tally(it), rank: Rank::Tally }));
+    if let Some(letter) = side {
+        rows.text(format!("side {letter}"), Face::Note, Emphasis::Muted(Tone::Plain), Rank::Note);
+    }
+    if !actor.alert.is_empty() {
+        rows.text(format!("✕ {}", actor.alert), Face::Role, Emphasis::Alert, Rank::Alert);
+    }
+    if cell.align == Align::Bottom {
+        rows.all.rotate_left(head);
+    }
+    rows.all
+}
+
+struct Rows {
+    all: Vec<Row>,
+    width: f64,
+}
+
+impl Rows {
+    /// The first line beside a node: its role, and its fault if it has one.
+    fn role(&mut self, scene: &Scene, actor: &Actor, cell: &Cell, density: Density) {
+        let role = actor.role.as_str();
+        let emphasis = match actor.life {
+            Life::Crashed | Life::Gone => Emphasis::Muted(Tone::Plain),
+            Life::Up | Life::Paused if actor.shape == Shape::Faces => Emphasis::Filled(Tone::Bad),
+            Life::Up | Life::Paused if actor.is_leader => Emphasis::Leader,
+            Life::Up | Life::Paused => Emphasis::Normal,
+        };
+        let fault = fault(scene, actor);
+        let is_in_title = || scene.tiers.iter().any(|tier| tier.title.trim_end_matches('s') == role);
+        let is_plain = emphasis == Emphasis::Normal && fault.is_empty();
+        if is_plain && density == Density::Compact && is_in_title() {
+            return;
+        }
+        let text = if actor.life.is_down() { fault.to_owned() } else { joined([role, fault]) };
+        let mark = if cell.body.is_small() && !actor.life.is_down() { &*actor.mark } else { "" };
+        let longer = joined([&text, mark, if actor.in_quorum { "quorum" } else { "" }]);
+        let fits = measure::width(&longer, Face::Role) + emphasis.padding() <= self.width * 1.1;
+        self.text(if fits { longer } else { text }, Face::Role, emphasis, Rank::Role);
+    }
+
+    /// The first lines of a box or a card: its name, its role and its headline.
+    fn heading(&mut self, scene: &Scene, actor: &Actor, density: Density) {
+        let Actor { name, role, headline, .. } = actor;
+        let (fault, muted) = (fault(scene, actor), Emphasis::Muted(Tone::Plain));
+        if actor.life.is_down() {
+            self.text(joined([name, fault]), Face::Role, muted, Rank::Role);
+        } else if headline.is_empty() || actor.group == Group::Client {
+            let text = joined([&format!("{role} {name}"), fault]);
+            self.text(text, Face::Role, Emphasis::Normal, Rank::Role);
+        } else {
+            self.text(joined([name, role, fault]), Face::Note, muted, Rank::Role);
+            let face = if density == Density::Full { Face::Headline } else { Face::Role };
+            self.text(headline.clone(), face, Emphasis::Normal, Rank::Role);
+        }
+    }
+
+    fn state(&mut self, line: &StateLine) {
+        let (emphasis, rank) = match (line.is_strong, line.tone) {
+            (true, tone) => (Emphasis::Filled(tone), Rank::Chip),
+            (false, Tone::Plain) => (Emphasis::Normal, Rank::State),
+            (false, tone) => (Emphasis::Outlined(tone), Rank::State),
+        };
+        self.text(line.text.clone(), Face::Text, emphasis, rank);
+    }
+
+    /// The first two parts of the caption, for a node without state lines.
+    fn caption(&mut self, actor: &Actor) {
+        let tone = if actor.group == Group::Client { actor.tone } else { Tone::Plain };
+        for part in actor.caption.split(" · ").take(2) {
+            self.text(part.to_owned(), Face::Text, Emphasis::Muted(tone), Rank::Note);
+        }
+    }
+
+    /// Adds a text, in several lines if it would get too small in one. A role is cut if it must be;
+    /// any other text is shown whole or not at all.
+    fn text(&mut self, text: String, face: Face, emphasis: Emphasis, rank: Rank) {
+        let room = self.width / SCALE_MIN - emphasis.padding();
+        let row = |text| Row { content: Content::Text(text, face, emphasis), rank };
+        if measure::width(&text, face) <= room {
+            self.all.extend((!text.is_empty()).then(|| row(text)));
+            return;
+        }
+        let lines = measure::wrap(&text, face, room, 3);
+        if rank == Rank::Role || !lines.iter().any(|line| line.ends_with('…')) {
+            self.all.extend(lines.into_iter().map(row));
+        }
+    }
+}
+
+fn fault(scene: &Scene, actor: &Actor) -> &'static str {
+    match actor.life {
+        Life::Crashed => "crashed",
+        Life::Gone => "disk lost",
+        Life::Paused => "paused",
+        Life::Up if scene.is_isolated(actor) => "isolated",
+        Life::Up => "",
+    }
+}
+
+fn joined<const N: usize>(parts: [&str; N]) -> String {
+    let mut text = String::new();
+    for part in parts.into_iter().filter(|part| !part.is_empty()) {
+        text.push_str(if text.is_empty() { "" } else { " · " });
+        text.push_str(part);
+    }
+    text
+}

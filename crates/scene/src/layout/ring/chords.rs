@@ -1,0 +1,64 @@
+//! Bends the links of a ring inwards where a straight line would touch a label or a third node.
+
+use crate::geometry::{Point, real};
+use crate::layout::cell::{Axis, Cell};
+use crate::layout::route::{Routes, curve};
+use crate::layout::{Body, Route};
+use crate::shapes::reach;
+
+/// The distance that a link keeps from labels and from third nodes.
+pub(super) const CLEARANCE: f64 = 5.0;
+/// A ring of more nodes has straight links only: none of them could be followed anyway.
+const NODES_MAX: usize = 24;
+/// The number of ever deeper bends that are tried.
+const BENDS: usize = 10;
+
+/// The routes of the links that must bend. `middle` is the line between the two arcs.
+pub(super) fn routes(cells: &[Cell], axis: Axis, middle: f64) -> Routes {
+    let mut routes = Routes::new();
+    if NODES_MAX < cells.len() {
+        return routes;
+    }
+    for (index, from) in cells.iter().enumerate() {
+        for to in &cells[index + 1..] {
+            let is_free = |route: &Route| is_free(route, cells, [from, to]);
+            if is_free(&Route::new(vec![from.centre, to.centre])) {
+                continue;
+            }
+            let bent = |(depth, lean)| bent([from, to], axis, middle, depth, lean);
+            let depths = (1..=BENDS).map(|step| real(step) / real(BENDS));
+            let shapes = depths.flat_map(|depth| [(depth, 0.25), (depth, 0.0)]);
+            let route = shapes.map(bent).find(is_free).unwrap_or_else(|| bent((1.0, 0.0)));
+            routes.insert((to.id, from.id), route.reversed());
+            routes.insert((from.id, to.id), route);
+        }
+    }
+    routes
+}
+
+/// A curve whose control points go this part of the way to the middle line (`depth`), and this part
+/// of the way to the other end (`lean`).
+fn bent(ends: [&Cell; 2], axis: Axis, middle: f64, depth: f64, lean: f64) -> Route {
+    let [(start, first), (end, second)] = [(0, 1), (1, 0)].map(|(own, other)| {
+        let (own, other) = (ends[own], ends[other]);
+        let leaning = axis.point(own.centre.toward(other.centre, lean));
+        let control = axis.point(leaning.toward(Point::new(middle, leaning.y), depth * 1.2));
+        (own.centre.stepped(own.centre.heading(control), radius(own)), control)
+    });
+    Route::new(curve([start, first, second, end]).collect())
+}
+
+fn is_free(route: &Route, cells: &[Cell], ends: [&Cell; 2]) -> bool {
+    cells.iter().all(|cell| {
+        let is_end = ends.iter().any(|end| end.id == cell.id);
+        !route.crosses(&cell.text.grown(CLEARANCE))
+            && (is_end || reach(radius(cell)) + CLEARANCE <= route.distance(cell.centre))
+    })
+}
+
+const fn radius(cell: &Cell) -> f64 {
+    match cell.body {
+        Body::Node { radius } => radius,
+        Body::Card(card) => card.height / 2.0,
+    }
+}

@@ -1,0 +1,244 @@
+//! The messages of one frame: a dot for each, and a labelled pill for each broadcast.
+//!
+//! Invariant: a pill stays on the stage and covers no node, no label and no other pill. It rides on
+//! its message where it can, and else stays near it. Between frames it glides and does not jump.
+
+use super::{Layout, PacketPose};
+use crate::form::{ActorId, Fate, Packet, PacketKind, Scene};
+use crate::geometry::{Point, Rect, within};
+use crate::measure::{self, Face};
+use crate::shapes::{DOT_RADIUS, FAINT_RADIUS};
+
+/// The most pills at once: more could not be read.
+const PILLS_MAX: usize = 16;
+/// After this many broadcasts without room, the stage is taken to be full.
+const FAILURES_MAX: usize = 3;
+/// The most copies of a broadcast that are tried as the carrier of its pill.
+const COPIES_MAX: usize = 4;
+/// Among more messages than this, pills do not try to leave the dots visible.
+const DOTS_MAX: usize = 40;
+const HEIGHT: f64 = 22.0;
+/// The room at the ends of a pill: before the text, and for the arrow.
+const ENDS: (f64, f64) = (9.0, 20.0);
+/// The distance that a pill keeps from everything else.
+const CLEARANCE: f64 = 2.0;
+/// The offsets of a pill from its message, the best first: along the link, and to its side.
+const AHEAD: [f64; 13] =
+    [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0, 72.0, -72.0, 90.0, -90.0, 110.0, -110.0];
+const ASIDE: [f64; 11] = [0.0, 14.0, -14.0, 28.0, -28.0, 54.0, -54.0, 80.0, -80.0, 108.0, -108.0];
+/// A pill that is farther from its message than this is placed anew.
+const LEASH: f64 = 160.0;
+/// A message that has moved farther than this since the last frame has jumped in time.
+const JUMP: f64 = 60.0;
+/// How much faster than its message a pill returns to it, in each frame.
+const CATCH_UP: f64 = 2.0;
+
+/// The messages of a frame. A painter keeps it from frame to frame, so that pills stay in place.
+#[derive(Debug, Default)]
+pub struct Traffic {
+    tokens: Vec<Token>,
+    pills: Vec<Pill>,
+    obstacles: Vec<Rect>,
+}
+
+/// A message on the stage.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Token {
+    /// Its index in [`Scene::packets`].
+    pub packet: usize,
+    /// Its position.
+    pub pose: PacketPose,
+    /// The radius of its dot, which is small for a message without a tag.
+    pub radius: f64,
+}
+
+/// The label of a broadcast, on one of its copies.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pill {
+    /// That copy.
+    pub token: Token,
+    /// The tag. That of a refusal begins with a cross.
+    pub text: String,
+    /// Its box.
+    pub area: Rect,
+    /// Sender, receiver and send time of the copy, by which the next frame finds it again.
+    key: (ActorId, ActorId, u64),
+}
+
+impl Pill {
+    /// The font of its text.
+    pub const FACE: Face = Face::Text;
+
+    /// The middle of the baseline of its text.
+    pub fn baseline(&self) -> Point {
+        self.area.centre().moved(self.side() * (ENDS.0 - ENDS.1) / 2.0, Self::FACE.size() * 0.35)
+    }
+
+    /// The corners of the arrowhead that shows the direction of travel.
+    pub fn arrow(&self) -> [Point; 3] {
+        let middle = self.area.centre().moved(self.side() * (self.area.width / 2.0 - 11.0), 0.0);
+        let ahead = self.token.pose.heading;
+        let corner = |side| middle.stepped(ahead, -4.0).stepped(ahead.turned(), side);
+        [middle.stepped(ahead, 6.0), corner(3.8), corner(-3.8)]
+    }
+
+    /// The line from its message to its edge, if it does not ride on the message.
+    pub fn tether(&self) -> Option<(Point, Point)> {
+        let (at, area) = (self.token.pose.point, self.area);
+        let x = within(at.x, area.x + HEIGHT / 2.0, area.right() - HEIGHT / 2.0);
+        (!area.contains(at)).then(|| (at, Point::new(x, area.centre().y)))
+    }
+
+    /// The end that has the arrow: 1 for the right, -1 for the left.
+    fn side(&self) -> f64 {
+        if self.token.pose.heading.x < -0.01 { -1.0 } else { 1.0 }
+    }
+}
+
+impl Traffic {
+    /// The messages of a still picture.
+    pub fn of(scene: &Scene, layout: &Layout) -> Self {
+        let mut traffic = Self::default();
+        traffic.update(scene, layout, |_| scene.at_us);
+        traffic
+    }
+
+    /// All visible messages.
+    pub fn tokens(&self) -> &[Token] {
+        &self.tokens
+    }
+
+    /// The labels, to be drawn above the dots.
+    pub fn pills(&self) -> &[Pill] {
+        &self.pills
+    }
+
+    /// The index of the message under a pointer: that of a pill, or the nearest dot within `reach`.
+    pub fn packet_at(&self, at: Point, reach: f64) -> Option<usize> {
+        let pill = self.pills.iter().find(|pill| pill.area.contains(at)).map(|pill| &pill.token);
+        let distance = |token: &Token| token.pose.point.distance(at);
+        let near = self.tokens.iter().filter(|token| distance(token) <= reach);
+        let nearest = near.min_by(|a, b| distance(a).total_cmp(&distance(b)));
+        pill.or(nearest).map(|token| token.packet)
+    }
+
+    /// Moves on to the next frame. `when` gives the time at which each message is shown.
+    pub fn update(&mut self, scene: &Scene, layout: &Layout, when: impl Fn(&Packet) -> u64) {
+        self.tokens.clear();
+        self.tokens.extend(scene.packets.iter().enumerate().filter_map(|(index, packet)| {
+            let radius = if packet.tag.is_empty() { FAINT_RADIUS } else { DOT_RADIUS };
+            Some(Token { packet: index, pose: layout.packet(packet, when(packet))?, radius })
+        }));
+        self.obstacles.clear();
+        self.obstacles.extend(layout.titles.iter().map(|title| title.bounds));
+        for place in &layout.places {
+            if place.is_framed {
+                self.obstacles.push(place.frame);
+            } else {
+                self.obstacles.extend([place.bounds(), place.label.bounds]);
+            }
+        }
+        self.follow(scene, layout.stage());
+        self.add(scene, layout.stage());
+    }
+
+    /// Moves the pills of the last frame with their messages, and drops those that cannot follow.
+    fn follow(&mut self, scene: &Scene, stage: Rect) {
+        let mut index = 0;
+        while index < self.pills.len() {
+            if let Some((token, area)) = self.moved(index, scene, stage) {
+                (self.pills[index].token, self.pills[index].area) = (token, area);
+                index += 1;
+            } else {
+                self.pills.remove(index);
+            }
+        }
+    }
+
+    fn moved(&self, index: usize, scene: &Scene, stage: Rect) -> Option<(Token, Rect)> {
+        let pill = &self.pills[index];
+        let token = *self.tokens.iter().find(|token| {
+            let packet = &scene.packets[token.packet];
+            key(packet) == pill.key && !packet.tag.is_empty() && pill.text.ends_with(&packet.tag)
+        })?;
+        let (from, to) = (pill.area.centre(), token.pose.point);
+        let (travelled, behind) = (pill.token.pose.point.distance(to), from.distance(to));
+        if JUMP < travelled || LEASH < behind {
+            return None;
+        }
+        let speed = if 0.0 < travelled { travelled + CATCH_UP } else { 0.0 };
+        let step = Point::default().stepped(from.heading(to), speed.min(behind));
+        // A pill that is blocked slides along the obstacle, or waits.
+        let steps = [(step.x, step.y), (step.x, 0.0), (0.0, step.y), (0.0, 0.0)];
+        let areas = steps.map(|(x, y)| Rect { x: pill.area.x + x, y: pill.area.y + y, ..pill.area });
+        let area = areas.into_iter().find(|area| self.is_free(area, stage, Some(index)))?;
+        Some((token, area))
+    }
+
+    /// Gives a pill to each broadcast that has none.
+    fn add(&mut self, scene: &Scene, stage: Rect) {
+        let mut failed: Vec<&Packet> = Vec::new();
+        for index in 0..self.tokens.len() {
+            if PILLS_MAX <= self.pills.len() || FAILURES_MAX <= failed.len() {
+                break;
+            }
+            let packet = &scene.packets[self.tokens[index].packet];
+            let labelled = self.pills.iter().map(|pill| &scene.packets[pill.token.packet]);
+            let mut done = labelled.chain(failed.iter().copied());
+            if packet.tag.is_empty() || done.any(|other| other.is_copy_of(packet)) {
+                continue;
+            }
+            match self.pill(packet, &self.tokens[index..], scene, stage) {
+                Some(pill) => self.pills.push(pill),
+                None => failed.push(packet),
+            }
+        }
+    }
+
+    /// The best place for the pill of a broadcast, on one of its copies among `tokens`.
+    fn pill(&self, packet: &Packet, tokens: &[Token], scene: &Scene, stage: Rect) -> Option<Pill> {
+        let sign = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
+        let text = format!("{sign}{}", packet.tag);
+        let half = Point::new(measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1, HEIGHT);
+        let half = Point::new(half.x / 2.0, half.y / 2.0);
+        let packet_of = |token: &Token| &scene.packets[token.packet];
+        let mut copies: Vec<&Token> =
+            tokens.iter().filter(|it| packet_of(it).is_copy_of(packet)).take(COPIES_MAX).collect();
+        if copies.iter().any(|it| packet_of(it).fate != Fate::Lost) {
+            copies.retain(|it| packet_of(it).fate != Fate::Lost);
+        }
+        let hides_dot = |area: &Rect, own: &Token| {
+            let mut dots = self.tokens.iter().filter(|it| FAINT_RADIUS < it.radius);
+            dots.any(|it| it.packet != own.packet && area.grown(3.0).contains(it.pose.point))
+        };
+        let mut fallback = None;
+        for (aside, ahead) in ASIDE.into_iter().flat_map(|aside| AHEAD.map(|it| (aside, it))) {
+            for token in &copies {
+                let PacketPose { point, heading, .. } = token.pose;
+                let centre = point.stepped(heading, ahead).stepped(heading.turned(), aside);
+                let area = Rect::around(centre, half);
+                if !self.is_free(&area, stage, None) {
+                    continue;
+                }
+                if DOTS_MAX < self.tokens.len() || !hides_dot(&area, token) {
+                    return Some(Pill { token: **token, text, area, key: key(packet_of(token)) });
+                }
+                fallback = fallback.or(Some((**token, area)));
+            }
+        }
+        fallback.map(|(token, area)| Pill { token, text, area, key: key(packet_of(&token)) })
+    }
+
+    /// Whether an area is on the stage and clear of everything but the pill of this index.
+    fn is_free(&self, area: &Rect, stage: Rect, own: Option<usize>) -> bool {
+        let area = area.grown(CLEARANCE);
+        let mut pills = self.pills.iter().enumerate();
+        stage.holds(&area)
+            && !self.obstacles.iter().any(|obstacle| obstacle.overlaps(&area))
+            && !pills.any(|(index, pill)| Some(index) != own && pill.area.overlaps(&area))
+    }
+}
+
+const fn key(packet: &Packet) -> (ActorId, ActorId, u64) {
+    (packet.from, packet.to, packet.sent_us)
+}

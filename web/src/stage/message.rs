@@ -1,0 +1,46 @@
+//! Messages in a still picture. Those of a run move, so they are painted on a canvas.
+
+use scene::layout::{Layout, Pill, Token, Traffic};
+use scene::shapes::{number, points};
+use scene::{Packet, PacketKind, Scene};
+use yew::{Classes, Html, classes, html};
+
+use super::tile::rounded;
+use crate::look::tone_class;
+
+/// A dot for each message, and a labelled pill for each broadcast.
+pub(crate) fn messages(scene: &Scene, layout: &Layout) -> Html {
+    let traffic = Traffic::of(scene, layout);
+    let class = |token: &Token| class(&scene.packets[token.packet]);
+    html! {
+        <>
+            { for traffic.tokens().iter().map(|token| dot(token, class(token))) }
+            { for traffic.pills().iter().map(|it| pill(it, class(&it.token))) }
+        </>
+    }
+}
+
+fn class(packet: &Packet) -> Classes {
+    let kind = match packet.kind {
+        PacketKind::Request => "is-request",
+        PacketKind::Granted => "is-reply",
+        PacketKind::Refused => "is-refusal",
+    };
+    classes!("packet", kind, tone_class(packet.tone), packet.tag.is_empty().then_some("is-faint"))
+}
+
+fn dot(token: &Token, class: Classes) -> Html {
+    let at = token.pose.point;
+    html! { <g {class}><circle cx={number(at.x)} cy={number(at.y)} r={number(token.radius)} /></g> }
+}
+
+fn pill(pill: &Pill, class: Classes) -> Html {
+    let at = pill.baseline();
+    html! {
+        <g {class}>
+            { rounded(Classes::new(), pill.area, pill.area.height, None) }
+            <text x={number(at.x)} y={number(at.y)}>{ pill.text.clone() }</text>
+            <polygon points={points(&pill.arrow())} />
+        </g>
+    }
+}
