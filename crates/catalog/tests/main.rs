@@ -7,6 +7,7 @@ mod gallery;
 mod glossary;
 mod model_check;
 mod pace;
+mod picture;
 mod roles;
 mod scenarios;
 mod search;

@@ -66,7 +66,7 @@ pub struct Actor {
     pub caption: String,
     /// Its timers, drawn as arcs.
     pub dials: Vec<Dial>,
-    /// The votes of a candidate: one mark for each server of the ring, in their order.
+    /// The answers to a candidate, one for each server. Only the text names refusals.
     pub votes: Vec<VoteMark>,
     /// Whether it is one of a quorum that has chosen a value. The quorum is shaded.
     pub in_quorum: bool,
@@ -240,7 +240,7 @@ pub struct Dial {
 pub enum VoteMark {
     /// The candidate has this vote.
     Has,
-    /// It asked and has heard nothing yet.
+    /// The reply is pending.
     Asked,
     /// It was refused.
     Refused,
@@ -259,7 +259,7 @@ pub struct Packet {
     pub sent_us: u64,
     /// When it arrives, in simulated microseconds.
     pub due_us: u64,
-    /// The kind by one letter: `A`, `V`.
+    /// Its type as one letter, for lists: `A`, `V`.
     pub letter: char,
     /// A request is drawn filled, a reply hollow.
     pub kind: PacketKind,
@@ -299,7 +299,7 @@ pub enum Fate {
     Flying,
     /// The network loses it on the way.
     Lost,
-    /// A person holds it back.
+    /// The user holds it.
     Held,
     /// It waits at a paused or slow receiver, or at the end of a clogged link.
     Waiting,
@@ -544,12 +544,10 @@ pub struct QuorumPart {
 }
 
 impl QuorumPart {
-    /// Whether it agrees, in words: `Voters: 1 of 5 has said yes, 3 are needed`.
+    /// Whether it agrees, in words: `Voters: 1 of 5, quorum 3`.
     pub fn standing(&self) -> String {
         let Self { name, need, have, members } = self;
-        let has = if *have == 1 { "has" } else { "have" };
-        let are = if *need == 1 { "is" } else { "are" };
-        format!("{name}: {have} of {} {has} said yes, {need} {are} needed", members.len())
+        format!("{name}: {have} of {}, quorum {need}", members.len())
     }
 }
 
@@ -636,7 +634,7 @@ pub enum TreeChange {
 pub struct TreeWatcher {
     /// The actor.
     pub actor: ActorId,
-    /// Its state, written after its name: `leads`, `waits`, `is told`, `expired`.
+    /// Its state, written after its name: `leads`, `waits`, `is notified`, `expired`.
     pub state: String,
     /// One more short line: `session 5.4 s · via z2`.
     pub words: String,

@@ -64,7 +64,10 @@ pub fn reach(radius: f64) -> f64 {
 /// The baselines and the sizes of a node's name and of the mark below it.
 pub fn name_and_mark(centre: Point, radius: f64) -> [(Point, f64); 2] {
     let (name, mark) = (radius * 0.58, (radius * 0.41).max(10.0));
-    [(centre.moved(0.0, radius * 0.03), name), (centre.moved(0.0, radius * 0.03 + mark * 1.15), mark)]
+    [
+        (centre.moved(0.0, radius * 0.03), name),
+        (centre.moved(0.0, radius * 0.03 + mark * 1.15), mark),
+    ]
 }
 
 /// The baseline and the size of a name that has no mark below it.

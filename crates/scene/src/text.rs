@@ -1,6 +1,6 @@
 //! The text painter: a scene in plain sentences, for screen readers and for golden tests.
 //!
-//! One line for each actor, kind of broken link, state of messages, log and node of a tree.
+//! One line for each actor, kind of faulty link, state of messages, log and node of a tree.
 //! Left out: the clock and positions, so that only a gauge changes while nothing happens.
 
 mod tree;
@@ -58,20 +58,19 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
     parts.extend(actor.epoch.iter().map(|epoch| format!("{} {epoch}", scene.epoch_name)));
     parts.extend((actor.headline != actor.role).then(|| actor.headline.clone()));
     parts.extend(actor.gauge.map(|gauge| gauge.reading(scene.at_us)));
-    parts.extend(actor.caption.split(" · ").map(str::trim).map(str::to_owned));
-    if !actor.votes.is_empty() {
-        let has = actor.votes.iter().filter(|vote| **vote == VoteMark::Has).count();
-        parts.push(format!("{has} of {} votes", actor.votes.len()));
-    }
+    parts.extend(actor.state_in_words().map(str::to_owned));
+    parts.extend(actor.tally.map(|tally| tally.reading()));
+    let refusals = actor.votes.iter().filter(|vote| **vote == VoteMark::Refused).count();
+    parts.extend((0 < refusals).then(|| format!("refused by {refusals}")));
     parts.extend(actor.in_quorum.then(|| Actor::IN_QUORUM.to_owned()));
     match actor.life {
         Life::Up => {}
-        Life::Crashed => parts.push("crashed, disk kept".to_owned()),
+        Life::Crashed => parts.push("crashed, disk intact".to_owned()),
         Life::Gone => parts.push("disk lost".to_owned()),
         Life::Paused => parts.push("paused".to_owned()),
     }
     if scene.is_isolated(actor) {
-        parts.push("cut off".to_owned());
+        parts.push("isolated".to_owned());
     }
     parts.extend((!actor.alert.is_empty()).then(|| format!("violation: {}", actor.alert)));
     parts.retain(|part| !part.is_empty());
@@ -126,29 +125,28 @@ fn packets_line(scene: &Scene, fate: Fate) -> Option<String> {
 fn group_text(scene: &Scene, first: &Packet, receivers: &[ActorId]) -> String {
     let names: Vec<String> = receivers.iter().map(|id| name(scene, *id)).collect();
     let answer = match first.kind {
-        PacketKind::Request => "",
-        PacketKind::Granted => " (yes)",
-        PacketKind::Refused => " (no)",
+        PacketKind::Request | PacketKind::Granted => "",
+        PacketKind::Refused => " (rejected)",
     };
     format!("{} to {} {}{answer}", name(scene, first.from), names.join(", "), first.label)
 }
 
 fn fate_words(fate: Fate) -> &'static str {
     match fate {
-        Fate::Flying => "under way",
-        Fate::Lost => "being lost",
-        Fate::Held => "held back",
-        Fate::Waiting => "waiting to arrive",
+        Fate::Flying => "in flight",
+        Fate::Lost => "being dropped",
+        Fate::Held => "held",
+        Fate::Waiting => "queued at the receiver",
     }
 }
 
-/// `Voters: 1 of 3 has said yes, 2 are needed: s1 yes, s2 open, s3 no`.
+/// `Voters: 1 of 3, quorum 2: s1 yes, s2 pending, s3 no`.
 fn quorum_lines(scene: &Scene, quorum: &QuorumPanel, lines: &mut Vec<String>) {
     lines.push(format!("{}: {}", quorum.title, quorum.about));
     let mark = |(id, mark): &(ActorId, VoteMark)| {
         let word = match mark {
             VoteMark::Has => "yes",
-            VoteMark::Asked => "open",
+            VoteMark::Asked => "pending",
             VoteMark::Refused => "no",
         };
         format!("{} {word}", name(scene, *id))
@@ -169,7 +167,7 @@ fn log_lines(scene: &Scene, log: &LogPanel, lines: &mut Vec<String>) {
     lines.extend(log.rows.iter().map(|row| log_line(scene, log, row)));
 }
 
-/// `s1: 1@1 x=1 | 2@2 y=2; committed to 1, applied to 1, on disk to 2`.
+/// `s1: 1@1 x=1 | 2@2 y=2; committed up to 1, applied up to 1, on disk up to 2`.
 fn log_line(scene: &Scene, log: &LogPanel, row: &LogRow) -> String {
     let mut cells: Vec<String> = row
         .cells
@@ -194,20 +192,20 @@ fn log_line(scene: &Scene, log: &LogPanel, row: &LogRow) -> String {
         [] => index.to_string(),
         [..] => name_of(row, index),
     };
-    let mut facts = vec![format!("committed to {}", at(row.commit))];
+    let mut facts = vec![format!("committed up to {}", at(row.commit))];
     if 0 < row.compacted {
-        facts.insert(0, format!("a snapshot to {}", at(row.compacted)));
+        facts.insert(0, format!("snapshot up to {}", at(row.compacted)));
     }
     if row.applied != row.commit {
-        facts.push(format!("applied to {}", at(row.applied)));
+        facts.push(format!("applied up to {}", at(row.applied)));
     }
     if row.durable < row.length {
-        facts.push(format!("on disk to {}", at(row.durable)));
+        facts.push(format!("on disk up to {}", at(row.durable)));
     }
     if let Some(progress) = row.progress {
         facts.push(match progress.next {
             Some(next) => format!("match {}, next {next}", progress.matched),
-            None => format!("acknowledged to {}", at(progress.matched)),
+            None => format!("acknowledged up to {}", at(progress.matched)),
         });
     }
     format!("{}: {entries}; {}", name(scene, row.actor), facts.join(", "))
@@ -220,7 +218,7 @@ fn name_of(row: &LogRow, index: u64) -> String {
         Some(cell) => cell.name.clone(),
         None if index == 0 => "none".to_owned(),
         None if index == row.applied => row.applied_name.clone(),
-        None => format!("the {index}th"),
+        None => format!("entry {index}"),
     }
 }
 
@@ -278,7 +276,7 @@ mod tests {
     use super::paint;
     use crate::form::{
         Actor, Cell, Fate, Group, Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind,
-        Panel, Progress, QuorumPanel, QuorumPart, Scene, Shape, TablePanel, Tone, VoteMark,
+        Panel, Progress, QuorumPanel, QuorumPart, Scene, Shape, TablePanel, Tally, Tone, VoteMark,
     };
 
     fn server(id: u8, role: &str, caption: &str) -> Actor {
@@ -313,27 +311,24 @@ mod tests {
     }
 
     #[test]
-    fn what_must_be_said_comes_first() {
-        let scene = Scene { notice: "Rule broken on purpose".to_owned(), ..three() };
-        assert!(paint(&scene).starts_with("Rule broken on purpose\n"));
+    fn the_notice_comes_first() {
+        let scene = Scene { notice: "Injected bug".to_owned(), ..three() };
+        assert!(paint(&scene).starts_with("Injected bug\n"));
     }
 
     #[test]
-    fn more_than_enough_is_said_as_that() {
+    fn a_count_may_exceed_the_quorum() {
         let part = QuorumPart {
             name: "Voters".to_owned(),
             need: 2,
             have: 3,
             members: [1, 2, 3].map(|id| (id, VoteMark::Has)).to_vec(),
         };
-        let (title, about) = ("Who decides".to_owned(), "An election.".to_owned());
+        let (title, about) = ("Quorum".to_owned(), "An election.".to_owned());
         let quorum = QuorumPanel { title, about, parts: vec![part], others: Vec::new() };
         let scene = Scene { panels: vec![Panel::Quorum(quorum)], ..three() };
         let text = paint(&scene);
-        assert!(
-            text.contains("Voters: 3 of 3 have said yes, 2 are needed: s1 yes, s2 yes, s3 yes"),
-            "{text}"
-        );
+        assert!(text.contains("Voters: 3 of 3, quorum 2: s1 yes, s2 yes, s3 yes"), "{text}");
     }
 
     fn packet(from: u8, to: u8, label: &str, fate: Fate) -> Packet {
@@ -364,13 +359,14 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_said() {
+    fn faults_are_named() {
         let mut scene = three();
         scene.actors.pop();
         scene.actors[0].life = Life::Crashed;
         scene.actors[1].life = Life::Paused;
         scene.actors[2].role = "Candidate".into();
         scene.actors[2].votes = vec![VoteMark::Refused, VoteMark::Asked, VoteMark::Has];
+        scene.actors[2].tally = Some(Tally { label: "votes", have: 1, need: 2 });
         scene.links = vec![
             Link { from: 1, to: 3, state: LinkState::Cut },
             Link { from: 3, to: 2, state: LinkState::Cut },
@@ -379,9 +375,9 @@ mod tests {
         ];
         assert_eq!(
             paint(&scene),
-            "s1, leader, term 4, commit 3, applied 2, crashed, disk kept\n\
+            "s1, leader, term 4, commit 3, applied 2, crashed, disk intact\n\
              s2, follower, term 4, commit 3, paused\n\
-             s3, candidate, term 4, commit 1, 1 of 3 votes, cut off\n\
+             s3, candidate, term 4, commit 1, 1 of 2 votes, refused by 1, isolated\n\
              cut: s1 and s3, s3 and s2\n\
              cut one way: s2 to s1\n\
              slow: s1 and s2"
@@ -389,22 +385,22 @@ mod tests {
     }
 
     #[test]
-    fn messages_of_one_sender_that_say_the_same_are_one() {
+    fn copies_of_a_broadcast_are_grouped() {
         let mut scene = three();
         scene.actors.clear();
-        let mut yes = packet(2, 1, "append 3@4", Fate::Flying);
-        yes.kind = PacketKind::Granted;
+        let mut refusal = packet(2, 1, "append 3@4", Fate::Flying);
+        refusal.kind = PacketKind::Refused;
         scene.packets = vec![
             packet(1, 2, "append 3@4", Fate::Flying),
             packet(1, 3, "append 3@4", Fate::Flying),
-            yes,
+            refusal,
             packet(1, 2, "append 2@2", Fate::Held),
         ];
         assert_eq!(
             paint(&scene),
-            "3 messages under way: node 1 to node 2, node 3 append 3@4; \
-             node 2 to node 1 append 3@4 (yes)\n\
-             1 message held back: node 1 to node 2 append 2@2"
+            "3 messages in flight: node 1 to node 2, node 3 append 3@4; \
+             node 2 to node 1 append 3@4 (rejected)\n\
+             1 message held: node 1 to node 2 append 2@2"
         );
     }
 
@@ -413,7 +409,7 @@ mod tests {
         let many = |count: u8| (0..count).map(|n| packet(n, 99, "vote", Fate::Waiting)).collect();
         let scene = Scene { packets: many(11), ..Scene::default() };
         let text = paint(&scene);
-        assert!(text.starts_with("11 messages waiting to arrive: node 0 to node 99"));
+        assert!(text.starts_with("11 messages queued at the receiver: node 0 to node 99"));
         assert!(text.ends_with("node 7 to node 99 vote; and 3 more"), "{text}");
     }
 
@@ -465,8 +461,8 @@ mod tests {
             panels,
             [
                 "Logs:",
-                "s1: 1@1 x=1 | 2@2 y=2 | …; committed to 1, applied to 0, on disk to 4",
-                "s2: empty; committed to 1, match 0, next 1",
+                "s1: 1@1 x=1 | 2@2 y=2 | …; committed up to 1, applied up to 0, on disk up to 4",
+                "s2: empty; committed up to 1, match 0, next 1",
                 "Contents:",
                 "s1: x 1",
                 "s2: empty",

@@ -3,8 +3,8 @@
 use scene::layout::arrange;
 use scene::shapes::number;
 use yew::{
-    Callback, Html, Properties, function_component, html, use_effect_with,
-    use_force_update, use_mut_ref, use_node_ref,
+    Callback, Html, Properties, function_component, html, use_effect_with, use_force_update,
+    use_mut_ref, use_node_ref,
 };
 
 use super::Card;

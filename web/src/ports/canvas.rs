@@ -88,7 +88,10 @@ impl Canvas {
         for colour in terms.iter().chain(tones).chain([soft]) {
             self.context.set_fill_style_str(colour);
             let alike = |token: &&Token| {
-                std::ptr::eq(self.palette.tone(painting.packets[token.packet].tone), colour.as_str())
+                std::ptr::eq(
+                    self.palette.tone(painting.packets[token.packet].tone),
+                    colour.as_str(),
+                )
             };
             for token in painting.traffic.tokens().iter().filter(alike) {
                 let area = Rect::square(token.pose.point, token.radius);
@@ -112,7 +115,11 @@ impl Canvas {
         self.element.set_width((size.0 * ratio).max(1.0) as u32);
         self.element.set_height((size.1 * ratio).max(1.0) as u32);
         // Resizing resets these. Setting a font recalculates all styles, so it is done only here.
-        self.context.set_font(&format!("500 {}px {}", number(Pill::FACE.size()), self.palette.font));
+        self.context.set_font(&format!(
+            "500 {}px {}",
+            number(Pill::FACE.size()),
+            self.palette.font
+        ));
         self.context.set_text_align("center");
         self.context.set_line_cap("round");
     }
@@ -188,7 +195,8 @@ impl Canvas {
     /// Begins the path of a box with round ends. That of a square is a circle.
     fn capsule(&self, area: Rect) {
         let (radius, y) = (area.height / 2.0, area.centre().y);
-        let arc = |x, from, to| self.context.arc(x, y, radius, from, to).expect("a positive radius");
+        let arc =
+            |x, from, to| self.context.arc(x, y, radius, from, to).expect("a positive radius");
         self.context.begin_path();
         if area.width < area.height + 1.0 {
             arc(area.x + radius, 0.0, TAU);

@@ -121,7 +121,9 @@ fn shape_class(shape: Shape) -> Option<&'static str> {
 fn node(props: &Picture, actor: &Actor, centre: Point, radius: f64) -> Html {
     let (x, y) = (number(centre.x), number(centre.y));
     let body = match shapes::outline(actor.shape, centre, radius) {
-        Outline::Circle => html! { <circle class="body" cx={x.clone()} cy={y.clone()} r={number(radius)} /> },
+        Outline::Circle => {
+            html! { <circle class="body" cx={x.clone()} cy={y.clone()} r={number(radius)} /> }
+        }
         Outline::Polygon(points) => html! { <polygon class="body" {points} /> },
         Outline::Box(area) => tile::rounded(classes!("body"), area, 7.0, None),
     };

@@ -30,7 +30,8 @@ pub(super) fn label(
 
 fn explained(it: &LabelLine, intent: Option<&Callback<Intent>>) -> Html {
     let intent = intent.filter(|_| it.face == Face::Role);
-    let Some((intent, word)) = intent.and_then(|to| Some((to.clone(), glossary::explain(&it.text)?)))
+    let Some((intent, word)) =
+        intent.and_then(|to| Some((to.clone(), glossary::explain(&it.text)?)))
     else {
         return line(it);
     };

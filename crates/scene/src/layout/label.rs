@@ -162,7 +162,11 @@ impl Setting {
     /// The part of the row that something of at most this width takes.
     fn part(&self, width: f64) -> Rect {
         let width = width.min(self.area.width);
-        Rect { x: x_of(self.area, self.anchor) - x_of(Rect { width, ..Rect::default() }, self.anchor), width, ..self.area }
+        Rect {
+            x: x_of(self.area, self.anchor) - x_of(Rect { width, ..Rect::default() }, self.anchor),
+            width,
+            ..self.area
+        }
     }
 }
 
@@ -212,7 +216,8 @@ impl Label {
     /// A bar with its reading below it.
     fn add_gauge(&mut self, gauge: Gauge, row: Setting) -> Rect {
         let width = measure::width(&format!("{} {WIDEST_TIME}", gauge.label), Face::Note);
-        let gauge = Gauge { label: if width <= row.area.width { gauge.label } else { "" }, ..gauge };
+        let gauge =
+            Gauge { label: if width <= row.area.width { gauge.label } else { "" }, ..gauge };
         let area = gauge_area(row);
         self.gauge = Some(GaugeBar {
             gauge,

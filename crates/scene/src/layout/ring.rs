@@ -65,40 +65,42 @@ struct Ring {
     label: Point,
     /// The number of nodes in the longer arc.
     count: usize,
+    /// Its legibility, for comparing.
+    worth: f64,
 }
 
 pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
-    let [near, far] = arcs(scene);
-    let ring = Ring::fitted(near.len().max(far.len()).max(1), stage);
+    let of = |group| scene.actors.iter().filter(move |it| it.group == group).map(|it| it.id);
+    let (servers, clients): (Vec<_>, Vec<_>) =
+        (of(Group::Server).collect(), of(Group::Client).collect());
+    let (shared, ring) = split(servers.len(), clients.len(), stage);
+    // The servers follow each other clockwise, and the clients are in the middle of the near arc.
+    let (before, rest) = servers.split_at(shared.div_ceil(2));
+    let (far, after) = rest.split_at(servers.len() - shared);
+    let near = before.iter().rev().chain(&clients).chain(after.iter().rev());
+    let near: Vec<ActorId> = near.copied().collect();
     // The clients are at the left or at the bottom.
     let side = if ring.axis == Axis::Columns { -1.0 } else { 1.0 };
     let mut cells = ring.arc(&near, side);
-    cells.extend(ring.arc(&far, if near.is_empty() { 0.0 } else { -side }));
+    cells.extend(ring.arc(far, if near.is_empty() { 0.0 } else { -side }));
     let in_order = scene.actors.iter().filter_map(|it| cells.iter().find(|cell| cell.id == it.id));
     let cells: Vec<Cell> = in_order.cloned().collect();
     let routes = Rc::new(chords::routes(&cells, ring.axis, ring.stage.x / 2.0));
     Arrangement { zoom: ring.zoom, titles: Vec::new(), cells, routes }
 }
 
-/// The nodes of both arcs. The servers follow each other clockwise, and the clients are in the
-/// middle of the first arc.
-fn arcs(scene: &Scene) -> [Vec<ActorId>; 2] {
-    let of = |group| scene.actors.iter().filter(move |it| it.group == group).map(|it| it.id);
-    let (servers, clients): (Vec<_>, Vec<_>) =
-        (of(Group::Server).collect(), of(Group::Client).collect());
-    // Arcs of up to three nodes have room to spare, so symmetry decides among them.
-    let cost = |shared: &usize| {
-        ((shared + clients.len()).max(servers.len() - shared).max(3), shared % 2)
+/// The number of servers that share an arc with the clients, and the ring for it. Servers that face
+/// each other have long links with room for labels, so an even split is worth some legibility.
+fn split(servers: usize, clients: usize, stage: Point) -> (usize, Ring) {
+    let option = |shared: usize| {
+        let ring = Ring::fitted((shared + clients).max(servers - shared).max(1), stage);
+        let balance = real(2 * shared.min(servers - shared)) / real(servers.max(1));
+        let symmetry = if shared.is_multiple_of(2) { 0.02 } else { 0.0 };
+        (ring.worth * (1.0 + 0.25 * balance + symmetry - 0.01 * real(ring.count)), shared, ring)
     };
-    let shared = if clients.is_empty() {
-        servers.len() / 2
-    } else {
-        (0..servers.len()).rev().min_by_key(cost).unwrap_or(0)
-    };
-    let (before, rest) = servers.split_at(shared.div_ceil(2));
-    let (far, after) = rest.split_at(servers.len() - shared);
-    let near = before.iter().rev().chain(&clients).chain(after.iter().rev());
-    [near.copied().collect(), far.to_vec()]
+    let better = |best: (f64, _, _), next: (f64, _, _)| if best.0 < next.0 { next } else { best };
+    let (_, shared, ring) = (1..servers).map(option).fold(option(0), better);
+    (shared, ring)
 }
 
 impl Ring {
@@ -116,7 +118,7 @@ impl Ring {
                 }
             }
         }
-        let (_, axis, detail, zoom) = best;
+        let (worth, axis, detail, zoom) = best;
         let stage = axis.point(Point::new(stage.x / zoom, stage.y / zoom));
         let spare = (stage.x - detail.needed(axis, count).x).max(0.0);
         let pitch = (stage.y - 2.0 * MARGIN) / real(count);
@@ -124,7 +126,7 @@ impl Ring {
         let (least, most) =
             (axis.point(detail.label), axis.point(Point::new(LABEL_WIDTH_MAX, LABEL_HEIGHT)));
         let label = Point::new((least.x + spare / 10.0).min(most.x), (pitch - GAP).min(most.y));
-        Self { axis, zoom, stage, radius: radius.max(detail.radius), label, count }
+        Self { axis, zoom, stage, radius: radius.max(detail.radius), label, count, worth }
     }
 
     /// The cells of the arc at the low (-1) or high (1) end of x. Side 0 is the middle of the stage.

@@ -170,7 +170,8 @@ impl Traffic {
         let step = Point::default().stepped(from.heading(to), speed.min(behind));
         // A pill that is blocked slides along the obstacle, or waits.
         let steps = [(step.x, step.y), (step.x, 0.0), (0.0, step.y), (0.0, 0.0)];
-        let areas = steps.map(|(x, y)| Rect { x: pill.area.x + x, y: pill.area.y + y, ..pill.area });
+        let areas =
+            steps.map(|(x, y)| Rect { x: pill.area.x + x, y: pill.area.y + y, ..pill.area });
         let area = areas.into_iter().find(|area| self.is_free(area, stage, Some(index)))?;
         Some((token, area))
     }

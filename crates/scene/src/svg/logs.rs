@@ -84,7 +84,14 @@ fn newest(log: &LogPanel, columns: usize) -> Range<u64> {
     first..first + columns
 }
 
-fn cells(out: &mut String, log: &LogPanel, row: &LogRow, at: Point, indexes: Range<u64>, theme: &Theme) {
+fn cells(
+    out: &mut String,
+    log: &LogPanel,
+    row: &LogRow,
+    at: Point,
+    indexes: Range<u64>,
+    theme: &Theme,
+) {
     let width = cell_width(log);
     for (column, index) in indexes.enumerate() {
         let corner = at.moved(real(column) * (width + GAP), 0.0);

@@ -37,7 +37,12 @@ fn dot(out: &mut String, token: &Token, packet: &Packet, theme: &Theme) {
     push(out, format_args!("<g opacity=\"{}\"><title>{title}</title>", decimal(opacity, 2)));
     if packet.fate.moves() {
         let tail = look("none", theme.stroke(packet.tone), radius * 0.6, "none");
-        write_line(out, pose.tail, pose.point, &(tail + " stroke-linecap=\"round\" opacity=\"0.4\""));
+        write_line(
+            out,
+            pose.tail,
+            pose.point,
+            &(tail + " stroke-linecap=\"round\" opacity=\"0.4\""),
+        );
     } else {
         write_circle(out, pose.point, radius + 3.0, &look("none", theme.soft, 1.2, "3 3"));
     }

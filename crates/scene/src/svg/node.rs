@@ -64,7 +64,10 @@ fn body(out: &mut String, actor: &Actor, place: &Place, radius: f64, theme: &The
         Outline::Circle => write_circle(out, place.centre, radius, &look),
         Outline::Box(area) => write_box(out, area, 7.0, &look),
         Outline::Polygon(points) => {
-            push(out, format_args!("<polygon points=\"{points}\" {look} stroke-linejoin=\"round\"/>"));
+            push(
+                out,
+                format_args!("<polygon points=\"{points}\" {look} stroke-linejoin=\"round\"/>"),
+            );
         }
     }
     let mut write = |(at, size), weight, text: &str| {

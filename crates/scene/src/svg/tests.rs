@@ -12,7 +12,7 @@ fn actor(id: u8, shape: Shape, life: Life) -> Actor {
     let (role, caption) = match shape {
         Shape::Hexagon => ("Leader", "commit 1 · heartbeat in 31 ms"),
         Shape::Circle => ("Follower", "commit 1 · applied 1"),
-        Shape::Faces => ("Backup that lies", "two stories"),
+        Shape::Faces => ("Byzantine backup", "equivocates"),
         Shape::Diamond => ("Candidate", "commit 1 · applied 1"),
         Shape::Card | Shape::Box => ("Client", "put x 7 waits 1.2 s"),
     };
@@ -47,7 +47,7 @@ fn packet(ends: (u8, u8), at: u64, kind: PacketKind, fate: Fate) -> Packet {
         kind,
         tone: Tone::Term(4),
         label: "append 2@2".into(),
-        tag: String::new(),
+        tag: format!("Append {at}"),
         fate,
     }
 }
@@ -177,7 +177,7 @@ fn pictures_are_well_formed() {
 }
 
 #[test]
-fn what_must_be_said_stands_in_every_picture() {
+fn the_notice_is_in_every_picture() {
     let scene = busy(3, 1);
     let picture = paint(&scene, &arrange(&scene, 960.0, 600.0), &Theme::LIGHT);
     assert!(picture.contains(">Broken &lt;on&gt; purpose</text>"), "{picture}");
@@ -194,7 +194,7 @@ fn no_text_becomes_markup() {
         actor.caption = hostile.into();
     }
     scene.packets[0].label = hostile.into();
-    scene.packets[0].letter = '<';
+    scene.packets[0].tag = "<script>".into();
     let svg = paint_with_logs(&scene, &arrange(&scene, 1400.0, 760.0), &Theme::DARK);
     assert_eq!(check(&svg), Ok(()));
     assert!(!svg.contains("<script") && !svg.contains('\u{0}'));
@@ -218,7 +218,7 @@ fn a_tree_beneath_the_stage_is_well_formed() {
         for (width, height) in [(908.0, 470.0), (360.0, 330.0)] {
             let svg = paint_with_logs(&scene, &arrange(&scene, width, height), &theme);
             assert_eq!(check(&svg), Ok(()));
-            assert!(!svg.contains("<script") && svg.contains("c2 is told"));
+            assert!(!svg.contains("<script") && svg.contains("c2 is notified"));
         }
     }
     let drawn = paint_with_logs(&scene, &arrange(&scene, 908.0, 470.0), &Theme::LIGHT);
@@ -240,6 +240,15 @@ fn terms_repeat_six_colours() {
     {
         assert_eq!(fill(term), colour, "{term}");
     }
+}
+
+#[test]
+fn a_long_log_shows_its_last_entries() {
+    let log = LogPanel { last: 38, ..logs(3) };
+    let corner = crate::geometry::Point::default();
+    let svg = super::logs::paint(&Scene::default(), &log, corner, 900.0, &Theme::LIGHT);
+    let has_column = |index: u64| svg.contains(&format!(">{index}</text>"));
+    assert!(has_column(27) && has_column(38) && !has_column(13) && !has_column(39));
 }
 
 #[test]

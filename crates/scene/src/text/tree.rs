@@ -7,11 +7,11 @@ use crate::tree::{in_order, tag};
 /// ```text
 /// Tree at z2: n-0000000004 of c2 leads
 /// /: 2 children
-///   election: 2 children, on the marked path
+///   election: 2 children, highlighted
 ///     n-0000000004: ephemeral, sequential, c2; new; z3 does not have it yet
 /// c2 leads: session 5.4 s, via z2
-/// c3 watches /election/n-0000000004 for exists
-/// told of changes so far: 1
+/// c3 watches /election/n-0000000004 (exists)
+/// watch notifications: 1
 /// ```
 pub(super) fn lines(scene: &Scene, panel: &TreePanel, lines: &mut Vec<String>) {
     let heading = [panel.title.as_str(), panel.about.as_str()];
@@ -22,7 +22,7 @@ pub(super) fn lines(scene: &Scene, panel: &TreePanel, lines: &mut Vec<String>) {
     }
     lines.extend(panel.watchers.iter().map(|watcher| watcher_line(scene, watcher)));
     lines.extend(panel.watches.iter().filter_map(|watch| watch_line(scene, panel, watch)));
-    lines.push(format!("told of changes so far: {}", panel.told));
+    lines.push(format!("watch notifications: {}", panel.told));
 }
 
 fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
@@ -30,7 +30,7 @@ fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
     let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
     let owner = owner.map(|owner| name(scene, owner.actor));
     words.extend(owner.filter(|owner| !words.contains(owner)).map(|owner| format!("of {owner}")));
-    words.extend(node.ringed.then(|| "on the marked path".to_owned()));
+    words.extend(node.ringed.then(|| "highlighted".to_owned()));
     words.retain(|word| !word.is_empty());
     let change = tag(node.change).trim_start_matches(|letter: char| !letter.is_ascii_alphabetic());
     let mut parts = vec![words.join(", "), change.to_owned(), node.differs.clone()];
@@ -45,14 +45,15 @@ fn watcher_line(scene: &Scene, watcher: &TreeWatcher) -> String {
     line.trim_end_matches([':', ' ']).to_owned()
 }
 
-/// `c3 watches /election/n-0000000004 for exists`.
+/// `c3 watches /election/n-0000000004 (exists)`.
 fn watch_line(scene: &Scene, panel: &TreePanel, watch: &TreeWatch) -> Option<String> {
     let watcher = panel.watchers.get(watch.watcher as usize)?;
     let node = panel.nodes.get(watch.node as usize)?;
-    let verb = if watch.news.is_some() { "is told: its watch on" } else { "watches" };
-    let (who, end) =
-        (name(scene, watcher.actor), if watch.news.is_some() { " has fired" } else { "" });
-    Some(format!("{who} {verb} {} for {}{end}", node.path, watch.kind))
+    let (who, path, kind) = (name(scene, watcher.actor), &node.path, &watch.kind);
+    Some(match watch.news {
+        Some(_) => format!("{who} is notified: its {kind} watch on {path} has fired"),
+        None => format!("{who} watches {path} ({kind})"),
+    })
 }
 
 #[cfg(test)]
@@ -74,23 +75,23 @@ mod tests {
             [
                 "Tree at z2 (leader, epoch 2): n-0000000001 of c1 leads",
                 "/: 2 children",
-                "  election: 5 → 4 children, on the marked path",
-                "    n-0000000001: ephemeral, sequential, c1; gone",
-                "    n-0000000002: ephemeral, sequential, c2, on the marked path",
+                "  election: 5 → 4 children, highlighted",
+                "    n-0000000001: ephemeral, sequential, c1; deleted",
+                "    n-0000000002: ephemeral, sequential, c2, highlighted",
                 "    n-0000000003: ephemeral, sequential, of c3",
                 "    n-0000000004: ephemeral, sequential, c4; new",
                 "    n-0000000005: ephemeral, sequential, c5; z3 lacks it",
                 "  config: v7, 38 bytes",
                 "c1 expired: session 5.4 s, via z2",
-                "c2 is told: session 5.4 s, via z2",
+                "c2 is notified: session 5.4 s, via z2",
                 "c3 waits: session 5.4 s, via z2",
                 "c4 waits: session 5.4 s, via z2",
                 "c5 waits: session 5.4 s, via z2",
-                "c2 is told: its watch on /election/n-0000000001 for exists has fired",
-                "c3 watches /election/n-0000000002 for exists",
-                "c4 watches /election/n-0000000003 for exists",
-                "c5 watches /election/n-0000000004 for exists",
-                "told of changes so far: 1",
+                "c2 is notified: its exists watch on /election/n-0000000001 has fired",
+                "c3 watches /election/n-0000000002 (exists)",
+                "c4 watches /election/n-0000000003 (exists)",
+                "c5 watches /election/n-0000000004 (exists)",
+                "watch notifications: 1",
             ]
         );
     }

@@ -61,11 +61,11 @@ pub fn inspect(scene: &Scene, panel: &TreePanel, id: u64) -> Option<NodeFacts> {
     facts.extend(watches.map(|watch| {
         let who = panel.watchers.get(watch.watcher as usize);
         let who = who.map_or("", |watcher| name(scene, watcher.actor));
-        let state = if watch.news.is_some() { "fired" } else { "waits" };
+        let state = if watch.news.is_some() { "fired" } else { "pending" };
         ("watched by".to_owned(), format!("{who}, {}, {state}", watch.kind))
     }));
     if !node.differs.is_empty() {
-        facts.push(("elsewhere".to_owned(), node.differs.clone()));
+        facts.push(("other servers".to_owned(), node.differs.clone()));
     }
     Some(NodeFacts { path: node.path.clone(), words: node.words.clone(), facts })
 }
@@ -173,7 +173,7 @@ fn of_watcher(scene: &Scene, watcher: &TreeWatcher, card: &Card) -> TreeHandle {
 }
 
 fn of_fold(parent: u64, card: &Card) -> TreeHandle {
-    let hint = "Shows them all".to_owned();
+    let hint = "Show all children".to_owned();
     TreeHandle { hint, first: true, ..plain(TreeThing::Fold(parent), card) }
 }
 
@@ -213,7 +213,7 @@ fn lines(panel: &TreePanel, tree: &Tree) -> Vec<(TreeLine, String)> {
 /// The text of a node for screen readers.
 fn spoken(node: &TreeNode) -> String {
     let mut words = vec![node.path.as_str(), node.words.as_str(), tag(node.change), &node.differs];
-    words.extend(node.ringed.then_some("on the marked path"));
+    words.extend(node.ringed.then_some("highlighted"));
     words.retain(|word| !word.is_empty());
     words.join(", ")
 }

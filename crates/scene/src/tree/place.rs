@@ -23,7 +23,7 @@ struct Manner {
 const STAIR_MIN: f64 = 320.0;
 /// The sizes of a stair, for rooms too narrow for columns.
 const STAIR: Manner =
-    Manner { margin: 8.0, widths: [0.0; 3], gutter: 10.0, bend: 36.0, watcher: 106.0 };
+    Manner { margin: 8.0, widths: [0.0; 3], gutter: 10.0, bend: 32.0, watcher: 122.0 };
 /// The part of a wider stair that is for watchers, up to `WATCHER_MAX`.
 const STAIR_SHARE: f64 = 0.3;
 const WATCHER_MAX: f64 = 160.0;

@@ -90,13 +90,13 @@ impl Maker {
         self.panel.watches.push(TreeWatch { watcher, node, kind, news: None });
     }
 
-    /// Candidates, each of which watches the one before it. The first is gone; the second is told.
+    /// Candidates, each of which watches the one before it. The first is gone; the second is notified.
     pub(crate) fn election(candidates: u8) -> Self {
         let mut maker = Self::new();
         for number in 1..=candidates {
             let (state, tone) = match number {
                 1 => ("expired", Tone::Bad),
-                2 => ("is told", Tone::Good),
+                2 => ("is notified", Tone::Good),
                 _ => ("waits", Tone::Plain),
             };
             let client = maker.client(number, state, tone);
@@ -423,7 +423,7 @@ fn what_a_parent_numbered_has_cut_corners_and_says_its_kind_wherever_it_fits() {
 
 #[test]
 fn the_legend_names_the_signs_that_are_there() {
-    assert_eq!(legend(&Maker::new().panel), ["ring: matters now"]);
+    assert_eq!(legend(&Maker::new().panel), ["blue outline: highlighted path"]);
     assert_eq!(legend(&Maker::election(5).panel).len(), 6);
 }
 

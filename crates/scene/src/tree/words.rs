@@ -58,7 +58,7 @@ pub fn tag(change: TreeChange) -> &'static str {
         TreeChange::None => "",
         TreeChange::New => "+ new",
         TreeChange::Changed => "● changed",
-        TreeChange::Gone => "✕ gone",
+        TreeChange::Gone => "✕ deleted",
     }
 }
 
@@ -67,14 +67,14 @@ pub fn legend(panel: &TreePanel) -> Vec<&'static str> {
     let has = |shape| panel.nodes.iter().any(|node| node.shape == shape);
     let watch = |fired| panel.watches.iter().any(|watch| watch.news.is_some() == fired);
     let signs = [
-        (has(TreeShape::Dashed), "dashed: goes with its session"),
-        (has(TreeShape::Double), "double: goes when empty"),
-        (has(TreeShape::Dotted), "dotted: goes after a time"),
-        (panel.nodes.iter().any(|node| node.numbered), "cut corners: numbered by its parent"),
-        (panel.nodes.iter().any(|node| node.ringed), "ring: matters now"),
-        (watch(false), "dotted arrow: a watch"),
-        (watch(true), "thick with !: fired"),
-        (panel.nodes.iter().any(|node| !node.differs.is_empty()), "≠: differs elsewhere"),
+        (has(TreeShape::Dashed), "dashed: ephemeral"),
+        (has(TreeShape::Double), "double: container"),
+        (has(TreeShape::Dotted), "dotted: TTL"),
+        (panel.nodes.iter().any(|node| node.numbered), "cut corners: sequential"),
+        (panel.nodes.iter().any(|node| node.ringed), "blue outline: highlighted path"),
+        (watch(false), "arrow: watch"),
+        (watch(true), "!: notification"),
+        (panel.nodes.iter().any(|node| !node.differs.is_empty()), "≠: differs on another server"),
     ];
     signs.into_iter().filter(|(shown, _)| *shown).map(|(_, words)| words).collect()
 }

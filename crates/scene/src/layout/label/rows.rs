@@ -99,15 +99,16 @@ impl Rows {
             Life::Up | Life::Paused => Emphasis::Normal,
         };
         let fault = fault(scene, actor);
-        let is_in_title = || scene.tiers.iter().any(|tier| tier.title.trim_end_matches('s') == role);
-        let is_plain = emphasis == Emphasis::Normal && fault.is_empty();
+        let is_in_title =
+            || scene.tiers.iter().any(|tier| tier.title.trim_end_matches('s') == role);
+        let mark = if cell.body.is_small() && !actor.life.is_down() { &*actor.mark } else { "" };
+        let is_plain = emphasis == Emphasis::Normal && fault.is_empty() && mark.is_empty();
         if is_plain && density == Density::Compact && is_in_title() {
             return;
         }
         let text = if actor.life.is_down() { fault.to_owned() } else { joined([role, fault]) };
-        let mark = if cell.body.is_small() && !actor.life.is_down() { &*actor.mark } else { "" };
         let longer = joined([&text, mark, if actor.in_quorum { "quorum" } else { "" }]);
-        let fits = measure::width(&longer, Face::Role) + emphasis.padding() <= self.width * 1.1;
+        let fits = measure::width(&longer, Face::Role) + emphasis.padding() <= self.width / SCALE_MIN;
         self.text(if fits { longer } else { text }, Face::Role, emphasis, Rank::Role);
     }
 

@@ -45,7 +45,8 @@ impl Form {
             (Axis::Rows, Kind::Card) => &[(Inside, [84.0, 40.0], [156.0, 64.0])],
             (Axis::Rows, Kind::RoundServer | Kind::RoundClient) => &[
                 (Beside, [196.0, 68.0], [250.0, 96.0]),
-                (Below(60.0), [84.0, 94.0], [170.0, 140.0]),
+                (Below(60.0), [124.0, 94.0], [170.0, 140.0]),
+                (Below(76.0), [84.0, 116.0], [170.0, 150.0]),
             ],
         };
         let mut forms = forms.iter().map(|&(text, least, most)| {
@@ -64,7 +65,12 @@ impl Form {
             is_framed: true,
             centre: middle,
             body: Body::Card(frame),
-            text: Rect::new(frame.x + inset, frame.y + 3.0, frame.width - 2.0 * inset, frame.height - 6.0),
+            text: Rect::new(
+                frame.x + inset,
+                frame.y + 3.0,
+                frame.width - 2.0 * inset,
+                frame.height - 6.0,
+            ),
             anchor: Anchor::Start,
             align: Align::Middle,
         };
@@ -79,7 +85,12 @@ impl Form {
                     is_framed: axis == Axis::Rows,
                     centre,
                     body: Body::Node { radius },
-                    text: Rect::new(frame.x + 3.0, top, frame.width - 6.0, frame.bottom() - top - 2.0),
+                    text: Rect::new(
+                        frame.x + 3.0,
+                        top,
+                        frame.width - 6.0,
+                        frame.bottom() - top - 2.0,
+                    ),
                     anchor: Anchor::Middle,
                     align: Align::Top,
                     ..inside

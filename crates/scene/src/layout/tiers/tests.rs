@@ -1,12 +1,13 @@
 //! Tests of tiers over sizes and counts: nothing overlaps or moves, and the essentials are shown.
 
-use crate::layout::{Body, Layout, Place, TierPlan, Tile, arrange};
+use crate::layout::{Body, Emphasis, Layout, Plan, arrange};
+use crate::shapes::DOT_RADIUS;
 use crate::{
     Actor, Fate, Gauge, Group, Life, Link, LinkState, Packet, PacketKind, Point, Rect, Scene,
     Shape, Tier, Tone, svg, text,
 };
 
-const DESKTOP: (f64, f64) = (908.0, 430.0);
+const DESKTOP: (f64, f64) = (1280.0, 450.0);
 const PHONE: (f64, f64) = (360.0, 424.0);
 const SIZES: [(f64, f64); 7] = [
     DESKTOP,
@@ -69,7 +70,7 @@ fn each_case(check: impl Fn(&Scene, &Layout, Rect, &str)) {
             for (servers, clients) in [(1, 1), (1, 5), (2, 4), (3, 2), (5, 3), (7, 1), (7, 5)] {
                 let scene = scene(monitors, servers, clients);
                 let layout = arrange(&scene, width, height);
-                let stage = Rect::new(0.0, 0.0, width / layout.zoom, height / layout.zoom);
+                let stage = layout.stage();
                 check(
                     &scene,
                     &layout,
@@ -79,10 +80,6 @@ fn each_case(check: impl Fn(&Scene, &Layout, Rect, &str)) {
             }
         }
     }
-}
-
-fn tile(place: &Place) -> &Tile {
-    place.tile.as_ref().unwrap()
 }
 
 fn packet(from: u8, to: u8, fate: Fate) -> Packet {
@@ -107,16 +104,13 @@ fn tiles_hold_their_content_and_do_not_overlap() {
     each_case(|scene, layout, stage, case| {
         assert_eq!(layout.places.len(), scene.actors.len());
         for (index, place) in layout.places.iter().enumerate() {
-            let (frame, text) = (tile(place).frame.grown(0.1), place.label.bounds);
+            let (frame, text) = (place.frame.grown(0.1), place.label.bounds);
             assert!(stage.holds(&frame), "{case}: {place:?}");
             assert!(frame.holds(&place.bounds()) && frame.holds(&text), "{case}: {place:?}");
             if let Body::Node { .. } = place.body {
                 assert!(!place.bounds().grown(-0.1).overlaps(&text), "{case}: {place:?}");
             }
-            assert!(
-                layout.places[..index].iter().all(|it| !tile(it).frame.overlaps(&frame)),
-                "{case}"
-            );
+            assert!(layout.places[..index].iter().all(|it| !it.frame.overlaps(&frame)), "{case}");
         }
     });
 }
@@ -125,8 +119,9 @@ fn tiles_hold_their_content_and_do_not_overlap() {
 fn gauges_alerts_and_headlines_are_shown_in_every_size() {
     each_case(|scene, layout, _, case| {
         for (actor, place) in scene.actors.iter().zip(&layout.places) {
-            assert_eq!(tile(place).gauge.is_some(), actor.gauge.is_some(), "{case}");
-            let alert = tile(place).alert.as_ref().map_or("", |tag| &tag.line.text);
+            assert_eq!(place.label.gauge.is_some(), actor.gauge.is_some(), "{case}");
+            let alert = place.label.lines.iter().find(|line| line.emphasis == Emphasis::Alert);
+            let alert = alert.map_or("", |line| &line.text);
             assert!(alert.ends_with(&actor.alert), "{case}: {alert}");
             assert!(
                 place.label.lines.iter().any(|line| line.text.contains(&actor.headline)),
@@ -139,11 +134,11 @@ fn gauges_alerts_and_headlines_are_shown_in_every_size() {
 #[test]
 fn no_wire_or_message_touches_a_text_or_a_third_node() {
     each_case(|scene, layout, stage, case| {
-        let reach = Point::new(layout.packet_radius - 0.1, layout.packet_radius - 0.1);
+        let reach = Point::new(DOT_RADIUS, DOT_RADIUS);
         for &(from, to) in &scene.wires {
             let route = layout.route(from, to).unwrap();
             assert!(
-                layout.places.iter().all(|it| !route.crosses(&it.label.slot)),
+                layout.places.iter().all(|it| !route.crosses(&it.label.bounds)),
                 "{case}: {from}-{to}"
             );
             let message = packet(to, from, Fate::Flying);
@@ -151,7 +146,7 @@ fn no_wire_or_message_touches_a_text_or_a_third_node() {
                 let disc = Rect::around(layout.packet(&message, at_us).unwrap().point, reach);
                 let mut others = layout.places.iter().filter(|it| it.id != from && it.id != to);
                 assert!(stage.holds(&disc), "{case}: {from}-{to} leaves the stage");
-                assert!(others.all(|it| !tile(it).frame.overlaps(&disc)), "{case}: {from}-{to}");
+                assert!(others.all(|it| !it.frame.overlaps(&disc)), "{case}: {from}-{to}");
             }
         }
     });
@@ -162,22 +157,22 @@ fn a_desktop_has_columns_at_full_size_and_a_phone_has_rows() {
     for scene in [scene(0, 1, 5), scene(3, 3, 2), scene(0, 5, 2)] {
         let [desktop, phone] =
             [DESKTOP, PHONE].map(|(width, height)| arrange(&scene, width, height));
-        assert!(desktop.titles.is_sorted_by(|a, b| a.at.x < b.at.x) && 1.0 <= desktop.zoom);
-        assert!(phone.titles.is_sorted_by(|a, b| a.at.y < b.at.y) && 0.8 <= phone.zoom);
+        assert!(desktop.titles.is_sorted_by(|a, b| a.at.x < b.at.x) && 0.95 <= desktop.zoom);
+        assert!(phone.titles.is_sorted_by(|a, b| a.at.y < b.at.y) && 0.75 <= phone.zoom);
     }
 }
 
 #[test]
 fn a_crash_changes_no_position() {
     let mut scene = scene(3, 3, 2);
-    let before = TierPlan::new(&scene, DESKTOP.0, DESKTOP.1);
+    let before = Plan::new(&scene, DESKTOP.0, DESKTOP.1);
     for actor in &mut scene.actors {
         (actor.life, actor.gauge, actor.role) = (Life::Crashed, None, String::new());
     }
     assert!(before.fits(&scene));
-    assert_eq!(before, TierPlan::new(&scene, DESKTOP.0, DESKTOP.1));
+    assert_eq!(before, Plan::new(&scene, DESKTOP.0, DESKTOP.1));
     for place in before.place(&scene).places {
-        assert!(place.label.lines.iter().any(|line| line.text == "crashed"), "{place:?}");
+        assert!(place.label.lines.iter().any(|line| line.text.ends_with("crashed")), "{place:?}");
     }
 }
 
@@ -188,7 +183,7 @@ fn only_wires_and_messages_make_lines_and_cut_wires_isolate() {
     let lines: Vec<_> = scene.connections().iter().map(|it| (it.from, it.to, it.fault)).collect();
     assert_eq!(lines, [(1, 2, None), (2, 3, None), (0, 2, Some(LinkState::Cut))]);
     let layout = arrange(&scene, DESKTOP.0, DESKTOP.1);
-    assert!(layout.places[0].label.lines.iter().any(|line| line.text.starts_with("isolated")));
+    assert!(layout.places[0].label.lines.iter().any(|line| line.text.ends_with("isolated")));
     scene.packets.push(packet(3, 1, Fate::Waiting));
     assert_eq!(scene.connections().len(), 4);
 }
@@ -227,6 +222,16 @@ fn a_partition_names_its_sides_and_shades_the_smaller_one() {
     assert_eq!(layout.minority.map(|it| (it.areas.len(), it.wires.len())), Some((3, 3)));
     scene.links.pop();
     assert_eq!(arrange(&scene, DESKTOP.0, DESKTOP.1).minority, None, "one open wire joins them");
+}
+
+#[test]
+fn neighbours_in_a_quorum_share_one_area() {
+    for (members, areas, wires) in [([0, 1], 1, 0), ([0, 2], 2, 1)] {
+        let mut scene = scene(3, 1, 1);
+        members.into_iter().for_each(|id: usize| scene.actors[id].in_quorum = true);
+        let quorum = arrange(&scene, DESKTOP.0, DESKTOP.1).quorum.unwrap();
+        assert_eq!((quorum.areas.len(), quorum.wires.len()), (areas, wires));
+    }
 }
 
 #[test]

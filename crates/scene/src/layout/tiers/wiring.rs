@@ -120,7 +120,11 @@ impl Grid {
             (true, false) => Some(cell.text),
             (true, true) => None,
         };
-        self.bands.iter().flatten().filter_map(obstacle).all(|area| !route.crosses(&area.grown(CLEARANCE)))
+        self.bands
+            .iter()
+            .flatten()
+            .filter_map(obstacle)
+            .all(|area| !route.crosses(&area.grown(CLEARANCE)))
     }
 
     /// The passage through a band that is nearest to `wanted`: a wide gap, or after the last cell.

@@ -1,0 +1,145 @@
+//! The picture at every pause point of every scenario, on the stages of the page: no label is
+//! covered, cut or missing, and no link runs through a node.
+
+use lab::{Stop, Travel, Window};
+use scene::layout::{Body, Layout, Place, Plan, Traffic};
+use scene::{Rect, Scene, StateLine};
+use sim::saved::SavedRun;
+use synod_catalog::{SYSTEMS, comparisons, gallery};
+
+const DESKTOP: (f64, f64) = (1280.0, 450.0);
+const STAGES: [(f64, f64); 7] = [
+    DESKTOP,
+    (1280.0, 620.0),
+    (900.0, 450.0),
+    (640.0, 620.0),
+    (640.0, 400.0),
+    (360.0, 380.0),
+    (360.0, 200.0),
+];
+/// Boxes that touch do not overlap.
+const TOLERANCE: f64 = 0.1;
+
+fn pause_points(run: &SavedRun) -> Vec<Scene> {
+    let system = synod_catalog::find(&run.lab).expect("the system is listed");
+    let mut lab = (system.open)(run).expect("the run opens");
+    let mut scenes = vec![lab.frame(Window::default()).scene];
+    for _ in run.script.iter().filter(|action| action.is_pause_point()) {
+        while lab.travel(Travel::NextPausePoint, u32::MAX).stop == Stop::Violation {}
+        scenes.push(lab.frame(Window::default()).scene);
+    }
+    scenes
+}
+
+/// Labels that overlap something, leave their room or are cut short.
+fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
+    let mut found = Vec::new();
+    let mut boxes: Vec<(&str, Rect)> = Vec::new();
+    boxes.extend(layout.titles.iter().map(|title| (&*title.text, title.bounds)));
+    for place in &layout.places {
+        if let Body::Node { .. } = place.body {
+            boxes.push(("a node", place.bounds()));
+        }
+        boxes.extend(place.label.gauge.iter().map(|bar| ("a gauge", bar.track)));
+        boxes.extend(
+            place.label.pips.iter().map(|it| ("a pip", Rect::square(it.centre, it.radius))),
+        );
+        for line in &place.label.lines {
+            boxes.push((&line.text, line.area));
+            if line.text.ends_with('…') || !place.frame.grown(TOLERANCE).holds(&line.area) {
+                found.push(format!("{} is clipped", line.text));
+            }
+        }
+    }
+    let traffic = Traffic::of(scene, layout);
+    boxes.extend(traffic.pills().iter().map(|pill| (&*pill.text, pill.area)));
+    for (index, (name, area)) in boxes.iter().enumerate() {
+        let area = area.grown(-TOLERANCE);
+        found.extend((!layout.stage().holds(&area)).then(|| format!("{name} leaves the stage")));
+        let covered = boxes[..index].iter().filter(|(_, other)| other.overlaps(&area));
+        found.extend(covered.map(|(other, _)| format!("{name} covers {other}")));
+    }
+    found
+}
+
+/// Links that run through a label or a third node.
+fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
+    let mut found = Vec::new();
+    for link in scene.connections() {
+        let route = layout.route(link.from, link.to).expect("both ends have a place");
+        let is_crossed = |place: &&Place| {
+            let is_on_body = match place.body {
+                _ if place.id == link.from || place.id == link.to => false,
+                Body::Node { radius } => {
+                    route.distance(place.centre) < scene::shapes::reach(radius)
+                }
+                Body::Card(card) => route.crosses(&card),
+            };
+            is_on_body || route.crosses(&place.label.bounds)
+        };
+        let crossed = layout.places.iter().filter(is_crossed);
+        found.extend(crossed.map(|it| format!("link {}-{} crosses {}", link.from, link.to, it.id)));
+    }
+    found
+}
+
+/// Broadcasts without a label, and state lines and tallies that are left out.
+fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
+    let traffic = Traffic::of(scene, layout);
+    let packets = traffic.tokens().iter().map(|token| &scene.packets[token.packet]);
+    let unlabelled = packets.filter(|packet| {
+        let mut labelled = traffic.pills().iter().map(|pill| &scene.packets[pill.token.packet]);
+        !packet.tag.is_empty() && !labelled.any(|other| other.is_copy_of(packet))
+    });
+    let mut missing: Vec<String> = unlabelled.map(|packet| packet.tag.clone()).collect();
+    for actor in &scene.actors {
+        let shown = &layout.place(actor.id).expect("every actor has a place").label.lines;
+        let texts = actor.state.iter().map(|line| line.text.clone());
+        let texts = texts.chain(actor.tally.map(|tally| tally.reading()));
+        missing.extend(texts.filter(|text| shown.iter().all(|line| line.text != *text)));
+    }
+    missing.dedup();
+    missing.into_iter().map(|text| format!("{text} is missing")).collect()
+}
+
+#[test]
+fn the_picture_is_legible_at_every_pause_point() {
+    let mut runs: Vec<(SavedRun, bool)> = Vec::new();
+    for cards in SYSTEMS.iter().map(gallery) {
+        runs.extend(cards.iter().map(|card| (card.run.clone(), card.section == cards[0].section)));
+    }
+    let sides = comparisons().into_iter().flat_map(|card| card.with.into_iter().chain([card.run]));
+    runs.extend(sides.map(|run| (run, false)));
+    let (mut found, mut pills) = (Vec::new(), 0);
+    for (run, is_lesson) in runs {
+        let scenes = pause_points(&run);
+        for (width, height) in STAGES {
+            let plan = Plan::new(&scenes[0], width, height);
+            for (index, scene) in scenes.iter().enumerate() {
+                assert!(plan.fits(scene), "{}: the nodes move during the run", run.title);
+                let layout = plan.place(scene);
+                let mut faults = [collisions(scene, &layout), crossings(scene, &layout)].concat();
+                if is_lesson && (width, height) == DESKTOP {
+                    faults.extend(omissions(scene, &layout));
+                    pills += Traffic::of(scene, &layout).pills().len();
+                }
+                let place = format!("{}, pause point {index}, {width}x{height}", run.title);
+                found.extend(faults.into_iter().map(|fault| format!("{place}: {fault}")));
+            }
+        }
+    }
+    assert!(found.is_empty(), "{}", found.join("\n"));
+    assert!(100 < pills, "the lessons pause at {pills} labelled messages only");
+}
+
+#[test]
+fn the_checks_find_a_misplaced_node_and_a_missing_line() {
+    let mut scene = pause_points(&gallery(&SYSTEMS[0])[0].run).remove(0);
+    scene.actors[0].state = vec![StateLine::plain("w".repeat(60))];
+    let mut layout = Plan::new(&scene, DESKTOP.0, DESKTOP.1).place(&scene);
+    assert_eq!(omissions(&scene, &layout).len(), 1);
+    layout.places[2].centre = layout.places[0].centre.toward(layout.places[1].centre, 0.5);
+    assert!(!crossings(&scene, &layout).is_empty());
+    layout.places[2].centre = layout.places[0].label.bounds.centre();
+    assert!(!collisions(&scene, &layout).is_empty());
+}
