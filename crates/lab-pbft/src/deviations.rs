@@ -21,8 +21,10 @@ impl Equivocation {
     /// The one for this sequence number, or else the latest one.
     pub(crate) fn find(adversary: &Adversary<Store>, wanted: Number) -> Option<Self> {
         let conflicts = adversary.sent().filter(|(_, sent)| 1 < sent.len());
-        let ((_, number), sent) = conflicts.max_by_key(|((_, number), _)| *number == wanted)?;
-        Some(Self::new(number, sent))
+        let ((view, number), all) = conflicts.max_by_key(|((_, number), _)| *number == wanted)?;
+        // Retransmissions soon reach every node with every request, which would hide the division.
+        let first = adversary.first_sent(view, number).filter(|first| 1 < first.len());
+        Some(Self::new(number, first.unwrap_or(all)))
     }
 
     fn new(number: Number, sent: &SortedMap<Digest, NodeSet>) -> Self {
@@ -50,9 +52,15 @@ impl Equivocation {
     }
 }
 
-/// `s3,s4`
+/// `s3,s4`, or `s2–s5` for three or more consecutive nodes.
 pub(crate) fn compact(roster: &Roster, nodes: NodeSet) -> String {
-    nodes.iter().map(|node| roster.name(node)).collect::<Vec<_>>().join(",")
+    let nodes: Vec<NodeId> = nodes.iter().collect();
+    match nodes[..] {
+        [first, _, .., last] if usize::from(last.0 - first.0) + 1 == nodes.len() => {
+            format!("{}–{}", roster.name(first), roster.name(last))
+        }
+        _ => nodes.iter().map(|node| roster.name(*node)).collect::<Vec<_>>().join(","),
+    }
 }
 
 /// The labels of a message that was sent, and of the one that a correct replica would have sent.

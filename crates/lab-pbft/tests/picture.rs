@@ -1,6 +1,6 @@
 //! The picture shows requests by letter and colour, quorums as they fill, and Byzantine replicas.
 
-use lab::{Travel, Window};
+use lab::{Stop, Travel, Window};
 use scene::{Actor, Panel, Scene, Shape, Tally, Tone};
 use sim::saved::file;
 use synod_lab_pbft::ENTRY;
@@ -9,7 +9,7 @@ fn scene_at(slug: &str, at_us: u64) -> Scene {
     let scenario = ENTRY.scenarios.iter().find(|scenario| scenario.slug == slug);
     let run = file::read(scenario.expect("it is listed").toml).expect("it is valid");
     let mut lab = (ENTRY.open)(&run).expect("it opens");
-    lab.travel(Travel::To(at_us), u32::MAX);
+    while lab.travel(Travel::To(at_us), u32::MAX).stop == Stop::Violation {}
     lab.frame(Window::default()).scene
 }
 
@@ -56,4 +56,10 @@ fn an_equivocation_shows_who_received_which_request() {
     assert_eq!(accepted, ["A and B", "A", "B", "B"]);
     let remark = "s1 equivocated on #1: it sent A to s2, and B to s3 and s4.";
     assert_eq!(table.remark.as_deref(), Some(remark));
+}
+
+#[test]
+fn retransmissions_do_not_hide_who_was_sent_which_request() {
+    assert_eq!(lines(&scene_at("two-stories", 239_000).actors[0])[1], "A→s2 B→s3,s4");
+    assert_eq!(lines(&scene_at("three-liars", 50_000).actors[0])[1], "A→s2–s5 B→s6,s7");
 }

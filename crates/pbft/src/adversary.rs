@@ -37,6 +37,8 @@ pub struct Adversary<S: Service> {
     /// The first messages that it has received since it began to replay.
     old: VecDeque<Message<S>>,
     sent: SortedMap<(View, Number), SortedMap<Digest, NodeSet>>,
+    /// The same, with each recipient only under the first digest that it was sent.
+    first_sent: SortedMap<(View, Number), SortedMap<Digest, NodeSet>>,
     last_deviations: SortedMap<NodeId, Deviation<S>>,
     /// See [`Behaviour::Twins`].
     pub(crate) copy: Option<Box<Replica<S>>>,
@@ -68,6 +70,7 @@ impl<S: Service> Adversary<S> {
             received: None,
             old: VecDeque::new(),
             sent: SortedMap::default(),
+            first_sent: SortedMap::default(),
             last_deviations: SortedMap::default(),
             copy: None,
         }
@@ -82,6 +85,12 @@ impl<S: Service> Adversary<S> {
     /// sequence numbers.
     pub fn sent(&self) -> impl Iterator<Item = ((View, Number), &SortedMap<Digest, NodeSet>)> {
         self.sent.iter()
+    }
+
+    /// The first digest that it sent each node for a view and sequence number, which is the one that a
+    /// correct backup accepts.
+    pub fn first_sent(&self, view: View, number: Number) -> Option<&SortedMap<Digest, NodeSet>> {
+        self.first_sent.get((view, number))
     }
 
     /// Its last deviation towards each node.
@@ -251,10 +260,15 @@ impl<S: Service> Adversary<S> {
         out: &mut impl Effects<Node<S>>,
     ) {
         if let Some(Proposal { view, number, digest }) = subject(&message) {
+            let first = self.first_sent.entry((view, number));
+            if first.values().all(|nodes| !nodes.contains(to)) {
+                first.entry(digest).insert(to);
+            }
             self.sent.entry((view, number)).entry(digest).insert(to);
-            if Self::SENT_MAX < self.sent.len() {
-                let first = self.sent.keys().next();
-                first.into_iter().for_each(|place| _ = self.sent.remove(place));
+            let oldest = self.sent.keys().next().filter(|_| Self::SENT_MAX < self.sent.len());
+            if let Some(oldest) = oldest {
+                self.sent.remove(oldest);
+                self.first_sent.remove(oldest);
             }
         }
         out.send(to, message);
