@@ -1,0 +1,17 @@
+// The controls of the page that are behind a menu or the drawer.
+
+/** Opens a tab of the Details drawer, such as `events` or `metrics`. */
+export async function openTab(page, name) {
+  if ((await page.locator(".drawer").count()) === 0) {
+    await ((await page.isVisible("#do-details")) ? page.click("#do-details") : choose(page, "tools", "details"));
+  }
+  await page.click(`#tab-${name}`);
+}
+
+/** Chooses an action from the menu `tools`, `more` or `faults`. */
+export async function choose(page, menu, action) {
+  if (!(await page.isVisible(`#${menu}`))) {
+    await page.click(`#${menu}-button`);
+  }
+  await page.click(`#${menu} [data-action=${action}]`);
+}
