@@ -215,13 +215,14 @@ mod tests {
             ("election-timeout", "50ms", "not longer than the heartbeat interval, 50ms"),
             ("heartbeat-interval", "11s", "from 1 ms to 10 s"),
             ("max-inflight", "65", "from 1 to 64"),
-            ("bug", "all", "old-term-commit"),
             ("think", "1us", "from 1 ms"),
-            ("colour", "red", "no such setting"),
+            ("colour", "red", "unknown key"),
         ] {
             let error = ClusterConfig::read(&[setting(key, value)]).unwrap_err();
             assert!(error.contains(part) && error.contains(key), "{error}");
         }
+        let error = ClusterConfig::read(&[setting("flaw", "all")]).unwrap_err();
+        assert!(error.contains("“bug”") && error.contains("old-term-commit"), "{error}");
     }
 
     #[test]

@@ -1,5 +1,5 @@
-//! The content of messages as data, with the field names of Raft Figure 2. Other programs read these
-//! fields in traces: once published, each keeps its meaning.
+//! The content of messages as data, with the field names of Raft Figure 2. Other programs read
+//! these fields in traces: once published, each keeps its meaning.
 
 use kv::{Answer, Command, Operation, Outcome, Request, Serial, Word};
 use lab::data;
