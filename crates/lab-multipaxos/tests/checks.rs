@@ -15,7 +15,7 @@ fn fuzz_runs_violate_nothing_and_reach_every_goal() {
     }
     if test_tier::is_long() {
         // Members change by single orders only.
-        let missing = ["two leaders told different things, one after the other"];
+        let missing = ["conflicting commands to two successive leaders"];
         assert_eq!(report.missing(&fuzzer), missing);
     }
 }

@@ -219,7 +219,10 @@ mod tests {
             ("colour", "red", "unknown key"),
         ] {
             let error = ClusterConfig::read(&[setting(key, value)]).unwrap_err();
-            assert!(error.contains(part) && error.contains(key), "{error}");
+            assert!(
+                error.contains(part) && error.contains(sim::saved::alias::standard_key(key)),
+                "{error}"
+            );
         }
         let error = ClusterConfig::read(&[setting("flaw", "all")]).unwrap_err();
         assert!(error.contains("“bug”") && error.contains("old-term-commit"), "{error}");
