@@ -5,7 +5,7 @@ mod export;
 mod plot;
 mod text;
 
-use lab::{Csv, Series, Signal, Timeline, Unit};
+use lab::{Csv, Series, Signal, Timeline, Unit, spaced};
 use scene::shapes::number;
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html, use_state};
 
@@ -73,6 +73,7 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
             <ul class="chart-list">
                 { for ordered(&props.series).into_iter().map(|signal| chart(signal, &context, &seek)) }
             </ul>
+            <p class="hint">{ format!("Sampled every {}. Click a chart to jump to that time.", spaced(props.series.every_us)) }</p>
         </section>
     }
 }

@@ -28,6 +28,9 @@ const SIGN_WIDTH: f64 = 9.0;
 /// named.
 const THRESHOLD_RATIO_MAX: u64 = 10;
 
+/// The top of the axis of a latency without data.
+const EMPTY_AXIS_US: u64 = 10_000;
+
 /// What all charts of a run share.
 pub(super) struct Context<'a> {
     pub(super) series: &'a Series,
@@ -84,8 +87,9 @@ pub(super) struct Plot {
 impl Plot {
     pub(super) fn new(signal: &Signal, context: &Context<'_>, width: f64) -> Self {
         let highest = signal.values.iter().chain([&signal.current]).flatten().max();
-        let highest = highest.copied().unwrap_or(0);
-        let fits = |limit: &u64| highest == 0 || *limit <= THRESHOLD_RATIO_MAX * highest;
+        // Only a latency can be without any value.
+        let highest = highest.copied().unwrap_or(EMPTY_AXIS_US);
+        let fits = |limit: &u64| *limit <= THRESHOLD_RATIO_MAX * highest;
         let ticks = axis::value_ticks(highest.max(signal.limit.filter(fits).unwrap_or(0)));
         let mut canvas = Canvas {
             right: width - RIGHT,
@@ -186,12 +190,13 @@ impl Canvas {
         for (at_us, value) in points {
             if let Some(value) = value {
                 let (x, y) = (number(self.x(at_us)), number(self.y(value)));
-                path += &match (continues, is_gauge) {
+                let segment = match (continues, is_gauge) {
                     // `h0` makes a lone sample visible as a dot.
                     (false, _) => format!("M{x} {y}h0"),
                     (true, true) => format!("H{x}V{y}"),
                     (true, false) => format!("L{x} {y}"),
                 };
+                path += &segment;
             }
             continues = value.is_some();
         }
