@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use lab_raft::{Cluster, ClusterConfig};
 use protocol::Micros;
 use serde_json::{Value, json};
-use sim::saved::{SavedRun, file};
+use sim::saved::{SavedRun, alias, file, normalize};
 use sim::{Setup, World};
 use verify::{ActionError, Subject};
 
@@ -72,7 +72,7 @@ fn every_action_in_the_document_reads() {
     let blocks = blocks(&text("docs/scenario.md"), "words");
     assert!(blocks.len() >= 5);
     for words in blocks.iter().flat_map(|block| block.lines()) {
-        match Cluster::choice(&world, words) {
+        match Cluster::choice(&world, &normalize::action(words)) {
             Ok(_) => {}
             Err(ActionError::Waits(_)) => assert!(words.contains("crashed"), "{words} waits"),
             Err(ActionError::Absent(why) | ActionError::Never(why)) => panic!("{words}: {why}"),
@@ -148,7 +148,7 @@ fn every_setting_and_every_flaw_of_every_system_is_explained() {
         let run = (system.open)(&SavedRun::new(system.name)).unwrap();
         // The last four are those of every run, which have names of their own in a file.
         let settings = run.settings();
-        let own = settings.iter().rev().skip(4).map(|setting| setting.key.as_str());
+        let own = settings.iter().rev().skip(4).map(|setting| alias::standard_key(&setting.key));
         for word in own.chain(system.flaws.iter().map(|flaw| flaw.name)) {
             assert!(explains(&document, word), "{page} does not explain “{word}”");
         }

@@ -43,7 +43,7 @@ fn every_flaw_is_found_again_at_its_seed_by_the_right_promise() {
         let Some(fuzzer) = entry.fuzz else { continue };
         let (document, path) = document(entry.name);
         let again =
-            format!("; write {path} again: synod sweep {} --flaws --write {path}", entry.name);
+            format!("; write {path} again: synod fuzz {} --bugs --write {path}", entry.name);
         for (nth, flaw) in entry.flaws.iter().enumerate() {
             let [_, source, invariant, seed, interventions, steps, at] =
                 row(&document, flaw.name)[..]

@@ -246,7 +246,8 @@ mod tests {
         let document = include_str!("../../../docs/scenario.md");
         let (_, ours) = document.split_once("## ZooKeeper").expect("it has a part of its own");
         for setting in SETTINGS {
-            assert!(ours.contains(&format!("| `{}` |", setting.key)), "{}", setting.key);
+            let key = sim::saved::alias::standard_key(setting.key);
+            assert!(ours.contains(&format!("| `{key}` |")), "{key}");
         }
         for flaw in FLAWS {
             assert!(ours.contains(&format!("`\"{}\"`", flaw.name)), "{}", flaw.name);
