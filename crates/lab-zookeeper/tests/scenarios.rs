@@ -254,3 +254,21 @@ fn stat_prints_the_fields_of_zk_cli() {
     let reply = "gets the result of request 2: version 0, owned by session 0x300000000000001.";
     assert!(lines.iter().any(|line| line.text == reply), "in few words");
 }
+
+#[test]
+fn tags_and_state_lines_fit_at_every_pause_point() {
+    for scenario in automatic() {
+        let run = file::read(scenario.toml).expect("the file is valid");
+        let mut lab = (ENTRY.open)(&run).expect("the run is valid");
+        while !matches!(lab.advance(run.until_us, 1_000).stop, Stop::Reached | Stop::Quiet) {
+            let frame = lab.frame(Window::default());
+            for packet in &frame.scene.packets {
+                assert!(packet.tag.chars().count() <= 24, "{}", packet.tag);
+            }
+            for actor in &frame.scene.actors {
+                let fits = actor.state.iter().all(|line| line.text.chars().count() <= 20);
+                assert!(fits && actor.state.len() <= 2, "{}: {:?}", scenario.slug, actor.state);
+            }
+        }
+    }
+}

@@ -83,7 +83,7 @@ fn who_is_kept_silent_from_outside_is_excused_until_all_is_mended() {
     report.add(&outcome);
     let counts = report.stalls.iter().zip(FUZZER.stalls);
     let kept: Vec<_> = counts.filter(|(count, _)| count.times > 0).map(|(_, it)| it.name).collect();
-    assert_eq!(kept, ["kept silent from outside"]);
+    assert_eq!(kept, ["vote resend suppressed"]);
 }
 
 #[test]

@@ -27,28 +27,28 @@ macro_rules! stalls {
 }
 
 stalls! {
-    NoVote: "nobody votes alike",
+    NoVote: "no quorum of votes",
         "its servers are in leader election, and no candidate gets a quorum",
         "FastLeaderElection.lookForLeader";
-    VotesOutside: "votes for one that is out of reach",
+    VotesOutside: "votes for an unreachable server",
         "its servers adopt the highest vote, which is for an outside server that cannot lead them",
         "FastLeaderElection.totalOrderPredicate; Alfatafta et al. 2020";
-    ElectedOutside: "elected by one that does not follow",
+    ElectedOutside: "elected by an outside voter",
         "one of its servers is elected with an outside vote, and times out waiting for a quorum to connect",
         "FastLeaderElection.lookForLeader; Alfatafta et al. 2020";
-    VoteSuppressed: "kept silent from outside",
+    VoteSuppressed: "vote resend suppressed",
         "one of its servers never resends its vote, because an outside server keeps resetting the resend timer",
         "FastLeaderElection.lookForLeader; Alfatafta et al. 2020";
     NotEstablished: "leader not established",
         "one of its servers is elected, but does not finish synchronisation in time",
         "Zab §IV, discovery and synchronisation";
-    LeaderOutside: "leader of little use",
+    LeaderOutside: "slow outside leader",
         "it follows an established outside leader that commits no new transaction in time",
         "Zab §V; Howard and Abraham 2021";
-    LeftOut: "kept from its leader",
+    LeftOut: "follower cannot rejoin",
         "one of its servers gets too few votes for the leader to join it, so commits depend on a slow outside server",
         "FastLeaderElection.checkLeader (ZOOKEEPER-1732)";
-    NothingAsked: "nothing asked of its leader",
+    NothingAsked: "no write reaches the leader",
         "it has a leader, but no client write reaches it", "Hunt et al. §4.4";
     NotCommitted: "proposals not committed",
         "its leader has proposed a write but does not commit it", "Zab §IV, broadcast";

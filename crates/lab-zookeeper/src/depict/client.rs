@@ -26,6 +26,7 @@ pub(super) fn running(
     let (role, tone) = role(client);
     let session = session(world, node, client);
     let (activity, last) = match client.recipe() {
+        Some(_) if client.state() == SessionState::Lost => (None, None),
         Some(recipe) => (recipe_step(&recipe.running), None),
         None => (last_result(seen, node).map(line), watch(world, node, client)),
     };
