@@ -1,8 +1,8 @@
 //! The state of a node, for the inspector and for traces. Group titles, labels and values are part
-//! of the trace format.
+//! of the trace format, so [`TERMS`] rewords them for the inspector.
 
 use lab::FactGroup;
-use lab::kit::{Cluster, Config, Fields, facts};
+use lab::kit::{Cluster, Config, Fields, Term, facts};
 use multipaxos::{Node, Replica, Role, Server, Slot};
 use protocol::NodeId;
 use sim::World;
@@ -11,6 +11,38 @@ use store::{Client, Phase};
 use crate::message::outcome_text;
 use crate::note::servers;
 use crate::system::{disk, nodes, server};
+
+/// The wording of the inspector.
+pub(crate) const TERMS: &[Term] = &[
+    Term::new("Promised", "Promised ballot").with(&[("nothing", "none")]),
+    Term::new("Accepted", "Accepted, not executed"),
+    Term::new("Checkpoint after slot", "Checkpoint slot"),
+    Term::new("Last round of its own", "Last round used"),
+    Term::new("Now it", "State").with(&[
+        ("is idle", "idle"),
+        ("follows", "follower"),
+        ("prepares", "phase 1 (Prepare)"),
+        ("leads", "leader"),
+    ]),
+    Term::new("Own ballot", "Ballot"),
+    Term::new("Promised by", "Promises from").with(&[("nobody", "none")]),
+    Term::new("Open", "Slots in flight"),
+    Term::new("May propose up to", "Window end"),
+    Term::new("Values that wait", "Queued commands"),
+    Term::new("Lease until", "Lease expiry").with(&[("of its clock", "(local clock)")]),
+    Term::new("Executed", "Executed up to slot"),
+    Term::new("Lacks", "Gap at slot"),
+    Term::new("Later members", "Next configuration").with(&[("on", "onwards")]),
+    Term::new("Content", "Store entry"),
+    Term::new("Asks for", "Pending request"),
+    Term::new("Believes to lead", "Presumed leader"),
+    Term::new("Operations that wait", "Queued operations"),
+    Term::new("Ended", "Last operation"),
+    Term::new("with", "Result").with(&[
+        ("not done, it does not fit", "failed: size limit exceeded"),
+        ("not done, it is", "failed: the value is"),
+    ]),
+];
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
 pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lab::kit::{
     self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection,
     ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, RoleWord, Roster, RoundEvent,
-    Seen, Sentences, Settings, Spec, SystemRef, TimerSpec, Value, texts,
+    Seen, Sentences, Settings, Spec, SystemRef, Term, TimerSpec, Value, texts,
 };
 use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use multipaxos::{Disk, Node, Note, Output, Server, Timer};
@@ -216,6 +216,10 @@ impl Presentation for MultiPaxos {
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
         facts::of_node(world, node)
+    }
+
+    fn inspector_terms(&self) -> &'static [Term] {
+        facts::TERMS
     }
 
     fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {

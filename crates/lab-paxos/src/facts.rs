@@ -1,14 +1,40 @@
 //! The state of a node, for the inspector and for traces. Group titles, labels and values are part
-//! of the trace format.
+//! of the trace format, so [`TERMS`] rewords them for the inspector.
 
 use lab::FactGroup;
-use lab::kit::{Cluster, Config, Fields, facts};
+use lab::kit::{Cluster, Config, Fields, Term, facts};
 use paxos::{Acceptor, Client, Disk, Node, Phase, Proposer, Server, Value};
 use protocol::NodeId;
 use sim::World;
 
 use crate::note::number;
 use crate::system::nodes;
+
+const NONE: &[(&str, &str)] = &[("nothing", "none")];
+
+/// The wording of the inspector.
+pub(crate) const TERMS: &[Term] = &[
+    Term::new("Promised", "Promised ballot").with(NONE),
+    Term::new("Accepted", "Accepted value").with(NONE),
+    Term::new("in ballot", "Accepted ballot"),
+    Term::new("Last round of its proposer", "Last round used"),
+    Term::new("Own value", "Client's value").with(NONE),
+    Term::new("Highest round it knows", "Highest round seen"),
+    Term::new("Wait for its answer", "Waiting clients").with(&[("nobody", "none")]),
+    Term::new("Now it", "Phase").with(&[
+        ("is idle", "idle"),
+        ("backs off", "backoff"),
+        ("prepares", "1 (Prepare)"),
+        ("proposes", "2 (Accept)"),
+    ]),
+    Term::new("Has promises of", "Promises from").with(&[("nobody", "none")]),
+    Term::new("Must take", "Value to adopt").with(NONE),
+    Term::new("Value", "Proposed value"),
+    Term::new("Learned", "Learned value").with(NONE),
+    Term::new("Heard of", "Proposal"),
+    Term::new("Waits for an answer about", "Pending request").with(NONE),
+    Term::new("Answered", "Chosen value").with(NONE),
+];
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
 pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lab::kit::{
     self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, Memory,
     ModelChecking, NoteData, Presentation, Protocol, RoleWord, Roster, RoundEvent, Seen, Sentences,
-    Settings, Spec, SystemRef, TimerSpec, texts,
+    Settings, Spec, SystemRef, Term, TimerSpec, texts,
 };
 use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts};
 use paxos::{Disk, Learning, Node, Output, Timer};
@@ -194,6 +194,10 @@ impl Presentation for Paxos {
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
         facts::of_node(world, node)
+    }
+
+    fn inspector_terms(&self) -> &'static [Term] {
+        facts::TERMS
     }
 
     fn panels(&self, world: &World<Cluster>, seen: &Seen, _: Window) -> Vec<Panel> {

@@ -34,6 +34,7 @@ mod rounds;
 mod script;
 mod settings;
 mod templates;
+mod terms;
 mod trace;
 mod value;
 
@@ -55,5 +56,6 @@ pub use rounds::{RoundEvent, RoundEventKind, Rounds};
 pub use script::{Condition, Test, choice_words, offer, plain_choice, timer_name, unknown_command};
 pub use settings::{SettingSpec, Settings, Values};
 pub use templates::{Fields, MessageText, NoteData, Sentences, facts, fill, listed, texts};
+pub use terms::Term;
 pub use trace::AsFacts;
 pub use value::{Disk, Message, Node, Note, Timer, Value, notes, outputs};

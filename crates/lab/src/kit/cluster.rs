@@ -14,7 +14,7 @@ use verify::{ActionError, ChangeSet, Monitor, Subject};
 use super::value::Encoded;
 use super::{
     CommandLine, Condition, Disk, Memo, Message, Node, Note, Roster, RoundEvent, Rounds, Settings,
-    SystemRef, Timer, listed, script,
+    SystemRef, Timer, listed, script, terms,
 };
 use crate::contract::{
     Fact, FactGroup, MarkKind, MenuGroup, Narration, SettingForm, TreeLook, TreeView,
@@ -275,7 +275,10 @@ impl SystemView for Cluster {
     }
 
     fn facts(world: &World<Self>, seen: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        world.config().which.facts(world, seen, node)
+        let which = world.config().which;
+        let (subtitle, mut groups) = which.facts(world, seen, node);
+        terms::reword(&mut groups, which.inspector_terms());
+        (subtitle, groups)
     }
 
     fn sends(config: &Config, node: NodeId, kind: &str) -> bool {

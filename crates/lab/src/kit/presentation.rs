@@ -5,7 +5,8 @@ use scene::{Panel, Window};
 use sim::{Event, World};
 
 use super::{
-    Cluster, Config, Data, Fields, Memo, Message, Node, Note, NoteData, RoundEvent, Seen, script,
+    Cluster, Config, Data, Fields, Memo, Message, Node, Note, NoteData, RoundEvent, Seen, Term,
+    script,
 };
 use crate::contract::{FactGroup, MarkKind, MenuGroup, Narration};
 use crate::status::{Epoch, Role};
@@ -40,6 +41,10 @@ pub trait Presentation {
     fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView;
     /// The inspector of a node: a subtitle, and facts in groups.
     fn facts(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> (String, Vec<FactGroup>);
+    /// Those facts that the inspector words differently from a trace.
+    fn inspector_terms(&self) -> &'static [Term] {
+        &[]
+    }
     /// The panels beside the stage.
     fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel>;
     /// The narration when only the current state is known.

@@ -22,7 +22,8 @@ struct MessageLine {
     fields: BTreeMap<&'static str, String>,
 }
 
-/// A described system whose traces have the fields that people see.
+/// A described system whose traces have the facts of the inspector, before any
+/// [`Term`](super::Term) rewords them.
 pub struct AsFacts<T>(PhantomData<T>);
 
 impl<T: Named<Subject = Cluster>> Named for AsFacts<T> {

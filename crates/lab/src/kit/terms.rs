@@ -1,0 +1,56 @@
+//! Standard terms for facts whose wording is fixed by the trace format.
+
+use crate::contract::FactGroup;
+
+/// How the inspector shows a fact that traces word differently.
+#[derive(Clone, Copy, Debug)]
+pub struct Term {
+    traced: &'static str,
+    shown: &'static str,
+    phrases: &'static [(&'static str, &'static str)],
+}
+
+impl Term {
+    /// Shows the fact with the label `traced` under the label `shown`.
+    pub const fn new(traced: &'static str, shown: &'static str) -> Self {
+        Self { traced, shown, phrases: &[] }
+    }
+
+    /// Also replaces whole words in its value. Each pair is a traced phrase and the one to show.
+    #[must_use]
+    pub const fn with(self, phrases: &'static [(&'static str, &'static str)]) -> Self {
+        Self { phrases, ..self }
+    }
+
+    fn value(&self, traced: &str) -> String {
+        let padded = self.phrases.iter().fold(format!(" {traced} "), |value, (traced, shown)| {
+            value.replace(&format!(" {traced} "), &format!(" {shown} "))
+        });
+        padded.trim().to_owned()
+    }
+}
+
+/// Rewords every fact that has a term.
+pub(super) fn reword(groups: &mut [FactGroup], terms: &[Term]) {
+    for fact in groups.iter_mut().flat_map(|group| &mut group.facts) {
+        if let Some(term) = terms.iter().find(|term| term.traced == fact.label) {
+            (fact.label, fact.value) = (term.shown.to_owned(), term.value(&fact.value));
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::kit::facts;
+
+    #[test]
+    fn a_term_replaces_its_label_and_whole_words_of_its_value() {
+        let group = |fields: [(&'static str, &str); 3]| {
+            [facts("Disk", fields.map(|(label, value)| (label, value.to_owned())).to_vec())]
+        };
+        let mut groups = group([("Got", "nothing"), ("Got", "nothing2"), ("Other", "nothing")]);
+        reword(&mut groups, &[Term::new("Got", "Value").with(&[("nothing", "none")])]);
+        assert_eq!(groups, group([("Value", "none"), ("Value", "nothing2"), ("Other", "nothing")]));
+    }
+}
