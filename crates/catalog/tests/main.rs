@@ -1,10 +1,12 @@
 //! The integration tests of this crate, linked as one binary.
 
 mod assumptions;
+mod captions;
 mod comparison;
 mod experiment;
 mod gallery;
 mod glossary;
+mod inspector;
 mod model_check;
 mod pace;
 mod picture;

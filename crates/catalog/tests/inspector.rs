@@ -1,0 +1,23 @@
+//! The inspector shows standard terms where the trace format has its own wording.
+
+use lab::{Selection, Travel, Window};
+
+/// The facts of all nodes at the end of a system's first run, as `label: value`.
+fn facts(system: &str) -> Vec<String> {
+    let system = synod_catalog::find(system).expect("the system is listed");
+    let mut lab = (system.open)(&(system.first)()).expect("the run opens");
+    lab.travel(Travel::To(2_000_000), u32::MAX);
+    let actors = lab.frame(Window::default()).scene.actors;
+    let groups = actors.iter().flat_map(|actor| lab.inspect(&Selection::Actor(actor.id)).groups);
+    let facts = groups.flat_map(|group| group.facts);
+    facts.map(|fact| format!("{}: {}", fact.label, fact.value)).collect()
+}
+
+#[test]
+fn paxos_and_multi_paxos_reword_their_traced_facts() {
+    for (system, shown) in [("paxos", "Accepted value: x"), ("multipaxos", "State: leader")] {
+        let facts = facts(system);
+        assert!(facts.iter().any(|fact| fact == shown), "{facts:#?}");
+        assert!(!facts.iter().any(|fact| fact.starts_with("Now it")), "{facts:#?}");
+    }
+}
