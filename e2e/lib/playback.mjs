@@ -1,7 +1,7 @@
 // Control of a playing run, independent of the speed of the machine.
 
 /** The page ignores PageDown for this long after a question has appeared. */
-const QUESTION_DEBOUNCE_MS = 600;
+export const QUESTION_DEBOUNCE_MS = 600;
 
 /** Waits until the run neither plays nor seeks. */
 export function stopped(page) {

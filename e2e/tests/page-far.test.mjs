@@ -1,4 +1,4 @@
-// Systems other than the first one: they are used in the same way.
+// Systems other than Raft are used in the same way.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -16,7 +16,7 @@ after(() => synod.stop());
 
 const shown = (page) => page.locator("#system-field").inputValue();
 
-test("a system is chosen by keyboard; its run plays, steps back, and is shared with everything done to it", async () => {
+test("a system is chosen by keyboard; its run plays, steps back, and is shared with its faults", async () => {
   const page = await synod.openPage();
   const { digest, seek, back, step, pause, inject, link, state } = api(page);
   await page.keyboard.press("a");
@@ -31,7 +31,7 @@ test("a system is chosen by keyboard; its run plays, steps back, and is shared w
   const here = await digest();
   await seek(6e6);
   await seek(3.5e6);
-  assert.equal(await digest(), here, "after going on and back");
+  assert.equal(await digest(), here, "after seeking forward and back");
   await step();
   const next = await digest();
   assert.notEqual(next, here);
@@ -43,11 +43,11 @@ test("a system is chosen by keyboard; its run plays, steps back, and is shared w
   assert.equal((await state()).frame.faults.length, 1);
   const other = await synod.openPage({ hash: await link(true) });
   await other.waitForFunction(() => window.synod.state().at_us > 3e6 && !window.synod.state().travelling);
-  assert.equal(await api(other).digest(), next, "the link holds it");
+  assert.equal(await api(other).digest(), next, "the link replays it");
   await other.done();
   await page.locator("#stage").focus();
   await page.keyboard.press("Control+z");
-  assert.equal((await state()).frame.faults.length, 0, "the crash is taken back");
+  assert.equal((await state()).frame.faults.length, 0, "the crash is undone");
   await page.done();
 });
 
@@ -90,7 +90,7 @@ test("the gallery shows the scenarios of all systems, those of this one first, a
   await page.done();
 });
 
-test("a link to a run of another system opens at its moment", async () => {
+test("a link to a run of another system opens at the shared time", async () => {
   const first = await synod.openPage();
   await api(first).open(ELECTION.text);
   await api(first).pause();
@@ -124,6 +124,6 @@ test("the list of systems uses the arrow keys while it has the focus, and the pa
   await page.keyboard.press("ArrowDown");
   await page.waitForSelector(".tree");
   await page.keyboard.press("t");
-  await page.waitForSelector(".cluster");
+  await page.waitForSelector(".key-table .logs");
   await page.done();
 });

@@ -1,9 +1,9 @@
-// Figure 8 of the paper, without and with an injected bug, by keyboard only: from the gallery, from one pause point
-// to the next, and by the button that answers a question.
+// Figure 8 of the Raft paper, without and with an injected bug, by keyboard only: from the gallery, from one pause point
+// to the next, and past each question with Continue.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { betweenFrames, jumpToPausePoint } from "../lib/playback.mjs";
+import { QUESTION_DEBOUNCE_MS, betweenFrames, jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -25,7 +25,7 @@ async function tabTo(page, text) {
   assert.fail(`Tab does not lead to "${text}"`);
 }
 
-const stands = (page) =>
+const atPausePointOrViolation = (page) =>
   page.waitForFunction(() => {
     const { playing, travelling, frame } = window.synod.state();
     return !playing && !travelling && (frame.beat !== null || frame.breach !== null);
@@ -53,17 +53,17 @@ function entryTwo(page) {
   );
 }
 
-const question = (page) => page.evaluate(() => document.querySelector(".question p")?.textContent ?? "");
+const question = (page) => page.evaluate(() => document.querySelector(".question .headline")?.textContent ?? "");
 
 test("without a bug: a majority has the entry of an older term, and it is not committed", async () => {
-  const page = await openFromGallery("The entry that may not be committed");
-  await eventually.equal(() => page.locator(".flaw-badge").count(), 0);
+  const page = await openFromGallery("Figure 8: on a majority, but not committed");
+  await eventually.equal(() => page.locator(".bug-badge").count(), 0);
   await api(page).pause();
   await api(page).seek(0);
   const captions = [];
   let asked = 0;
   let held = false;
-  for (let beats = 0; beats < 20; beats += 1) {
+  for (let point = 0; point < 20; point += 1) {
     await jumpToPausePoint(page);
     captions.push(await page.textContent(".headline"));
     asked += (await question(page)) === "" ? 0 : 1;
@@ -77,45 +77,49 @@ test("without a bug: a majority has the entry of an older term, and it is not co
   }
   assert.ok(held, "three copies of entry 2 of term 2 were seen, none of them committed");
   assert.ok(asked >= 2, "questions were asked on the way");
-  assert.ok(captions.some((caption) => caption.startsWith("(a)")) && captions.some((caption) => caption.startsWith("(b)")));
+  assert.ok(captions.some((caption) => caption.includes("Figure 8(a)")) && captions.some((caption) => caption.includes("Figure 8(b)")));
   const { frame } = await api(page).state();
-  assert.ok(frame.lamps.every((lamp) => lamp.state === "Holds"));
+  assert.ok(frame.lamps.every((invariant) => invariant.state === "Holds"));
   assert.deepEqual(frame.skipped, []);
-  await eventually.equal(() => page.locator(".lamp.is-broken").count(), 0);
+  await eventually.equal(() => page.textContent("#invariants-button .badge-text"), `${frame.lamps.length} invariants hold`);
+  await eventually.equal(() => page.locator(".invariant.is-violated, .violation").count(), 0);
   await page.done();
 });
 
 test("with a bug: the page names the bug, stops at the violation, and names the invariant", async () => {
-  const page = await openFromGallery("The entry that was committed too early", { size: SIZES.tablet });
-  await eventually.match(() => page.textContent(".flaw-badge"), /^Bug injected: /);
+  const page = await openFromGallery("Figure 8: committed too early", { size: SIZES.tablet });
+  await eventually.match(() => page.textContent(".bug-badge"), /^Injected bug: /);
   await page.getByRole("combobox", { name: "Speed" }).selectOption({ label: "1/4×" });
   let answers = 0;
   for (let stops = 0; stops < 40; stops += 1) {
-    await stands(page);
+    await atPausePointOrViolation(page);
     const { frame } = await api(page).state();
     if (frame.breach !== null) {
       break;
     }
     if ((await question(page)) === "") {
-      await page.keyboard.press("Space");
+      // Unlike Continue, Play uses the selected speed.
+      await page.press("#do-play", "Space");
     } else {
-      await tabTo(page, "Show what happens");
+      await tabTo(page, "Continue");
+      await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
       await betweenFrames(page, async () => {
         await page.keyboard.press("Enter");
-        // It is on its way, and jumps there.
+        // The run now plays towards the next pause point; this skips ahead.
         await page.keyboard.press("PageDown");
       });
       answers += 1;
     }
     await page.waitForFunction((beat) => window.synod.state().frame.beat !== beat, frame.beat);
   }
-  assert.ok(answers >= 1, "the run was the answer to a question");
-  const { breach, lamps } = (await api(page).state()).frame;
-  await eventually.match(() => page.textContent(".notice.is-bad"), new RegExp(breach.promise));
-  const broken = lamps.filter((lamp) => lamp.state === "Broken").map((lamp) => lamp.name);
-  assert.ok(broken.includes(breach.promise));
-  const first = await page.locator(".lamp >> nth=0").textContent();
-  assert.ok(first.includes(`${broken[0]}: `), `the first lamp is broken and has its name: ${first}`);
-  await eventually.equal(() => page.locator(".lamp.is-broken .bulb").first().textContent(), "!", "a sign, not a colour alone");
+  assert.ok(answers >= 1, "a question came before the violation");
+  const { breach: violation, lamps: invariants } = (await api(page).state()).frame;
+  await eventually.match(() => page.textContent(".violation"), new RegExp(violation.promise));
+  const violated = invariants.filter((it) => it.state === "Broken").map((it) => it.name);
+  assert.ok(violated.includes(violation.promise));
+  await page.press("#invariants-button", "Enter");
+  const first = page.locator(".invariant:visible").first();
+  await eventually.match(() => first.textContent(), new RegExp(`violated: ${violated[0]}`), "a violated invariant is listed first");
+  await eventually.equal(() => first.locator(".invariant-sign").textContent(), "!", "a sign, not a colour alone");
   await page.done();
 });

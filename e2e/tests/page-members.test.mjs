@@ -1,7 +1,8 @@
-// Membership changes: two majorities while old and new servers decide together, and servers that join by the console.
+// Membership changes: the two quorums of joint consensus, and servers that are added from the Faults tab.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -12,7 +13,7 @@ before(async () => {
 });
 after(() => synod.stop());
 
-/** What the panel says of each set, as `Old voters: 3, and it takes 2 ✓ | s1 yes, s2 yes, s3 yes`. */
+/** The text of each quorum, as `Old voters: 3 of 3, quorum 2 ✓ | s1 yes, s2 yes, s3 yes`. */
 function sets(page) {
   return page.evaluate(() =>
     [...document.querySelectorAll(".quorum")].map((part) => {
@@ -28,66 +29,67 @@ async function fromGallery(title, options) {
   const page = await synod.openPage(options);
   await page.keyboard.press("g");
   await page.fill("#gallery-filter", title);
-  await page.locator("dialog button", { hasText: title }).first().focus();
+  await page.locator(".gallery-card", { has: page.locator(`b:text-is("${title}")`) }).first().focus();
   await page.keyboard.press("Enter");
   await page.waitForSelector("dialog", { state: "detached" });
   return page;
 }
 
-test("while two majorities decide both are shown, and one alone commits nothing", async () => {
-  const page = await fromGallery("Two majorities decide");
+test("joint consensus shows both quorums, and one alone commits nothing", async () => {
+  const page = await fromGallery("Joint consensus");
   await api(page).pause();
   await api(page).seek(0);
-  await page.focus("#tab-story");
+  await page.keyboard.press("i");
+  await page.focus("#tab-events");
   while ((await page.getAttribute("#tab-state", "aria-selected")) !== "true") {
     await page.keyboard.press("ArrowRight");
   }
   const seen = [];
-  const said = [];
-  for (let beats = 0; beats < 6; beats += 1) {
+  const explanations = [];
+  for (let point = 0; point < 6; point += 1) {
     await jumpToPausePoint(page);
     seen.push(await sets(page));
     const { frame } = await api(page).state();
     const parts = frame.scene.actors.slice(0, 5).map((actor) => actor.caption.split(" · ")[1] ?? "voter");
-    said.push([await page.textContent(".quorum-about"), ...parts]);
+    explanations.push([await page.textContent(".quorum-about"), ...parts]);
   }
-  assert.deepEqual(seen[0], ["Voters: 3 of 3 have said yes, 2 are needed ✓ | s1 yes, s2 yes, s3 yes"]);
+  assert.deepEqual(seen[0], ["Voters: 3 of 3, quorum 2 ✓ | s1 yes, s2 yes, s3 yes"]);
   assert.deepEqual(
     seen[2],
     [
-      "Old voters: 3 of 3 have said yes, 2 are needed ✓ | s1 yes, s2 yes, s3 yes",
-      "New voters: 1 of 3 has said yes, 2 are needed | s1 yes, s4 no reply, s5 no reply",
+      "Old voters: 3 of 3, quorum 2 ✓ | s1 yes, s2 yes, s3 yes",
+      "New voters: 1 of 3, quorum 2 | s1 yes, s4 no reply, s5 no reply",
     ],
     "one of the two majorities is not enough",
   );
-  const about = "Entry 3 is committed once it is on enough of these disks.";
-  assert.deepEqual(said[2], [about, "old and new", "old", "old", "new", "new"]);
+  const about = "Entry 3 is committed once a quorum has it on disk.";
+  assert.deepEqual(explanations[2], [about, "old and new config", "old config", "old config", "new config", "new config"]);
   assert.match(seen[5][0], /^Voters: .* \| s1 yes, s4 yes, s5 yes$/);
-  await eventually.equal(() => page.textContent(".quorum-others"), "Not members: s2, s3");
+  await eventually.equal(() => page.textContent(".quorum-others"), "Non-members: s2, s3");
   await page.done();
 });
 
-test("the console makes a spare server a learner and then a voter, and the link replays it", async () => {
+test("the Faults tab makes a spare server a learner and then a voter, and the link replays it", async () => {
   const page = await synod.openPage();
   const run = 'lab = "raft"\nseed = 3\n[config]\nservers = 3\nspare = 1\nclients = 1\n';
   assert.deepEqual(await api(page).open(run), { ok: true, error: null });
   await api(page).pause();
   await api(page).seek(600_000);
   await page.click("#actor-3");
-  await page.click("#tab-faults");
+  await openTab(page, "faults");
   const press = async (label) => {
     await page.getByRole("button", { name: label, exact: true }).focus();
     await page.keyboard.press("Enter");
   };
-  await eventually.equal(() => page.getByRole("button", { name: "Hand leadership over to s4", exact: true }).isDisabled(), true);
-  await press("Add as learner s4");
+  await eventually.equal(() => page.getByRole("button", { name: "Transfer leadership to s4", exact: true }).isDisabled(), true);
+  await press("Add s4 as a learner");
   await api(page).seek(900_000);
   assert.match((await api(page).state()).frame.scene.actors[3].caption, / · learner$/);
-  await press("Promote to voter: s4");
+  await press("Promote s4 to voter");
   await api(page).seek(1_200_000);
   assert.doesNotMatch((await api(page).state()).frame.scene.actors[3].caption, / · /);
-  await page.click("#tab-state");
-  await eventually.match(async () => (await sets(page))[0], /^Voters: \d of \d have said yes, 3 are needed/);
+  await openTab(page, "state");
+  await eventually.match(async () => (await sets(page))[0], /^Voters: \d of \d, quorum 3/);
   const [link, digest] = [await api(page).link(true), await api(page).digest()];
   await page.done();
   const reader = await synod.openPage({ hash: link });
@@ -96,7 +98,7 @@ test("the console makes a spare server a learner and then a voter, and the link 
 });
 
 test("entries that a snapshot replaces look different from present and from missing ones", async () => {
-  const page = await fromGallery("Too far behind for entries");
+  const page = await fromGallery("InstallSnapshot for a lagging follower");
   await api(page).pause();
   await api(page).seek(580_000);
   const kinds = await page.evaluate(() =>
@@ -110,11 +112,11 @@ test("entries that a snapshot replaces look different from present and from miss
 });
 
 for (const [theme, size] of variants()) {
-  test(`nothing of the two majorities is cut off, ${theme}, ${SIZES[size].width} px wide`, async () => {
-    const page = await fromGallery("Two majorities decide", { theme, size: SIZES[size] });
+  test(`neither quorum is cut off, ${theme}, ${SIZES[size].width} px wide`, async () => {
+    const page = await fromGallery("Joint consensus", { theme, size: SIZES[size] });
     await api(page).pause();
     await api(page).seek(410_000);
-    await page.click("#tab-state");
+    await openTab(page, "state");
     const out = await page.evaluate(() => {
       const room = document.querySelector(".tab-panel").getBoundingClientRect();
       const parts = [...document.querySelectorAll(".quorum, .quorum h3, .quorum li")];

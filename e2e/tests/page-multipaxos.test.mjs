@@ -1,4 +1,4 @@
-// Multi-Paxos in the page: the slots of each server below the stage, and the form of a store's client.
+// Multi-Paxos in the page: the slots of each server in the key table, and a client's write.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -22,7 +22,7 @@ const slots = (page) =>
     ),
   );
 
-test("a gap in the slots is seen, and a new leader fills it", async () => {
+test("a gap in the slots is visible, and a new leader fills it", async () => {
   const page = await synod.openPage();
   await api(page).open(recorded("filled-gap.toml").text);
   await api(page).pause();

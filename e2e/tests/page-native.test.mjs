@@ -1,4 +1,4 @@
-// Every scenario has the same digest in the page as without a browser, which the story beside its file records.
+// Every scenario has the same digest in the page as without a browser, as recorded in its `.story` file.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -17,7 +17,7 @@ before(async () => {
 after(() => synod.stop());
 
 /** Follows a link in the open page: the address changes, and nothing loads again. */
-const pastes = (page, link) => page.evaluate((link) => location.assign(link), link);
+const follow = (page, link) => page.evaluate((link) => location.assign(link), link);
 
 test("scenarios have the digest and the verdict that they have without a browser", async () => {
   assert.ok(SCENARIOS.length >= 40);
@@ -30,16 +30,16 @@ test("scenarios have the digest and the verdict that they have without a browser
     await pause();
     await arrive(seek, untilUs);
     assert.equal(await here(), digest, `${name}, forward`);
-    const { lamps, skipped } = (await state()).frame;
-    const broken = lamps.filter((lamp) => lamp.state === "Broken").map((lamp) => lamp.name);
-    const promise = expect.replace(/^breaks /, "");
-    assert.ok(expect === "holds" ? broken.length === 0 : broken.includes(promise), `${name}: ${expect}, but ${broken}`);
+    const { lamps: invariants, skipped } = (await state()).frame;
+    const violated = invariants.filter((it) => it.state === "Broken").map((it) => it.name);
+    const expected = expect.replace(/^breaks /, "");
+    assert.ok(expect === "holds" ? violated.length === 0 : violated.includes(expected), `${name}: ${expect}, but ${violated}`);
     assert.deepEqual(skipped, [], name);
     await arrive(seek, untilUs / 3);
     await arrive(seek, untilUs);
     assert.equal(await here(), digest, `${name}, after seeking back`);
     const fragment = await link(true);
-    await pastes(reader, fragment);
+    await follow(reader, fragment);
     await eventually.equal(() => reader.evaluate(() => window.synod.digest()), digest, `${name}, from its link`);
   }
   await page.done();

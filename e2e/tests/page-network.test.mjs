@@ -1,4 +1,4 @@
-// Control of time: playing until something happens, and scheduling by hand while the clock is stopped.
+// Control of time: playing until an event, and manual scheduling while the clock is stopped.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
@@ -21,26 +21,26 @@ async function pick(page, node, label) {
   await page.keyboard.press("Enter");
 }
 
-test("scheduling by hand elects a leader, by keyboard, from the inboxes", async () => {
+test("manual scheduling elects a leader, by keyboard, from the inboxes", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("y");
   await page.waitForSelector(".inbox h3");
   await eventually.equal(() => page.getAttribute("#tab-inbox", "aria-selected"), "true");
   const { step } = await api(page).state();
   await pick(page, "s1", /election timer/);
-  await pick(page, "s1", /Disk is done/);
+  await pick(page, "s1", /Complete fsync/);
   for (const voter of ["s2", "s3"]) {
     await pick(page, voter, /^RequestVote.*from s1$/);
-    await pick(page, voter, /Disk is done/);
+    await pick(page, voter, /Complete fsync/);
     await pick(page, "s1", new RegExp(`from ${voter}$`));
   }
   assert.ok((await roles(page)).includes("s1 Leader"), `${await roles(page)}`);
   const now = await api(page).state();
-  assert.equal(now.step, step + 8, "nothing happened but what was picked");
+  assert.equal(now.step, step + 8, "only the picked events happened");
   assert.equal(now.at_us, 0, "and no time has passed");
 
   await page.keyboard.press("ArrowLeft");
-  assert.ok(!(await roles(page)).includes("s1 Leader"), "a step back takes it back");
+  assert.ok(!(await roles(page)).includes("s1 Leader"), "a step back undoes the election");
 
   const link = await api(page).link(true);
   const reader = await synod.openPage({ hash: link });
@@ -53,15 +53,15 @@ test("scheduling by hand elects a leader, by keyboard, from the inboxes", async 
   await page.done();
 });
 
-test("a message that is lost by hand is gone from the inbox", async () => {
+test("a message that the user drops leaves the inbox", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("y");
   await page.waitForSelector(".inbox h3");
   await pick(page, "s1", /election timer/);
-  await pick(page, "s1", /Disk is done/);
+  await pick(page, "s1", /Complete fsync/);
   const waiting = page.getByRole("button", { name: /^RequestVote.*from s1$/ });
   await eventually.equal(() => waiting.count(), 4);
-  await pick(page, "s2", /Lose it/);
+  await pick(page, "s2", /: Drop$/);
   await eventually.equal(() => waiting.count(), 3);
   await page.done();
 });
@@ -87,11 +87,11 @@ for (const [label, happened] of [
   });
 }
 
-test("the page waits for a violation that does not come, and Escape stops that", async () => {
+test("the page waits for a violation that never occurs, until Escape is pressed", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("u");
   await page.getByRole("button", { name: /invariant is violated/ }).press("Enter");
-  await page.waitForSelector("text=Esc stops");
+  await page.waitForSelector("text=Press Esc to stop");
   await page.keyboard.press("Escape");
   await page.waitForFunction(() => !window.synod.state().travelling);
   const { at_us: at } = await api(page).state();
@@ -105,9 +105,9 @@ for (const [theme, size] of variants()) {
     await page.keyboard.press("y");
     await page.waitForSelector(".inbox h3");
     await pick(page, "s1", /election timer/);
-    await pick(page, "s1", /Disk is done/);
-    const last = await page.locator("#tab-script").boundingBox();
-    assert.ok(last.x + last.width <= SIZES[size].width, "every tab is seen whole");
+    await pick(page, "s1", /Complete fsync/);
+    const last = await page.locator("#tab-legend").boundingBox();
+    assert.ok(last.x + last.width <= SIZES[size].width, "the last tab is fully visible");
     await page.done();
   });
 }

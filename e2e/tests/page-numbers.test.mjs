@@ -33,12 +33,12 @@ test("an experiment fills its table in the background, and can be stopped", asyn
   await page.done();
 });
 
-test("a comparison of the gallery opens with both runs and its questions", async () => {
+test("a comparison of the gallery opens with both runs, and each has a failover", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("g");
-  await page.fill("#gallery-filter", "Raft and Multi-Paxos");
+  await page.fill("#gallery-filter", "Leader failover: Raft vs. Multi-Paxos");
   await page.click(".gallery-card");
-  await page.waitForSelector(".numbers-room");
+  await page.waitForSelector(".picture.is-pair");
   await api(page).pause();
   await api(page).seek(4_000_000);
   const { frame, beside } = await api(page).state();
@@ -57,7 +57,7 @@ for (const [theme, size] of variants()) {
     await page.waitForSelector("text=24 of 24 runs");
     assert.deepEqual(await axe(page), []);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
-    assert.equal(wide, 0, "nothing sticks out");
+    assert.equal(wide, 0, "nothing overflows");
     await screenshot(page, `experiments-${theme}-${size}`);
     await page.done();
   });

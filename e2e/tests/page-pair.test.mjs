@@ -1,8 +1,9 @@
-// Two runs beside each other: one clock, the same faults, and the numbers of both as their traces show them.
+// Comparisons: two runs with one clock and the same faults, and metrics that agree with their traces.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -15,32 +16,39 @@ before(async () => {
 });
 after(() => synod.stop());
 
-/** Raft beside this system, at the start. */
+/** Opens a comparison of Raft with this system, paused at the start. */
 async function compared(system, options) {
   const page = await synod.openPage(options);
   await api(page).pause();
   await api(page).seek(0);
   await page.keyboard.press("o");
   await page.click(`#rival-${system}`);
-  await page.waitForSelector(".numbers-room");
+  await page.waitForSelector(".picture.is-pair");
   return page;
 }
 
-/** The numbers of both runs, as lines with tabs. */
+/** The metrics of both runs in the Metrics tab, as tab-separated lines. */
 const table = (page) =>
   page.evaluate(() => {
-    const rows = (selector) => [...document.querySelectorAll(`.numbers-tables ${selector}`)];
-    const names = rows("table:first-child thead th:not(:first-child)").map((cell) => cell.textContent);
-    const lines = rows("tbody tr").map((row) => [...row.cells].map((cell) => cell.textContent).join("\t"));
+    const rows = (selector) => [...document.querySelectorAll(`.compared${selector}`)];
+    const names = rows(":first-of-type thead th:not(:first-child)").map((cell) => cell.textContent);
+    const lines = rows(" tbody tr").map((row) => [...row.cells].map((cell) => cell.textContent).join("\t"));
     return `\t${names.join("\t")}\n${lines.join("\n")}\n`;
   });
+
+/** Toggles "Apply faults to both runs". */
+async function toggleBoth(page) {
+  await page.click("#tools-button");
+  await page.click("#to-both");
+  await page.keyboard.press("Escape");
+}
 
 const times = async (page) => {
   const { at_us, beside } = await api(page).state();
   return [at_us, beside.position.at_us];
 };
 
-test("Raft and Multi-Paxos go through a crash and a partition, and their numbers are those of their traces", async () => {
+test("Raft and Multi-Paxos go through a crash and a partition, and their metrics agree with their traces", async () => {
   const page = await compared("multipaxos");
   const { seek, inject, link } = api(page);
   const faults = [
@@ -54,14 +62,16 @@ test("Raft and Multi-Paxos go through a crash and a partition, and their numbers
     assert.deepEqual(await inject(words), { ok: true, error: null }, words);
   }
   await seek(6_000_000);
+  await openTab(page, "metrics");
   const recorded = await readFile(RECORDED, "utf8");
   await eventually.equal(() => table(page), recorded);
   await seek(2_000_000);
-  await eventually.notEqual(() => table(page), recorded, "the past has its own numbers");
+  await eventually.notEqual(() => table(page), recorded, "the metrics are those at the playhead");
 
   const reader = await synod.openPage({ hash: await link(true) });
   assert.deepEqual(await times(reader), [2_000_000, 2_000_000]);
   await api(reader).seek(6_000_000);
+  await openTab(reader, "metrics");
   await eventually.equal(() => table(reader), recorded, "from the link");
   const saving = page.waitForEvent("download");
   await page.keyboard.press("Control+s");
@@ -84,16 +94,16 @@ test("a fault can stay on one side, and an unknown command changes nothing on th
   await seek(1_000_000);
   await inject("crash s2");
   assert.deepEqual(await crashed(), [["s2"], ["s2"]]);
-  await page.click("#to-both");
+  await toggleBoth(page);
   await inject("crash s3");
   assert.deepEqual(await crashed(), [["s2", "s3"], ["s2"]]);
-  await page.click("#to-both");
+  await toggleBoth(page);
   await page.click("#choose-beside");
   await inject("s1 lie silent");
-  await eventually.match(() => page.textContent(".notices"), /^Not in Raft: /);
+  await eventually.match(() => page.textContent(".notices"), /^Not applied to Raft: /);
   await page.click("#do-alone");
   assert.equal((await state()).beside, undefined);
-  await eventually.equal(() => page.inputValue(".crumb-lab"), "pbft", "the chosen run stays");
+  await eventually.equal(() => page.inputValue(".crumb-lab"), "pbft", "the selected run stays");
   await page.done();
 });
 
@@ -104,7 +114,7 @@ test("both play on one clock, and the first difference is found", async () => {
   await seek(400_000);
   await page.keyboard.press("o");
   await page.click(".rival-form button");
-  await page.waitForSelector("#go-difference");
+  await openTab(page, "metrics");
   await page.click("#go-difference");
   const [here, there] = await times(page);
   assert.ok(here === there && 0 < here && here < 400_000, `${here} and ${there}`);
@@ -116,13 +126,44 @@ test("both play on one clock, and the first difference is found", async () => {
   await page.done();
 });
 
+test("the live region names both runs, each with its latest event", async () => {
+  const page = await compared("multipaxos");
+  await api(page).seek(1_500_000);
+  const { frame, beside } = await api(page).state();
+  const [one, other] = [frame, beside].map(({ narration }) => narration.headline);
+  assert.ok(one !== "" && other !== "" && one !== other, `${one} and ${other}`);
+  const expected = `Raft: ${one} Multi-Paxos: ${other}`;
+  await eventually.equal(async () => (await page.textContent(".page > [role=status]")).slice(0, expected.length), expected);
+  await page.done();
+});
+
+test("every row of both key tables is visible without scrolling, in the lecture view too", async () => {
+  const visibleRows = (tables) =>
+    tables.map((table) =>
+      [...table.querySelectorAll(".log-row:not(.log-head)")].filter((row) => {
+        const { left, top, bottom } = row.querySelector(".cell").getBoundingClientRect();
+        return [top + 1, bottom - 1].every((y) => row.contains(document.elementFromPoint(left + 10, y)));
+      }).length,
+    );
+  for (const size of [SIZES.desktop, SIZES.tablet, { width: 1920, height: 1080 }]) {
+    const page = await compared("multipaxos", { size });
+    await api(page).seek(1_500_000);
+    const rows = () => page.locator(".pane .key-table").evaluateAll(visibleRows);
+    await eventually.deepEqual(rows, [5, 5]);
+    await page.keyboard.press("c");
+    await page.waitForSelector(".page.is-lecture");
+    await eventually.deepEqual(rows, [5, 5]);
+    await page.done();
+  }
+});
+
 for (const [theme, size] of variants(2)) {
   test(`a comparison fits and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
     const page = await compared("multipaxos", { theme, size: SIZES[size] });
     await api(page).seek(1_500_000);
     assert.deepEqual(await axe(page), []);
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
-    assert.equal(wide, 0, "nothing sticks out");
+    assert.equal(wide, 0, "nothing overflows");
     await screenshot(page, `pair-${theme}-${size}`);
     await page.keyboard.press("c");
     await screenshot(page, `pair-lecture-${theme}-${size}`);
@@ -141,6 +182,6 @@ test("a one-way cut reaches both runs, and a fault of one message only its own",
   }
   assert.ok((await inject(`hold ${(await state()).frame.scene.packets[0].id}`)).ok);
   assert.ok((await state()).beside.scene.packets.every((packet) => packet.fate !== "Held"));
-  assert.doesNotMatch(await page.textContent(".notices"), /Not in/);
+  assert.doesNotMatch(await page.textContent(".notices"), /Not applied/);
   await page.done();
 });

@@ -1,7 +1,8 @@
-// Paxos in the page: the table of ballots below the stage, the roles in the legend, and an order to a proposer.
+// Paxos in the page: the table of ballots in the picture, the roles in the legend, and a command to a proposer.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
@@ -34,34 +35,37 @@ test("the table of ballots shows what each acceptor did, and keeps its height", 
   await api(page).seek(1000000);
   await eventually.equal(() => page.locator(".actor .in-quorum").count(), 3);
   const seen = await rows(page);
-  assert.ok(seen.some((row) => /^\d\.\d by s\d \| “x” chosen \| promised; accepted “x”/.test(row)), seen.join("\n"));
+  assert.ok(seen.some((row) => row === "1.1 by p1 | x is chosen | accepted x | accepted x | accepted x"), seen.join("\n"));
   await eventually.equal(() => height(), before);
   await page.done();
 });
 
-test("the legend names the roles of Paxos, and a server can be told to begin a ballot", async () => {
+test("the legend names the roles of Paxos, and a proposer can be told to start a ballot", async () => {
   const page = await synod.openPage();
   await page.selectOption(".crumb-lab", "paxos");
   await api(page).pause();
-  await page.click(".legend summary");
+  await openTab(page, "legend");
   const legend = await page.textContent(".legend");
   assert.match(legend, /Proposing/);
   assert.doesNotMatch(legend, /Leader|Logs:/);
   await api(page).seek(2000000);
-  await api(page).inject("s3 prepare");
+  await api(page).inject("p2 prepare");
   await api(page).seek(2100000);
-  await eventually.ok(async () => (await rows(page)).some((row) => row.includes("by s3")));
+  await eventually.ok(async () => (await rows(page)).some((row) => row.includes("by p2")));
   await page.done();
 });
 
 test("no cell of the table is cut off, and no names on the timeline overlap, in any size", async () => {
   for (const size of WINDOWS) {
-    for (const name of ["adopted-value.toml", "duel.toml"]) {
+    for (const [name, atUs, row] of [
+      ["adopted-value.toml", 119_000, "1.2 by p2 | x, from 1.1 | promised, reports x | promised | "],
+      ["duel.toml", 125_000, "3.1 by p1 | x | refused Accept | refused Accept | refused Accept"],
+    ]) {
       const page = await synod.openPage({ size });
       await api(page).open(recorded(name).text);
       await api(page).pause();
-      await api(page).seek(125000);
-      await eventually.match(() => page.textContent(".grid-remark"), /^Ballot \d\.\d (must take|takes) “x”/);
+      await api(page).seek(atUs);
+      await eventually.ok(async () => (await rows(page)).includes(row), row);
       const wrong = await page.evaluate(() => {
         const all = (selector) => [...document.querySelectorAll(selector)];
         const isCut = (cell) => cell.clientWidth < cell.scrollWidth || cell.clientHeight + 2 < cell.scrollHeight;
@@ -74,15 +78,15 @@ test("no cell of the table is cut off, and no names on the timeline overlap, in 
   }
 });
 
-test("the search finds the flaw that takes three ballots, names its bounds, and opens the run", async () => {
+test("the model check finds the bug that needs three ballots, states its bounds, and opens the counterexample", async () => {
   const page = await synod.openPage();
   await page.selectOption(".crumb-lab", "paxos");
   await page.locator("#stage").press("v");
   await page.selectOption("#seek-flaw", "lowest-report");
   await page.getByRole("button", { name: "Check", exact: true }).press("Enter");
   await page.waitForSelector("text=Safe proposals is violated");
-  await eventually.match(() => page.textContent(".model-check-progress"), /Disks are faster than messages/);
-  await page.getByRole("button", { name: "Open the run" }).press("Enter");
+  await eventually.match(() => page.textContent(".model-check-progress"), /Each fsync completes before any other event/);
+  await page.getByRole("button", { name: "Open the counterexample" }).press("Enter");
   await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
   await api(page).seek(60000000);
   assert.equal((await api(page).state()).frame.breach.promise, "Safe proposals");
@@ -100,8 +104,9 @@ test("with seven acceptors the arrows scroll the table, and the legend opens ins
     await eventually.deepEqual(() => page.locator(".grid .cell").evaluateAll(cut), [], `${size.width}`);
     await page.locator(".grid").press("ArrowRight");
     await page.waitForFunction(() => document.querySelector(".grid").scrollLeft > 0);
-    await page.locator(".legend summary").press("Enter");
-    await eventually.ok(async () => (await page.locator(".legend-list").boundingBox()).x >= 0, `${size.width}`);
+    await openTab(page, "legend");
+    const { x, width } = await page.locator(".legend-list").boundingBox();
+    assert.ok(0 <= x && x + width <= size.width, `${size.width}`);
     await page.done();
   }
 });

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { arrive } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -37,9 +38,9 @@ test("a paused holder leads to two holders and a stale write, also from a link, 
   await eventually.match(shown(page, "s1"), /lock = c2/);
   await eventually.match(shown(page, "c1"), /thinks it holds the lock.*paused/);
   await eventually.deepEqual(texts(page, ".actor .alert-tag"), ["✕ two holders", "✕ two holders"]);
-  await eventually.match(() => page.textContent(".notice.is-breach"), /^Expected violation.*Mutual Exclusion.*pause/);
-  const [notice, picture] = await Promise.all([".notice.is-breach", ".cluster"].map((it) => page.locator(it).boundingBox()));
-  assert.ok(picture.x + picture.width <= notice.x, "the notice leaves the picture free");
+  await eventually.match(() => page.textContent(".violation"), /^Expected violation.*Mutual Exclusion.*pause/);
+  const [report, picture] = await Promise.all([".violation", ".cluster"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(report.y + report.height <= picture.y, "the report does not cover the picture");
   await arrive(api(page).seek, 13_100_000);
 
   const reader = await synod.openPage({ hash: await api(page).link(true) });
@@ -48,10 +49,12 @@ test("a paused holder leads to two holders and a stale write, also from a link, 
   await api(reader).seek(500_000);
   await eventually.match(shown(reader, "s1"), /lock = c1/);
   await eventually.deepEqual(texts(reader, ".actor .alert-tag"), []);
-  await reader.click(".lamp .assumptions summary >> nth=0");
-  await eventually.ok(() => reader.isVisible(".lamp .assumptions[open] p"));
-  await reader.click("#tab-state");
-  await eventually.match(() => reader.textContent(".contents"), /Stale writes/);
+  await reader.click("#invariants-button");
+  await reader.click(".invariant .assumptions summary >> nth=0");
+  await eventually.ok(() => reader.isVisible(".invariant .assumptions[open] p"));
+  await reader.keyboard.press("Escape");
+  await openTab(reader, "metrics");
+  await eventually.match(() => reader.textContent(".table.numbers"), /Stale writes/);
   await reader.done();
   await page.done();
 });
@@ -71,14 +74,14 @@ test("the TTL bar drains with simulated time, also between events", async () => 
 });
 
 test("two clicks or taps pause a client, and two more make a clock jump", async () => {
-  for (const [press, options] of [["click", {}], ["tap", { size: SIZES.phone, touch: true }]]) {
+  for (const [press, row, options] of [["click", "verb", {}], ["tap", "sheet", { size: SIZES.phone, touch: true }]]) {
     const page = await opened("redlock-clock-jump", 500_000, options);
-    await eventually.match(shown(page, "c1"), /3 of 5.*\d\.\d s/);
+    await eventually.match(shown(page, "c1"), /3 of 3 masters.*\d\.\d s/);
     await page[press](`${handle("c1")} .body`);
-    await page[press]("#verb-pause-node");
+    await page[press](`#${row}-pause-node`);
     await eventually.match(shown(page, "c1"), /paused/);
     await page[press](handle("s2"));
-    await page[press]("#verb-jump-clock");
+    await page[press](`#${row}-jump-clock`);
     await api(page).seek(900_000);
     await eventually.match(shown(page, "s2"), /lock is free/);
     await eventually.match(shown(page, "s2"), /clock \+10 s/);
@@ -104,6 +107,7 @@ test("arrow keys follow the columns, and single keys pause a node and move its c
 test("the console prints what redis-cli prints, and a bad command leaves the run as it was", async () => {
   const page = await opened("paused-holder", 200_000);
   await page.click(`${handle("c2")} .body`);
+  await page.click("#do-inspect");
   const send = async (line) => {
     await page.fill(".command", line);
     await page.keyboard.press("Enter");
@@ -126,7 +130,7 @@ test("the console prints what redis-cli prints, and a bad command leaves the run
   await send('GET "unclosed');
   await eventually.match(() => page.textContent("#refused"), /quot/i);
   assert.equal(await api(page).link(true), link);
-  assert.deepEqual(await axe(page, ".side"), []);
+  assert.deepEqual(await axe(page, ".drawer"), []);
   await page.done();
 });
 

@@ -8,7 +8,7 @@ import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 const { text: ELECTION } = recorded("election.toml");
-/** Simulated time at which the dead leader's node is gone, its watch has fired, and no client knows it yet. */
+/** Simulated time at which the crashed leader's znode is deleted, its watch has fired, and no client knows it yet. */
 const FIRED_US = 3.24e6;
 const LED_US = 3.4e6;
 
@@ -27,21 +27,21 @@ async function election(at_us, options) {
   return page;
 }
 
-const said = (page) => page.locator(".stage > .unseen p").allTextContents();
+const reading = (page) => page.locator(".stage > .unseen p").allTextContents();
 
-test("the leader dies, exactly one watch fires, and the next in order leads", async () => {
+test("the leader crashes, exactly one watch fires, and its successor leads", async () => {
   const page = await election(FIRED_US);
-  const fired = (await said(page)).filter((line) => line.endsWith("has fired"));
+  const fired = (await reading(page)).filter((line) => line.endsWith("has fired"));
   assert.equal(fired.length, 1);
-  assert.match(fired[0], /^c2 is told: its watch on \/election\/c1\S+-n-0000000000 for deleted has fired$/);
+  assert.match(fired[0], /^c2 is notified: its \w+ watch on \/election\/c1\S+-n-0000000000 has fired$/);
   await eventually.equal(() => page.locator(".tree-sign").count(), 1, "one sign on one arrow");
-  await eventually.match(() => page.locator(".tree-node.is-gone").textContent(), /n-0000000000.*gone/);
+  await eventually.match(() => page.locator(".tree-node.is-gone").textContent(), /n-0000000000.*✕ deleted/);
   await api(page).seek(LED_US);
-  const lines = await said(page);
-  assert.ok(lines.some((line) => /^Tree at s3 .*: c2 believes it leads \/election; 3 wait\.$/.test(line)), lines.join("\n"));
-  assert.ok(lines.includes("told of changes so far: 1"));
+  const lines = await reading(page);
+  assert.ok(lines.some((line) => /^Znode tree on s3 .*: c2 acts as leader of \/election; 3 wait\.$/.test(line)), lines.join("\n"));
+  assert.ok(lines.includes("watch notifications: 1"));
   assert.ok(!lines.some((line) => line.endsWith("has fired")));
-  await eventually.equal(() => page.locator(".tree-about").innerText(), "c2 believes it leads /election; 3 wait.\nwatch events: 1");
+  await eventually.equal(() => page.locator(".tree-about").innerText(), "c2 acts as leader of /election; 3 wait.\nwatch events: 1");
   await page.done();
 });
 
@@ -54,12 +54,13 @@ const overloaded = (page) =>
     window.setTimeout = (callback, ms = 0) => setTimeout(callback, ms + 50);
   });
 
-test("a key goes from tree to servers and back, and arrows go from node to node, even under load", async () => {
+test("T switches between the tree and the logs, and arrows move among znodes, even under load", async () => {
   const page = await election(LED_US, { prepare: overloaded });
   await page.keyboard.press("t");
-  await page.waitForSelector(".cluster");
+  await page.waitForSelector(".key-table .logs");
   await eventually.equal(() => page.locator(".tree").count(), 0);
   await page.keyboard.press("t");
+  await page.keyboard.press("i");
   await page.locator(".tree-node[tabindex='0']").focus();
   await page.keyboard.press("ArrowDown");
   await eventually.equal(() => page.locator(".inspect-title").innerText(), "/election");
@@ -70,7 +71,7 @@ test("a key goes from tree to servers and back, and arrows go from node to node,
   await page.keyboard.press("Escape");
   await eventually.equal(() => page.locator(".tree-node.is-chosen").count(), 0);
   await page.locator(".tree-holders button", { hasText: "s1" }).click();
-  await eventually.match(() => page.locator(".tree-title").innerText(), /^Tree at s1 /);
+  await eventually.match(() => page.locator(".tree-title").innerText(), /^Znode tree on s1 /);
   await page.done();
 });
 
@@ -99,12 +100,13 @@ test("a link keeps the chosen view, and whether the run stops at pause points", 
   await page.waitForFunction((hash) => location.hash === hash, hash);
   await page.done();
 
-  for (const [link, servers, pauses] of [[hash, 1, true], [plain, 0, false]]) {
+  for (const [link, logs, pauses] of [[hash, 1, true], [plain, 0, false]]) {
     const other = await synod.openPage({ hash: link });
     await other.waitForSelector(".views");
-    await eventually.equal(() => other.locator(".cluster").count(), servers);
-    await eventually.equal(() => other.locator(".tree").count(), 1 - servers);
-    await eventually.equal(() => other.isChecked("#beats"), pauses);
+    await eventually.equal(() => other.locator(".key-table .logs").count(), logs);
+    await eventually.equal(() => other.locator(".tree").count(), 1 - logs);
+    assert.ok(await other.isVisible(".cluster"), "the servers are shown in both views");
+    await eventually.equal(() => other.isChecked("#pause-points"), pauses);
     await other.done();
   }
 });
@@ -114,12 +116,12 @@ test("a link made at a question opens at that question", async () => {
   assert.deepEqual(await api(page).open(ELECTION), { ok: true, error: null });
   await api(page).pause();
   await api(page).seek(0);
-  for (let beats = 0; beats < 3; beats += 1) {
+  for (let point = 0; point < 5; point += 1) {
     await jumpToPausePoint(page);
   }
-  const asked = await page.textContent(".question p");
+  const asked = await page.textContent(".question .headline");
   const other = await synod.openPage({ hash: await api(page).link(true) });
-  await eventually.equal(() => other.textContent(".question p"), asked);
+  await eventually.equal(() => other.textContent(".question .headline"), asked);
   assert.equal((await api(other).state()).frame.beat, (await api(page).state()).frame.beat);
   await other.done();
   await page.done();
@@ -130,7 +132,7 @@ test("a link from the start opens in the open page with the view that it names",
   await api(page).pause();
   const start = await api(page).link(false);
   assert.doesNotMatch(start, /view=/);
-  for (const [link, shown] of [[`${start}&view=servers`, ".cluster"], [start, ".tree"]]) {
+  for (const [link, shown] of [[`${start}&view=servers`, ".key-table .logs"], [start, ".tree"]]) {
     await page.evaluate((hash) => { location.hash = hash; }, link);
     await page.waitForSelector(shown);
     // The tree exists only once a server runs. The view must stay the same then.
