@@ -46,6 +46,11 @@ impl CommandLine for Pbft {
             Command::Honest => "honest".to_owned(),
         }
     }
+
+    fn effect(&self, command: &kit::Message) -> Option<String> {
+        let Command::Byzantine(behaviour) = command.get() else { return None };
+        Some(format!("turns Byzantine: it {}", behaviours::summary(*behaviour)))
+    }
 }
 
 fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {

@@ -34,6 +34,13 @@ pub trait SystemView: Subject {
     }
     /// The command for a choice that is not a fault, as a person types it.
     fn words(world: &World<Self>, choice: &Choice<Self::Node>) -> String;
+    /// What a command does, as a sentence without its subject, if quoting it would not say that.
+    fn command_effect(
+        _: &Self::Config,
+        _: &<Self::Node as protocol::Process>::Command,
+    ) -> Option<String> {
+        None
+    }
     /// Refuses words that only older runs may have. The error is a message for a person.
     fn check_typed(_: &Self::Config, _: &str) -> Result<(), String> {
         Ok(())

@@ -1,8 +1,8 @@
 //! Opens another run in place of this one: a scenario, a link, a file, other settings.
 
 use lab::{Flaw, OpenError, OpensAt, Shows, Travel};
-use sim::saved::SavedRun;
 use sim::saved::check::Place;
+use sim::saved::{SavedRun, alias};
 use yew::AttrValue;
 
 use super::course::{Course, LECTURE};
@@ -103,7 +103,8 @@ impl App {
         let refused = (self.pane.run.system.open)(&saved).err();
         if let Some(OpenError { words, place: Some(Place::SettingValue(at)) }) = refused {
             let key = saved.config[at].key.clone();
-            let why = words.strip_prefix(&format!("Setting “{key}”: ")).unwrap_or(&words);
+            let prefix = format!("Setting “{}”: ", alias::standard_key(&key));
+            let why = words.strip_prefix(&prefix).unwrap_or(&words);
             self.refuse_setting(&key, why);
         }
     }

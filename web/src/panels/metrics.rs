@@ -76,7 +76,7 @@ fn divergence(difference: &Difference, intent: &Callback<Intent>) -> Html {
     html! {
         <p class="difference">
             <span>{ words }</span>
-            <button type="button" id="go-difference" class="button small" {onclick}>{ "Go there" }</button>
+            <button type="button" id="go-difference" class="button small" {onclick}>{ "Jump" }</button>
         </p>
     }
 }

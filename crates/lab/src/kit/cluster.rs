@@ -189,6 +189,10 @@ impl SystemView for Cluster {
         script::words(world.config(), choice)
     }
 
+    fn command_effect(config: &Config, command: &Message) -> Option<String> {
+        config.which.command_line()?.effect(command)
+    }
+
     fn check_typed(config: &Config, words: &str) -> Result<(), String> {
         let (name, told) = words.split_once(' ').unwrap_or((words, ""));
         let is_command = config.roster.node(name).is_some();

@@ -155,6 +155,10 @@ pub trait CommandLine {
     -> Result<Box<Message>, ActionError>;
     /// The text of a command; [`Self::parse`] reads it back.
     fn print(&self, config: &Config, command: &Message) -> String;
+    /// See [`SystemView::command_effect`](crate::SystemView::command_effect).
+    fn effect(&self, _command: &Message) -> Option<String> {
+        None
+    }
     /// Why the node cannot run this command in its current state. A script waits until it can.
     fn refusal(&self, _: &World<Cluster>, _: NodeId, _command: &Message) -> Option<String> {
         None

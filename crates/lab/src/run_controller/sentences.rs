@@ -24,7 +24,10 @@ impl<S: SystemView> RunController<S> {
                 let timer = S::timer(*timer);
                 format!("The {timer} timer of {} is forced to expire.", name(node))
             }
-            Choice::Command(node, _) => {
+            Choice::Command(node, command) => {
+                if let Some(effect) = S::command_effect(self.world().config(), command) {
+                    return format!("{} {effect}.", name(node));
+                }
                 let (who, words) = (name(node), S::words(self.world(), choice));
                 let first = words.strip_prefix(&format!("{who} "));
                 let last = words.strip_suffix(&format!(" to {who}"));

@@ -225,7 +225,7 @@ impl<S: SystemView> RunController<S> {
         }
         Timeline {
             tip_us: self.tip.0,
-            bands: bands(&self.epochs, self.tip),
+            bands: bands(&self.epochs, self.tip, S::has_leader(self.world().config())),
             marks,
             branches: self.branches.iter().map(branch).collect(),
         }
@@ -352,14 +352,15 @@ fn skipped_lines(skipped: &[SkippedIntervention], made: &[Intervention]) -> Vec<
     skipped.iter().map(line).collect()
 }
 
-fn bands(epochs: &[Epoch], tip: Micros) -> Vec<Band> {
+/// Without leaders the epochs have no colour: there it stands for a value.
+fn bands(epochs: &[Epoch], tip: Micros, has_leader: bool) -> Vec<Band> {
     let ends = epochs.iter().skip(1).map(|epoch| epoch.at.0);
     let ends = ends.chain(std::iter::once(tip.0));
     let band = |(epoch, to_us): (&Epoch, u64)| Band {
         from_us: epoch.at.0,
         to_us,
         epoch: epoch.number,
-        tone: if epoch.number == 0 { Tone::Plain } else { Tone::Term(epoch.number) },
+        tone: if epoch.number == 0 || !has_leader { Tone::Plain } else { Tone::Term(epoch.number) },
         label: epoch.label.clone(),
     };
     epochs.iter().zip(ends).map(band).collect()
