@@ -1,44 +1,44 @@
-10ms  c1 is asked: put x 7.
-10ms c1 asks s1, the primary as far as it knows.
-21ms s1 gives number 1 to request 1 of c1 (5557).
-32ms s2 accepts 5557 as number 1 in view 0.
-32ms s3 accepts 5557 as number 1 in view 0.
-32ms s4 accepts 5557 as number 1 in view 0.
-43ms s3 has number 1 prepared (5557), with the prepares of s2 and s3.
-43ms s4 has number 1 prepared (5557), with the prepares of s2 and s4.
-43ms s1 has number 1 prepared (5557), with the prepares of s2 and s3.
-43ms s2 has number 1 prepared (5557), with the prepares of s2 and s3.
-54ms s3 has number 1 committed (5557), with the commits of s1, s2 and s3.
-54ms s3 executes number 1, put x 7: done.
-54ms s4 has number 1 committed (5557), with the commits of s1, s2 and s4.
-54ms s4 executes number 1, put x 7: done.
-54ms s1 has number 1 committed (5557), with the commits of s1, s2 and s3.
-54ms s1 executes number 1, put x 7: done.
-54ms s2 has number 1 committed (5557), with the commits of s1, s2 and s3.
-54ms s2 executes number 1, put x 7: done.
-64ms c1 believes the answer “done”: s1 gave it.
-64ms  s3 is asked: lie wrong-answer.
-64ms s3 begins to lie: wrong answer.
-64ms  From now on messages between s3 and c1 take 1ms.
-64ms  c1 is asked: get x.
-64ms c1 asks s1, the primary as far as it knows.
-75ms s1 gives number 2 to request 2 of c1 (e9e9).
-86ms s2 accepts e9e9 as number 2 in view 0.
-86ms s3 accepts e9e9 as number 2 in view 0.
-86ms s4 accepts e9e9 as number 2 in view 0.
-97ms s3 has number 2 prepared (e9e9), with the prepares of s2 and s3.
-97ms s4 has number 2 prepared (e9e9), with the prepares of s2 and s4.
-97ms s1 has number 2 prepared (e9e9), with the prepares of s2 and s3.
-97ms s2 has number 2 prepared (e9e9), with the prepares of s2 and s3.
-108ms s3 has number 2 committed (e9e9), with the commits of s1, s2 and s3.
-108ms s3 executes number 2, get x: 7.
-108ms s3 lies to c1: “Reply: lie” instead of “Reply: 7”.
-108ms s4 has number 2 committed (e9e9), with the commits of s1, s2 and s4.
-108ms s4 executes number 2, get x: 7.
-108ms s1 has number 2 committed (e9e9), with the commits of s1, s2 and s3.
-108ms s1 executes number 2, get x: 7.
-108ms s2 has number 2 committed (e9e9), with the commits of s1, s2 and s3.
-108ms s2 executes number 2, get x: 7.
-109ms c1 believes the answer “lie”: s3 gave it.
-109ms  Invariant violated. True answers: c1 believes “lie”, and the true answer is “7”
+10ms  c1 is given the command “put x 7”.
+10ms c1 sends its request to s1, the last primary it knows of.
+21ms s1 assigns sequence number 1 to request A.
+32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.
+32ms s3 accepts PRE-PREPARE A for sequence number 1 in view 0.
+32ms s4 accepts PRE-PREPARE A for sequence number 1 in view 0.
+43ms s3 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+43ms s4 has prepared A at sequence number 1, with PREPAREs from s2 and s4.
+43ms s1 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+43ms s2 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+54ms s3 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+54ms s3 executes A (put x 7) at sequence number 1: done.
+54ms s4 commits A at sequence number 1, with COMMITs from s1, s2 and s4.
+54ms s4 executes A (put x 7) at sequence number 1: done.
+54ms s1 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+54ms s1 executes A (put x 7) at sequence number 1: done.
+54ms s2 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+54ms s2 executes A (put x 7) at sequence number 1: done.
+64ms c1 accepts the result “done” from s1.
+64ms  s3 is given the command “lie wrong-answer”.
+64ms s3 becomes Byzantine: it sends wrong replies.
+64ms  The latency between s3 and c1 is now 1ms.
+64ms  c1 is given the command “get x”.
+64ms c1 sends its request to s1, the last primary it knows of.
+75ms s1 assigns sequence number 2 to request B.
+86ms s2 accepts PRE-PREPARE B for sequence number 2 in view 0.
+86ms s3 accepts PRE-PREPARE B for sequence number 2 in view 0.
+86ms s4 accepts PRE-PREPARE B for sequence number 2 in view 0.
+97ms s3 has prepared B at sequence number 2, with PREPAREs from s2 and s3.
+97ms s4 has prepared B at sequence number 2, with PREPAREs from s2 and s4.
+97ms s1 has prepared B at sequence number 2, with PREPAREs from s2 and s3.
+97ms s2 has prepared B at sequence number 2, with PREPAREs from s2 and s3.
+108ms s3 commits B at sequence number 2, with COMMITs from s1, s2 and s3.
+108ms s3 executes B (get x) at sequence number 2: 7.
+108ms s3 sends REPLY B: lie to c1 instead of REPLY B: 7.
+108ms s4 commits B at sequence number 2, with COMMITs from s1, s2 and s4.
+108ms s4 executes B (get x) at sequence number 2: 7.
+108ms s1 commits B at sequence number 2, with COMMITs from s1, s2 and s3.
+108ms s1 executes B (get x) at sequence number 2: 7.
+108ms s2 commits B at sequence number 2, with COMMITs from s1, s2 and s3.
+108ms s2 executes B (get x) at sequence number 2: 7.
+109ms c1 accepts the result “lie” from s3.
+109ms  Invariant violated. True answers: c1 accepted the result “lie”, but the correct result is “7”
 digest 7e350c63cf20208d

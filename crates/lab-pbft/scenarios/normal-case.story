@@ -1,20 +1,20 @@
-10ms  c1 is asked: put x 7.
-10ms c1 asks s1, the primary as far as it knows.
-21ms s1 gives number 1 to request 1 of c1 (5557).
-32ms s2 accepts 5557 as number 1 in view 0.
-32ms s3 accepts 5557 as number 1 in view 0.
-32ms s4 accepts 5557 as number 1 in view 0.
-43ms s3 has number 1 prepared (5557), with the prepares of s2 and s3.
-43ms s4 has number 1 prepared (5557), with the prepares of s2 and s4.
-43ms s1 has number 1 prepared (5557), with the prepares of s2 and s3.
-43ms s2 has number 1 prepared (5557), with the prepares of s2 and s3.
-54ms s3 has number 1 committed (5557), with the commits of s1, s2 and s3.
-54ms s3 executes number 1, put x 7: done.
-54ms s4 has number 1 committed (5557), with the commits of s1, s2 and s4.
-54ms s4 executes number 1, put x 7: done.
-54ms s1 has number 1 committed (5557), with the commits of s1, s2 and s3.
-54ms s1 executes number 1, put x 7: done.
-54ms s2 has number 1 committed (5557), with the commits of s1, s2 and s3.
-54ms s2 executes number 1, put x 7: done.
-64ms c1 believes the answer “done”: s1 and s2 gave it.
+10ms  c1 is given the command “put x 7”.
+10ms c1 sends its request to s1, the last primary it knows of.
+21ms s1 assigns sequence number 1 to request A.
+32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.
+32ms s3 accepts PRE-PREPARE A for sequence number 1 in view 0.
+32ms s4 accepts PRE-PREPARE A for sequence number 1 in view 0.
+43ms s3 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+43ms s4 has prepared A at sequence number 1, with PREPAREs from s2 and s4.
+43ms s1 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+43ms s2 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+54ms s3 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+54ms s3 executes A (put x 7) at sequence number 1: done.
+54ms s4 commits A at sequence number 1, with COMMITs from s1, s2 and s4.
+54ms s4 executes A (put x 7) at sequence number 1: done.
+54ms s1 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+54ms s1 executes A (put x 7) at sequence number 1: done.
+54ms s2 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+54ms s2 executes A (put x 7) at sequence number 1: done.
+64ms c1 accepts the result “done” from s1 and s2.
 digest 6aed529943cbd777

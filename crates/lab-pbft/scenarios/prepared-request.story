@@ -1,42 +1,42 @@
-10ms  From now on all commit messages to s1 are lost.
-10ms  From now on all commit messages to s2 are lost.
-10ms  From now on all commit messages to s3 are lost.
-10ms  c1 is asked: put x 7.
-10ms c1 asks s1, the primary as far as it knows.
-21ms s1 gives number 1 to request 1 of c1 (5557).
-32ms s2 accepts 5557 as number 1 in view 0.
-32ms s3 accepts 5557 as number 1 in view 0.
-32ms s4 accepts 5557 as number 1 in view 0.
-43ms s3 has number 1 prepared (5557), with the prepares of s2 and s3.
-43ms s4 has number 1 prepared (5557), with the prepares of s2 and s4.
-43ms s1 has number 1 prepared (5557), with the prepares of s2 and s3.
-43ms s2 has number 1 prepared (5557), with the prepares of s2 and s3.
-54ms s4 has number 1 committed (5557), with the commits of s1, s2 and s4.
-54ms s4 executes number 1, put x 7: done.
-54ms  s4 is cut off.
-54ms  From now on commit messages to s1 arrive again.
-54ms  From now on commit messages to s2 arrive again.
-54ms  From now on commit messages to s3 arrive again.
-100ms  s1 is asked: change-view.
-100ms s1 wants view 1. Prepared at it: 1 (5557).
-100ms  s2 is asked: change-view.
-100ms s2 wants view 1. Prepared at it: 1 (5557).
-100ms  s3 is asked: change-view.
-100ms s3 wants view 1. Prepared at it: 1 (5557).
-111ms s2 begins view 1, which s1, s2 and s3 want. Carried over: 1 (5557).
-122ms s1 enters view 1 of s2. Carried over: 1 (5557).
-122ms s1 accepts 5557 as number 1 in view 1.
-122ms s3 enters view 1 of s2. Carried over: 1 (5557).
-122ms s3 accepts 5557 as number 1 in view 1.
-133ms s3 has number 1 prepared (5557), with the prepares of s1 and s3.
-133ms s1 has number 1 prepared (5557), with the prepares of s1 and s3.
-133ms s2 has number 1 prepared (5557), with the prepares of s1 and s3.
-144ms s3 has number 1 committed (5557), with the commits of s1, s2 and s3.
-144ms s3 executes number 1, put x 7: done.
-144ms  The links of s4 are neither cut nor clogged by themselves any more.
-144ms s1 has number 1 committed (5557), with the commits of s1, s2 and s3.
-144ms s1 executes number 1, put x 7: done.
-144ms s2 has number 1 committed (5557), with the commits of s1, s2 and s3.
-144ms s2 executes number 1, put x 7: done.
-154ms c1 believes the answer “done”: s1 and s2 gave it.
+10ms  The network now drops all commit messages to s1.
+10ms  The network now drops all commit messages to s2.
+10ms  The network now drops all commit messages to s3.
+10ms  c1 is given the command “put x 7”.
+10ms c1 sends its request to s1, the last primary it knows of.
+21ms s1 assigns sequence number 1 to request A.
+32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.
+32ms s3 accepts PRE-PREPARE A for sequence number 1 in view 0.
+32ms s4 accepts PRE-PREPARE A for sequence number 1 in view 0.
+43ms s3 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+43ms s4 has prepared A at sequence number 1, with PREPAREs from s2 and s4.
+43ms s1 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+43ms s2 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
+54ms s4 commits A at sequence number 1, with COMMITs from s1, s2 and s4.
+54ms s4 executes A (put x 7) at sequence number 1: done.
+54ms  s4 is isolated from all other nodes.
+54ms  The network stops dropping commit messages to s1.
+54ms  The network stops dropping commit messages to s2.
+54ms  The network stops dropping commit messages to s3.
+100ms  s1 is given the command “change-view”.
+100ms s1 starts a view change to view 1 (prepared: A at #1).
+100ms  s2 is given the command “change-view”.
+100ms s2 starts a view change to view 1 (prepared: A at #1).
+100ms  s3 is given the command “change-view”.
+100ms s3 starts a view change to view 1 (prepared: A at #1).
+111ms s2 starts view 1 with VIEW-CHANGE messages from s1, s2 and s3 (carried over: A at #1).
+122ms s1 enters view 1 with primary s2 (carried over: A at #1).
+122ms s1 accepts PRE-PREPARE A for sequence number 1 in view 1.
+122ms s3 enters view 1 with primary s2 (carried over: A at #1).
+122ms s3 accepts PRE-PREPARE A for sequence number 1 in view 1.
+133ms s3 has prepared A at sequence number 1, with PREPAREs from s1 and s3.
+133ms s1 has prepared A at sequence number 1, with PREPAREs from s1 and s3.
+133ms s2 has prepared A at sequence number 1, with PREPAREs from s1 and s3.
+144ms s3 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+144ms s3 executes A (put x 7) at sequence number 1: done.
+144ms  The link faults of s4 are healed.
+144ms s1 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+144ms s1 executes A (put x 7) at sequence number 1: done.
+144ms s2 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
+144ms s2 executes A (put x 7) at sequence number 1: done.
+154ms c1 accepts the result “done” from s1 and s2.
 digest 8035883e9c43406a

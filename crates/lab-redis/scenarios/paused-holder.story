@@ -1,8 +1,8 @@
-100ms  c1 is asked: acquire.
+100ms  c1 is given the command “acquire”.
 110ms s1 grants the lock to c1, with the value c1-1.
 120ms c1 acquires the lock, valid for 9.8 s.
-1s  c1 stands still.
-2s  c2 is asked: acquire.
+1s  c1 is paused.
+2s  c2 is given the command “acquire”.
 2.02s c2 finds the lock taken.
 2.918797s c2 finds the lock taken.
 3.826493s c2 finds the lock taken.
@@ -19,9 +19,9 @@
 10.891451s s1 grants the lock to c2, with the value c2-d.
 10.901451s c2 acquires the lock, valid for 9.8 s.
 10.901451s  Invariant violated. Mutual Exclusion: c2 acquired the lock while c1 still acts as its holder
-12s  c2 is asked: write.
+12s  c2 is given the command “write”.
 12.01s db1 accepts c2's write.
-13s  c1 goes on.
+13s  c1 resumes.
 13.01s db1 accepts c1's write.
 13.01s  Invariant violated. No Stale Write: c1 overwrote the data of c2, which acquired the lock later
 13.021s c1 stops using the lock: its validity time has ended.

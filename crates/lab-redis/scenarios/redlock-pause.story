@@ -1,7 +1,7 @@
-100ms  c1 is asked: acquire.
+100ms  c1 is given the command “acquire”.
 120ms c1 acquires the lock on 3 of 5 masters, valid for 9.8 s.
-1s  c1 stands still.
-2s  c2 is asked: acquire.
+1s  c1 is paused.
+2s  c2 is given the command “acquire”.
 2.02s c2 gets no majority, and releases its attempt on all masters.
 2.6902s c2 gets no majority, and releases its attempt on all masters.
 3.441978s c2 gets no majority, and releases its attempt on all masters.
@@ -20,9 +20,9 @@
 10.111s s5 expires c1's lock, and does not notify c1.
 10.716226s c2 acquires the lock on 3 of 5 masters, valid for 9.8 s.
 10.716226s  Invariant violated. Mutual Exclusion: c2 acquired the lock while c1 still acts as its holder
-12s  c2 is asked: write.
+12s  c2 is given the command “write”.
 12.01s db1 accepts c2's write.
-13s  c1 goes on.
+13s  c1 resumes.
 13.01s db1 accepts c1's write.
 13.01s  Invariant violated. No Stale Write: c1 overwrote the data of c2, which acquired the lock later
 13.021s c1 stops using the lock: its validity time has ended.
