@@ -86,10 +86,12 @@ fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
 /// Broadcasts without a label, and state lines and tallies that are left out.
 fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let traffic = Traffic::of(scene, layout);
-    let packets = traffic.tokens().iter().map(|token| &scene.packets[token.packet]);
+    // A burst on one link has one label, on its first message.
+    let heads = traffic.tokens().iter().filter(|token| 0 < token.represents);
+    let packets = heads.map(|token| &scene.packets[token.packet]);
     let unlabelled = packets.filter(|packet| {
         let mut labelled = traffic.pills().iter().map(|pill| &scene.packets[pill.token.packet]);
-        !packet.tag.is_empty() && !labelled.any(|other| other.is_copy_of(packet))
+        !labelled.any(|other| other.is_copy_of(packet))
     });
     let mut missing: Vec<String> = unlabelled.map(|packet| packet.tag.clone()).collect();
     for actor in &scene.actors {

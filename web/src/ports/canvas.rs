@@ -74,6 +74,9 @@ impl Canvas {
         context.scale(zoom, zoom).expect("two numbers");
         let tokens = painting.traffic.tokens();
         if tokens.len() < CROWD {
+            for ends in painting.traffic.pills().iter().filter_map(Pill::tether) {
+                self.line(&<[Point; 2]>::from(ends), &self.palette.soft, 1.0);
+            }
             tokens.iter().for_each(|token| self.dot(token, painting));
             painting.traffic.pills().iter().for_each(|pill| self.pill(pill, painting));
         } else {
@@ -150,9 +153,6 @@ impl Canvas {
         let (context, palette) = (&self.context, &self.palette);
         let packet = &painting.packets[pill.token.packet];
         context.set_global_alpha(pill.token.pose.opacity);
-        if let Some(ends) = pill.tether() {
-            self.line(&<[Point; 2]>::from(ends), &palette.soft, 1.0);
-        }
         self.body(pill.area, &pill.token, painting);
         context.set_fill_style_str(match (packet.kind, packet.tone) {
             (PacketKind::Granted, _) => &palette.ink,

@@ -220,6 +220,16 @@ fn a_broadcast_has_one_label_and_a_heartbeat_has_none() {
 }
 
 #[test]
+fn a_burst_on_one_link_has_one_label() {
+    let mut scene = Scene { at_us: 1_500, ..scene(3, 0) };
+    scene.packets = ["", "A", "B", "C", "D"].map(|tag| packet(0, 1, tag)).into();
+    scene.packets.push(packet(0, 2, "B"));
+    let traffic = Traffic::of(&scene, &desktop(&scene));
+    let texts: Vec<&str> = traffic.pills().iter().map(|pill| &*pill.text).collect();
+    assert_eq!(texts, ["A and 3 more", "B"]);
+}
+
+#[test]
 fn labels_glide_through_a_flight_and_never_cover_anything() {
     let mut scene = scene(4, 1);
     let pairs = (0..4).flat_map(|from| (0..4).map(move |to| (from, to)));

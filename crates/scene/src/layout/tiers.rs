@@ -39,9 +39,11 @@ pub struct Title {
 }
 
 impl Title {
-    fn new(tier: &Tier, middle: f64, axis: Axis) -> Self {
+    /// The title of a band with this middle, on a stage of this width.
+    fn new(tier: &Tier, middle: f64, width: f64, axis: Axis) -> Self {
         let text = tier.title.to_uppercase();
         let half = Point::new(measure::width(&text, Face::Tag) * 0.57, 7.0);
+        let middle = within(middle, half.x + 1.0, width - half.x - 1.0);
         Self {
             text,
             bounds: axis.rect(Rect::around(Point::new(middle, TITLE - 12.0), half)),
@@ -73,6 +75,8 @@ struct Demand<'a> {
     lane: f64,
     /// The room before the band, for links within the tier.
     lead: f64,
+    /// The share of the gutter after the band. Few messages pass next to the cards of clients.
+    gutter: f64,
 }
 
 /// Columns, unless rows can be drawn clearly larger.
@@ -105,7 +109,12 @@ fn demands(scene: &Scene) -> Vec<Demand<'_>> {
         // Later tiers have a gutter before them.
         let needs_lead = index == 0 && spans.contains(&(0, 0));
         let lead = if needs_lead { wiring::LANE + wiring::BULGE - MARGIN } else { 0.0 };
-        Demand { tier, kind, lane, lead }
+        let gutter = match kind {
+            _ if index + 1 == tiers.len() => 0.0,
+            Kind::Card => 0.55,
+            Kind::Box | Kind::RoundServer | Kind::RoundClient => 1.0,
+        };
+        Demand { tier, kind, lane, lead, gutter }
     };
     (0..tiers.len()).map(demand).collect()
 }
@@ -113,8 +122,8 @@ fn demands(scene: &Scene) -> Vec<Demand<'_>> {
 /// The least distance between two bands. Room for message labels comes before a larger scale.
 fn gutter(axis: Axis, zoom: f64) -> f64 {
     match axis {
-        Axis::Columns => within(50.0 + (zoom - 0.85) * 400.0, 50.0, 135.0),
-        Axis::Rows => within(34.0 + (zoom - 0.85) * 150.0, 34.0, 64.0),
+        Axis::Columns => within(60.0 + (zoom - 0.8) * 450.0, 60.0, 165.0),
+        Axis::Rows => within(36.0 + (zoom - 0.85) * 150.0, 36.0, 64.0),
     }
 }
 
@@ -125,24 +134,24 @@ impl Grid {
         let length = stage.y - TITLE - MARGIN;
         let form = |it: &Demand<'_>| Form::fitting(it.kind, axis, it.pitch(length), 1.0 < zoom);
         let forms: Vec<Form> = demands.iter().map(form).collect::<Option<_>>()?;
-        let gutters = real(demands.len().saturating_sub(1));
+        let gutters = demands.iter().map(|it| it.gutter).sum::<f64>();
         let widths = demands.iter().zip(&forms).map(|(it, form)| it.lead + form.least.x);
         let spare = stage.x - widths.sum::<f64>() - gutters * gutter(axis, zoom) - 2.0 * MARGIN;
         if spare < 0.0 {
             return None;
         }
-        // The bands get up to half of the spare width; gutters and margins share the rest.
+        // The bands get up to a third of the spare width; gutters and margins share the rest.
         let wanted: f64 = forms.iter().map(|form| form.most.x - form.least.x).sum();
-        let growth = (spare / 2.0 / wanted).min(1.0);
+        let growth = (spare / 3.0 / wanted).min(1.0);
         let spare = spare - growth * wanted;
-        let widening = spare / (gutters + 0.4);
+        let widening = spare / (gutters + 0.3);
         let mut left = MARGIN + (spare - widening * gutters) / 2.0;
         let mut grid = Self { axis, zoom, titles: Vec::new(), bands: Vec::new() };
         for (demand, form) in demands.iter().zip(&forms) {
             let width = form.least.toward(form.most, growth).x;
             let area = Rect::new(left + demand.lead, TITLE, width, length);
-            left = area.right() + gutter(axis, zoom) + widening;
-            grid.titles.push(Title::new(demand.tier, area.centre().x, axis));
+            left = area.right() + demand.gutter * (gutter(axis, zoom) + widening);
+            grid.titles.push(Title::new(demand.tier, area.centre().x, stage.x, axis));
             grid.bands.push(demand.cells(form, area, axis));
         }
         Some(grid)

@@ -17,6 +17,8 @@ const FAILURES_MAX: usize = 3;
 const COPIES_MAX: usize = 4;
 /// Among more messages than this, pills do not try to leave the dots visible.
 const DOTS_MAX: usize = 40;
+/// From this many messages that leave together on one link, only the first has a pill.
+const BURST: usize = 4;
 const HEIGHT: f64 = 22.0;
 /// The room at the ends of a pill: before the text, and for the arrow.
 const ENDS: (f64, f64) = (9.0, 20.0);
@@ -50,6 +52,9 @@ pub struct Token {
     pub pose: PacketPose,
     /// The radius of its dot, which is small for a message without a tag.
     pub radius: f64,
+    /// The number of messages that its pill would stand for: more than 1 at the head of a burst, and
+    /// 0 if it gets no pill.
+    pub represents: usize,
 }
 
 /// The label of a broadcast, on one of its copies.
@@ -57,12 +62,13 @@ pub struct Token {
 pub struct Pill {
     /// That copy.
     pub token: Token,
-    /// The tag. That of a refusal begins with a cross.
+    /// The tag, after a cross if it is a refusal, and before the number of the others in a burst.
     pub text: String,
     /// Its box.
     pub area: Rect,
     /// Sender, receiver and send time of the copy, by which the next frame finds it again.
     key: (ActorId, ActorId, u64),
+    tag: String,
 }
 
 impl Pill {
@@ -126,9 +132,20 @@ impl Traffic {
     pub fn update(&mut self, scene: &Scene, layout: &Layout, when: impl Fn(&Packet) -> u64) {
         self.tokens.clear();
         self.tokens.extend(scene.packets.iter().enumerate().filter_map(|(index, packet)| {
-            let radius = if packet.tag.is_empty() { FAINT_RADIUS } else { DOT_RADIUS };
-            Some(Token { packet: index, pose: layout.packet(packet, when(packet))?, radius })
+            let (radius, represents) =
+                if packet.tag.is_empty() { (FAINT_RADIUS, 0) } else { (DOT_RADIUS, 1) };
+            let pose = layout.packet(packet, when(packet))?;
+            Some(Token { packet: index, pose, radius, represents })
         }));
+        let key_of = |token: &Token| key(&scene.packets[token.packet]);
+        for burst in self.tokens.chunk_by_mut(|a, b| key_of(a) == key_of(b)) {
+            let mut count = burst.iter().map(|token| token.represents).sum();
+            if BURST <= count {
+                for token in burst.iter_mut().filter(|token| token.represents == 1) {
+                    token.represents = std::mem::take(&mut count);
+                }
+            }
+        }
         self.obstacles.clear();
         self.obstacles.extend(layout.titles.iter().map(|title| title.bounds));
         for place in &layout.places {
@@ -159,7 +176,8 @@ impl Traffic {
         let pill = &self.pills[index];
         let token = *self.tokens.iter().find(|token| {
             let packet = &scene.packets[token.packet];
-            key(packet) == pill.key && !packet.tag.is_empty() && pill.text.ends_with(&packet.tag)
+            (key(packet), token.represents) == (pill.key, pill.token.represents)
+                && packet.tag == pill.tag
         })?;
         let (from, to) = (pill.area.centre(), token.pose.point);
         let (travelled, behind) = (pill.token.pose.point.distance(to), from.distance(to));
@@ -186,48 +204,50 @@ impl Traffic {
             let packet = &scene.packets[self.tokens[index].packet];
             let labelled = self.pills.iter().map(|pill| &scene.packets[pill.token.packet]);
             let mut done = labelled.chain(failed.iter().copied());
-            if packet.tag.is_empty() || done.any(|other| other.is_copy_of(packet)) {
+            if self.tokens[index].represents == 0 || done.any(|other| other.is_copy_of(packet)) {
                 continue;
             }
-            match self.pill(packet, &self.tokens[index..], scene, stage) {
+            match self.pill(&self.tokens[index..], scene, stage) {
                 Some(pill) => self.pills.push(pill),
                 None => failed.push(packet),
             }
         }
     }
 
-    /// The best place for the pill of a broadcast, on one of its copies among `tokens`.
-    fn pill(&self, packet: &Packet, tokens: &[Token], scene: &Scene, stage: Rect) -> Option<Pill> {
+    /// The best place for the pill of the first of `tokens`, on it or on one of its copies.
+    fn pill(&self, tokens: &[Token], scene: &Scene, stage: Rect) -> Option<Pill> {
+        let (packet, represents) = (&scene.packets[tokens[0].packet], tokens[0].represents);
         let sign = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
-        let text = format!("{sign}{}", packet.tag);
+        let text = match represents - 1 {
+            0 => format!("{sign}{}", packet.tag),
+            others => format!("{sign}{} and {others} more", packet.tag),
+        };
         let half = Point::new(measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1, HEIGHT);
         let half = Point::new(half.x / 2.0, half.y / 2.0);
         let packet_of = |token: &Token| &scene.packets[token.packet];
-        let mut copies: Vec<&Token> =
-            tokens.iter().filter(|it| packet_of(it).is_copy_of(packet)).take(COPIES_MAX).collect();
+        let is_copy = |it: &&Token| it.represents == represents && packet_of(it).is_copy_of(packet);
+        let mut copies: Vec<&Token> = tokens.iter().filter(is_copy).take(COPIES_MAX).collect();
         if copies.iter().any(|it| packet_of(it).fate != Fate::Lost) {
             copies.retain(|it| packet_of(it).fate != Fate::Lost);
         }
         let hides_dot = |area: &Rect, own: &Token| {
             let mut dots = self.tokens.iter().filter(|it| FAINT_RADIUS < it.radius);
-            dots.any(|it| it.packet != own.packet && area.grown(3.0).contains(it.pose.point))
+            dots.any(|it| key(packet_of(it)) != key(packet_of(own)) && area.grown(3.0).contains(it.pose.point))
         };
-        let mut fallback = None;
-        for (aside, ahead) in ASIDE.into_iter().flat_map(|aside| AHEAD.map(|it| (aside, it))) {
-            for token in &copies {
+        let offsets = ASIDE.into_iter().flat_map(|aside| AHEAD.map(|ahead| (aside, ahead)));
+        let places = offsets.flat_map(|(aside, ahead)| {
+            copies.iter().map(move |token| {
                 let PacketPose { point, heading, .. } = token.pose;
                 let centre = point.stepped(heading, ahead).stepped(heading.turned(), aside);
-                let area = Rect::around(centre, half);
-                if !self.is_free(&area, stage, None) {
-                    continue;
-                }
-                if DOTS_MAX < self.tokens.len() || !hides_dot(&area, token) {
-                    return Some(Pill { token: **token, text, area, key: key(packet_of(token)) });
-                }
-                fallback = fallback.or(Some((**token, area)));
-            }
-        }
-        fallback.map(|(token, area)| Pill { token, text, area, key: key(packet_of(&token)) })
+                (**token, Rect::around(centre, half))
+            })
+        });
+        let mut free = places.filter(|(_, area)| self.is_free(area, stage, None)).peekable();
+        let first = *free.peek()?;
+        let is_crowded = DOTS_MAX < self.tokens.len();
+        let open = free.find(|(token, area)| is_crowded || !hides_dot(area, token));
+        let (token, area) = open.unwrap_or(first);
+        Some(Pill { token, text, area, key: key(packet_of(&token)), tag: packet.tag.clone() })
     }
 
     /// Whether an area is on the stage and clear of everything but the pill of this index.

@@ -9,6 +9,9 @@ use crate::shapes::{self, FAINT_OPACITY, decimal};
 
 pub(super) fn paint(out: &mut String, scene: &Scene, layout: &Layout, theme: &Theme) {
     let traffic = Traffic::of(scene, layout);
+    for (from, to) in traffic.pills().iter().filter_map(Pill::tether) {
+        write_line(out, from, to, &look("none", theme.soft, 1.0, "none"));
+    }
     for token in traffic.tokens() {
         dot(out, token, &scene.packets[token.packet], theme);
     }
@@ -55,9 +58,6 @@ fn dot(out: &mut String, token: &Token, packet: &Packet, theme: &Theme) {
 
 fn pill(out: &mut String, pill: &Pill, packet: &Packet, theme: &Theme) {
     push(out, format_args!("<g opacity=\"{}\">", decimal(pill.token.pose.opacity, 2)));
-    if let Some((from, to)) = pill.tether() {
-        write_line(out, from, to, &look("none", theme.soft, 1.0, "none"));
-    }
     if !packet.fate.moves() {
         let ring = pill.area.grown(3.0);
         write_box(out, ring, ring.height, &look("none", theme.soft, 1.2, "3 3"));
