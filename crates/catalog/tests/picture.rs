@@ -2,7 +2,7 @@
 //! covered, cut or missing, and no link runs through a node.
 
 use lab::{Stop, Travel, Window};
-use scene::layout::{Body, Layout, Place, Plan, Traffic};
+use scene::layout::{Body, Layout, Place, Plan, Token, Traffic};
 use scene::{Rect, Scene, StateLine};
 use sim::saved::SavedRun;
 use synod_catalog::{SYSTEMS, comparisons, gallery};
@@ -88,12 +88,10 @@ fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let traffic = Traffic::of(scene, layout);
     // A burst on one link has one label, on its first message.
     let heads = traffic.tokens().iter().filter(|token| 0 < token.represents);
-    let packets = heads.map(|token| &scene.packets[token.packet]);
-    let unlabelled = packets.filter(|packet| {
-        let mut labelled = traffic.pills().iter().map(|pill| &scene.packets[pill.token.packet]);
-        !labelled.any(|other| other.is_copy_of(packet))
-    });
-    let mut missing: Vec<String> = unlabelled.map(|packet| packet.tag.clone()).collect();
+    let is_labelled =
+        |token: &&Token| traffic.pills().iter().any(|pill| pill.token.shares_pill(token, scene));
+    let unlabelled = heads.filter(|token| !is_labelled(token));
+    let mut missing: Vec<_> = unlabelled.map(|it| scene.packets[it.packet].tag.clone()).collect();
     for actor in &scene.actors {
         let shown = &layout.place(actor.id).expect("every actor has a place").label.lines;
         let texts = actor.state.iter().map(|line| line.text.clone());

@@ -155,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn news_travels_from_what_is_watched_to_who_watches() {
+    fn a_notification_travels_from_the_node_to_its_watcher() {
         let [start, end] = [Point::new(300.0, 80.0), Point::new(100.0, 20.0)];
         let way = [start, Point::new(240.0, 20.0), Point::new(160.0, 20.0), end];
         let sign = TreeSign { way, sent_us: 1_000, due_us: 11_000 };

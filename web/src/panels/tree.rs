@@ -1,4 +1,4 @@
-//! The tree of names in place of the servers. Outlines show how long a node stays, rings mark the
+//! The tree of names beside the servers. Outlines show how long a node stays, rings mark the
 //! nodes that matter, arrows show who watches which node. The legend explains each.
 //!
 //! Left out: layout and texts, which `scene::tree` decides.
@@ -18,10 +18,11 @@ use crate::look::{ByAddress, tone_class};
 use crate::ports::gauges::moved;
 use crate::stage::Slot;
 
-/// The space above and below the drawing, in CSS pixels, on a wide stage and on a narrow one.
-const AROUND: [f64; 2] = [88.0, 104.0];
-/// The least width of a wide stage, in CSS pixels.
-const WIDE: f64 = 760.0;
+/// The height of the heading and the legend, in CSS pixels.
+const AROUND: f64 = 96.0;
+/// The drawing is enlarged in a room that exceeds this size both ways.
+const NATURAL: (f64, f64) = (500.0, 430.0);
+const ZOOM_MAX: f64 = 1.4;
 
 /// See [`Tree`].
 #[derive(Properties, Clone, PartialEq)]
@@ -44,16 +45,19 @@ pub(crate) struct TreeProps {
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The size of the drawing itself, on a stage of this size.
+/// The size at which the tree is laid out in a panel of this size. The style sheet scales it to the
+/// width of the panel.
 pub(crate) fn room_within((width, height): (f64, f64)) -> (f64, f64) {
-    (width, height - AROUND[usize::from(width < WIDE)])
+    let height = height - AROUND;
+    let zoom = scene::within((width / NATURAL.0).min(height / NATURAL.1), 1.0, ZOOM_MAX);
+    (width / zoom, height / zoom)
 }
 
 /// The tree of the run.
 #[function_component]
 pub(crate) fn Tree(props: &TreeProps) -> Html {
     let tree = &props.view.drawing;
-    let (width, height) = (number(tree.width), number(tree.height));
+    let view_box = format!("0 0 {} {}", number(tree.width), number(tree.height));
     html! {
         <section class="tree" aria-label={props.slot.label(&tree.title)}>
             <div class="tree-head">
@@ -62,18 +66,18 @@ pub(crate) fn Tree(props: &TreeProps) -> Html {
                 <p class="tree-about">
                     <b>{ tree.about.clone() }</b>
                     if 0 < tree.told {
-                        <span class="tree-told" title="How often a client was told of a change that it watched for">{ format!("watch events: {}", tree.told) }</span>
+                        <span class="tree-told" title="Watch notifications sent to clients so far">{ format!("watch events: {}", tree.told) }</span>
                     }
                 </p>
             </div>
             <div class="tree-room">
-                <svg class="tree-drawing" {width} {height} role="group"
-                    aria-label="Nodes of the tree, then who watches; up and down arrows move among them">
+                <svg class="tree-drawing" viewBox={view_box} role="group"
+                    aria-label="Tree nodes and their watchers; use the up and down arrow keys to move">
                     { drawing(tree, |it| props.handle(it)) }
                     { for (0..).zip(&tree.signs).map(|(place, it)| sign(it, props.frame.scene.at_us, Some(props.slot.id(sign_id(place))))) }
                 </svg>
             </div>
-            <p class="tree-legend">{ tree.legend.clone() }{ props.folded_again() }</p>
+            <p class="tree-legend"><span>{ tree.legend.clone() }</span>{ props.folded_again() }</p>
         </section>
     }
 }
@@ -94,21 +98,21 @@ impl TreeProps {
             }
         };
         html! {
-            <div class="tree-holders" role="group" aria-label="Whose tree">
-                { choice(None, "newest".to_owned(), "The tree of the server that knows most") }
-                { for tree.holders.iter().map(|id| choice(Some(*id), name(*id), "The tree of this server")) }
+            <div class="tree-holders" role="group" aria-label="Server whose tree is shown">
+                { choice(None, "Newest".to_owned(), "Show the tree of the most up-to-date server") }
+                { for tree.holders.iter().map(|id| choice(Some(*id), name(*id), "Show the tree of this server")) }
             </div>
         }
     }
 
     /// A card, which is a button.
     fn handle(&self, it: &TreeHandle) -> Html {
-        let Says { key, class, chosen, intent } = self.says(it);
+        let Target { key, class, chosen, intent } = self.target(it);
         let fold = matches!(it.what, TreeThing::Fold(_));
         let stop = chosen || (it.first && (fold || self.node.is_none()));
         let on_focus = !fold;
-        let told = self.intent.clone();
-        let ask = Callback::from(move |()| told.emit(intent.clone()));
+        let sender = self.intent.clone();
+        let ask = Callback::from(move |()| sender.emit(intent.clone()));
         let focused = ask.clone();
         let onfocus = move |_| {
             if on_focus {
@@ -126,7 +130,7 @@ impl TreeProps {
     }
 
     /// The thing that a card stands for, and whether it is selected.
-    fn says(&self, it: &TreeHandle) -> Says {
+    fn target(&self, it: &TreeHandle) -> Target {
         let (kind, key, chosen, intent) = match it.what {
             TreeThing::Node(id) => {
                 ("tree-node", id.to_string(), self.node == Some(id), Intent::TreeNode(id))
@@ -140,7 +144,7 @@ impl TreeProps {
             }
         };
         let chosen_class = if chosen { "handle is-chosen" } else { "handle" };
-        Says { key, class: classes!(chosen_class, kind, look(it)), chosen, intent }
+        Target { key, class: classes!(chosen_class, kind, look(it)), chosen, intent }
     }
 
     fn folded_again(&self) -> Html {
@@ -148,14 +152,14 @@ impl TreeProps {
         let onclick = move |_| intent.emit(Intent::Folding(Folding::Long));
         html! {
             if self.folding == Folding::Never {
-                <button type="button" class="button small" {onclick}>{ "Fold long families" }</button>
+                <button type="button" class="button small" {onclick}>{ "Collapse long lists" }</button>
             }
         }
     }
 }
 
-/// What the card of a node or a watcher shows, and what touching it asks for.
-struct Says {
+/// The selection state of a card, and the intent that activating it sends.
+struct Target {
     key: String,
     class: Classes,
     chosen: bool,

@@ -6,7 +6,8 @@ use scene::shapes::{Outline, number};
 use scene::{Actor, ActorId, Life, Point, Shape, shapes};
 use yew::{AttrValue, Callback, Html, MouseEvent, classes, html};
 
-use super::{Picture, actor_id, dial_id, label, tile};
+use super::label::NodeLabel;
+use super::{Picture, actor_id, dial_id, tile};
 use crate::intent::Intent;
 use crate::look::tone_class;
 use crate::ports::gauges::arc_of as arc;
@@ -31,13 +32,14 @@ pub(super) fn actors(props: &Picture, intent: &Callback<Intent>) -> Vec<Html> {
             let (life, shape) = (life_class(actor.life), shape_class(actor.shape));
             let class = classes!("actor", tone_class(actor.tone), life, shape, alert);
             // A click on the text of a tile selects its node.
-            let glossary = (!props.still && !props.frame.scene.has_tiers()).then_some(intent);
+            let glossary = (!props.still && !props.frame.scene.has_tiers()).then(|| intent.clone());
+            let still_us = props.still.then_some(props.frame.scene.at_us);
             html! {
                 <g {key} {class}>
                     if props.still { { body } } else { { handle(props, actor, stop, intent, body) } }
                     <g class="words" aria-hidden="true">
                         if let Body::Node { radius } = place.body { { name(actor, place, radius) } }
-                        { label::label(props, actor.id, &place.label, glossary) }
+                        <NodeLabel slot={props.slot} id={actor.id} label={place.label.clone()} {still_us} intent={glossary} />
                     </g>
                     if is_selected { { selection_ring(props, place) } }
                 </g>

@@ -1,29 +1,38 @@
 //! The label of a node: its role, its state as text or chips, its tally and its gauge.
 
 use catalog::glossary;
-use scene::ActorId;
 use scene::layout::{Emphasis, GaugeBar, Label, LabelLine, Pip};
 use scene::measure::Face;
 use scene::shapes::number;
-use yew::{Callback, Html, MouseEvent, classes, html};
+use scene::{ActorId, Rect};
+use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html};
 
 use super::tile::rounded;
-use super::{Picture, gauge_ids};
+use super::{Slot, gauge_ids};
 use crate::intent::Intent;
 use crate::look::tone_class;
 
-/// With a callback, pointing at a role of the glossary explains it, and a click looks it up.
-pub(super) fn label(
-    props: &Picture,
-    id: ActorId,
-    label: &Label,
-    intent: Option<&Callback<Intent>>,
-) -> Html {
+/// See [`NodeLabel`].
+#[derive(Properties, PartialEq)]
+pub(super) struct NodeLabelProps {
+    pub(super) slot: Slot,
+    pub(super) id: ActorId,
+    pub(super) label: Label,
+    /// The time of a thumbnail; none on a stage, where each frame paints the gauge.
+    pub(super) still_us: Option<u64>,
+    /// If given, pointing at a role of the glossary explains it, and a click looks it up.
+    pub(super) intent: Option<Callback<Intent>>,
+}
+
+/// A component, so that the many labels that a step leaves as they are cost no rendering.
+#[function_component]
+pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
+    let label = &props.label;
     html! {
         <>
-            { for label.lines.iter().map(|it| explained(it, intent)) }
+            { for label.lines.iter().map(|it| explained(it, props.intent.as_ref())) }
             { for label.pips.iter().map(pip) }
-            if let Some(bar) = &label.gauge { { gauge(props, id, bar) } }
+            if let Some(bar) = &label.gauge { { gauge(props, bar) } }
         </>
     }
 }
@@ -76,17 +85,17 @@ fn pip(pip: &Pip) -> Html {
     html! { <circle {class} cx={number(pip.centre.x)} cy={number(pip.centre.y)} r={number(pip.radius)} /> }
 }
 
-/// The length of the bar and its reading are painted in every frame, or here in a thumbnail.
-fn gauge(props: &Picture, id: ActorId, bar: &GaugeBar) -> Html {
-    let at_us = props.frame.scene.at_us;
-    let [fill_id, reading_id] = gauge_ids(props.slot, id).map(|id| (!props.still).then_some(id));
+fn gauge(props: &NodeLabelProps, bar: &GaugeBar) -> Html {
+    let [fill_id, reading_id] =
+        gauge_ids(props.slot, props.id).map(|id| props.still_us.is_none().then_some(id));
+    let filled = props.still_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
     html! {
         <g class={classes!("gauge", tone_class(bar.gauge.tone))}>
             { rounded(classes!("gauge-track"), bar.track, 4.0, None) }
-            { rounded(classes!("gauge-fill"), bar.filled(at_us), 4.0, fill_id) }
+            { rounded(classes!("gauge-fill"), filled, 4.0, fill_id) }
             <text class="label" id={reading_id} text-anchor={bar.anchor.word()} x={number(bar.at.x)} y={number(bar.at.y)}
                 font-size={number(Face::Note.size())}>
-                if props.still { { bar.gauge.reading(at_us) } }
+                if let Some(at_us) = props.still_us { { bar.gauge.reading(at_us) } }
             </text>
         </g>
     }

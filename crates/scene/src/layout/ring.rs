@@ -21,6 +21,8 @@ const NODE_GAP: f64 = 16.0;
 const LABEL_WIDTH_MAX: f64 = 184.0;
 /// A stage with more than this ratio of width to height prefers columns.
 const WIDE: f64 = 1.7;
+/// Below this scale, larger text soon matters more than more lines of it.
+const ZOOM_LEGIBLE: f64 = 0.75;
 
 /// A level of detail: the least room for each part of the ring.
 #[derive(Clone, Copy)]
@@ -90,11 +92,13 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
 }
 
 /// The number of servers that share an arc with the clients, and the ring for it. Servers that face
-/// each other have long links with room for labels, so an even split is worth some legibility.
+/// each other have long links with room for labels, so an even split is worth some legibility. Where
+/// clients are the majority, their links matter more.
 fn split(servers: usize, clients: usize, stage: Point) -> (usize, Ring) {
     let option = |shared: usize| {
         let ring = Ring::fitted((shared + clients).max(servers - shared).max(1), stage);
-        let balance = real(2 * shared.min(servers - shared)) / real(servers.max(1));
+        let facing = if clients < servers { shared.min(servers - shared) } else { 0 };
+        let balance = real(2 * facing) / real(servers.max(1));
         let symmetry = if shared.is_multiple_of(2) { 0.02 } else { 0.0 };
         (ring.worth * (1.0 + 0.25 * balance + symmetry - 0.01 * real(ring.count)), shared, ring)
     };
@@ -112,7 +116,8 @@ impl Ring {
             for detail in DETAILS {
                 let (room, needed) = (axis.point(stage), detail.needed(axis, count));
                 let zoom = (room.x / needed.x).min(room.y / needed.y).min(cell::zoom_max(stage));
-                let worth = zoom * detail.worth * if axis == preferred { 1.05 } else { 1.0 };
+                let legibility = zoom * (zoom / ZOOM_LEGIBLE).min(1.0);
+                let worth = legibility * detail.worth * if axis == preferred { 1.05 } else { 1.0 };
                 if best.0 < worth {
                     best = (worth, axis, detail, zoom);
                 }

@@ -140,9 +140,10 @@ impl Grid {
         if spare < 0.0 {
             return None;
         }
-        // The bands get up to a third of the spare width; gutters and margins share the rest.
+        // The bands get a part of the spare width; gutters and margins share the rest.
         let wanted: f64 = forms.iter().map(|form| form.most.x - form.least.x).sum();
-        let growth = (spare / 3.0 / wanted).min(1.0);
+        let part = if axis == Axis::Columns { 0.3 } else { 0.55 };
+        let growth = (spare * part / wanted).min(1.0);
         let spare = spare - growth * wanted;
         let widening = spare / (gutters + 0.3);
         let mut left = MARGIN + (spare - widening * gutters) / 2.0;

@@ -57,6 +57,15 @@ pub struct Token {
     pub represents: usize,
 }
 
+impl Token {
+    /// Whether one pill labels both: they are copies of a broadcast, or the head of one burst.
+    pub fn shares_pill(&self, other: &Self, scene: &Scene) -> bool {
+        let are_single = (self.represents, other.represents) == (1, 1);
+        self.packet == other.packet
+            || (are_single && scene.packets[self.packet].is_copy_of(&scene.packets[other.packet]))
+    }
+}
+
 /// The label of a broadcast, on one of its copies.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pill {
@@ -144,6 +153,8 @@ impl Traffic {
                 for token in burst.iter_mut().filter(|token| token.represents == 1) {
                     token.represents = std::mem::take(&mut count);
                 }
+                // The head is painted last, so that its colour is on top.
+                burst.reverse();
             }
         }
         self.obstacles.clear();
@@ -196,43 +207,42 @@ impl Traffic {
 
     /// Gives a pill to each broadcast that has none.
     fn add(&mut self, scene: &Scene, stage: Rect) {
-        let mut failed: Vec<&Packet> = Vec::new();
-        for index in 0..self.tokens.len() {
+        let mut failed: Vec<Token> = Vec::new();
+        for (index, token) in self.tokens.iter().enumerate().filter(|(_, it)| 0 < it.represents) {
             if PILLS_MAX <= self.pills.len() || FAILURES_MAX <= failed.len() {
                 break;
             }
-            let packet = &scene.packets[self.tokens[index].packet];
-            let labelled = self.pills.iter().map(|pill| &scene.packets[pill.token.packet]);
-            let mut done = labelled.chain(failed.iter().copied());
-            if self.tokens[index].represents == 0 || done.any(|other| other.is_copy_of(packet)) {
+            let mut done = self.pills.iter().map(|pill| &pill.token).chain(&failed);
+            if done.any(|other| other.shares_pill(token, scene)) {
                 continue;
             }
-            match self.pill(&self.tokens[index..], scene, stage) {
+            let packet = &scene.packets[token.packet];
+            let sign = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
+            let (short, others) = (format!("{sign}{}", packet.tag), token.represents - 1);
+            let long = (0 < others).then(|| format!("{short} and {others} more"));
+            let mut texts = long.into_iter().chain([short]);
+            match texts.find_map(|text| self.pill(text, &self.tokens[index..], scene, stage)) {
                 Some(pill) => self.pills.push(pill),
-                None => failed.push(packet),
+                None => failed.push(*token),
             }
         }
     }
 
     /// The best place for the pill of the first of `tokens`, on it or on one of its copies.
-    fn pill(&self, tokens: &[Token], scene: &Scene, stage: Rect) -> Option<Pill> {
-        let (packet, represents) = (&scene.packets[tokens[0].packet], tokens[0].represents);
-        let sign = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
-        let text = match represents - 1 {
-            0 => format!("{sign}{}", packet.tag),
-            others => format!("{sign}{} and {others} more", packet.tag),
-        };
-        let half = Point::new(measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1, HEIGHT);
-        let half = Point::new(half.x / 2.0, half.y / 2.0);
+    fn pill(&self, text: String, tokens: &[Token], scene: &Scene, stage: Rect) -> Option<Pill> {
+        let width = measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1;
+        let half = Point::new(width / 2.0, HEIGHT / 2.0);
         let packet_of = |token: &Token| &scene.packets[token.packet];
-        let is_copy = |it: &&Token| it.represents == represents && packet_of(it).is_copy_of(packet);
+        let is_copy = |it: &&Token| it.shares_pill(&tokens[0], scene);
         let mut copies: Vec<&Token> = tokens.iter().filter(is_copy).take(COPIES_MAX).collect();
         if copies.iter().any(|it| packet_of(it).fate != Fate::Lost) {
             copies.retain(|it| packet_of(it).fate != Fate::Lost);
         }
         let hides_dot = |area: &Rect, own: &Token| {
             let mut dots = self.tokens.iter().filter(|it| FAINT_RADIUS < it.radius);
-            dots.any(|it| key(packet_of(it)) != key(packet_of(own)) && area.grown(3.0).contains(it.pose.point))
+            dots.any(|it| {
+                key(packet_of(it)) != key(packet_of(own)) && area.grown(3.0).contains(it.pose.point)
+            })
         };
         let offsets = ASIDE.into_iter().flat_map(|aside| AHEAD.map(|ahead| (aside, ahead)));
         let places = offsets.flat_map(|(aside, ahead)| {
@@ -247,7 +257,8 @@ impl Traffic {
         let is_crowded = DOTS_MAX < self.tokens.len();
         let open = free.find(|(token, area)| is_crowded || !hides_dot(area, token));
         let (token, area) = open.unwrap_or(first);
-        Some(Pill { token, text, area, key: key(packet_of(&token)), tag: packet.tag.clone() })
+        let packet = packet_of(&token);
+        Some(Pill { token, text, area, key: key(packet), tag: packet.tag.clone() })
     }
 
     /// Whether an area is on the stage and clear of everything but the pill of this index.

@@ -25,8 +25,11 @@ const STAIR_MIN: f64 = 320.0;
 const STAIR: Manner =
     Manner { margin: 8.0, widths: [0.0; 3], gutter: 10.0, bend: 32.0, watcher: 122.0 };
 /// The part of a wider stair that is for watchers, up to `WATCHER_MAX`.
-const STAIR_SHARE: f64 = 0.3;
-const WATCHER_MAX: f64 = 160.0;
+const STAIR_SHARE: f64 = 0.33;
+const WATCHER_MAX: f64 = 170.0;
+/// A stair that is wider than a phone gives this part of the extra width to arrows.
+const BEND_SHARE: f64 = 0.22;
+const PHONE: f64 = 360.0;
 /// The indentation of one step.
 const STEP: f64 = 13.0;
 /// Deeper nodes are not indented further.
@@ -103,7 +106,8 @@ impl Columns {
     fn stair(room: f64) -> Self {
         let width = room.max(STAIR_MIN);
         let watcher = (width * STAIR_SHARE).clamp(STAIR.watcher, WATCHER_MAX);
-        let manner = Manner { watcher, ..STAIR };
+        let bend = STAIR.bend + (width - PHONE).max(0.0) * BEND_SHARE;
+        let manner = Manner { bend, watcher, ..STAIR };
         let watchers = width - manner.margin - manner.watcher;
         Self { manner, watchers, end: watchers - manner.bend, width, order: Order::Stair }
     }

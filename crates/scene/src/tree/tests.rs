@@ -313,7 +313,7 @@ fn siblings_never_swap_while_a_tree_grows_and_shrinks() {
 }
 
 #[test]
-fn rows_stand_closer_where_many_take_part_or_the_room_is_low() {
+fn rows_are_denser_with_many_watchers_or_little_height() {
     for (candidates, height, density) in [
         (1, 340.0, Density::Wide),
         (1, 290.0, Density::Cards),
@@ -361,7 +361,7 @@ fn only_very_many_are_folded() {
 }
 
 #[test]
-fn a_parent_is_seen_beside_the_first_of_its_family() {
+fn a_parent_is_beside_its_first_children() {
     let maker = Maker::crowd(200);
     let (tree, pitch) =
         (maker.tree(), Density::of(rows_expected(&maker.panel, Order::Columns), ROOM.y).pitch());
@@ -370,7 +370,7 @@ fn a_parent_is_seen_beside_the_first_of_its_family() {
 }
 
 #[test]
-fn what_matters_is_never_folded_away() {
+fn highlighted_nodes_are_never_folded_away() {
     let mut maker = Maker::crowd(200);
     let client = maker.client(1, "waits", Tone::Plain);
     maker.panel.nodes[100].ringed = true;
@@ -403,7 +403,7 @@ fn texts_stay_within_their_cards() {
 }
 
 #[test]
-fn what_a_parent_numbered_has_cut_corners_and_says_its_kind_wherever_it_fits() {
+fn a_sequential_node_has_cut_corners_and_shows_its_kind() {
     let maker = Maker::election(2);
     let [leader, config] = [3, 2].map(|place: usize| &maker.panel.nodes[place]);
     let at = Rect::new(0.0, 0.0, 180.0, 21.0);

@@ -40,7 +40,8 @@ pub(super) fn of_watcher(
     let name = scene.actors.iter().find(|actor| actor.id == watcher.actor);
     let name = name.map_or("", |actor| actor.name.as_str());
     let head = format!("{name} {}", watcher.state);
-    let head = Text { text: head.trim(), face: Face::Role };
+    let fits = measure::width(&head, Face::Role) <= at.width - 2.0 * INSET;
+    let head = Text { text: head.trim(), face: if fits { Face::Role } else { Face::Small } };
     match density {
         Density::Wide | Density::Cards | Density::Close => two(head, &watcher.words, at),
         Density::Lines => one(head, &watcher.words, Face::Small, at, Beside::IfRoom),
@@ -84,7 +85,7 @@ fn differs(node: &TreeNode) -> String {
 }
 
 /// A head is not cut below this width for the text beside it.
-const HEAD_MIN: f64 = 78.0;
+const HEAD_MIN: f64 = 64.0;
 
 /// A text and its font.
 #[derive(Clone, Copy)]

@@ -75,7 +75,10 @@ pub(super) fn of(
         rows.text(format!("side {letter}"), Face::Note, Emphasis::Muted(Tone::Plain), Rank::Note);
     }
     if !actor.alert.is_empty() {
-        rows.text(format!("✕ {}", actor.alert), Face::Role, Emphasis::Alert, Rank::Alert);
+        let signed = format!("✕ {}", actor.alert);
+        let fits = rows.fits(&signed, Face::Role, Emphasis::Alert);
+        let text = if fits { signed } else { actor.alert.clone() };
+        rows.text(text, Face::Role, Emphasis::Alert, Rank::Alert);
     }
     if cell.align == Align::Bottom {
         rows.all.rotate_left(head);
@@ -108,7 +111,7 @@ impl Rows {
         }
         let text = if actor.life.is_down() { fault.to_owned() } else { joined([role, fault]) };
         let longer = joined([&text, mark, if actor.in_quorum { "quorum" } else { "" }]);
-        let fits = measure::width(&longer, Face::Role) + emphasis.padding() <= self.width / SCALE_MIN;
+        let fits = self.fits(&longer, Face::Role, emphasis);
         self.text(if fits { longer } else { text }, Face::Role, emphasis, Rank::Role);
     }
 
@@ -122,7 +125,8 @@ impl Rows {
             let text = joined([&format!("{role} {name}"), fault]);
             self.text(text, Face::Role, Emphasis::Normal, Rank::Role);
         } else {
-            self.text(joined([name, role, fault]), Face::Note, muted, Rank::Role);
+            let emphasis = if actor.is_leader { Emphasis::Leader } else { muted };
+            self.text(joined([name, role, fault]), Face::Note, emphasis, Rank::Role);
             let face = if density == Density::Full { Face::Headline } else { Face::Role };
             self.text(headline.clone(), face, Emphasis::Normal, Rank::Role);
         }
@@ -145,16 +149,22 @@ impl Rows {
         }
     }
 
+    fn fits(&self, text: &str, face: Face, emphasis: Emphasis) -> bool {
+        (measure::width(text, face) + emphasis.padding()) * SCALE_MIN <= self.width
+    }
+
     /// Adds a text, in several lines if it would get too small in one. A role is cut if it must be;
     /// any other text is shown whole or not at all.
     fn text(&mut self, text: String, face: Face, emphasis: Emphasis, rank: Rank) {
-        let room = self.width / SCALE_MIN - emphasis.padding();
+        // Regular type is narrower than bold type.
+        let face =
+            if face == Face::Note || self.fits(&text, face, emphasis) { face } else { Face::Text };
         let row = |text| Row { content: Content::Text(text, face, emphasis), rank };
-        if measure::width(&text, face) <= room {
+        if self.fits(&text, face, emphasis) {
             self.all.extend((!text.is_empty()).then(|| row(text)));
             return;
         }
-        let lines = measure::wrap(&text, face, room, 3);
+        let lines = measure::wrap(&text, face, self.width / SCALE_MIN - emphasis.padding(), 3);
         if rank == Rank::Role || !lines.iter().any(|line| line.ends_with('…')) {
             self.all.extend(lines.into_iter().map(row));
         }
