@@ -42,7 +42,7 @@ impl Form {
                 (Beside, [216.0, low], [260.0, 108.0]),
             ],
             (Axis::Rows, Kind::Box) => &[(Inside, [84.0, 66.0], [190.0, 110.0])],
-            (Axis::Rows, Kind::Card) => &[(Inside, [84.0, 40.0], [156.0, 64.0])],
+            (Axis::Rows, Kind::Card) => &[(Inside, [84.0, 52.0], [156.0, 64.0])],
             (Axis::Rows, Kind::RoundServer | Kind::RoundClient) => &[
                 (Beside, [196.0, 68.0], [250.0, 96.0]),
                 (Below(60.0), [124.0, 94.0], [170.0, 140.0]),
