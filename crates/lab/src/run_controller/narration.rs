@@ -143,7 +143,9 @@ impl<S: SystemView> RunController<S> {
             let news = self.narrator.hear(&self.saved.script, &self.run, &turn, events);
             self.version += u64::from(matches!(turn, Turn::Text(_)));
             if let Some(stop) = self.new_violation() {
-                return self.followed(stop.stop, news);
+                // Stopping at a violation also shows the script's caption about it.
+                let planned = self.narrator.take_captions(&self.saved.script, self.run.actions());
+                return self.followed(stop.stop, if planned { News::Planned } else { news });
             }
             if pause_points < self.run.pause_points().len() {
                 return self.followed(Stop::PausePoint, news);
