@@ -213,7 +213,7 @@ impl Past {
                 if let Some(words) = self.clients.answer(node, *serial, *answer, config) {
                     let name = world.name(node);
                     self.report(Property::Clients, || {
-                        format!("{name} received “{words}”, which is not linearizable")
+                        format!("{name}'s {words}, which is not linearizable")
                     });
                 }
             }

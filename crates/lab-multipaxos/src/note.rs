@@ -2,7 +2,7 @@
 //! Their sentences are in `notes.txt`.
 
 use lab::MarkKind;
-use lab::kit::{Data, Fields, Roster};
+use lab::kit::{Data, Datum, Fields, Roster};
 use multipaxos::{BallotReason, LostRequest, Note, Slot, Value, ValueSource};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet};
@@ -239,17 +239,31 @@ pub(crate) fn wording(roster: &Roster, note: &Note) -> Data {
             LostRequest::Refused => "rejects it".to_owned(),
         };
         vec![("next", next.into())]
-    } else if let Note::Read { how, .. } | Note::Client(ClientNote::HeardRead { how, .. }) = note {
-        let mode = match how {
-            How::Log => "log",
-            How::ReadIndex => "ReadIndex",
-            How::Lease => "lease",
-            How::Local => "local",
-        };
-        vec![("mode", mode.into())]
+    } else if let Note::Read { how, .. } = note {
+        vec![mode(*how)]
+    } else if let Note::Client(ClientNote::HeardRead { request, value, how }) = note {
+        vec![mode(*how), result(request, Answer::Value(*value))]
+    } else if let Note::Answered { request, answer }
+    | Note::Client(ClientNote::Heard { request, answer }) = note
+    {
+        vec![result(request, *answer)]
     } else {
         Data::new()
     }
+}
+
+fn mode(how: How) -> (&'static str, Datum) {
+    let mode = match how {
+        How::Log => "log",
+        How::ReadIndex => "ReadIndex",
+        How::Lease => "lease",
+        How::Local => "local",
+    };
+    ("mode", mode.to_owned().into())
+}
+
+fn result(request: &Request, answer: Answer) -> (&'static str, Datum) {
+    ("result", answer.describe(request.operation).into())
 }
 
 /// The kind of mark that a note gets on the timeline, if any.

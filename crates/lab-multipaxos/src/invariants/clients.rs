@@ -87,7 +87,7 @@ impl Clients {
                 ((*last, *given) == (serial, answer) && after < *slot).then_some(*slot)
             }),
         };
-        let Some(place) = place else { return Some(answer.about(request.operation)) };
+        let Some(place) = place else { return Some(answer.describe(request.operation)) };
         self.latest = self.latest.max(place);
         self.forget();
         None

@@ -93,7 +93,7 @@ impl dyn FaultContext {
                 format!("The network now drops {} of all messages.", percent(*permille))
             }
             Fault::Lose(loss) if loss.permille == 0 => {
-                format!("The network stops dropping {} messages{}.", loss.kind, self.ends(loss))
+                format!("The network stops dropping “{}” messages{}.", loss.kind, self.ends(loss))
             }
             Fault::Lose(loss) => format!("The network now drops {}.", self.loss(loss)),
             Fault::Duplicates(0, _) => "The network stops duplicating messages.".to_owned(),
@@ -215,8 +215,16 @@ impl dyn FaultContext {
     /// The sides of a partition: `s1, s2 from the rest`.
     pub(super) fn partition(&self, groups: &[NodeSet]) -> String {
         let named: u64 = groups.iter().map(|group| group.count()).sum();
-        let rest = if named < self.nodes().count() as u64 { " from the rest" } else { "" };
-        self.groups(groups, " from ") + rest
+        let has_rest = named < self.nodes().count() as u64;
+        match (groups.len(), has_rest) {
+            (..=1, true) => self.groups(groups, "") + " from the rest",
+            (..=2, false) => self.groups(groups, " from "),
+            (_, true) => format!("({}) and the rest", self.groups(groups, "), (")),
+            (count, false) => {
+                let (most, last) = groups.split_at(count - 1);
+                format!("({}) and ({})", self.groups(most, "), ("), self.groups(last, ""))
+            }
+        }
     }
 
     fn groups(&self, groups: &[NodeSet], between: &str) -> String {
@@ -234,13 +242,13 @@ impl dyn FaultContext {
         }
     }
 
-    /// The messages that are dropped: `50% of append messages from s1`.
+    /// The messages that are dropped: `50% of “append” messages from s1`.
     pub(super) fn loss(&self, loss: &KindLoss) -> String {
         let share = match loss.permille {
             1_000 => "all".to_owned(),
             permille => format!("{} of", percent(permille)),
         };
-        format!("{share} {} messages{}", loss.kind, self.ends(loss))
+        format!("{share} “{}” messages{}", loss.kind, self.ends(loss))
     }
 
     fn is_client(&self, node: NodeId) -> bool {
