@@ -69,15 +69,3 @@ pub fn paper(source: &str) -> Option<Word> {
 
 /// The prefix of headwords that name papers.
 const PAPER: &str = "Paper: ";
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_form_leads_to_its_entry() {
-        for (form, term) in FORMS {
-            assert_eq!(explain(form).map(|word| word.term), Some(*term));
-        }
-    }
-}

@@ -37,7 +37,7 @@ fn the_bounds_are_told_as_they_are_searched() {
         "Bounds: at most 1 election timeout, 2 crashes. Commands: “c1 put x 1 to leader”."
     );
     let paxos = ModelCheck::bounds("paxos").unwrap();
-    assert!(paxos.starts_with("Bounds: no timeouts and no faults. Disks are fast"), "{paxos}");
+    assert!(paxos.starts_with("Bounds: no timeouts and no faults. Each fsync"), "{paxos}");
 }
 
 #[test]

@@ -48,12 +48,12 @@ fn a_bad_recording_is_explained() {
     let step = |fields: &str| format!("{first}{{{fields}}}\n");
     for (text, why) in [
         (String::new(), "line 1: the file is empty"),
-        ("{".to_owned(), "line 1: no JSON"),
-        ("{}".to_owned(), "line 1: ensemble.servers is a number from 1 to 9"),
-        (step("\"session\": \"a\""), "line 2: command is a text"),
-        (step("\"session\": \"a\", \"command\": \"fly\""), "there is no command fly"),
-        (step("\"session\": \"a\", \"command\": \"elect /e\""), "no command of zkCli"),
-        (step("\"session\": \"a\", \"command\": \"get /\", \"x\": 1"), "no field “x”"),
+        ("{".to_owned(), "line 1: invalid JSON"),
+        ("{}".to_owned(), "line 1: ensemble.servers must be a number from 1 to 9"),
+        (step("\"session\": \"a\""), "line 2: command must be a string"),
+        (step("\"session\": \"a\", \"command\": \"fly\""), "unknown command fly"),
+        (step("\"session\": \"a\", \"command\": \"elect /e\""), "not a zkCli command"),
+        (step("\"session\": \"a\", \"command\": \"get /\", \"x\": 1"), "unknown field “x”"),
     ] {
         let said = synod(&["replay", "zookeeper", "-"], &text);
         assert!(said.status == 2 && said.out.is_empty(), "{text}: {}", said.out);

@@ -119,10 +119,10 @@ fn kept(outcome: &Outcome) -> Vec<&'static str> {
 #[test]
 fn what_kept_a_majority_is_named_at_the_seeds_that_showed_it() {
     for (seed, class) in [
-        (56_681, "change that was overruled"),
-        (130_563, "nothing asked of its leader"),
-        (146_279, "leader of little use"),
-        (135_945, "no majority any more"),
+        (56_681, "overwritten configuration"),
+        (130_563, "no requests reach the leader"),
+        (146_279, "leader partly connected"),
+        (135_945, "quorum lost by reconfiguration"),
         (507_091, "disruptive removed server"),
     ] {
         assert_eq!(kept(&(FUZZER.play)(seed, None)), [class], "seed {seed}");
