@@ -10,5 +10,5 @@
 95ms  c2 is given the command “put x 2 to s2”.
 126ms s2 learns that x=2 is chosen for slot 2: s2 and s3 accepted it in ballot 2.2.
 136ms  c1 is given the command “get x to s1”.
-156ms  Invariant violated. Linearizability: c1 received “get x gives 1”, which is not linearizable
+156ms  Invariant violated. Linearizability: c1's get x returned 1, which is not linearizable
 digest 179398331a402897

@@ -13,5 +13,5 @@
 106ms  Invariant violated. Safe proposals: x=2 for slot 1 in ballot 2.3 was accepted, although a lower ballot may have chosen another value
 126ms s3 learns that x=2 is chosen for slot 1: s2 and s3 accepted it in ballot 2.3.
 126ms  Invariant violated. Agreement: Both x=1 and x=2 are chosen for slot 1
-136ms  Invariant violated. Linearizability: c2 received “put x 2 is done”, which is not linearizable
+136ms  Invariant violated. Linearizability: c2's put x 2 succeeded, which is not linearizable
 digest 20d778be84697299

@@ -6,7 +6,7 @@
 53ms s1 executes slot 1: members s1,s4,s5.
 53ms  A partition separates s1, s4, s5, c1 from s2, s3, c2.
 53ms  c1 is given the command “put x 1 to s1”.
-53ms  The network now drops all accept messages from s3.
+53ms  The network now drops all “accept” messages from s3.
 53ms  s3 is given the command “prepare”.
 53ms s3 sends Prepare for ballot 2.3, covering all slots from 1.
 54ms s3 promises ballot 2.3 and reports that it accepted members s1,s4,s5 for slot 1.
@@ -15,7 +15,7 @@
 64ms s2 promises ballot 2.3 and reports that it accepted members s1,s4,s5 for slot 1.
 75ms s3 becomes the leader in ballot 2.3 with promises from s2 and s3.
 75ms s3 adopts members s1,s4,s5 for slot 1, because s3 accepted it in ballot 1.1.
-75ms  The network stops dropping accept messages from s3.
+75ms  The network stops dropping “accept” messages from s3.
 75ms  c2 is given the command “put x 2 to s3”.
 94ms s1 learns that x=1 is chosen for slot 2: s1 and s4 accepted it in ballot 1.1.
 106ms s3 learns that x=2 is chosen for slot 2: s2 and s3 accepted it in ballot 2.3.
@@ -24,6 +24,6 @@
 196ms s3 executes slot 1: members s1,s4,s5.
 196ms s3 steps down, because it is not a member from slot 2.
 206ms s2 executes slot 1: members s1,s4,s5.
-206ms  Invariant violated. Linearizability: c2 received “put x 2 is done”, which is not linearizable
+206ms  Invariant violated. Linearizability: c2's put x 2 succeeded, which is not linearizable
 370.181ms s2 times out and sends Prepare for ballot 3.2, covering all slots from 3.
 digest 6819c6e66821a1d0

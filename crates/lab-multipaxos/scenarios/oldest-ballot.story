@@ -21,5 +21,5 @@
 142ms s3 refuses Accept for x=1 in slot 1, ballot 1.1, because it has promised 3.3.
 149ms s3 learns that x=1 is chosen for slot 1: s1 and s3 accepted it in ballot 3.3.
 149ms  Invariant violated. Agreement: Both x=2 and x=1 are chosen for slot 1
-169ms  Invariant violated. Linearizability: c1 received “put x 1 is done”, which is not linearizable
+169ms  Invariant violated. Linearizability: c1's put x 1 succeeded, which is not linearizable
 digest ff4e18fcddf79cce

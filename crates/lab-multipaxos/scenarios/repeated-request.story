@@ -8,5 +8,5 @@
 68ms  Invariant violated. Execution in order: s1 executed “append x a” twice, in slots 1 and 2
 68ms  c2 is given the command “get x to s1”.
 99ms s1 learns that get x is chosen for slot 3: s1 and s2 accepted it in ballot 1.1.
-109ms  Invariant violated. Linearizability: c2 received “get x gives aa”, which is not linearizable
+109ms  Invariant violated. Linearizability: c2's get x returned aa, which is not linearizable
 digest 8ec9f9895fd2b05d

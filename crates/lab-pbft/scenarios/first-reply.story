@@ -17,7 +17,7 @@
 54ms s2 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
 54ms s2 executes A (put x 7) at sequence number 1: done.
 64ms c1 accepts the result “done” from s1.
-64ms  s3 is given the command “lie wrong-answer”.
+64ms  s3 turns Byzantine: it sends wrong replies.
 64ms s3 becomes Byzantine: it sends wrong replies.
 64ms  The latency between s3 and c1 is now 1ms.
 64ms  c1 is given the command “get x”.

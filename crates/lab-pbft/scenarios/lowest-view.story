@@ -1,6 +1,6 @@
-10ms  The network now drops all prepare messages to s1.
-10ms  The network now drops all prepare messages to s2.
-10ms  The network now drops all prepare messages to s3.
+10ms  The network now drops all “prepare” messages to s1.
+10ms  The network now drops all “prepare” messages to s2.
+10ms  The network now drops all “prepare” messages to s3.
 10ms  The link between s1 and s2 is cut.
 10ms  c1 is given the command “put x 1”.
 10ms c1 sends its request to s1, the last primary it knows of.
@@ -10,13 +10,13 @@
 43ms s4 has prepared A at sequence number 1, with PREPAREs from s3 and s4.
 43ms  s4 is isolated from all other nodes.
 60ms  The faults on the link between s1 and s2 are healed.
-60ms  The network stops dropping prepare messages to s1.
-60ms  The network stops dropping prepare messages to s2.
-60ms  The network stops dropping prepare messages to s3.
-60ms  The network now drops all request messages from s1 to s2.
-60ms  The network now drops all request messages from s3 to s2.
-60ms  The network now drops all commit messages to s1.
-60ms  The network now drops all commit messages to s3.
+60ms  The network stops dropping “prepare” messages to s1.
+60ms  The network stops dropping “prepare” messages to s2.
+60ms  The network stops dropping “prepare” messages to s3.
+60ms  The network now drops all “request” messages from s1 to s2.
+60ms  The network now drops all “request” messages from s3 to s2.
+60ms  The network now drops all “commit” messages to s1.
+60ms  The network now drops all “commit” messages to s3.
 60ms  s1 is given the command “change-view”.
 60ms s1 starts a view change to view 1 (prepared: none).
 60ms  s2 is given the command “change-view”.
@@ -26,7 +26,7 @@
 71ms s2 starts view 1 with VIEW-CHANGE messages from s1, s2 and s3 (carried over: none).
 82ms s1 enters view 1 with primary s2 (carried over: none).
 82ms s3 enters view 1 with primary s2 (carried over: none).
-110ms  The network stops dropping request messages from s1 to s2.
+110ms  The network stops dropping “request” messages from s1 to s2.
 120ms  c2 is given the command “put x 2”.
 120ms c2 sends its request to s1, the last primary it knows of.
 141ms s2 assigns sequence number 1 to request B.
@@ -39,8 +39,8 @@
 174ms s2 executes B (put x 2) at sequence number 1: done.
 174ms  s2 is isolated from all other nodes.
 174ms  The link faults of s4 are healed.
-174ms  The network stops dropping commit messages to s1.
-174ms  The network stops dropping commit messages to s3.
+174ms  The network stops dropping “commit” messages to s1.
+174ms  The network stops dropping “commit” messages to s3.
 174ms  s1 is given the command “change-view”.
 174ms s1 starts a view change to view 2 (prepared: B at #1).
 174ms  s3 is given the command “change-view”.

@@ -1,4 +1,4 @@
-10ms  s4 is given the command “lie wrong-number”.
+10ms  s4 turns Byzantine: it misnumbers requests.
 10ms s4 becomes Byzantine: it misnumbers requests.
 10ms  c1 is given the command “append x a”.
 10ms c1 sends its request to s1, the last primary it knows of.

@@ -1,6 +1,6 @@
-10ms  The network now drops all commit messages to s1.
-10ms  The network now drops all commit messages to s2.
-10ms  The network now drops all commit messages to s3.
+10ms  The network now drops all “commit” messages to s1.
+10ms  The network now drops all “commit” messages to s2.
+10ms  The network now drops all “commit” messages to s3.
 10ms  c1 is given the command “put x 7”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
@@ -14,9 +14,9 @@
 54ms s4 commits A at sequence number 1, with COMMITs from s1, s2 and s4.
 54ms s4 executes A (put x 7) at sequence number 1: done.
 54ms  s4 is isolated from all other nodes.
-54ms  The network stops dropping commit messages to s1.
-54ms  The network stops dropping commit messages to s2.
-54ms  The network stops dropping commit messages to s3.
+54ms  The network stops dropping “commit” messages to s1.
+54ms  The network stops dropping “commit” messages to s2.
+54ms  The network stops dropping “commit” messages to s3.
 100ms  s1 is given the command “change-view”.
 100ms s1 starts a view change to view 1 (prepared: A at #1).
 100ms  s2 is given the command “change-view”.

@@ -1,4 +1,4 @@
-10ms  s1 is given the command “lie two-stories”.
+10ms  s1 turns Byzantine: it equivocates.
 10ms s1 becomes Byzantine: it equivocates.
 10ms  c1 is given the command “put x 1”.
 10ms c1 sends its request to s1, the last primary it knows of.

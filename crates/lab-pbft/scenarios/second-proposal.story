@@ -1,6 +1,6 @@
-10ms  s1 is given the command “lie two-stories”.
+10ms  s1 turns Byzantine: it equivocates.
 10ms s1 becomes Byzantine: it equivocates.
-10ms  The network now drops all commit messages to s3.
+10ms  The network now drops all “commit” messages to s3.
 10ms  c1 is given the command “put x 1”.
 10ms c1 sends its request to s1, the last primary it knows of.
 10ms  c2 is given the command “put x 2”.
@@ -24,8 +24,8 @@
 55ms s4 commits B at sequence number 1, with COMMITs from s1, s3 and s4.
 55ms s4 executes B (put x 2) at sequence number 1: done.
 55ms  s4 is isolated from all other nodes.
-55ms  The network now drops all pre-prepare messages to s2.
-55ms  The network stops dropping commit messages to s3.
+55ms  The network now drops all “pre-prepare” messages to s2.
+55ms  The network stops dropping “commit” messages to s3.
 191ms s1 has prepared B at sequence number 1, with PREPAREs from s3 and s4.
 191ms s1 has prepared A at sequence number 2, with PREPAREs from s3 and s4.
 203ms s3 accepts PRE-PREPARE A for sequence number 1 in view 0.

@@ -1,4 +1,4 @@
-10ms  s1 is given the command “lie silent”.
+10ms  s1 turns Byzantine: it stays silent.
 10ms s1 becomes Byzantine: it stays silent.
 10ms  c1 is given the command “put x 7”.
 10ms c1 sends its request to s1, the last primary it knows of.

@@ -1,4 +1,4 @@
-10ms  s1 is given the command “lie slow”.
+10ms  s1 turns Byzantine: it delays messages.
 10ms s1 becomes Byzantine: it delays messages.
 10ms  c1 is given the command “append x a”.
 10ms c1 sends its request to s1, the last primary it knows of.

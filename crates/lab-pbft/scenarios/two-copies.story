@@ -1,4 +1,4 @@
-10ms  s1 is given the command “lie two-copies”.
+10ms  s1 turns Byzantine: it runs as twins.
 10ms s1 becomes Byzantine: it runs as twins.
 10ms  c1 is given the command “put x 1”.
 10ms c1 sends its request to s1, the last primary it knows of.

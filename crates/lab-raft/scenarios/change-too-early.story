@@ -8,7 +8,7 @@
 179.526ms s5 switches to a configuration with voters s1, s2, s3, s4, s5.
 179.526ms s2 requests votes for term 2.
 205.57ms s2 wins term 2 with the votes of s2, s3, s4.
-205.57ms  A partition separates s1, s5 from s2, s3 from s4 from the rest.
+205.57ms  A partition separates (s1, s5), (s2, s3), (s4) and the rest.
 205.57ms  s2 is given the command “member remove s1”.
 205.57ms s2 appends a new configuration as entry 3.
 205.57ms s2 switches to a configuration with voters s2, s3, s4.

@@ -3,7 +3,7 @@
 79.543ms  c1 is given the command “put x 1 to s1”.
 106.365ms s1 commits entry 1: 5 of 9 servers have it.
 132.751ms s1 commits entry 2: 5 of 9 servers have it.
-146.289ms  A partition separates s1, s2, c1 from s3, s4 from s5, s6, s7, s8, s9, c2.
+146.289ms  A partition separates (s1, s2, c1), (s3, s4) and (s5, s6, s7, s8, s9, c2).
 146.289ms  c1 is given the command “put x 2 to s1”.
 310.179ms s3 requests votes for term 2.
 315.312ms s9 requests votes for term 2.

@@ -5,7 +5,7 @@
 177.439ms  c1 is given the command “put x 1 to s1”.
 205.408ms s1 commits entry 1: 5 of 9 servers have it.
 231.459ms s1 commits entry 2: 5 of 9 servers have it.
-244.242ms  A partition separates s1, s2, s3, c1 from s4, s5, s6 from s7, s8, s9.
+244.242ms  A partition separates (s1, s2, s3, c1), (s4, s5, s6) and (s7, s8, s9).
 244.242ms  c1 is given the command “put x 2”.
 420.1ms s4 requests votes for term 2.
 421.825ms s9 requests votes for term 2.
