@@ -259,7 +259,7 @@ fn mode(how: How) -> (&'static str, Datum) {
         How::Lease => "lease",
         How::Local => "local",
     };
-    ("mode", mode.to_owned().into())
+    ("mode", mode.into())
 }
 
 fn result(request: &Request, answer: Answer) -> (&'static str, Datum) {
