@@ -1,10 +1,10 @@
 //! The picture: each run's cluster with its key table, and in a comparison its name and metrics.
 
 use lab::{Metrics, spaced};
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Html, TouchEvent, classes, html};
 
-use super::App;
 use super::pane::Pane;
+use super::{App, Dialog};
 use crate::intent::{Action, Intent, PairIntent, View, row_of};
 use crate::look::{sign_button, verdict};
 use crate::panels::{Logs, Tree};
@@ -19,8 +19,15 @@ impl App {
     }
 
     pub(super) fn whole_picture(&self) -> Html {
+        // A long press opens the context menu under the finger. Lifting it must not click an item.
+        let has_menu = self.dialog == Some(Dialog::Menu);
+        let ontouchend = move |event: TouchEvent| {
+            if has_menu && event.cancelable() {
+                event.prevent_default();
+            }
+        };
         html! {
-            <div class={classes!("picture", self.beside.is_some().then_some("is-pair"))} id="stage" tabindex="-1">
+            <div class={classes!("picture", self.beside.is_some().then_some("is-pair"))} id="stage" tabindex="-1" {ontouchend}>
                 { for self.panes_in_order().into_iter().map(|pane| self.pane(pane)) }
             </div>
         }
