@@ -41,9 +41,9 @@ pub(crate) fn Settings(props: &SettingsProps) -> Html {
             <form class="settings" {onsubmit}>
                 { for props.forms.iter().enumerate().map(|(place, form)| field(place, form, &values, props.refused.as_ref())) }
                 if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
+                <p class="hint">{ "Applying keeps the script and discards your own faults and commands. You can return to the previous run." }</p>
                 <div class="button-row">
                     <button type="submit" class="button primary">{ "Apply and restart" }</button>
-                    <p class="hint">{ "The script is kept; your own faults and commands are discarded. You can return to the previous run." }</p>
                 </div>
             </form>
         </>
