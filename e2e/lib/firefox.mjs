@@ -96,7 +96,7 @@ async function connect(url) {
       asked.get(id)?.reject(new Error(`Firefox: ${error}: ${message}`));
     }
   };
-  socket.onclose = () => asked.forEach(({ reject }) => reject(new Error("Firefox is gone")));
+  socket.onclose = () => asked.forEach(({ reject }) => reject(new Error("Firefox closed the connection")));
   let last = 0;
   const ask = (method, params) =>
     new Promise((resolve, reject) => {
@@ -131,14 +131,14 @@ async function openPage(wire, url) {
       const end = Date.now() + timeout;
       while (!(await evaluate(work, given))) {
         if (end < Date.now()) {
-          throw new Error(`in vain: ${work}`);
+          throw new Error(`timed out waiting for: ${work}`);
         }
         await new Promise((resolve) => setTimeout(resolve, POLL_MS));
       }
     },
     /** The errors and warnings in the console. */
     get complaints() {
-      // An error of a script has a stack. One without is Firefox's own: the page never hears of it.
+      // An error of a script has a stack. One without is Firefox's own: it never reaches the page.
       const ofPage = ({ level, type, stackTrace }) =>
         level === "warn" || (level === "error" && (type !== "javascript" || stackTrace !== undefined));
       const here = wire.entries.slice(before).filter(ofPage);

@@ -1,6 +1,6 @@
 // Control of a playing run, independent of the speed of the machine.
 
-/** The page ignores PageDown for this long after a question has appeared. */
+/** The page ignores PageDown and Continue for this long after a question has appeared. */
 export const QUESTION_DEBOUNCE_MS = 600;
 
 /** Waits until the run neither plays nor seeks. */

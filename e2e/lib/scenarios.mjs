@@ -1,18 +1,18 @@
-// The scenario files, each with the digest that its story recorded without a browser.
+// The scenario files, each with the digest that its `.story` file recorded without a browser.
 
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 
-const ROOMS = fileURLToPath(new URL("../../crates/", import.meta.url));
-const LABS = readdirSync(ROOMS).filter((room) => room.startsWith("lab-") && existsSync(folder(room)));
+const CRATES = fileURLToPath(new URL("../../crates/", import.meta.url));
+const LABS = readdirSync(CRATES).filter((name) => name.startsWith("lab-") && existsSync(folder(name)));
 
-/** Those that play by themselves. A task waits for the user, and has no recorded story. */
+/** Those that play by themselves. A task waits for the user, and has no `.story` file. */
 export const SCENARIOS = LABS.flatMap((lab) =>
   readdirSync(folder(lab)).filter((name) => name.endsWith(".toml") && existsSync(folder(lab) + name.replace(".toml", ".story"))),
 );
 
 function folder(lab) {
-  return `${ROOMS}${lab}/scenarios/`;
+  return `${CRATES}${lab}/scenarios/`;
 }
 
 /** The text of a scenario, its end, the expected result, and the digest. No two labs have files of the same name. */
@@ -28,7 +28,7 @@ export function recorded(name) {
 
 /** Seeks to a time. Each violation on the way stops the run once, so it seeks several times. */
 export async function arrive(seek, us) {
-  for (let breaches = 0; breaches <= 4; breaches += 1) {
+  for (let violations = 0; violations <= 4; violations += 1) {
     await seek(us);
   }
 }

@@ -17,7 +17,7 @@ import { serve } from "./server.mjs";
 import { pick } from "./tier.mjs";
 import { TIMEOUT_MS, settleAfterInput } from "./wait.mjs";
 
-/** The window sizes the page is judged in. */
+/** The window sizes the page is tested in. */
 export const SIZES = {
   desktop: { width: 1280, height: 800 },
   tablet: { width: 1024, height: 768 },
@@ -127,13 +127,13 @@ export function api(page) {
   return Object.fromEntries(METHODS.map((name) => [name, call(name)]));
 }
 
-/** What axe-core finds on the page as it stands, one line for each finding. */
+/** What axe-core finds on the current page, one line for each finding. */
 export async function axe(page, within = "document") {
   const source = await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
   await page.evaluate(source);
   return page.evaluate(async (within) => {
     const context = within === "document" ? document : within;
-    // `preload` would fetch the style sheets again, and the page promises no request after load.
+    // `preload` would fetch the style sheets again, and the page must make no request after load.
     const { violations } = await window.axe.run(context, { preload: false, resultTypes: ["violations"] });
     return violations.flatMap((rule) =>
       rule.nodes.map((node) => `${rule.id}: ${rule.help} at ${node.target.join(" ")}`),
@@ -141,7 +141,7 @@ export async function axe(page, within = "document") {
   }, within);
 }
 
-/** Keeps a picture of the page in `e2e/out/`, and gives its path. */
+/** Saves a screenshot in `e2e/out/`, and returns its path. */
 export async function screenshot(page, name) {
   mkdirSync(OUT, { recursive: true });
   const path = `${OUT}${name}.png`;

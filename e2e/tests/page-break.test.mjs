@@ -1,7 +1,8 @@
-// Injecting faults by hand: the console, the context menu by pointer, key and finger, a line drawn around servers.
+// Injecting faults manually: the Faults tab, the context menu by mouse, key and touch, and the lasso.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { SIZES, api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -13,7 +14,7 @@ after(() => synod.stop());
 
 const faults = (page) => api(page).state().then((state) => state.frame.faults.map((fault) => fault.text));
 
-async function standing(options) {
+async function paused(options) {
   const page = await synod.openPage(options);
   await api(page).pause();
   await api(page).seek(1_200_000);
@@ -34,7 +35,7 @@ function drawn(page, name) {
 }
 
 test("a click on the timeline seeks there", async () => {
-  const page = await standing();
+  const page = await paused();
   const { x, y, width, height } = await page.locator(".track").boundingBox();
   const tip = (await api(page).state()).tip_us;
   await page.mouse.click(x + width * 0.25, y + height / 2);
@@ -45,24 +46,24 @@ test("a click on the timeline seeks there", async () => {
   await page.done();
 });
 
-test("the console: each fault is on the stage at once, and can be taken back", async () => {
-  const page = await standing();
+test("the Faults tab: a fault is drawn at once, and can be undone", async () => {
+  const page = await paused();
   await page.keyboard.press("m");
   await eventually.equal(() => page.getAttribute("#tab-faults", "aria-selected"), "true");
   await page.click(".target >> text=s2");
   const before = await api(page).digest();
   await page.click(".console >> role=button[name='Crash s2']");
-  assert.deepEqual(await faults(page), ["s2 is crashed"]);
+  assert.deepEqual(await faults(page), ["s2 is down"]);
   await eventually.equal(() => page.locator(".actor.is-crashed").count(), 1, "it is drawn as crashed");
-  await eventually.equal(() => page.getAttribute("#tab-faults", "aria-selected"), "true", "the console stays");
+  await eventually.equal(() => page.getAttribute("#tab-faults", "aria-selected"), "true", "the tab stays open");
   await page.click(".console-end >> role=button[name='Undo']");
   assert.deepEqual(await faults(page), []);
   assert.equal(await api(page).digest(), before);
   await page.done();
 });
 
-test("a fault can be injected in another strength", async () => {
-  const page = await standing();
+test("a fault can be injected with another magnitude", async () => {
+  const page = await paused();
   await page.keyboard.press("m");
   await page.click(".target >> text=s3");
   await page.click(".console >> role=button[name=/^Slow s3: 100/]");
@@ -74,8 +75,8 @@ test("a fault can be injected in another strength", async () => {
   await page.done();
 });
 
-test("a list and a line drawn around servers cut the same servers off", async () => {
-  const page = await standing();
+test("the form and the lasso create the same partition", async () => {
+  const page = await paused();
   await page.keyboard.press("m");
   await page.check(".partition input[value=s2]");
   await page.check(".partition input[value=s3]");
@@ -87,20 +88,17 @@ test("a list and a line drawn around servers cut the same servers off", async ()
   assert.deepEqual(await faults(page), []);
 
   const [s2, s3] = [await middle(page, await drawn(page, "s2")), await middle(page, await drawn(page, "s3"))];
-  await page.mouse.move(s2.x - 60, s2.y - 70);
+  // A rectangle around both, which starts at an empty corner.
+  const margin = 30;
+  const [left, right] = [Math.min(s2.x, s3.x) - margin, Math.max(s2.x, s3.x) + 4 * margin];
+  const [top, bottom] = [Math.min(s2.y, s3.y) - margin, Math.max(s2.y, s3.y) + 2 * margin];
+  await page.mouse.move(right, bottom);
   await page.mouse.down();
-  const line = [
-    [s2.x + 80, s2.y - 60],
-    [s2.x + 80, s2.y + 20],
-    [s3.x + 70, s3.y + 60],
-    [s3.x - 60, s3.y + 70],
-    [s3.x - 60, s3.y - 40],
-    [s2.x - 60, s2.y - 60],
-  ];
+  const line = [[left, bottom], [left, top], [right, top], [right, bottom - margin]];
   for (const [x, y] of line) {
     await page.mouse.move(x, y, { steps: 3 });
   }
-  await eventually.ok(async () => (await page.getAttribute("#lasso", "points")).length > 20, "the line is seen");
+  await eventually.ok(async () => (await page.getAttribute("#lasso", "points")).length > 20, "the lasso is drawn");
   await page.mouse.up();
   assert.deepEqual(await faults(page), listed);
   assert.equal(await api(page).digest(), byList);
@@ -108,8 +106,8 @@ test("a list and a line drawn around servers cut the same servers off", async ()
   await page.done();
 });
 
-test("the menu of a server: right click, and the keys of menus", async () => {
-  const page = await standing();
+test("the context menu of a server opens by right click and by key", async () => {
+  const page = await paused();
   const at = await middle(page, await drawn(page, "s3"));
   await page.mouse.click(at.x, at.y, { button: "right" });
   await eventually.equal(() => page.textContent("dialog.menu h2"), "s3");
@@ -130,15 +128,15 @@ test("the menu of a server: right click, and the keys of menus", async () => {
   await page.done();
 });
 
-test("the menu of a message and of a link", async () => {
-  const page = await standing();
+test("the context menu of a message and of a link", async () => {
+  const page = await paused();
   const [one, other] = [await middle(page, await drawn(page, "s2")), await middle(page, await drawn(page, "s3"))];
   await page.mouse.click((one.x * 2 + other.x) / 3, (one.y * 2 + other.y) / 3, { button: "right" });
   await eventually.match(() => page.textContent("dialog.menu h2"), /s2 . s3/);
   await page.mouse.click(5, 300);
   await page.waitForSelector("dialog", { state: "detached" });
   await page.keyboard.press("Escape");
-  await page.click("#tab-inspect");
+  await openTab(page, "inspect");
   await page.locator(".choice-list button", { hasText: "→" }).first().click();
   await page.keyboard.press("Shift+F10");
   await eventually.match(() => page.textContent("dialog.menu .offers"), /Drop/);
@@ -146,16 +144,17 @@ test("the menu of a message and of a link", async () => {
   await page.done();
 });
 
-test("a finger that rests on a server opens its menu; one that taps selects it", async () => {
-  const page = await standing({ size: SIZES.phone, touch: true });
+test("a long press on a server opens its context menu", async () => {
+  const page = await paused({ size: SIZES.phone, touch: true });
   const at = await middle(page, await drawn(page, "s1"));
   const touch = await page.context().newCDPSession(page);
   const finger = (type, points) => touch.send("Input.dispatchTouchEvent", { type, touchPoints: points });
   await finger("touchStart", [at]);
   await page.waitForSelector("dialog.menu");
   await finger("touchEnd", []);
+  assert.deepEqual(await faults(page), [], "lifting the finger does not click the item under it");
   await eventually.equal(() => page.textContent("dialog.menu h2"), "s1");
   await page.tap("dialog.menu >> role=button[name='Crash s1']");
-  assert.deepEqual(await faults(page), ["s1 is crashed"]);
+  assert.deepEqual(await faults(page), ["s1 is down"]);
   await page.done();
 });

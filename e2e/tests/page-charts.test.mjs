@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -29,8 +30,7 @@ async function openCharts(options) {
   assert.deepEqual(await api(page).open(SLOW_DISK), { ok: true, error: null });
   await api(page).pause();
   await api(page).seek(6_000_000);
-  await page.keyboard.press("i");
-  await page.click("#tab-metrics");
+  await openTab(page, "metrics");
   await page.locator(".chart").first().scrollIntoViewIfNeeded();
   return page;
 }
@@ -69,7 +69,7 @@ test("a click seeks, and the same fraction of the timeline is the same time", as
     return (await api(page).state()).frame.position.at_us;
   };
   const inChart = await clickMiddle(page.locator(".chart-seek").first());
-  const inTimeline = await clickMiddle(page.locator(".track"));
+  const inTimeline = await clickMiddle(page.getByRole("slider", { name: "Timeline" }));
   assert.ok(3_000_000 <= inChart && Math.abs(inChart - inTimeline) < 60_000, `${inChart} and ${inTimeline}`);
   await page.done();
 });

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { SIZES, api, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -13,7 +14,7 @@ after(() => synod.stop());
 
 const faults = (page) => api(page).state().then((state) => state.frame.faults.map((fault) => fault.text));
 
-test("keyboard only: crash the leader, cut a server off, step, step back, share", async () => {
+test("keyboard only: crash the leader, isolate a server, step, step back, share", async () => {
   const page = await synod.openPage();
   const { state, seek } = api(page);
   await page.keyboard.press("Space");
@@ -42,7 +43,7 @@ test("keyboard only: crash the leader, cut a server off, step, step back, share"
   await page.done();
 });
 
-test("the stage is one stop of the Tab key, and arrows move on it", async () => {
+test("the cluster is one tab stop, and arrow keys move among its nodes", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("Space");
   await eventually.equal(() => page.locator(".cluster [tabindex='0']").count(), 1);
@@ -55,10 +56,11 @@ test("the stage is one stop of the Tab key, and arrows move on it", async () => 
   await page.done();
 });
 
-test("the story is one stop of the Tab key, and arrows move among its lines", async () => {
+test("the event log is one tab stop, and arrow keys move among its lines", async () => {
   const page = await synod.openPage();
   await api(page).pause();
   await api(page).seek(3e6);
+  await openTab(page, "events");
   await eventually.notEqual(() => page.locator(".story-line").count(), 0);
   await eventually.equal(() => page.locator("#story [tabindex='0']").count(), 0);
   await page.locator("#story").focus();
@@ -71,7 +73,7 @@ test("the story is one stop of the Tab key, and arrows move among its lines", as
   assert.notEqual(before, last);
   await page.keyboard.press("Enter");
   await page.waitForFunction(() => document.activeElement.classList.contains("is-now"));
-  await eventually.equal(() => focused(), before, "who goes to a line stays at it");
+  await eventually.equal(() => focused(), before, "the line keeps the focus after the seek");
   await page.done();
 });
 
@@ -101,7 +103,7 @@ test("a reload keeps the run", async () => {
   await page.reload();
   await page.waitForFunction(() => window.synod !== undefined && !window.synod.state().travelling);
   assert.equal(await api(page).digest(), there);
-  assert.deepEqual(await faults(page), ["s2 is crashed"]);
+  assert.deepEqual(await faults(page), ["s2 is down"]);
   await page.done();
 });
 
@@ -121,7 +123,7 @@ test("bad links are each explained, and the page stays usable", async () => {
     const page = await synod.openPage({ hash });
     const words = await page.textContent(".bad-link p");
     said.add(words);
-    assert.match(words, /did not open/, name);
+    assert.match(words, /could not be opened/, name);
     await page.fill("#notice-link", link);
     await page.click(".bad-link-form button[type=submit]");
     await eventually.equal(() => page.locator(".bad-link").count(), 0, `${name}: the whole link opens`);

@@ -1,7 +1,8 @@
-// The command line of a client of an ensemble: typed, answered, refused and recalled, by keyboard.
+// The command line of a ZooKeeper client: replies, errors and history, by keyboard.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { choose, openTab } from "../lib/controls.mjs";
 import { recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -23,20 +24,20 @@ async function client(options) {
   await api(page).pause();
   await api(page).seek(BEGUN_US);
   await page.keyboard.press("Escape");
-  await page.getByRole("tab", { name: "Inspect" }).click();
+  await openTab(page, "inspect");
   await page.locator(".choice-list button", { hasText: /^c5$/ }).click();
   return page;
 }
 
 const line = (page) => page.getByLabel("Command for c5");
-const screen = (page) => page.locator(".facts", { hasText: "On its screen" }).locator(".fact").allInnerTexts();
+const screen = (page) => page.locator(".facts", { hasText: "Console, newest first" }).locator(".fact").allInnerTexts();
 
 async function type(page, words) {
   await line(page).fill(words);
   await page.keyboard.press("Enter");
 }
 
-test("a typed command is executed, and the screen of the client shows its answer", async () => {
+test("a typed command is executed, and the client's console shows the reply", async () => {
   const page = await client();
   await type(page, "create -s /numbered- seven");
   await eventually.equal(() => line(page).inputValue(), "", "it is sent");
@@ -58,9 +59,9 @@ test("a refused command stays in the line, with the reason beside it", async () 
   await eventually.equal(() => line(page).inputValue(), "create -x /a");
   await eventually.equal(() => line(page).getAttribute("aria-invalid"), "true");
   await eventually.equal(() => line(page).getAttribute("aria-describedby"), "refused");
-  assert.deepEqual(await api(page).link(), before, "the run is as it was");
+  assert.deepEqual(await api(page).link(), before, "the run is unchanged");
   await page.locator("#do-forward").click();
-  await eventually.match(() => refusal.innerText(), /-x/, "stepping on takes nothing away");
+  await eventually.match(() => refusal.innerText(), /-x/, "a step keeps the error");
   await eventually.equal(() => line(page).inputValue(), "create -x /a");
   await type(page, "fly");
   await eventually.match(() => refusal.innerText(), /fly/);
@@ -68,17 +69,17 @@ test("a refused command stays in the line, with the reason beside it", async () 
   await eventually.equal(() => refusal.innerText(), "");
   await eventually.equal(() => line(page).inputValue(), "");
   await page.keyboard.press("ArrowUp");
-  await eventually.equal(() => line(page).inputValue(), "create /a", "what was sent comes back");
+  await eventually.equal(() => line(page).inputValue(), "create /a", "the history has the last command");
   await page.done();
 });
 
 test("help opens the dialogs that it names, without a key", async () => {
   const page = await client();
   for (const [words, title] of [
-    ["what the technical words mean", "Glossary"],
-    ["this run as a text", "Editor"],
+    ["Look up technical terms", "Glossary"],
+    ["Edit this run as a TOML file", "Scenario editor"],
   ]) {
-    await page.locator(".header .button", { hasText: "?" }).click();
+    await choose(page, "tools", "help");
     await page.locator("dialog .link-button", { hasText: words }).first().click();
     await page.waitForFunction(() => document.querySelector("dialog[open]") && !document.querySelector("dialog[open] .switch"));
     await eventually.equal(() => page.locator("dialog[open] h2").first().innerText(), title);

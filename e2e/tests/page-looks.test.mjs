@@ -2,6 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { choose, openTab } from "../lib/controls.mjs";
+import { jumpToPausePoint } from "../lib/playback.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -12,11 +14,13 @@ before(async () => {
 });
 after(() => synod.stop());
 
-/** The dialogs and tabs, by the key that opens each. */
-const DIALOGS = { gallery: "g", editor: "e", rules: "r", glossary: "w", settings: ",", share: "l", help: "?", time: "u", menu: "Shift+F10" };
-const TABS = ["faults", "inspect", "state", "script"];
+/** The dialogs, by the key that opens each. */
+const DIALOGS = { gallery: "g", editor: "e", bugs: "r", glossary: "w", compare: "o", share: "l", help: "?", time: "u", menu: "Shift+F10" };
+const TABS = ["events", "inspect", "faults", "state", "metrics", "plan", "settings", "legend"];
+const MENUS = ["tools", "more", "faults", "invariants"];
 
-async function broken(options) {
+/** A paused run in which s1 is crashed and s2 is selected. */
+async function withCrash(options) {
   const page = await synod.openPage(options);
   const { pause, seek, inject } = api(page);
   await pause();
@@ -26,6 +30,11 @@ async function broken(options) {
   return page;
 }
 
+async function openMenu(page, menu) {
+  await page.click(`#${menu}-button`);
+  await page.waitForSelector(`#${menu}:popover-open`);
+}
+
 /** Buttons, fields and pictures that are cut off at the sides, even after scrolling. */
 function stickingOut(page) {
   return page.evaluate(() => {
@@ -33,7 +42,7 @@ function stickingOut(page) {
     const seen = [...document.querySelectorAll("button, select, input, textarea, img, h2, p")];
     const out = seen.filter((element) => {
       const { left, right, width } = element.getBoundingClientRect();
-      const scrolls = element.closest(".fault-list, .run-buttons, .unseen, .skip, .tabs, .story, .editor");
+      const scrolls = element.closest(".unseen, .skip, .tabs, .editor");
       return width > 1 && !scrolls && (left < -1 || right > wide + 1);
     });
     return out.map((element) => `${element.tagName} ${element.className} ${element.textContent.slice(0, 40)}`);
@@ -42,13 +51,19 @@ function stickingOut(page) {
 
 for (const [theme, size] of variants(2)) {
   test(`axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
-    const page = await broken({ theme, size: SIZES[size] });
-    assert.deepEqual(await axe(page), [], "stage");
-    for (const tab of TABS) {
-      await page.click(`#tab-${tab}`);
-      assert.deepEqual(await axe(page), [], tab);
+    const page = await withCrash({ theme, size: SIZES[size] });
+    assert.deepEqual(await axe(page), [], "picture");
+    for (const menu of MENUS) {
+      await openMenu(page, menu);
+      assert.deepEqual(await axe(page), [], `${menu} menu`);
+      await page.keyboard.press("Escape");
     }
-    await page.click("#tab-story");
+    for (const tab of TABS) {
+      await openTab(page, tab);
+      assert.deepEqual(await axe(page), [], `${tab} tab`);
+    }
+    assert.equal(await page.getByRole("tab").count(), TABS.length, "every tab was checked");
+    await page.click("#close-details");
     for (const [name, key] of Object.entries(DIALOGS)) {
       await page.keyboard.press(key);
       await page.waitForSelector("dialog[open]");
@@ -61,32 +76,77 @@ for (const [theme, size] of variants(2)) {
     assert.deepEqual(await axe(page), [], "inboxes");
     await page.done();
   });
+
+  test(`axe finds nothing in the lecture view and in a comparison, ${theme}, ${SIZES[size].width} px wide`, async () => {
+    const page = await synod.openPage({ theme, size: SIZES[size] });
+    const check = async (name) => {
+      await screenshot(page, `${name}-${size}-${theme}`);
+      assert.deepEqual(await axe(page), [], name);
+      assert.deepEqual(await stickingOut(page), [], name);
+    };
+    await api(page).open(recorded("leader-crash.toml").text);
+    await api(page).pause();
+    await api(page).seek(0);
+    await page.keyboard.press("c");
+    await jumpToPausePoint(page);
+    await page.waitForSelector(".is-lecture .question");
+    await check("lecture");
+    assert.ok(await page.locator(".headline").evaluate((it) => it.scrollHeight <= it.clientHeight + 2), "the question is not cut off");
+    await page.keyboard.press("c");
+
+    await choose(page, "tools", "compare");
+    await page.getByRole("button", { name: "Multi-Paxos" }).click();
+    await page.waitForSelector(".picture.is-pair");
+    await api(page).pause();
+    await api(page).seek(1_000_000);
+    await check("comparison");
+    await openMenu(page, "tools");
+    await check("comparison-tools");
+    await page.keyboard.press("Escape");
+    await openTab(page, "metrics");
+    await page.waitForSelector(".compared");
+    await check("comparison-metrics");
+    await page.keyboard.press("c");
+    await page.waitForSelector(".is-lecture .is-pair");
+    await check("comparison-lecture");
+    await page.done();
+  });
 }
 
 for (const [theme, size] of variants(3)) {
   test(`nothing sticks out, ${theme}, ${size}`, async () => {
-    const page = await broken({ theme, size: SIZES[size] });
-    for (const [name, key] of [["console", "m"], ...Object.entries(DIALOGS)]) {
-      await page.keyboard.press(key);
-      await (name === "console" ? page.waitForSelector(".console") : page.waitForSelector("dialog[open]"));
+    const page = await withCrash({ theme, size: SIZES[size] });
+    const check = async (name) => {
       await screenshot(page, `${name}-${size}-${theme}`);
-      await eventually.deepEqual(() => stickingOut(page), [], `${name}, ${size}`);
-      if (name !== "console") {
-        await page.keyboard.press("Escape");
-        await page.waitForSelector("dialog", { state: "detached" });
-      }
+      await eventually.deepEqual(() => stickingOut(page), []);
+    };
+    for (const menu of MENUS) {
+      await openMenu(page, menu);
+      await check(`menu-${menu}`);
+      await page.keyboard.press("Escape");
+    }
+    for (const tab of TABS) {
+      await openTab(page, tab);
+      await check(`tab-${tab}`);
+    }
+    for (const [name, key] of Object.entries(DIALOGS)) {
+      await page.keyboard.press(key);
+      await page.waitForSelector("dialog[open]");
+      await check(name);
+      await page.keyboard.press("Escape");
+      await page.waitForSelector("dialog", { state: "detached" });
     }
     await page.done();
   });
 }
 
-test("the projector look: white, lines of 3 px, words of 20 px on a screen of 1080 lines", async () => {
-  const page = await broken({ theme: "projector", size: { width: 1920, height: 1080 } });
+test("the projector theme: white, lines of 3 px, text of 20 px on a screen of 1080 lines", async () => {
+  const page = await withCrash({ theme: "projector", size: { width: 1920, height: 1080 } });
   await api(page).inject("cut s3 s4");
   const looks = await page.evaluate(() => {
     const all = (selector) => [...document.querySelectorAll(selector)];
     const zoom = (element) => element.currentCSSZoom;
-    const lines = [".actor .body", ".actor .card", ".link", ".link.cut", ".cell"].flatMap((selector) => all(selector));
+    const lines = [".actor .body", ".link", ".link.cut", ".cell"].flatMap((selector) => all(selector));
     const width = (element) => {
       const style = getComputedStyle(element);
       return parseFloat(element instanceof SVGElement ? style.strokeWidth : style.borderTopWidth) * zoom(element);
@@ -105,11 +165,11 @@ test("the projector look: white, lines of 3 px, words of 20 px on a screen of 10
   await page.mouse.click(box.x + box.width * 0.3, box.y + box.height / 2);
   const near = (await api(page).state()).at_us;
   await page.mouse.click(box.x + box.width * 0.15, box.y + box.height / 2);
-  assert.ok(Math.abs(near - 2 * (await api(page).state()).at_us) < near / 50, "pointing is exact where all is enlarged");
+  assert.ok(Math.abs(near - 2 * (await api(page).state()).at_us) < near / 50, "a click seeks exactly despite the zoom");
   await page.done();
 });
 
-test("without colour: roles differ in shape, verdicts in sign, commitment in line", async () => {
+test("without colour: roles differ in shape, invariants in sign, committed entries in border", async () => {
   const page = await synod.openPage();
   const { pause, seek } = api(page);
   await pause();
@@ -124,13 +184,13 @@ test("without colour: roles differ in shape, verdicts in sign, commitment in lin
       const body = actor.querySelector(".body");
       const corners = body.getAttribute("points")?.trim().split(/\s+/).length ?? 0;
       const dashed = getComputedStyle(body).strokeDasharray !== "none";
-      forms[role] = `${corners}${dashed ? " dashed" : ""}`;
+      forms[role] = `${body.tagName} ${corners}${dashed ? " dashed" : ""}`;
     }
     return forms;
   });
   assert.equal(new Set(Object.values(shapes)).size, Object.keys(shapes).length, JSON.stringify(shapes));
   assert.ok(Object.keys(shapes).length >= 2);
-  const signs = async () => new Set(await page.locator(".bulb").allTextContents());
+  const signs = async () => new Set(await page.locator(".invariant-sign").allTextContents());
   await eventually.deepEqual(() => signs(), new Set(["✓"]));
   // An entry that is not committed has a dashed border, whatever its colours.
   const lines = async (cell) => new Set(await page.locator(cell).evaluateAll((cells) => cells.map((it) => getComputedStyle(it).borderStyle)));
@@ -139,7 +199,7 @@ test("without colour: roles differ in shape, verdicts in sign, commitment in lin
   await api(page).open(text);
   await pause();
   await arrive(seek, untilUs);
-  await eventually.equal(async () => (await signs()).size, 2, "a broken promise has another sign");
+  await eventually.equal(async () => (await signs()).size, 2, "a violated invariant has another sign");
   for (let part = 1; part < 20 && (await page.locator(".cell.is-open").count()) === 0; part += 1) {
     await seek((untilUs * part) / 20);
   }

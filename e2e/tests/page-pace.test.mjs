@@ -22,7 +22,7 @@ const timed = (page) =>
   page.addInitScript((frameMs) => {
     let now = 0;
     performance.now = () => now;
-    // Time that a person takes at a pause point, to read what stands there.
+    // The time that a reader spends at a pause point.
     window.pass = (ms) => {
       now += ms;
       window.sentences.at(-1).ms += ms;
@@ -56,7 +56,7 @@ const timed = (page) =>
     };
   }, FRAME_MS);
 
-/** Waits until the run pauses or is over. Frames are ours here, so this asks by the clock. */
+/** Waits until the run pauses or is over. Animation frames are simulated, so this polls on a timer. */
 const rests = (page, untilUs) =>
   page.waitForFunction(
     (end) => {
@@ -74,7 +74,7 @@ async function wasRead(page, title) {
   const told = plan.filter((planned) => planned.caption !== "" && planned.state.Done !== undefined).slice(0, -1);
   for (const { caption, beat } of told) {
     const shown = sentences.find((sentence) => sentence.text === caption);
-    // Whoever goes on from a pause point has read what stands there.
+    // At a pause point, the reader decides how long the sentence is shown.
     const needed = beat ? 0 : Math.max(1500, (caption.length / 15) * 1000);
     assert.ok(shown, `${title}: "${caption}" was never shown`);
     assert.ok(shown.ms >= needed - 3 * FRAME_MS, `${title}: "${caption}" was shown for ${shown.ms} of ${needed} ms`);
@@ -105,7 +105,7 @@ for (const name of SCENARIOS.filter((_, place) => place % EVERY === 0)) {
   });
 }
 
-test("the lecture view fills the window, asks without answering, and leads back to the plan", async () => {
+test("the lecture view fills the window, stops at a question, and leads back to the plan", async () => {
   const page = await synod.openPage({ hash: "lecture=on", size: { width: 1920, height: 1080 } });
   await api(page).open(recorded("leader-crash.toml").text);
   await api(page).pause();
@@ -124,7 +124,8 @@ test("the lecture view fills the window, asks without answering, and leads back 
   });
   assert.ok(sizes.smallest >= 24, `"${sizes.of}" has ${sizes.smallest} px`);
   assert.ok(sizes.high >= 540, `the servers take ${sizes.high} of 1080 px`);
-  await eventually.equal(() => page.locator(".side").isVisible(), false);
+  assert.equal(await page.locator(".header, .drawer").count(), 0);
+  assert.ok(await page.isVisible(".key-table .log-row >> nth=1"), "the logs are part of the picture");
 
   await page.keyboard.press("PageDown");
   await page.locator(".question").waitFor();
@@ -135,6 +136,6 @@ test("the lecture view fills the window, asks without answering, and leads back 
   assert.equal(state.at_us, left);
   assert.deepEqual(state.frame.faults, []);
   await page.keyboard.press("c");
-  await page.locator(".side").waitFor();
+  await page.locator(".header").waitFor();
   await page.done();
 });

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { openTab } from "../lib/controls.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -44,9 +45,10 @@ test("seeking back and forward again changes nothing", async () => {
   await page.done();
 });
 
-test("after a jump the story stands at its end, unless a person reads further up", async () => {
+test("after a seek the event log scrolls to its end, unless the user has scrolled up", async () => {
   const page = await synod.openPage();
   await api(page).pause();
+  await openTab(page, "events");
   const away = () => page.locator("#story").evaluate((list) => list.scrollHeight - list.clientHeight - list.scrollTop);
   for (const at_us of [0.3e6, 1.5e6, 0.9e6, 4e6]) {
     await api(page).seek(at_us);
@@ -54,14 +56,14 @@ test("after a jump the story stands at its end, unless a person reads further up
   }
   await page.locator("#story").evaluate((list) => list.scrollTo(0, 200));
   await api(page).seek(4.5e6);
-  await eventually.ok(async () => 400 < (await away()), "it is left where it was put");
+  await eventually.ok(async () => 400 < (await away()), "it keeps its scroll position");
   await page.click("#tab-state");
-  await page.click("#tab-story");
-  await eventually.ok(async () => (await away()) < 2, "it is there again");
+  await page.click("#tab-events");
+  await eventually.ok(async () => (await away()) < 2, "it reopens at its end");
   await page.done();
 });
 
-test("a link reopens the run at its moment, with what was done to it", async () => {
+test("a link reopens the run at its moment, with its faults", async () => {
   const page = await synod.openPage();
   const { pause, seek, inject, digest, link } = api(page);
   await pause();
@@ -75,7 +77,7 @@ test("a link reopens the run at its moment, with what was done to it", async () 
   const other = await synod.openPage({ hash: fragment });
   await other.waitForFunction(() => !window.synod.state().travelling);
   assert.equal(await api(other).digest(), there);
-  assert.equal((await api(other).state()).playing, false, "it stands still there");
+  assert.equal((await api(other).state()).playing, false, "it is paused there");
   await other.done();
 });
 
@@ -101,29 +103,29 @@ test("with reduced motion nothing moves between two events", async () => {
   await page.done();
 });
 
-test("after a pointer Space plays or pauses; after Tab it presses the button that has the focus", async () => {
+test("after a click Space plays or pauses; after Tab it presses the button that has the focus", async () => {
   const page = await synod.openPage();
   const playing = () => api(page).state().then((state) => state.playing);
   const faults = () => api(page).state().then((state) => state.frame.faults.length);
   await api(page).pause();
   await api(page).seek(1_000_000);
-  await page.click(".verb >> nth=0");
+  await page.click("#verb-crash");
   assert.equal(await faults(), 1);
   for (const expected of [true, false]) {
     await page.keyboard.press("Space");
     assert.equal(await playing(), expected, "Space after a click");
   }
-  assert.equal(await faults(), 1, "and nobody else crashed");
+  assert.equal(await faults(), 1, "no other server crashed");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Space");
-  assert.equal(await playing(), false, "the button after the one that was clicked has its Space");
+  assert.equal(await playing(), false, "Space presses the button that Tab has reached");
   await api(page).seek(1_000_000);
   const before = await faults();
-  await page.focus(".verb >> nth=0");
+  await page.focus("#verb-crash");
   await page.keyboard.press("Space");
-  assert.notEqual(await faults(), before, "a button that the keyboard has reached keeps its Space");
+  assert.notEqual(await faults(), before, "Space presses a button with keyboard focus");
 
-  await page.click("#do-settings");
+  await page.click("#do-share");
   await page.keyboard.press("Escape");
   await page.waitForSelector("dialog", { state: "detached" });
   await page.keyboard.press("Space");

@@ -12,11 +12,11 @@ before(async () => {
 });
 after(() => synod.stop());
 
-/** Opens the dialog by its key, chooses and begins, all by keyboard. */
-async function search(page, { flaw = "", promise = "", crashes = "", drops = "", states = "" } = {}) {
+/** Opens the dialog by its key, fills it in and starts the search. */
+async function search(page, { bug = "", invariant = "", crashes = "", drops = "", states = "" } = {}) {
   await page.keyboard.press("v");
-  await page.selectOption("#seek-flaw", flaw);
-  await page.selectOption("#seek-promise", promise);
+  await page.selectOption("#seek-flaw", bug);
+  await page.selectOption("#seek-promise", invariant);
   for (const [id, value] of Object.entries({ crashes, drops, states })) {
     await page.fill(`#seek-${id}`, value);
   }
@@ -24,49 +24,49 @@ async function search(page, { flaw = "", promise = "", crashes = "", drops = "",
   await page.keyboard.press("Enter");
 }
 
-test("a vote that is sent before it is durable gives two leaders: found within a minute, and told step by step", async () => {
+test("a vote that is sent before it is durable gives two leaders: the counterexample has a caption for each step", async () => {
   const page = await synod.openPage();
-  await search(page, { flaw: "vote-not-durable", promise: "Election Safety" });
+  await search(page, { bug: "vote-not-durable", invariant: "Election Safety" });
   await page.waitForSelector("text=Election Safety is violated");
-  await page.getByRole("button", { name: "Open the run" }).press("Enter");
+  await page.getByRole("button", { name: "Open the counterexample" }).press("Enter");
   await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
   const { frame } = await api(page).state();
   assert.ok(frame.plan.length <= 15 && frame.plan.every((action) => action.beat && action.caption), JSON.stringify(frame.plan));
   assert.match(frame.flaw.name, /vote-not-durable/);
-  let broken = [];
-  for (let beat = 0; beat < frame.plan.length; beat += 1) {
+  let violated = [];
+  for (let point = 0; point < frame.plan.length; point += 1) {
     await jumpToPausePoint(page);
-    broken = (await api(page).state()).frame.lamps.filter((lamp) => lamp.state === "Broken").map((lamp) => lamp.name);
+    violated = (await api(page).state()).frame.lamps.filter((it) => it.state === "Broken").map((it) => it.name);
   }
-  assert.ok(broken.includes("Election Safety"), `${broken}`);
+  assert.ok(violated.includes("Election Safety"), `${violated}`);
   const reader = await synod.openPage({ hash: await api(page).link(true) });
-  assert.equal(await api(reader).digest(), await api(page).digest(), "the link holds it");
+  assert.equal(await api(reader).digest(), await api(page).digest(), "the link replays it");
   await reader.done();
   await page.done();
 });
 
-test("another system is searched by the same dialog, and the violation is told in its words", async () => {
+test("another system is checked in the same dialog, and the counterexample uses its commands", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("a");
   await page.keyboard.press("ArrowDown");
   await page.waitForFunction(() => document.getElementById("system-field").value === "zookeeper");
   await page.locator("#stage").focus();
-  await search(page, { flaw: "global-sequence", promise: "Sequence numbers" });
+  await search(page, { bug: "global-sequence", invariant: "Sequence numbers" });
   await page.waitForSelector("text=Sequence numbers is violated");
-  await page.getByRole("button", { name: "Open the run" }).press("Enter");
+  await page.getByRole("button", { name: "Open the counterexample" }).press("Enter");
   await page.waitForFunction(() => window.synod.state().frame.plan.length > 0);
   const { plan } = (await api(page).state()).frame;
   assert.ok(plan.some((action) => /create -s/.test(JSON.stringify(action))), JSON.stringify(plan));
-  let broken = [];
-  for (let beat = 0; beat < plan.length; beat += 1) {
+  let violated = [];
+  for (let point = 0; point < plan.length; point += 1) {
     await jumpToPausePoint(page);
-    broken = (await api(page).state()).frame.lamps.filter((lamp) => lamp.state === "Broken").map((lamp) => lamp.name);
+    violated = (await api(page).state()).frame.lamps.filter((it) => it.state === "Broken").map((it) => it.name);
   }
-  assert.deepEqual(broken, ["Sequence numbers"]);
+  assert.deepEqual(violated, ["Sequence numbers"]);
   await page.done();
 });
 
-test("without a flaw nothing is found, and the number of states is shown", async () => {
+test("without a bug nothing is found, and the number of states is shown", async () => {
   const page = await synod.openPage();
   await search(page);
   await page.waitForSelector("text=/No violation in \\d+ states. The search is complete/");
@@ -97,7 +97,7 @@ test("an impossible bound is refused in the dialog", async () => {
 test("axe finds nothing in the dialog", async () => {
   for (const [theme, size] of variants()) {
     const page = await synod.openPage({ theme, size: SIZES[size] });
-    await search(page, { flaw: "half-quorum" });
+    await search(page, { bug: "half-quorum" });
     await page.waitForSelector("text=/is violated/");
     assert.deepEqual(await axe(page), [], `${theme} ${size}`);
     await page.done();

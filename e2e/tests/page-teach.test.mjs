@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { stopped } from "../lib/playback.mjs";
-import { SIZES, api, start } from "../lib/synod.mjs";
+import { openTab } from "../lib/controls.mjs";
+import { QUESTION_DEBOUNCE_MS, stopped } from "../lib/playback.mjs";
+import { api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -34,7 +35,7 @@ say = "The leader crashes."
 beat = true
 `;
 
-const beat = (page) => api(page).state().then((state) => state.frame.beat);
+const pausePoint = (page) => api(page).state().then((state) => state.frame.beat);
 
 async function lesson(options) {
   const page = await synod.openPage(options);
@@ -48,24 +49,25 @@ test("from one pause point to the next by keyboard; a question waits until the r
   const page = await lesson();
   await page.keyboard.press("PageDown");
   await stopped(page);
-  assert.equal(await beat(page), 0);
+  assert.equal(await pausePoint(page), 0);
   await eventually.match(() => page.textContent(".headline"), /There is a leader/);
   await eventually.equal(() => page.locator(".question").count(), 0);
   await page.keyboard.press("PageDown");
   await stopped(page);
-  assert.equal(await beat(page), 1);
+  assert.equal(await pausePoint(page), 1);
   await eventually.match(() => page.textContent(".question"), /Who leads after this one/);
   assert.deepEqual((await api(page).state()).frame.faults, [], "it has not happened yet");
-  await page.focus("#do-reveal");
+  await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
+  await page.focus("#do-continue");
   await page.keyboard.press("Enter");
   await page.waitForFunction(() => window.synod.state().frame.faults.length === 1);
   await eventually.equal(() => page.locator(".question").count(), 0);
   await stopped(page);
-  assert.equal(await beat(page), 2, "it pauses when it has answered");
+  assert.equal(await pausePoint(page), 2, "it pauses when it has answered");
   await page.keyboard.press("PageUp");
   await page.keyboard.press("PageUp");
   await stopped(page);
-  assert.equal(await beat(page), 0);
+  assert.equal(await pausePoint(page), 0);
   await page.done();
 });
 
@@ -81,7 +83,7 @@ test("the run plays visibly to a pause point, and a second press jumps there", a
   await page.done();
 });
 
-test("the script shows the current pause point; if the next is never reached, a notice says so and the run plays on", async () => {
+test("the Plan tab shows the current pause point; if the next is never reached, a notice says so and the run plays on", async () => {
   const page = await synod.openPage();
   const never = LESSON.replaceAll(/^beat = true\n/gm, "") + '\n[[action]]\nwhen = "term 99"\nsay = "Much later."\nbeat = true\n';
   const open = async (text) => {
@@ -90,13 +92,12 @@ test("the script shows the current pause point; if the next is never reached, a 
     await api(page).seek(0);
   };
   await open(LESSON);
-  await page.focus("#tab-script");
-  await page.keyboard.press("Enter");
+  await openTab(page, "plan");
   await page.keyboard.press("PageDown");
   await stopped(page);
   await eventually.match(() => page.textContent("#planned-now"), /There is a leader/);
   const [panel, line] = [await page.locator("#tab-panel").boundingBox(), await page.locator("#planned-now").boundingBox()];
-  assert.ok(panel.y <= line.y && line.y + line.height <= panel.y + panel.height, "it is seen");
+  assert.ok(panel.y <= line.y && line.y + line.height <= panel.y + panel.height, "it is in view");
   await open(never.replace(/^ask = .*$/m, 'say = "No question."'));
   await page.keyboard.press("PageDown");
   await eventually.match(() => page.textContent(".notice"), /next pause point is not reached/);
@@ -108,14 +109,14 @@ test("the script shows the current pause point; if the next is never reached, a 
 
 test("stopping at pause points can be switched on and off, and does not change the run", async () => {
   const page = await lesson();
-  const pauses = () => page.isChecked("#beats");
+  const pauses = () => page.isChecked("#pause-points");
   await eventually.equal(() => pauses(), false, "a run from a file plays on");
   await page.keyboard.press("b");
   await eventually.equal(() => pauses(), true);
-  await page.selectOption(".speeds[aria-label=Speed]", { label: "1×" });
+  await page.selectOption(".footer > .speeds", { label: "1×" });
   await page.keyboard.press("Space");
   await stopped(page);
-  assert.equal(await beat(page), 0);
+  assert.equal(await pausePoint(page), 0);
   await api(page).seek(1_500_000);
   const jumped = await api(page).digest();
   await page.waitForFunction(() => location.hash.length > 2);
@@ -130,7 +131,7 @@ test("stopping at pause points can be switched on and off, and does not change t
   await page.done();
 });
 
-test("an injected bug is shown with its cost, and is shown again when the link opens", async () => {
+test("an injected bug is shown with its consequence, and is shown again when the link opens", async () => {
   const page = await synod.openPage();
   await api(page).pause();
   await page.keyboard.press("r");
@@ -139,17 +140,17 @@ test("an injected bug is shown with its cost, and is shown again when the link o
   await eventually.match(() => card.textContent(), /Consequence/);
   await card.getByRole("button", { name: "Inject" }).click();
   await page.waitForSelector("dialog", { state: "detached" });
-  await eventually.equal(() => page.textContent(".flaw-badge"), `Bug injected: ${label}`);
+  await eventually.equal(() => page.textContent(".bug-badge"), `Injected bug: ${label}`);
   const hash = await api(page).link(false);
   await page.done();
 
   const other = await synod.openPage({ hash });
-  await eventually.equal(() => other.textContent(".flaw-badge"), `Bug injected: ${label}`);
+  await eventually.equal(() => other.textContent(".bug-badge"), `Injected bug: ${label}`);
   await api(other).pause();
   await other.keyboard.press("r");
   await other.click("dialog >> text=Remove the bug");
   await other.waitForSelector("dialog", { state: "detached" });
-  await eventually.equal(() => other.locator(".flaw-badge").count(), 0);
+  await eventually.equal(() => other.locator(".bug-badge").count(), 0);
   await other.done();
 });
 
@@ -161,12 +162,13 @@ test("the dialog of bugs opens a scenario with that bug", async () => {
   const rule = (await button.getAttribute("aria-label")).replace("Open example: ", "");
   await button.click();
   await page.waitForSelector("dialog", { state: "detached" });
-  await eventually.equal(() => page.textContent(".flaw-badge"), `Bug injected: ${rule}`);
+  await eventually.equal(() => page.textContent(".bug-badge"), `Injected bug: ${rule}`);
+  await openTab(page, "plan");
   await eventually.notEqual(() => page.locator(".plan .planned").count(), 0, "its script is shown");
   await page.done();
 });
 
-test("the editor names the line of a mistake, keeps the text, and opens it once it is correct", async () => {
+test("the editor names the line of an error, keeps the text, and opens it once it is correct", async () => {
   const page = await lesson();
   await page.keyboard.press("e");
   const text = await page.inputValue("#editor-text");
@@ -186,16 +188,16 @@ test("the editor names the line of a mistake, keeps the text, and opens it once 
   await page.keyboard.press("Escape");
   await page.waitForSelector("dialog", { state: "detached" });
   await page.keyboard.press("e");
-  await eventually.equal(() => page.inputValue("#editor-text"), bad, "what was written is still there");
+  await eventually.equal(() => page.inputValue("#editor-text"), bad, "the draft is kept");
   await page.fill("#editor-text", text.replace("seed =", "seed = ="));
   await page.click("#do-apply");
   const seed = text.split("\n").findIndex((line) => line.startsWith("seed")) + 1;
-  await eventually.match(() => page.textContent("#editor-wrong"), new RegExp(`^Line ${seed}: this is no TOML: `));
+  await eventually.match(() => page.textContent("#editor-wrong"), new RegExp(`^Line ${seed}: invalid TOML: `));
   const impossible = `${text}\n[config]\nservers = "77"\n`;
   await page.fill("#editor-text", impossible);
   await page.click("#do-apply");
   const last = impossible.split("\n").length - 1;
-  await eventually.match(() => page.textContent("#editor-wrong"), new RegExp(`^Line ${last}: .*servers`), "what only the system knows");
+  await eventually.match(() => page.textContent("#editor-wrong"), new RegExp(`^Line ${last}: .*servers`), "an error that only the system can detect");
   await page.fill("#editor-text", text.replace("A lesson", "Another lesson"));
   await page.click("#do-apply");
   await page.waitForSelector("dialog", { state: "detached" });
@@ -203,7 +205,7 @@ test("the editor names the line of a mistake, keeps the text, and opens it once 
   await page.done();
 });
 
-test("what was done by hand becomes a scenario that plays the same", async () => {
+test("manual faults are recorded as a scenario that replays identically", async () => {
   const page = await synod.openPage();
   const { pause, seek, inject, state, open } = api(page);
   await pause();
@@ -229,7 +231,7 @@ test("what was done by hand becomes a scenario that plays the same", async () =>
   await page.done();
 });
 
-test("the glossary is found by key and by word, and filters", async () => {
+test("the glossary opens by its key and from a term, and filters", async () => {
   const page = await synod.openPage();
   await api(page).pause();
   await page.keyboard.press("w");
@@ -241,9 +243,10 @@ test("the glossary is found by key and by word, and filters", async () => {
   await eventually.ok(async () => (await page.locator(".words-list dt").count()) < all);
   await page.keyboard.press("Escape");
   await page.waitForSelector("dialog", { state: "detached" });
-  await page.click(".lamp .word >> nth=0");
+  await page.click("#invariants-button");
+  await page.click(".invariant .word >> nth=0");
   await eventually.equal(() => page.locator(".words-list dt").first().textContent(), "Election Safety");
-  await eventually.match(() => page.textContent(".words-list cite >> nth=0"), /Raft 5.2/);
+  await eventually.match(() => page.textContent(".words-list cite >> nth=0"), /Raft §5\.2/);
   await page.done();
 });
 
@@ -261,23 +264,26 @@ say = "Done: another server leads."
 beat = true
 `;
 
-test("a task stands below the stage until it is done, and a pause says what happened since the last one", async () => {
+test("a task stays in the caption until it is done, and a pause announces the events since the last one", async () => {
   const page = await synod.openPage();
   assert.deepEqual(await api(page).open(TASK), { ok: true, error: null });
   await api(page).pause();
   await api(page).seek(0);
   await page.keyboard.press("PageDown");
   await stopped(page);
-  await eventually.match(() => page.textContent(".task"), /Make another server lead/);
-  await page.click("#start-task");
+  await eventually.match(() => page.textContent(".question"), /Make another server lead/);
+  assert.equal(await page.textContent("#do-continue"), "Start");
+  await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
+  await page.click("#do-continue");
+  assert.equal((await api(page).state()).playing, true);
   await page.keyboard.press("x");
   await page.waitForFunction(() => window.synod.state().frame.faults.length === 1);
-  await eventually.match(() => page.textContent(".task"), /Make another server lead/);
+  await eventually.match(() => page.textContent(".question"), /Make another server lead/);
   await page.keyboard.press("PageDown");
   await stopped(page);
-  assert.equal(await beat(page), 1);
+  assert.equal(await pausePoint(page), 1);
   await eventually.match(() => page.textContent(".headline"), /Done: another server leads/);
-  await eventually.equal(() => page.locator(".task").count(), 0);
-  await eventually.match(() => page.textContent(".page > [role=status]"), /Since the last pause: .*asks for votes/);
+  await eventually.equal(() => page.locator(".question").count(), 0);
+  await eventually.match(() => page.textContent(".page > [role=status]"), /Since the last pause: .*requests votes/);
   await page.done();
 });

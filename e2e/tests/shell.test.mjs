@@ -13,7 +13,7 @@ after(() => synod.stop());
 
 const panel = (page) => page.locator(".shell-panel");
 
-test("a program that does not arrive is explained", async () => {
+test("a failed download is explained", async () => {
   const prepare = (page) => page.route("**/*.wasm*", (route) => route.abort());
   const page = await synod.openPage({ ready: false, prepare });
   await panel(page).waitFor();
@@ -22,7 +22,7 @@ test("a program that does not arrive is explained", async () => {
   await page.abandon();
 });
 
-test("a program of which a part is missing is not started", async () => {
+test("a truncated program is not started", async () => {
   const body = Buffer.from([0, 97, 115, 109, 1, 0, 0, 0]);
   const prepare = (page) => page.route("**/*.wasm*", (route) => route.fulfill({ body, contentType: "application/wasm" }));
   const page = await synod.openPage({ ready: false, prepare });
@@ -41,7 +41,7 @@ test("a host may send another content type for the program", async () => {
   await page.done();
 });
 
-test("a bar shows how much of the program has come", async () => {
+test("a bar shows the progress of the download", async () => {
   let arrive;
   const arrived = new Promise((resolve) => (arrive = resolve));
   const prepare = (page) => page.route("**/*.wasm*", (route) => arrived.then(() => route.continue()));
@@ -74,11 +74,11 @@ test("after a failure the run's link is offered, and the button reopens it", asy
   await page.evaluate(() => {
     window.synodShell.run("LAST-RUN");
     window.synodShell.position(2345678);
-    window.synodShell.fail("a rule of the page itself was broken");
+    window.synodShell.fail("an assertion failed");
     window.synodShell.fail("a later fault that must not hide the first");
   });
   const text = await panel(page).innerText();
-  assert.match(text, /a rule of the page itself was broken/);
+  assert.match(text, /an assertion failed/);
   assert.match(text, /2\.345678 s/);
   assert.doesNotMatch(text, /a later fault/);
   await eventually.equal(() => page.locator("#shell-link").inputValue(), `${synod.server.url}#LAST-RUN`);
