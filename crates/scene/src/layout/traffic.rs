@@ -99,9 +99,8 @@ impl Pill {
 
     /// The line from its message to its edge, if it does not ride on the message.
     pub fn tether(&self) -> Option<(Point, Point)> {
-        let (at, area) = (self.token.pose.point, self.area);
-        let x = within(at.x, area.x + HEIGHT / 2.0, area.right() - HEIGHT / 2.0);
-        (!area.contains(at)).then(|| (at, Point::new(x, area.centre().y)))
+        let at = self.token.pose.point;
+        (!self.area.contains(at)).then(|| (at, tether_end(&self.area, at)))
     }
 
     /// The end that has the arrow: 1 for the right, -1 for the left.
@@ -201,7 +200,7 @@ impl Traffic {
         let steps = [(step.x, step.y), (step.x, 0.0), (0.0, step.y), (0.0, 0.0)];
         let areas =
             steps.map(|(x, y)| Rect { x: pill.area.x + x, y: pill.area.y + y, ..pill.area });
-        let area = areas.into_iter().find(|area| self.is_free(area, stage, Some(index)))?;
+        let area = areas.into_iter().find(|area| self.is_free(area, to, stage, Some(index)))?;
         Some((token, area))
     }
 
@@ -252,7 +251,8 @@ impl Traffic {
                 (**token, Rect::around(centre, half))
             })
         });
-        let mut free = places.filter(|(_, area)| self.is_free(area, stage, None)).peekable();
+        let mut free =
+            places.filter(|(it, area)| self.is_free(area, it.pose.point, stage, None)).peekable();
         let first = *free.peek()?;
         let is_crowded = DOTS_MAX < self.tokens.len();
         let open = free.find(|(token, area)| is_crowded || !hides_dot(area, token));
@@ -261,14 +261,22 @@ impl Traffic {
         Some(Pill { token, text, area, key: key(packet), tag: packet.tag.clone() })
     }
 
-    /// Whether an area is on the stage and clear of everything but the pill of this index.
-    fn is_free(&self, area: &Rect, stage: Rect, own: Option<usize>) -> bool {
+    /// Whether an area is on the stage and clear of everything but the pill of this index, and no
+    /// node or label lies between it and its message, which is at `at`.
+    fn is_free(&self, area: &Rect, at: Point, stage: Rect, own: Option<usize>) -> bool {
+        let end = tether_end(area, at);
         let area = area.grown(CLEARANCE);
         let mut pills = self.pills.iter().enumerate();
         stage.holds(&area)
             && !self.obstacles.iter().any(|obstacle| obstacle.overlaps(&area))
             && !pills.any(|(index, pill)| Some(index) != own && pill.area.overlaps(&area))
+            && !self.obstacles.iter().any(|it| !it.contains(at) && it.crosses(at, end))
     }
+}
+
+/// The point of a pill's axis that is nearest to its message.
+fn tether_end(area: &Rect, at: Point) -> Point {
+    Point::new(within(at.x, area.x + HEIGHT / 2.0, area.right() - HEIGHT / 2.0), area.centre().y)
 }
 
 const fn key(packet: &Packet) -> (ActorId, ActorId, u64) {
