@@ -69,7 +69,7 @@ pub(crate) const LASSO: &str = "lasso";
 
 /// A pointer event on the stage, with its position on the stage, and in the window where needed.
 pub(crate) enum Pointed {
-    /// A click that hit no server, client or link.
+    /// A click that hit no server or client.
     Click((f64, f64)),
     /// It asks for the context menu.
     Menu((f64, f64), (f64, f64)),
@@ -149,7 +149,7 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
             if let Some(region) = &props.layout.minority { { tile::shade("minority", region) } }
             if let Some(region) = &props.layout.quorum { { tile::shade("quorum-shade", region) } }
             <g>{ for titles }</g>
-            <g>{ link::links(props, intent) }</g>
+            <g>{ link::links(props) }</g>
             <g>{ for actor::actors(props, intent) }</g>
         </g>
     }

@@ -140,9 +140,10 @@ impl App {
             .map(|(_, line)| Selection::Link(line.from.min(line.to), line.from.max(line.to)))
     }
 
-    /// Selects the message under a click on the stage, or nothing.
+    /// Selects the message or the link under a click on the stage, or nothing.
     fn pick(&mut self, at: (f64, f64)) -> bool {
-        self.select(self.pane.packet_at(point(at)));
+        let at = point(at);
+        self.select(self.pane.packet_at(at).or_else(|| self.link_at(at)));
         true
     }
 

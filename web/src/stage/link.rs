@@ -1,21 +1,22 @@
 //! Links between actors: faint without a fault, else drawn by the kind of fault.
+//!
+//! Left out: clicks. The stage resolves them, because a message on a link comes before the link.
 
 use lab::Selection;
 use scene::layout::Route;
 use scene::shapes::{decimal, number};
 use scene::{Connection, LinkState, Point};
-use yew::{AttrValue, Callback, Html, MouseEvent, Properties, classes, function_component, html};
+use yew::{AttrValue, Html, Properties, classes, function_component, html};
 
 use super::Picture;
-use crate::intent::Intent;
 
 /// All links: those between neighbours always, others while a message travels on them.
-pub(super) fn links(props: &Picture, intent: &Callback<Intent>) -> Html {
+pub(super) fn links(props: &Picture) -> Html {
     let lines = props.frame.scene.connections();
-    html! { <>{ for lines.into_iter().map(|line| draw(line, props, intent)) }</> }
+    html! { <>{ for lines.into_iter().map(|line| draw(line, props)) }</> }
 }
 
-fn draw(line: Connection, props: &Picture, intent: &Callback<Intent>) -> Html {
+fn draw(line: Connection, props: &Picture) -> Html {
     let Some(route) = props.layout.route(line.from, line.to) else { return Html::default() };
     let chosen = matches!(&props.selection, Some(Selection::Link(a, b))
         if (*a, *b) == (line.from, line.to) || (*b, *a) == (line.from, line.to));
@@ -24,7 +25,7 @@ fn draw(line: Connection, props: &Picture, intent: &Callback<Intent>) -> Html {
         .filter(|_| !line.is_bundled)
         .map(|fault| sign(fault, &route))
         .unwrap_or_default();
-    html! { <Wire {line} points={route.outline()} {sign} {chosen} intent={intent.clone()} /> }
+    html! { <Wire {line} points={route.outline()} {sign} {chosen} /> }
 }
 
 #[derive(Properties, PartialEq)]
@@ -33,27 +34,21 @@ struct WireProps {
     points: AttrValue,
     sign: Html,
     chosen: bool,
-    intent: Callback<Intent>,
 }
 
 /// A component, so that the many wires that a step leaves as they are cost no rendering.
 #[function_component]
 fn Wire(props: &WireProps) -> Html {
-    let WireProps { line, points, sign, chosen, intent } = props;
+    let WireProps { line, points, sign, chosen } = props;
     let class = match line.fault {
         None => "link",
         Some(LinkState::Cut) => "link cut",
         Some(LinkState::CutOneWay) => "link cut one-way",
         Some(LinkState::Slow) => "link slow",
     };
-    let (from, to, intent) = (line.from.min(line.to), line.from.max(line.to), intent.clone());
-    let onclick = move |event: MouseEvent| {
-        event.stop_propagation();
-        intent.emit(Intent::Select(Some(Selection::Link(from, to))));
-    };
     html! {
         <g class={classes!("link-group", chosen.then_some("is-chosen"))}>
-            <polyline class="link-touch" points={points.clone()} {onclick} />
+            <polyline class="link-touch" points={points.clone()} />
             <polyline {class} points={points.clone()} />
             { sign.clone() }
         </g>

@@ -31,7 +31,8 @@ fn table(grid: &GridPanel, width: f64, theme: &Theme) -> (String, f64) {
     let column = (width - CELLS_X - MARGIN) / real(grid.columns.len().max(1));
     let corner = |nth: usize, y: f64| Point::new(CELLS_X + real(nth) * column, y);
     let mut y = 2.0 * GAP;
-    let title = text(&mut out, &grid.title, Point::new(MARGIN - GAP, y), CELLS_X, theme.soft);
+    let title =
+        text(&mut out, &grid.title, Point::new(MARGIN - GAP, y), CELLS_X - MARGIN, theme.soft);
     let heads = grid.columns.iter().enumerate();
     y += heads
         .map(|(nth, name)| text(&mut out, name, corner(nth, y), column, theme.soft))
