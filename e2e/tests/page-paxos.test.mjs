@@ -47,7 +47,7 @@ test("the legend names the roles of Paxos, and a proposer can be told to start a
   await openTab(page, "legend");
   const legend = await page.textContent(".legend");
   assert.match(legend, /Proposing/);
-  assert.doesNotMatch(legend, /Leader|Logs:/);
+  assert.doesNotMatch(legend, /Leader|Logs/);
   await api(page).seek(2000000);
   await api(page).inject("p2 prepare");
   await api(page).seek(2100000);
@@ -105,7 +105,7 @@ test("with seven acceptors the arrows scroll the table, and the legend opens ins
     await page.locator(".grid").press("ArrowRight");
     await page.waitForFunction(() => document.querySelector(".grid").scrollLeft > 0);
     await openTab(page, "legend");
-    const { x, width } = await page.locator(".legend-list").boundingBox();
+    const { x, width } = await page.locator(".legend").boundingBox();
     assert.ok(0 <= x && x + width <= size.width, `${size.width}`);
     await page.done();
   }

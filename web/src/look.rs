@@ -70,13 +70,13 @@ pub(crate) fn term_class(term: u64) -> &'static str {
 /// The sign and the word of a mark on the timeline.
 pub(crate) fn mark_sign(kind: MarkKind) -> (&'static str, &'static str) {
     match kind {
-        MarkKind::Violation => ("!", "violation"),
-        MarkKind::Fault => ("✕", "fault"),
-        MarkKind::Mended => ("↺", "healed"),
-        MarkKind::Request => ("›", "request"),
-        MarkKind::Role => ("◆", "role change"),
-        MarkKind::Commit => ("✓", "commit"),
-        MarkKind::Answer => ("•", "reply to a client"),
+        MarkKind::Violation => ("!", "Violation"),
+        MarkKind::Fault => ("✕", "Fault"),
+        MarkKind::Mended => ("↺", "Healed"),
+        MarkKind::Request => ("›", "Request"),
+        MarkKind::Role => ("◆", "Role change"),
+        MarkKind::Commit => ("✓", "Commit"),
+        MarkKind::Answer => ("•", "Reply to a client"),
     }
 }
 

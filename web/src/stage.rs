@@ -8,11 +8,13 @@ mod tile;
 
 use std::fmt::Display;
 
+pub(crate) use actor::shape_class;
 use lab::{Frame, Selection};
 pub(crate) use message::messages;
 use scene::layout::Layout;
 use scene::shapes::{decimal, number};
 use scene::{ActorId, Point};
+pub(crate) use tile::rounded;
 use yew::{
     Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, function_component, html,
 };

@@ -95,7 +95,7 @@ fn row(world: &World<Cluster>, node: NodeId, number: Number) -> GridRow {
     let mut cells = cells(world, replica, number);
     let Some(adversary) = adversary(world, node) else {
         let role = if replica.is_primary() && replica.is_active() { " primary" } else { "" };
-        return GridRow { name: name + role, tone: Tone::Term(replica.view().0), cells };
+        return GridRow { name: name + role, tone: Tone::Plain, cells };
     };
     if let Some(it) = Equivocation::find(adversary, number).filter(|it| it.number == number) {
         cells[0] = GridCell { text: it.requests(), tone: Tone::Bad, is_solid: true };

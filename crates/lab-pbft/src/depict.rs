@@ -31,6 +31,7 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     };
     let texts: Vec<&str> = view.state.iter().map(|line| line.text.as_str()).collect();
     view.caption = texts.join(" · ");
+    view.mark = crate::status::of(world, node).epoch.map(|view| format!("v{view}"));
     for line in &mut view.state {
         line.text = clip(std::mem::take(&mut line.text), LINE_MAX);
     }
@@ -43,8 +44,10 @@ fn of_replica(world: &World<Cluster>, replica: &Replica) -> NodeView {
         (true, true) => "Primary",
         (true, false) => "Backup",
     };
-    let (state, tally) = (vec![phase_line(world, replica)], quorum(world, replica));
-    NodeView { state, tally, ..NodeView::plain(role) }
+    let line = phase_line(world, replica);
+    // A colour stands for a request, never for a view.
+    let (tone, tally) = (Some(line.tone), quorum(world, replica));
+    NodeView { tone, state: vec![line], tally, ..NodeView::plain(role) }
 }
 
 /// The phase of the current sequence number at a replica.

@@ -51,8 +51,8 @@ pub(crate) fn view(message: &Message) -> MessageView {
         Message::Commit(it) => ('C', Request, tone_of(it.0.digest)),
         Message::Reply(it) => ('A', Granted, tone(it.id)),
         Message::Checkpoint(_) => ('K', Request, Tone::Plain),
-        Message::ViewChange(it) => ('V', Request, Tone::Term(it.view.0)),
-        Message::NewView(it) => ('N', Request, Tone::Term(it.view.0)),
+        Message::ViewChange(_) => ('V', Request, Tone::Plain),
+        Message::NewView(_) => ('N', Request, Tone::Plain),
         Message::Status(_) => ('S', Request, Tone::Plain),
         Message::State(..) => ('T', Granted, Tone::Plain),
     };

@@ -275,9 +275,9 @@ fn steps_ahead(beside: Option<&dyn Simulation>) -> u32 {
 /// The length of a timeline that was played up to `tip_us`. It changes seldom, and leaves room to
 /// play on.
 pub(crate) fn line_end_us(tip_us: u64) -> u64 {
-    let mut end_us = 1_000_000_u64;
+    let mut end_us = 250_000_u64;
     while end_us / 10 * 9 < tip_us {
-        end_us = end_us.saturating_mul(3) / 2;
+        end_us = if end_us < 1_000_000 { end_us * 2 } else { end_us.saturating_mul(3) / 2 };
     }
     end_us
 }

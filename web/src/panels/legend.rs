@@ -1,103 +1,137 @@
-//! The Legend tab: the meaning of the shapes and marks of the picture and the timeline.
+//! The Legend tab: the meaning of the shapes and marks of the picture and the timeline. Its signs
+//! have the outlines and classes of the picture itself.
 
-use scene::shapes::{Outline, number, outline};
+use lab::MarkKind;
+use scene::shapes::{Outline, outline};
 use scene::{Actor, Point, Scene, Shape};
-use yew::{Callback, Html, classes, html};
+use yew::{Callback, Classes, Html, classes, html};
 
 use super::logs::has_logs;
 use crate::intent::Intent;
-use crate::look::word;
+use crate::look::{mark_sign, word};
+use crate::stage::{rounded, shape_class};
 
-const LOGS_NOTE: &str = "Logs: a filled entry is committed, and a dashed one is not known to be. \
-    A bar follows the last applied entry. ● marks the last entry that the leader knows to match, \
-    and ▴ the next one that it sends.";
+const CENTRE: Point = Point::new(18.0, 12.0);
+const RADIUS: f64 = 9.0;
 
-const NOTES: [&str; 3] = [
-    "A broadcast is labelled once, and heartbeats are faint. Select a message to see its fields.",
-    "Timeline: ! violation, ✕ fault, ↺ healed, ◆ role change, › request, ✓ commit, • reply to a client.",
-    "A line below the timeline marks a metric above its alert threshold.",
+const MARKS: [MarkKind; 7] = [
+    MarkKind::Violation,
+    MarkKind::Fault,
+    MarkKind::Mended,
+    MarkKind::Role,
+    MarkKind::Request,
+    MarkKind::Commit,
+    MarkKind::Answer,
 ];
 
 /// The tab.
 pub(super) fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {
-    let epoch_name = scene.epoch_name;
-    let notes = has_logs(scene).then_some(&LOGS_NOTE).into_iter().chain(&NOTES);
-    let any = |has: fn(&Actor) -> bool| scene.actors.iter().any(has);
-    let roles = scene.roles.iter().map(|(shape, role)| (node(*shape), *role));
-    let present = [
-        any(|actor| actor.in_quorum).then(|| (in_quorum(), "In a quorum that chose a value")),
-        any(|actor| actor.gauge.is_some()).then(|| (gauge(), "Time left")),
-        any(|actor| !actor.alert.is_empty()).then(|| (alert(), "Part of a violation")),
-    ];
-    let signs = roles.chain(present.into_iter().flatten()).chain(common_signs());
     html! {
         <div class="legend">
-            <ul class="legend-list">
-                { for signs.map(|(sign, words)| html! {
-                    <li>
-                        <svg class="legend-sign tone-1" width="24" height="24" viewBox="0 0 24 24" aria-hidden="true" focusable="false">{ sign }</svg>
-                        { word(words, words.split(',').next().unwrap_or(words), intent) }
-                    </li>
-                }) }
-                if any(|actor| actor.epoch.is_some()) {
-                    <li class="legend-note">{ format!("The number below a node's name is its {epoch_name}.") }</li>
-                }
-                { for notes.map(|note| html! { <li class="legend-note">{ *note }</li> }) }
-            </ul>
+            { section("Nodes", nodes(scene, intent)) }
+            { section("Messages and links", messages()) }
+            if has_logs(scene) { { section("Logs", logs(scene.epoch_name)) } }
+            { section("Timeline", timeline()) }
         </div>
     }
 }
 
-/// A node with the outline that it has in the picture.
-fn node(shape: Shape) -> Html {
-    let class = classes!("body", (shape == Shape::Faces).then_some("is-byzantine"));
-    match outline(shape, Point::new(12.0, 12.0), 9.0) {
-        Outline::Circle => html! { <circle {class} cx="12" cy="12" r="9" /> },
-        Outline::Polygon(points) => html! { <polygon {class} {points} /> },
-        Outline::Box(area) => html! {
-            <rect class="outer" x={number(area.x)} y={number(area.y)} width={number(area.width)} height={number(area.height)} rx="3" />
-        },
-    }
+fn section(title: &'static str, rows: Html) -> Html {
+    html! { <><h2 class="panel-title">{ title }</h2><ul class="legend-list">{ rows }</ul></> }
 }
 
-fn in_quorum() -> Html {
-    html! { <><circle class="in-quorum" cx="12" cy="12" r="11" /><circle class="body" cx="12" cy="12" r="6" /></> }
-}
-
-fn gauge() -> Html {
+/// A drawn sign and its meaning.
+fn row(class: impl Into<Classes>, sign: Html, meaning: impl Into<Html>) -> Html {
     html! {
-        <><rect class="gauge-track" y="9" width="24" height="6" rx="3" /><rect class="gauge-fill" y="9" width="15" height="6" rx="3" /></>
+        <li>
+            <svg class="legend-sign" width="36" height="24" aria-hidden="true" focusable="false">
+                <g class={classes!("tone-1", class.into())}>{ sign }</g>
+            </svg>
+            { meaning.into() }
+        </li>
     }
 }
 
-fn alert() -> Html {
-    html! { <g class="alert-tag"><rect y="4" width="24" height="16" rx="8" /><text x="12" y="16">{ "✕" }</text></g> }
+/// A sign that is a character, and its meaning.
+fn text_row(sign: &'static str, meaning: &str) -> Html {
+    html! { <li><span class="legend-sign" aria-hidden="true">{ sign }</span>{ meaning.to_owned() }</li> }
 }
 
-/// The signs of every system, with their meanings.
-fn common_signs() -> [(Html, &'static str); 8] {
-    let paused = html! {
-        <>{ node(Shape::Circle) }<path class="bars" d="M9 8h2v8h-2zM13 8h2v8h-2z" /></>
+fn body(shape: Shape) -> Html {
+    match outline(shape, CENTRE, RADIUS) {
+        Outline::Circle => html! { <circle class="body" cx="18" cy="12" r="9" /> },
+        Outline::Polygon(points) => html! { <polygon class="body" {points} /> },
+        Outline::Box(area) => rounded(classes!("body"), area, 3.0, None),
+    }
+}
+
+fn nodes(scene: &Scene, intent: &Callback<Intent>) -> Html {
+    let any = |has: fn(&Actor) -> bool| scene.actors.iter().any(has);
+    let role = |(shape, role): &(Shape, &str)| {
+        row(classes!("actor", shape_class(*shape)), body(*shape), word(role, role, intent))
     };
     let pips = html! {
+        <><circle class="pip is-filled" cx="11" cy="12" r="5" /><circle class="pip" cx="25" cy="12" r="5" /></>
+    };
+    let timer = html! { <path class="dial" stroke-width="3" d="M18 3A9 9 0 1 1 9.4 14.8" /> };
+    let gauge = html! {
+        <><rect class="gauge-track" y="9" width="36" height="6" rx="3" /><rect class="gauge-fill" y="9" width="22" height="6" rx="3" /></>
+    };
+    html! {
         <>
-            <circle class="pip is-filled" cx="4" cy="12" r="3" />
-            <circle class="pip is-filled" cx="12" cy="12" r="3" />
-            <circle class="pip" cx="20" cy="12" r="3" />
+            { for scene.roles.iter().map(role) }
+            { row("actor is-crashed", body(Shape::Circle), "Crashed: memory lost, disk kept") }
+            { row("actor", timer, "Time left until a timer expires") }
+            { row("", pips, "Progress toward a quorum") }
+            if any(|actor| actor.in_quorum) {
+                { row("quorum-shade", html! { <circle cx="18" cy="12" r="11" /> }, "In a quorum that chose a value") }
+            }
+            if any(|actor| actor.gauge.is_some()) { { row("", gauge, "Time left on a TTL or lease") } }
+            if any(|actor| !actor.mark.is_empty()) {
+                { text_row("3", &format!("Below a name: the node's {}", scene.epoch_name)) }
+            }
         </>
+    }
+}
+
+fn messages() -> Html {
+    let pill = || html! { <rect x="2" y="5" width="32" height="14" rx="7" /> };
+    let dot = |r: &'static str| html! { <circle cx="18" cy="12" {r} /> };
+    let link = |class: &'static str| html! { <path {class} d="M1 12H35" /> };
+    html! {
+        <>
+            { row("packet is-request", pill(), "Request") }
+            { row("packet is-reply", pill(), "Reply") }
+            { row("packet is-refusal", pill(), "Rejection") }
+            { row("packet is-request", dot("6"), "A message without a label, such as another copy of a broadcast") }
+            { row("packet is-request is-faint", dot("3.5"), "Heartbeat or other background traffic") }
+            { row("", link("link cut"), "Cut link") }
+            { row("", link("link slow"), "Slow link") }
+        </>
+    }
+}
+
+fn logs(epoch_name: &str) -> Html {
+    let cell = |class: &'static str, meaning: String| {
+        html! { <li><span class={classes!("legend-sign", "cell", "tone-1", class)}></span>{ meaning }</li> }
     };
-    let cross = html! { <text class="cut-sign" x="12" y="16">{ "✕" }</text> };
-    let message = |kind: &'static str| {
-        html! { <g class={classes!("packet", kind)}><rect x="1" y="6" width="22" height="12" rx="6" /></g> }
-    };
-    [
-        (html! { <circle class="body is-down" cx="12" cy="12" r="9" /> }, "Crashed, disk kept"),
-        (paused, "Paused"),
-        (html! { <path class="arc" d="M12 4A8 8 0 1 1 4.4 14.5" /> }, "Time until a timeout"),
-        (pips, "Quorum, partly collected"),
-        (message("is-request"), "Request"),
-        (message("is-reply"), "Reply"),
-        (html! { <>{ message("is-refusal") }{ cross.clone() }</> }, "Rejection"),
-        (html! { <><path class="cut" d="M1 12H23" />{ cross }</> }, "Cut link"),
-    ]
+    html! {
+        <>
+            { cell("is-committed", format!("Committed; number and colour show the {epoch_name}")) }
+            { cell("is-open", "Not known by this node to be committed".to_owned()) }
+            { text_row("|", "Applied up to here") }
+            { text_row("●", "Acknowledged to the leader up to here") }
+            { text_row("▴", "The next entry that the leader sends") }
+        </>
+    }
+}
+
+fn timeline() -> Html {
+    html! {
+        <>
+            { for MARKS.map(mark_sign).map(|(sign, meaning)| text_row(sign, meaning)) }
+            { text_row("○", "Pause point") }
+            { row("", html! { <rect class="timeline-alert" y="11" width="36" height="3" /> }, "A metric is above its alert threshold") }
+        </>
+    }
 }

@@ -111,7 +111,8 @@ fn life_class(life: Life) -> &'static str {
     }
 }
 
-fn shape_class(shape: Shape) -> Option<&'static str> {
+/// The class that colours a node of this shape.
+pub(crate) fn shape_class(shape: Shape) -> Option<&'static str> {
     match shape {
         Shape::Hexagon => Some("is-hexagon"),
         Shape::Faces => Some("is-byzantine"),

@@ -25,7 +25,7 @@ pub(super) fn shade(class: &'static str, region: &Region) -> Html {
 }
 
 /// A box with round corners.
-pub(super) fn rounded(class: Classes, area: Rect, rounding: f64, id: Option<String>) -> Html {
+pub(crate) fn rounded(class: Classes, area: Rect, rounding: f64, id: Option<String>) -> Html {
     let [x, y, width, height, rx] =
         [area.x, area.y, area.width, area.height, rounding.min(area.height / 2.0)].map(number);
     html! { <rect {class} {id} {x} {y} {width} {height} {rx} /> }
