@@ -145,7 +145,9 @@ test("the projector theme: white, lines of 3 px, text of 20 px on a screen of 10
   await api(page).inject("cut s3 s4");
   const looks = await page.evaluate(() => {
     const all = (selector) => [...document.querySelectorAll(selector)];
-    const zoom = (element) => element.currentCSSZoom;
+    // The drawing is scaled to fit its room.
+    const scale = document.querySelector(".cluster > g").transform.baseVal[0].matrix.a;
+    const zoom = (element) => element.currentCSSZoom * (element.ownerSVGElement ? scale : 1);
     const lines = [".actor .body", ".link", ".link.cut", ".cell"].flatMap((selector) => all(selector));
     const width = (element) => {
       const style = getComputedStyle(element);

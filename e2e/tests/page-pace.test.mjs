@@ -5,7 +5,6 @@ import { after, before, test } from "node:test";
 import { SCENARIOS, recorded } from "../lib/scenarios.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { pick } from "../lib/tier.mjs";
-import { eventually } from "../lib/wait.mjs";
 
 const FRAME_MS = 40;
 /** The sampling interval of scenarios. `crates/catalog/tests/pace.rs` checks all of them without a browser. */
@@ -113,17 +112,19 @@ test("the lecture view fills the window, stops at a question, and leads back to 
   const sizes = await page.evaluate(() => {
     const texts = [...document.querySelectorAll(".cluster text, .headline")].filter((text) => text.textContent.trim());
     const zoom = Number(getComputedStyle(document.querySelector(".page")).zoom);
-    const bodies = [...document.querySelectorAll(".actor .body")].map((body) => body.getBoundingClientRect());
-    const size = (text) => parseFloat(getComputedStyle(text).fontSize) * zoom;
+    const scale = document.querySelector(".cluster > g").transform.baseVal[0].matrix.a;
+    const nodes = [...document.querySelectorAll(".actor")].map((node) => node.getBoundingClientRect());
+    // The drawing is scaled to fit its room.
+    const size = (text) => parseFloat(getComputedStyle(text).fontSize) * zoom * (text.ownerSVGElement ? scale : 1);
     const [smallest] = texts.sort((one, other) => size(one) - size(other));
     return {
       smallest: size(smallest),
       of: smallest.textContent,
-      high: Math.max(...bodies.map((body) => body.bottom)) - Math.min(...bodies.map((body) => body.top)),
+      high: Math.max(...nodes.map((node) => node.bottom)) - Math.min(...nodes.map((node) => node.top)),
     };
   });
   assert.ok(sizes.smallest >= 24, `"${sizes.of}" has ${sizes.smallest} px`);
-  assert.ok(sizes.high >= 540, `the servers take ${sizes.high} of 1080 px`);
+  assert.ok(sizes.high >= 648, `the nodes and their labels take ${sizes.high} of 1080 px`);
   assert.equal(await page.locator(".header, .drawer").count(), 0);
   assert.ok(await page.isVisible(".key-table .log-row >> nth=1"), "the logs are part of the picture");
 
