@@ -94,7 +94,7 @@ test("the model check finds the bug that needs three ballots, states its bounds,
   await page.done();
 });
 
-test("with seven acceptors the arrows scroll the table, and the legend opens inside the window", async () => {
+test("with seven acceptors the table fits, or on a phone scrolls by arrow keys, and the legend opens inside the window", async () => {
   for (const size of WINDOWS) {
     const page = await synod.openPage({ size });
     await api(page).open(recorded("adopted-value.toml").text.replace("[config]", "[config]\nservers = 7"));
@@ -102,8 +102,12 @@ test("with seven acceptors the arrows scroll the table, and the legend opens ins
     await api(page).seek(125000);
     const cut = (cells) => cells.filter((it) => it.clientHeight + 2 < it.scrollHeight).map((it) => it.textContent);
     await eventually.deepEqual(() => page.locator(".grid .cell").evaluateAll(cut), [], `${size.width}`);
-    await page.locator(".grid").press("ArrowRight");
-    await page.waitForFunction(() => document.querySelector(".grid").scrollLeft > 0);
+    const overflows = await page.locator(".grid").evaluate((grid) => grid.clientWidth < grid.scrollWidth);
+    assert.equal(overflows, size === SIZES.phone, `${size.width}`);
+    if (overflows) {
+      await page.locator(".grid").press("ArrowRight");
+      await page.waitForFunction(() => document.querySelector(".grid").scrollLeft > 0);
+    }
     await openTab(page, "legend");
     const { x, width } = await page.locator(".legend").boundingBox();
     assert.ok(0 <= x && x + width <= size.width, `${size.width}`);
