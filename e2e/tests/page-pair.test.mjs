@@ -69,7 +69,8 @@ test("Raft and Multi-Paxos go through a crash and a partition, and their metrics
   await eventually.notEqual(() => table(page), recorded, "the metrics are those at the playhead");
 
   const reader = await synod.openPage({ hash: await link(true) });
-  assert.deepEqual(await times(reader), [2_000_000, 2_000_000]);
+  // The second run catches up over several frames.
+  await eventually.deepEqual(() => times(reader), [2_000_000, 2_000_000]);
   await api(reader).seek(6_000_000);
   await openTab(reader, "metrics");
   await eventually.equal(() => table(reader), recorded, "from the link");
