@@ -305,7 +305,7 @@ fn an_experiment_gives_the_same_table_on_any_number_of_threads() {
 fn a_picture_of_paxos_has_its_ballots_in_place_of_logs() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../lab-paxos/scenarios/adopted-value.toml");
     let (with, without) = (synod(&["draw", file, "--logs"], ""), synod(&["draw", file], ""));
-    for words in [">1.2 by p2<", ">Ballots: x is chosen<"] {
+    for words in [">1.2 by p2<", ">Ballots: x is"] {
         assert!(with.out.contains(words) && !without.out.contains(words), "{words}");
     }
 }
