@@ -49,6 +49,7 @@ pub(crate) fn labelled_item(
 }
 
 /// An item with a checkbox.
+#[expect(clippy::fn_params_excessive_bools, reason = "the state of the checkbox")]
 pub(crate) fn switch(
     id: &'static str,
     label: &'static str,

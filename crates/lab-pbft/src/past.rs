@@ -211,7 +211,7 @@ impl Past {
                 self.asked.insert(node, (*timestamp, *operation, self.answered));
             }
             Output::Answered(timestamp, given) => {
-                self.check_result(config, node, *timestamp, *given)
+                self.check_result(config, node, *timestamp, *given);
             }
         }
     }

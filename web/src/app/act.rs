@@ -29,7 +29,7 @@ impl App {
             return true;
         }
         match intent {
-            Intent::Do(action) => self.do_it(ctx, action),
+            Intent::Do(action) => self.do_it(action),
             Intent::Select(selection) => self.select(selection),
             Intent::SelectServer(place) => self.select_server(place),
             Intent::Neighbour(turn) => self.select_neighbour(turn),
@@ -93,7 +93,7 @@ impl App {
         true
     }
 
-    fn do_it(&mut self, ctx: &Context<Self>, action: Action) {
+    fn do_it(&mut self, action: Action) {
         match action {
             Action::PlayPause if self.player.playing => self.pause(),
             Action::PlayPause => self.play(),
@@ -143,14 +143,10 @@ impl App {
             Action::Compare => self.dialog = Some(Dialog::Compare),
             Action::OtherRun => self.turn_over(),
             Action::Alone => self.end_comparison(),
-            Action::CopyTable => {
-                clipboard::copy(&self.table_text(), &ctx.link().callback(Msg::Copied));
-            }
+            Action::CopyTable => self.copy(&self.table_text()),
             Action::Settings => self.focus_tab(Tab::Settings),
             Action::Share => self.share(),
-            Action::CopyLink => {
-                clipboard::copy(self.shared.link(), &ctx.link().callback(Msg::Copied));
-            }
+            Action::CopyLink => self.copy(self.shared.link()),
             Action::SaveFile => self.save_file(),
             Action::SavePng => self.save_png(),
             Action::SaveSvg => self.save_svg(),
@@ -166,6 +162,10 @@ impl App {
             Action::Help => self.dialog = Some(Dialog::Help),
             Action::Leave => self.leave(),
         }
+    }
+
+    fn copy(&self, text: &str) {
+        clipboard::copy(text, &self.link.callback(Msg::Copied));
     }
 
     /// Plays the run from the playhead.
@@ -301,8 +301,9 @@ impl App {
 
     pub(super) fn select(&mut self, selection: Option<Selection>) {
         if let Some(selection) = &selection {
+            self.show_selection();
             // A node shows its state in the picture; a link or a message only in the inspector.
-            self.show_selection(!matches!(selection, Selection::Actor(_)));
+            self.drawer.is_open |= !self.lecture && !matches!(selection, Selection::Actor(_));
         }
         self.pane.selection = selection;
         self.refused = None;

@@ -67,11 +67,11 @@ impl App {
     }
 
     /// Turns the drawer to a new selection. On a phone a selection always opens it.
-    pub(super) fn show_selection(&mut self, opens: bool) {
+    pub(super) fn show_selection(&mut self) {
         if !self.shows(Tab::Faults) {
             self.drawer.tab = Tab::Inspect;
             document::scroll_up(&[PANEL_ID]);
         }
-        self.drawer.is_open |= !self.lecture && (opens || media::is_narrow());
+        self.drawer.is_open |= !self.lecture && media::is_narrow();
     }
 }

@@ -109,7 +109,7 @@ impl App {
         if self.pane.trees.node == Some(node) {
             return;
         }
-        self.show_selection(false);
+        self.show_selection();
         self.pane.selection = None;
         self.refused = None;
         self.pane.trees.node = Some(node);

@@ -42,7 +42,7 @@ impl Guide {
                     <div class="pause-points" role="group" aria-label="Pause points">
                         { sign_button(Action::PreviousPausePoint, row_of(Action::PreviousPausePoint).label, "quiet sign", html! { "‹" }, intent) }
                         <span class="pause-number"><span class="unseen">{ "Pause point " }</span>{ format!("{reached}/{count}") }</span>
-                        { self.way_on(reached < count, intent) }
+                        { self.way_on(count - reached, intent) }
                     </div>
                 } else if let Some(highlighted) = self.introduction {
                     { button(Action::Introduction, if highlighted { "large primary" } else { "large" }, intent) }
@@ -52,9 +52,9 @@ impl Guide {
     }
 
     /// One button whose job changes along the scenario, so that it keeps the focus.
-    fn way_on(&self, has_more: bool, intent: &Callback<Intent>) -> Html {
+    fn way_on(&self, pause_points_left: usize, intent: &Callback<Intent>) -> Html {
         let is_asking = question(&self.frame).is_some() && !self.playing;
-        let (action, label) = match (open_task(&self.frame), has_more || is_asking) {
+        let (action, label) = match (open_task(&self.frame), 0 < pause_points_left || is_asking) {
             (Some(_), _) if self.playing => (Action::PlayPause, "Pause"),
             (Some(_), _) if is_asking => (Action::Continue, "Start"),
             (_, true) if self.playing => (Action::Continue, "Skip ahead"),
@@ -78,19 +78,20 @@ pub(crate) fn question(frame: &Frame) -> Option<&str> {
 
 /// The task that the user is solving: it was set, and the pause point after it is still ahead.
 pub(crate) fn open_task(frame: &Frame) -> Option<&str> {
-    let last = frame.plan.iter().filter(|plan| plan.pause_point).take_while(is_done).last()?;
+    let last =
+        frame.plan.iter().filter(|plan| plan.pause_point).take_while(|it| is_done(it)).last()?;
     last.ask.starts_with(saved::Action::TASK).then_some(&last.ask)
 }
 
 /// How many pause points the run has reached, and how many it has.
 fn progress(frame: &Frame) -> (usize, usize) {
     let count = |plan: &[Plan]| plan.iter().filter(|plan| plan.pause_point).count();
-    let done = frame.plan.iter().filter(|plan| plan.pause_point).filter(is_done).count();
+    let done = frame.plan.iter().filter(|plan| plan.pause_point && is_done(plan)).count();
     // A pause point with a question is not done while the run waits at it.
     let here = frame.pause_point.map_or(0, |at| count(&frame.plan[..=at]));
     (done.max(here), count(&frame.plan))
 }
 
-const fn is_done(plan: &&Plan) -> bool {
+const fn is_done(plan: &Plan) -> bool {
     matches!(plan.state, PlanState::Done(_))
 }

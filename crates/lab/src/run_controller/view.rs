@@ -43,6 +43,15 @@ impl<S: SystemView> RunController<S> {
         }
     }
 
+    /// Without leaders an epoch has no colour: there a colour stands for a value.
+    fn epoch_tone(&self, epoch: u64) -> Tone {
+        if epoch != 0 && S::has_leader(self.world().config()) {
+            Tone::Term(epoch)
+        } else {
+            Tone::Plain
+        }
+    }
+
     fn invariants(&self) -> Vec<InvariantStatus> {
         let shared = S::texts(self.world().config()).assumptions;
         let statuses = self.run.monitors().map(|monitor| {
@@ -225,7 +234,7 @@ impl<S: SystemView> RunController<S> {
         }
         Timeline {
             tip_us: self.tip.0,
-            bands: bands(&self.epochs, self.tip, S::has_leader(self.world().config())),
+            bands: bands(&self.epochs, self.tip, |epoch| self.epoch_tone(epoch)),
             marks,
             branches: self.branches.iter().map(branch).collect(),
         }
@@ -352,15 +361,14 @@ fn skipped_lines(skipped: &[SkippedIntervention], made: &[Intervention]) -> Vec<
     skipped.iter().map(line).collect()
 }
 
-/// Without leaders the epochs have no colour: there it stands for a value.
-fn bands(epochs: &[Epoch], tip: Micros, has_leader: bool) -> Vec<Band> {
+fn bands(epochs: &[Epoch], tip: Micros, tone: impl Fn(u64) -> Tone) -> Vec<Band> {
     let ends = epochs.iter().skip(1).map(|epoch| epoch.at.0);
     let ends = ends.chain(std::iter::once(tip.0));
     let band = |(epoch, to_us): (&Epoch, u64)| Band {
         from_us: epoch.at.0,
         to_us,
         epoch: epoch.number,
-        tone: if epoch.number == 0 || !has_leader { Tone::Plain } else { Tone::Term(epoch.number) },
+        tone: tone(epoch.number),
         label: epoch.label.clone(),
     };
     epochs.iter().zip(ends).map(band).collect()

@@ -132,7 +132,7 @@ impl Grid {
     fn at(zoom: f64, axis: Axis, demands: &[Demand<'_>], stage: Point) -> Option<Self> {
         let stage = axis.point(Point::new(stage.x / zoom, stage.y / zoom));
         let length = stage.y - TITLE - MARGIN;
-        let form = |it: &Demand<'_>| Form::fitting(it.kind, axis, it.pitch(length), 1.0 < zoom);
+        let form = |it: &Demand<'_>| Form::fitting(it.kind, axis, it.pitch(length), zoom);
         let forms: Vec<Form> = demands.iter().map(form).collect::<Option<_>>()?;
         let gutters = demands.iter().map(|it| it.gutter).sum::<f64>();
         let widths = demands.iter().zip(&forms).map(|(it, form)| it.lead + form.least.x);
@@ -169,7 +169,7 @@ impl Demand<'_> {
         let (count, room) = (real(self.tier.actors.len()), area.height - self.lane);
         let length = self.pitch(area.height).min(form.most.y);
         let gap = within((room - count * length) / (count - 0.6), GAP.0, GAP.1);
-        let top = area.y + (room - count * (length + gap) + gap) / 2.0;
+        let top = area.y + (room - count * length - (count - 1.0) * gap) / 2.0;
         let cell = |(index, id): (usize, &_)| {
             let frame = Rect::new(area.x, top + real(index) * (length + gap), area.width, length);
             form.cell(*id, axis.rect(frame), axis)

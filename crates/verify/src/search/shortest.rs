@@ -122,7 +122,7 @@ fn bounds<S: Searched>(short: &Short<S>, begun: &Moment<S>, turn: usize) -> Boun
                 }
             }
             Choice::Command(..) => {
-                bounds.workload.push(S::said(&short.begun.world, &recorded.choice))
+                bounds.workload.push(S::said(&short.begun.world, &recorded.choice));
             }
             Choice::Fault(fault) => {
                 let is_crash = matches!(**fault, Fault::Crash(_) | Fault::PowerLoss(_));

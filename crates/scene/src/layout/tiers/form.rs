@@ -27,9 +27,9 @@ enum Text {
 impl Form {
     /// The best form whose length along the band is at most `length`. A drawing that is enlarged
     /// must not leave out lines, so its cells are higher.
-    pub(super) fn fitting(kind: Kind, axis: Axis, length: f64, is_enlarged: bool) -> Option<Self> {
+    pub(super) fn fitting(kind: Kind, axis: Axis, length: f64, zoom: f64) -> Option<Self> {
         use Text::{Below, Beside, Inside};
-        let low = if is_enlarged { LABEL_HEIGHT } else { 54.0 };
+        let low = if 1.0 < zoom { LABEL_HEIGHT } else { 54.0 };
         let forms: &[(Text, [f64; 2], [f64; 2])] = match (axis, kind) {
             (Axis::Columns, Kind::Box) => &[(Inside, [150.0, low], [190.0, 116.0])],
             (Axis::Columns, Kind::Card) => &[(Inside, [112.0, 44.0], [156.0, 68.0])],
