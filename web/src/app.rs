@@ -11,10 +11,10 @@ mod experiments;
 mod memory;
 mod messages;
 mod model_check;
-mod numbers;
 mod open;
 mod paint;
 mod pair;
+mod pair_metrics;
 mod pane;
 mod pause_point;
 mod picture;
@@ -41,7 +41,7 @@ pub(crate) use run::{System, Trouble, TroubleKind, spoken};
 use crate::dialogs::{Card, Draft, ExperimentProgress, ModelCheckProgress};
 use crate::intent::{Intent, SingleKeys, Tab, Turn};
 use crate::look::ByAddress;
-use crate::panels::{NOW_ID, PANEL_ID, STORY_ID};
+use crate::panels::{EVENT_LOG_ID, NOW_ID, PANEL_ID};
 use crate::ports::address::AddressBar;
 use crate::ports::api::{Api, Reply, Request};
 use crate::ports::document::{self, OpenDialog};
@@ -54,7 +54,7 @@ use crate::ports::listener::Listener;
 use crate::ports::media::Theme;
 use crate::stage::{Pointed, Slot};
 use course::Course;
-use drawer::Drawer;
+use drawer::DrawerState;
 use pane::{Measured, Pane};
 use player::{PLAY_MS, Player};
 use point::PausedByDialog;
@@ -205,7 +205,7 @@ pub(crate) struct App {
     lecture: bool,
     /// The place of the open scenario in the gallery.
     course: Option<Course>,
-    drawer: Drawer,
+    drawer: DrawerState,
     dialog: Option<Dialog>,
     /// The position of the context menu in the window.
     menu_at: (f64, f64),
@@ -278,7 +278,7 @@ impl Component for App {
             Msg::Frame(arrived) => self.framed(arrived),
             Msg::Hidden(true) => self.hide(),
             Msg::Hidden(false) => self.show(),
-            Msg::Preferences => self.wish(),
+            Msg::Preferences => self.update_preferences(),
             Msg::Sized(part, size) => self.resize(part, size),
             Msg::AddressChanged(link) => self.open_address(&link),
             Msg::WriteAddress => self.write_address(ctx),
@@ -355,9 +355,9 @@ impl Component for App {
             }
         }
         if !self.player.playing {
-            self.follow_story();
+            self.follow_events();
         }
-        self.follow_script();
+        self.follow_plan();
         self.paint();
         self.measure();
     }
@@ -375,21 +375,21 @@ impl App {
     }
 
     /// Scrolls the story to its end when it has new lines or its tab is opened again.
-    fn follow_story(&mut self) {
-        if !self.shows(Tab::Story) {
+    fn follow_events(&mut self) {
+        if !self.shows(Tab::Events) {
             self.followed = (None, None);
             return;
         }
         let last = self.pane.shown.story.lines.last().map(|line| line.step);
         let (before, left_at) = self.followed;
         if last != before {
-            self.followed = (last, document::follow_end(STORY_ID, left_at));
+            self.followed = (last, document::follow_end(EVENT_LOG_ID, left_at));
         }
     }
 
     /// Scrolls the script once to the pause point at which the run stands.
-    fn follow_script(&mut self) {
-        let line = self.pane.shown.settled.pause_point.filter(|_| self.shows(Tab::Script));
+    fn follow_plan(&mut self) {
+        let line = self.pane.shown.settled.pause_point.filter(|_| self.shows(Tab::Plan));
         if line != self.followed_line {
             self.followed_line = line;
             document::bring_into(PANEL_ID, NOW_ID);
@@ -400,7 +400,7 @@ impl App {
         let frame = self.frames.take(arrived, PLAY_MS);
         self.frame_began = Some(frame.began_ms);
         // The layout of the last frame is still valid here; after rendering, scrolling forces one.
-        self.follow_story();
+        self.follow_events();
         self.pass(frame)
     }
 

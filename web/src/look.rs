@@ -72,7 +72,7 @@ pub(crate) fn mark_sign(kind: MarkKind) -> (&'static str, &'static str) {
     match kind {
         MarkKind::Violation => ("!", "Violation"),
         MarkKind::Fault => ("✕", "Fault"),
-        MarkKind::Mended => ("↺", "Healed"),
+        MarkKind::Healed => ("↺", "Healed"),
         MarkKind::Request => ("›", "Request"),
         MarkKind::Role => ("◆", "Role change"),
         MarkKind::Commit => ("✓", "Commit"),

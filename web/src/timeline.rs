@@ -1,13 +1,13 @@
 //! The player row: playback buttons, the clock, the timeline, the speed and the common faults.
 
+mod fault_buttons;
 mod more;
 mod scale;
 mod track;
-mod verbs;
 
+pub(crate) use fault_buttons::fault_buttons;
 use lab::{Frame, MenuAction, Series, Timeline};
 pub(crate) use scale::Scale;
-pub(crate) use verbs::verbs;
 use yew::{
     AttrValue, Callback, Event, Html, NodeRef, Properties, classes, function_component, html,
 };
@@ -84,7 +84,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
                 </div>
             } else {
                 { speeds(props) }
-                { verbs(&props.offers, "verb", intent) }
+                { fault_buttons(&props.offers, "verb", intent) }
                 { more::more(props) }
             }
         </footer>

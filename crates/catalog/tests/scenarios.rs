@@ -40,7 +40,7 @@ fn story_of(run: &SavedRun) -> String {
 }
 
 fn violated(frame: &Frame) -> Vec<&str> {
-    let broken = frame.invariants.iter().filter(|it| it.state == InvariantState::Broken);
+    let broken = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
     broken.map(|it| it.name.as_str()).collect()
 }
 

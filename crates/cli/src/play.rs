@@ -112,7 +112,7 @@ fn play_to(lab: &mut dyn Simulation, end: End) {
             End::Moment(_) => lab.travel(Travel::Moment, STEPS),
         };
         match progress.stop {
-            Stop::Reached | Stop::Quiet | Stop::InVain => return,
+            Stop::Reached | Stop::Quiet | Stop::TimedOut => return,
             Stop::Budget | Stop::Violation | Stop::PausePoint => {}
         }
     }

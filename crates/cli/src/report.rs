@@ -51,7 +51,7 @@ fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     for invariant in invariants {
         let state = match invariant.state {
             InvariantState::Holds => "holds",
-            InvariantState::Broken => "VIOLATED",
+            InvariantState::Violated => "VIOLATED",
         };
         writeln!(
             out,

@@ -98,5 +98,5 @@ fn a_run_plays_until_its_goal_and_then_to_the_next_one() {
 fn what_does_not_happen_is_waited_for_in_vain_and_no_longer_than_said() {
     let mut lab = open(ClockMode::Runs);
     let progress = lab.travel(Travel::Until(Goal::Violation, 3_000_000), u32::MAX);
-    assert_eq!((progress.stop, progress.at_us), (Stop::InVain, 3_000_000));
+    assert_eq!((progress.stop, progress.at_us), (Stop::TimedOut, 3_000_000));
 }

@@ -115,7 +115,7 @@ fn what_no_longer_applied_is_left_out_and_a_violation_is_expected() {
     let broken = frame
         .invariants
         .iter()
-        .filter(|invariant| invariant.state == InvariantState::Broken)
+        .filter(|invariant| invariant.state == InvariantState::Violated)
         .count();
     assert!(broken > 0);
     let recorded = lab.record().expect("it is short");

@@ -135,7 +135,8 @@ fn a_vote_sent_before_it_was_durable_takes_few_steps_to_two_leaders() {
         while bench.travel(Travel::To(1_000_000), 1_000).stop == Stop::Violation {}
         bench.frame(lab::Window::default())
     };
-    let broken = |invariant: &&lab::InvariantStatus| invariant.state == lab::InvariantState::Broken;
+    let broken =
+        |invariant: &&lab::InvariantStatus| invariant.state == lab::InvariantState::Violated;
     let mut broken = frame.invariants.iter().filter(broken);
     assert!(broken.any(|status| status.name == invariant), "{:?}", frame.invariants);
 }

@@ -65,7 +65,7 @@ fn a_delayed_write_is_stale_without_fencing_even_if_holders_never_overlap() {
         let mut lab = Lab::new(&format!("fencing={fencing}"));
         lab.act("c1 acquire; clog c1 db1; c1 write").wait(1_000);
         let invariants = lab.act("c2 acquire; c2 write; unclog c1 db1").frame().invariants;
-        let violated = invariants.iter().filter(|it| it.state == InvariantState::Broken);
+        let violated = invariants.iter().filter(|it| it.state == InvariantState::Violated);
         assert_eq!(violated.map(|it| &it.name).collect::<Vec<_>>(), expected);
     }
 }

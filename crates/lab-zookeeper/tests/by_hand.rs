@@ -150,7 +150,7 @@ fn play(run: &SavedRun) -> (Option<String>, usize) {
     let stop = loop {
         match bench.travel(Travel::To(run.until_us), 1_000_000).stop {
             Stop::Budget | Stop::PausePoint => {}
-            stop @ (Stop::Violation | Stop::Reached | Stop::Quiet | Stop::InVain) => break stop,
+            stop @ (Stop::Violation | Stop::Reached | Stop::Quiet | Stop::TimedOut) => break stop,
         }
     };
     let frame = bench.frame(lab::Window::default());

@@ -30,7 +30,7 @@ fn story_of(toml: &str) -> String {
     let broken: Vec<&str> = frame
         .invariants
         .iter()
-        .filter(|invariant| invariant.state == InvariantState::Broken)
+        .filter(|invariant| invariant.state == InvariantState::Violated)
         .map(|invariant| &*invariant.name)
         .collect();
     match run.expect.as_ref().expect("a scenario has an expected result") {
@@ -105,7 +105,7 @@ fn every_scenario_pauses_at_its_pause_points_in_order() {
                 // A violation and what the script says about it are one stop.
                 Stop::Violation => reached.extend(played.frame(lab::Window::default()).pause_point),
                 Stop::Budget => {}
-                Stop::Reached | Stop::Quiet | Stop::InVain => break,
+                Stop::Reached | Stop::Quiet | Stop::TimedOut => break,
             }
         }
         assert_eq!(reached, planned, "{}", scenario.slug);

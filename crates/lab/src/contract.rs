@@ -153,7 +153,8 @@ pub enum Stop {
     /// Nothing more will happen by itself.
     Quiet,
     /// The goal of [`Travel::Until`] was not reached by its time limit.
-    InVain,
+    #[serde(rename = "InVain")]
+    TimedOut,
 }
 
 /// An event at which [`Travel::Until`] stops.
@@ -291,7 +292,8 @@ pub enum InvariantState {
     /// It held at every step so far.
     Holds,
     /// It was violated.
-    Broken,
+    #[serde(rename = "Broken")]
+    Violated,
 }
 
 /// An active fault.
@@ -410,7 +412,8 @@ pub enum MarkKind {
     /// A fault was injected.
     Fault,
     /// A fault was healed.
-    Mended,
+    #[serde(rename = "Mended")]
+    Healed,
     /// A role changed.
     Role,
     /// A node got a command, in most cases a client.

@@ -176,7 +176,7 @@ impl Pace {
                         return None;
                     }
                 }
-                Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::InVain => {
+                Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::TimedOut => {
                     return Some(followed.stop);
                 }
             }

@@ -235,7 +235,7 @@ impl<S: SystemView> RunController<S> {
         if number > self.trail.len() {
             let nth = self.world().nth();
             self.trail.push(Trace::of(step, nth, mark.map_or(0, code)));
-            if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Mended)) {
+            if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Healed)) {
                 self.record_epoch(number, step.at);
             }
         }

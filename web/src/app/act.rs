@@ -29,7 +29,7 @@ impl App {
             return true;
         }
         match intent {
-            Intent::Do(action) => self.do_it(action),
+            Intent::Do(action) => self.perform(action),
             Intent::Select(selection) => self.select(selection),
             Intent::SelectServer(place) => self.select_server(place),
             Intent::Neighbour(turn) => self.select_neighbour(turn),
@@ -65,7 +65,7 @@ impl App {
             Intent::Folding(folding) => self.fold(folding),
             Intent::System(name) => self.show_system(&name),
             Intent::Scenario(place) => self.open_scenario(place),
-            Intent::Settings(values) => self.resettle(&values),
+            Intent::Settings(values) => self.apply_settings(&values),
             Intent::Open(text) => {
                 if self.open_text(&text).is_ok() {
                     document::close_dialog();
@@ -93,7 +93,7 @@ impl App {
         true
     }
 
-    fn do_it(&mut self, action: Action) {
+    fn perform(&mut self, action: Action) {
         match action {
             Action::PlayPause if self.player.playing => self.pause(),
             Action::PlayPause => self.play(),
@@ -108,9 +108,9 @@ impl App {
             Action::Last => self.go(Travel::AfterStep(self.pane.run.lab.position().tip_step)),
             Action::NextPausePoint => self.next_pause_point(),
             Action::PreviousPausePoint => self.go(Travel::PreviousPausePoint),
-            Action::PausePoints => self.turn_pause_points(),
+            Action::PausePoints => self.toggle_pause_points(),
             Action::Until => self.dialog = Some(Dialog::Time),
-            Action::Network => self.be_the_network(),
+            Action::Network => self.toggle_manual_scheduling(),
             Action::Crash => self.verb("crash"),
             Action::Cut => self.verb("cut"),
             Action::Slow => self.verb("slow"),
@@ -122,9 +122,9 @@ impl App {
             Action::Undo => self.change(Change::Undo),
             Action::Redo => self.change(Change::Redo),
             Action::BackToPlan => self.back_to_plan(),
-            Action::Reset => self.start_anew(|_| {}),
+            Action::Reset => self.restart(|_| {}),
             Action::NewSeed => {
-                self.start_anew(|saved| saved.seed = saved.seed.wrapping_add(1) % 1_000_000);
+                self.restart(|saved| saved.seed = saved.seed.wrapping_add(1) % 1_000_000);
             }
             Action::EarlierRun => self.return_to_earlier(),
             Action::System => document::focus(SYSTEM_FIELD),
@@ -155,9 +155,9 @@ impl App {
             Action::Inspect => self.focus_tab(Tab::Inspect),
             Action::Metrics => self.focus_tab(Tab::Metrics),
             Action::Legend => self.focus_tab(Tab::Legend),
-            Action::Tree => self.turn_view(),
+            Action::Tree => self.toggle_view(),
             Action::Theme => self.set_theme(self.preferences.theme.next()),
-            Action::Lecture => self.turn_lecture(),
+            Action::Lecture => self.toggle_lecture(),
             Action::FullScreen => self.toggle_full_screen(),
             Action::Help => self.dialog = Some(Dialog::Help),
             Action::Leave => self.leave(),
@@ -191,11 +191,11 @@ impl App {
     }
 
     pub(super) fn go(&mut self, travel: Travel) {
-        self.set_out(travel, None);
+        self.start_seek(travel, None);
     }
 
     /// Seeks: at once if the target is near, else over the next frames.
-    pub(super) fn set_out(&mut self, travel: Travel, reply: Option<Reply>) {
+    pub(super) fn start_seek(&mut self, travel: Travel, reply: Option<Reply>) {
         self.player.leave_way();
         // It stands where the user sent it, also once the dialog is closed.
         self.paused_by_dialog = PausedByDialog::Nothing;
@@ -204,13 +204,13 @@ impl App {
             self.player.pending_seek.as_ref().is_some_and(|pending_seek| pending_seek.then_play);
         let then_play = (self.player.playing || played) && matches!(travel, Travel::To(_));
         self.player.playing = false;
-        self.player.start_anew(self.pane.run.lab.position().at_us);
+        self.player.restart(self.pane.run.lab.position().at_us);
         self.player.pending_seek = Some(PendingSeek { travel, reply, then_play });
-        self.journey_on();
+        self.continue_seek();
     }
 
     /// Continues the pending seek for one frame.
-    pub(super) fn journey_on(&mut self) {
+    pub(super) fn continue_seek(&mut self) {
         let arrived = self.player.travel(self.pane.run.lab.as_mut(), TRAVEL_MS);
         let is_step = |travel| matches!(travel, Travel::Step | Travel::Back);
         if arrived.as_ref().is_some_and(|(pending_seek, _)| is_step(pending_seek.travel)) {
@@ -219,7 +219,7 @@ impl App {
         self.redraw();
         self.refresh_panels();
         let Some((PendingSeek { reply, then_play, .. }, stop)) = arrived else { return };
-        if stop == Stop::InVain {
+        if stop == Stop::TimedOut {
             self.notice = Some(said("The event did not occur within 10 minutes of simulated time"));
         }
         if let Some(reply) = reply {
@@ -344,7 +344,7 @@ impl App {
 
     /// Restarts the run without its script and with its clock stopped, so that the user picks each
     /// event. If the clock was stopped already, it runs again.
-    fn be_the_network(&mut self) {
+    fn toggle_manual_scheduling(&mut self) {
         let mut saved = self.pane.run.fresh();
         saved.script.clear();
         saved.clock = match saved.clock {
@@ -373,7 +373,7 @@ impl App {
         } else if self.pane.selection.is_some() || self.pane.trees.node.is_some() {
             self.select(None);
         } else if self.lecture {
-            self.turn_lecture();
+            self.toggle_lecture();
         } else if self.drawer.is_open {
             self.toggle_drawer();
         }
@@ -395,7 +395,7 @@ impl App {
         }
     }
 
-    fn turn_pause_points(&mut self) {
+    fn toggle_pause_points(&mut self) {
         self.player.pause_points = !self.player.pause_points;
         self.preferences.pause_points = Some(self.player.pause_points);
         let _kept = store::keep_pause_points(if self.player.pause_points { "on" } else { "off" });

@@ -79,9 +79,9 @@ impl App {
                 self.pause();
                 reply.answer(&done());
             }
-            Request::Step => self.set_out(Travel::Step, Some(reply)),
-            Request::Back => self.set_out(Travel::Back, Some(reply)),
-            Request::Seek(at_us) => self.set_out(Travel::To(at_us), Some(reply)),
+            Request::Step => self.start_seek(Travel::Step, Some(reply)),
+            Request::Back => self.start_seek(Travel::Back, Some(reply)),
+            Request::Seek(at_us) => self.start_seek(Travel::To(at_us), Some(reply)),
             Request::Inject(words) => reply.answer(&Outcome::from(self.intervene(&words))),
             Request::Link(with_moment) => {
                 let opens_at = if with_moment { OpensAt::Moment } else { OpensAt::Start };

@@ -35,7 +35,7 @@ impl Course {
 
 impl App {
     /// Shows the stage alone, or everything again.
-    pub(super) fn turn_lecture(&mut self) {
+    pub(super) fn toggle_lecture(&mut self) {
         self.lecture = !self.lecture;
         if self.lecture {
             // The lecture view has no inspector.
@@ -87,7 +87,7 @@ impl App {
             return;
         }
         while self.pane.run.lab.change(Change::Undo).is_ok() {}
-        self.player.start_anew(self.pane.run.lab.position().at_us);
+        self.player.restart(self.pane.run.lab.position().at_us);
         self.pause();
         self.redraw();
         self.refresh_panels();

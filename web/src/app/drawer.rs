@@ -8,24 +8,24 @@ use crate::ports::{document, focus, media};
 
 /// Whether the drawer is open, and on which tab.
 #[derive(Clone, Copy)]
-pub(super) struct Drawer {
+pub(super) struct DrawerState {
     pub(super) is_open: bool,
     pub(super) tab: Tab,
 }
 
-impl Default for Drawer {
+impl Default for DrawerState {
     fn default() -> Self {
-        Self { is_open: false, tab: Tab::Story }
+        Self { is_open: false, tab: Tab::Events }
     }
 }
 
-impl Drawer {
+impl DrawerState {
     /// A run with a stopped clock and no script advances only through the inboxes, so they open.
     pub(super) fn adapt_to(&mut self, run: &Run) {
         if run.is_stopped() && run.saved.script.is_empty() {
             *self = Self { is_open: true, tab: Tab::Inbox };
         } else if self.tab == Tab::Inbox {
-            self.tab = Tab::Story;
+            self.tab = Tab::Events;
         }
     }
 }
@@ -43,7 +43,7 @@ impl App {
 
     /// Opens the drawer on this tab. That ends the lecture view, which has no drawer.
     pub(super) fn open_tab(&mut self, tab: Tab) {
-        self.drawer = Drawer { is_open: true, tab };
+        self.drawer = DrawerState { is_open: true, tab };
         self.lecture = false;
         document::scroll_up(&[PANEL_ID]);
         self.refresh_panels();

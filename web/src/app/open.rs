@@ -74,7 +74,7 @@ impl App {
     pub(super) fn open_lesson(&mut self, saved: SavedRun, shows: Shows) {
         match self.open(saved, Origin::Scenario) {
             Ok(()) => {
-                self.drawer.tab = Tab::Script;
+                self.drawer.tab = Tab::Plan;
                 // Only a system with a tree has views. Otherwise the user's choice stays for the
                 // next system.
                 if self.pane.run.system.has_tree {
@@ -88,7 +88,7 @@ impl App {
         }
     }
 
-    pub(super) fn resettle(&mut self, values: &[(String, String)]) {
+    pub(super) fn apply_settings(&mut self, values: &[(String, String)]) {
         let mut saved = self.pane.run.fresh();
         for (key, value) in values {
             if let Err(why) = run::set(&mut saved, key, value) {
@@ -128,7 +128,7 @@ impl App {
         let flaw = [("flaw", name)];
         let values =
             needs.iter().chain(&flaw).map(|(key, value)| ((*key).to_owned(), (*value).to_owned()));
-        self.resettle(&values.collect::<Vec<_>>());
+        self.apply_settings(&values.collect::<Vec<_>>());
     }
 
     /// Opens another version of this run, or says why not.
@@ -212,7 +212,7 @@ impl App {
         self.pane.recall = Recall::default();
         self.player.pending_seek = None;
         self.paused_by_dialog = PausedByDialog::Nothing;
-        self.player.start_anew(self.pane.run.lab.position().at_us);
+        self.player.restart(self.pane.run.lab.position().at_us);
         self.player.pause_points = self.preferences.pauses(origin);
         let look = self.pane.trees.look(None, self.pane.table.size);
         let room = self.pane.stage.size;

@@ -22,7 +22,7 @@ impl App {
             return true;
         }
         if self.player.pending_seek.is_some() {
-            self.journey_on();
+            self.continue_seek();
             return true;
         }
         if self.lags() {
@@ -122,7 +122,7 @@ impl App {
         false
     }
 
-    pub(super) fn wish(&mut self) -> bool {
+    pub(super) fn update_preferences(&mut self) -> bool {
         self.player.discrete = media::reduced_motion();
         self.player.anchor(self.pane.run.lab.position().at_us);
         if self.preferences.theme_chosen.is_none() {

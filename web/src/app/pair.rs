@@ -103,7 +103,7 @@ impl App {
         let (width, height) = self.pane.stage.size;
         let trees = Trees::new(self.pane.trees.view);
         self.beside = Some(Pane::new(slot, run, trees, (width / 2.0, height), &self.link));
-        self.player.start_anew(self.pane.run.lab.position().at_us);
+        self.player.restart(self.pane.run.lab.position().at_us);
         self.difference = None;
         self.redraw();
         Ok(())
@@ -131,7 +131,7 @@ impl App {
     }
 
     /// Starts the shown runs anew, without what a person did to them, and with this change.
-    pub(super) fn start_anew(&mut self, change: fn(&mut SavedRun)) {
+    pub(super) fn restart(&mut self, change: fn(&mut SavedRun)) {
         let fresh = |pane: &Pane| {
             let mut saved = pane.run.fresh();
             change(&mut saved);
@@ -168,7 +168,7 @@ impl App {
             return;
         }
         self.pane.move_to(Slot::First, &self.link);
-        self.player.start_anew(self.pane.run.lab.position().at_us);
+        self.player.restart(self.pane.run.lab.position().at_us);
         self.redraw();
     }
 

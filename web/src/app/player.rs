@@ -101,7 +101,7 @@ impl Player {
     }
 
     /// Forgets what the audience has read, because the playhead or the run was changed by hand.
-    pub(crate) fn start_anew(&mut self, at_us: u64) {
+    pub(crate) fn restart(&mut self, at_us: u64) {
         self.anchor(at_us);
         (self.pace, self.pace_beside) = (None, None);
         self.step_said = None;
@@ -237,7 +237,7 @@ impl Player {
                         return None;
                     }
                 }
-                Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::InVain => {
+                Stop::Violation | Stop::Quiet | Stop::PausePoint | Stop::TimedOut => {
                     self.anchor(progress.at_us);
                     return Some(progress.stop);
                 }
@@ -257,7 +257,7 @@ impl Player {
         loop {
             let progress = lab.travel(travel, STEPS_A_SLICE);
             if progress.stop != Stop::Budget {
-                self.start_anew(progress.at_us);
+                self.restart(progress.at_us);
                 return self.pending_seek.take().map(|pending_seek| (pending_seek, progress.stop));
             }
             if budget_ms <= now_ms() - began_ms {

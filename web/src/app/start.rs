@@ -7,7 +7,7 @@ use yew::{Callback, Component, NodeRef};
 
 use super::answer::State;
 use super::course::{Course, LECTURE};
-use super::drawer::Drawer;
+use super::drawer::DrawerState;
 use super::pane::{Measured, Pane};
 use super::player::{PendingSeek, Player, SPEEDS};
 use super::run::{Origin, Run, System};
@@ -47,7 +47,7 @@ struct Beginning {
 impl App {
     pub(super) fn start(link: &Scope<Self>) -> Self {
         let Beginning { run, notice, travel } = begin();
-        let preferences = read_wishes();
+        let preferences = read_preferences();
         document::set_theme(preferences.theme);
         let speed = SPEEDS[preferences.speed].1;
         let mut player = Player::new(speed);
@@ -62,7 +62,7 @@ impl App {
         let said = said().unwrap_or_default();
         let trees = Trees::new(view_of(&said));
         let course = Course::of(run.system, run.title());
-        let mut drawer = Drawer::default();
+        let mut drawer = DrawerState::default();
         drawer.adapt_to(&run);
         let mut app = Self {
             pane: Pane::new(Slot::First, run, trees, STAGE, link),
@@ -177,7 +177,7 @@ fn about_to_begin(system: System) -> Run {
     run
 }
 
-fn read_wishes() -> Preferences {
+fn read_preferences() -> Preferences {
     let theme_chosen = store::theme();
     Preferences {
         theme_chosen,

@@ -81,7 +81,7 @@ impl App {
         pane.run.system.has_tree.then(|| pane.trees.view.unwrap_or_else(|| self.default_view()))
     }
 
-    pub(super) fn turn_view(&mut self) {
+    pub(super) fn toggle_view(&mut self) {
         match self.view_of(&self.pane) {
             Some(View::Tree) => self.view_as(View::Logs),
             Some(View::Logs) => self.view_as(View::Tree),

@@ -10,7 +10,7 @@ use crate::dialogs::{
 };
 use crate::header::Header;
 use crate::intent::Tab;
-use crate::panels::{Compared, Notices, Side};
+use crate::panels::{Compared, Drawer, Notices};
 use crate::timeline::{Footer, Playback};
 
 /// The hidden field that opens files.
@@ -86,7 +86,7 @@ impl App {
             Some(Notice::Said(_) | Notice::Trouble(_) | Notice::Foreign(..)) | None => None,
         };
         html! {
-            <Side tab={self.drawer.tab} frame={shown.settled.clone()} series={shown.series.clone()} timeline={shown.timeline.clone()} {compared}
+            <Drawer tab={self.drawer.tab} frame={shown.settled.clone()} series={shown.series.clone()} timeline={shown.timeline.clone()} {compared}
                 settings={shown.settings.clone()} {refused_setting} offers={shown.offers.clone()}
                 story={shown.story_of_one.as_ref().unwrap_or(&shown.story).clone()} story_of_one={shown.is_of_one}
                 inspection={shown.inspection.clone()} console={shown.console.clone()}

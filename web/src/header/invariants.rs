@@ -11,7 +11,7 @@ use crate::menu::menu;
 pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
     let all = &frame.invariants;
     let violated: Vec<&InvariantStatus> =
-        all.iter().filter(|it| it.state == InvariantState::Broken).collect();
+        all.iter().filter(|it| it.state == InvariantState::Violated).collect();
     let (class, sign, text) = match violated[..] {
         [] => ("badge is-good", "✓", format!("{} invariants hold", all.len())),
         [one] => ("badge is-bad", "✗", format!("{} violated", one.name)),
@@ -24,7 +24,7 @@ pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
 /// All invariants, violated ones first, so that they are seen without scrolling.
 fn invariants(invariants: &[InvariantStatus], intent: &Callback<Intent>) -> Html {
     let of = |state: InvariantState| invariants.iter().filter(move |it| it.state == state);
-    let sorted = of(InvariantState::Broken).chain(of(InvariantState::Holds));
+    let sorted = of(InvariantState::Violated).chain(of(InvariantState::Holds));
     let mut shared = invariants.first().map(|first| first.assumptions.clone()).unwrap_or_default();
     shared.retain(|assumption| invariants.iter().all(|it| it.assumptions.contains(assumption)));
     html! {
@@ -39,7 +39,7 @@ fn invariants(invariants: &[InvariantStatus], intent: &Callback<Intent>) -> Html
 fn invariant(invariant: &InvariantStatus, shared: &[&str], intent: &Callback<Intent>) -> Html {
     let (class, sign, word) = match invariant.state {
         InvariantState::Holds => ("invariant", "✓", "holds: "),
-        InvariantState::Broken => ("invariant is-violated", "!", "violated: "),
+        InvariantState::Violated => ("invariant is-violated", "!", "violated: "),
     };
     let own: Vec<&str> =
         invariant.assumptions.iter().copied().filter(|it| !shared.contains(it)).collect();

@@ -8,7 +8,7 @@ use yew::{
     html, use_state,
 };
 
-use super::SideProps;
+use super::DrawerProps;
 use super::line::Line;
 use crate::intent::Intent;
 use crate::ports::events;
@@ -17,16 +17,16 @@ use crate::ports::events;
 pub(super) const REFUSED_ID: &str = "refused";
 
 /// The form or the command line of this client.
-pub(super) fn ask(actor: &Actor, asks: &Asks, side: &SideProps) -> Html {
-    let (client, refused) = (actor.name.clone(), side.refused.clone());
-    let intent = side.intent.clone();
+pub(super) fn ask(actor: &Actor, asks: &Asks, drawer: &DrawerProps) -> Html {
+    let (client, refused) = (actor.name.clone(), drawer.refused.clone());
+    let intent = drawer.intent.clone();
     match asks {
         Asks::Store(servers) => {
             let key = client.clone();
             html! { <StoreForm {key} {client} servers={servers.clone()} {refused} {intent} /> }
         }
         Asks::Line(commands) => {
-            let console = side.frame.scene.panels.iter().find_map(|panel| {
+            let console = drawer.frame.scene.panels.iter().find_map(|panel| {
                 let Panel::Console(console) = panel else { return None };
                 (console.actor == actor.id).then(|| console.clone())
             });

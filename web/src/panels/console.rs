@@ -5,20 +5,20 @@ use lab::Selection;
 use scene::Scene;
 use yew::{Callback, Html, SubmitEvent, html};
 
-use super::SideProps;
+use super::DrawerProps;
 use crate::faults::groups;
 use crate::intent::{Action, Intent};
 use crate::look::{Usable, button_again};
 use crate::ports::events;
 
 /// The console.
-pub(super) fn console(side: &SideProps) -> Html {
-    let SideProps { frame, intent, selected, .. } = side;
+pub(super) fn console(drawer: &DrawerProps) -> Html {
+    let DrawerProps { frame, intent, selected, .. } = drawer;
     html! {
         <div class="console">
             <h2 class="unseen">{ "Fault injection" }</h2>
             { targets(&frame.scene, selected.as_ref(), intent) }
-            { groups(&side.console, intent) }
+            { groups(&drawer.console, intent) }
             if selected.is_none() {
                 <p class="offer-help">{ "To target a single message or link, select it in the picture or in the inspector." }</p>
                 { partition(&frame.scene, intent) }

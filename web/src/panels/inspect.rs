@@ -5,7 +5,7 @@ use lab::{Fact, FactGroup, Selection};
 use scene::{Actor, Scene};
 use yew::{Callback, Html, classes, html};
 
-use super::SideProps;
+use super::DrawerProps;
 use super::ask::ask;
 use crate::faults;
 use crate::intent::Intent;
@@ -15,10 +15,10 @@ use crate::look::word;
 const PACKETS_MAX: usize = 24;
 
 /// The inspector.
-pub(super) fn inspect(side: &SideProps) -> Html {
-    let scene = &side.frame.scene;
-    let Some(inspection) = &side.inspection else { return choices(side) };
-    let actor = match &side.selected {
+pub(super) fn inspect(drawer: &DrawerProps) -> Html {
+    let scene = &drawer.frame.scene;
+    let Some(inspection) = &drawer.inspection else { return choices(drawer) };
+    let actor = match &drawer.selected {
         Some(Selection::Actor(id)) => scene.actors.iter().find(|actor| actor.id == *id),
         _ => None,
     };
@@ -28,13 +28,13 @@ pub(super) fn inspect(side: &SideProps) -> Html {
                 <h2 class="inspect-title">{ inspection.title.clone() }</h2>
                 <p class="inspect-subtitle">{ inspection.subtitle.clone() }</p>
             </div>
-            if let (Some(actor), Some(asks)) = (actor, &inspection.asks) { { ask(actor, asks, side) } }
+            if let (Some(actor), Some(asks)) = (actor, &inspection.asks) { { ask(actor, asks, drawer) } }
             // A single child for any number of groups. Otherwise the text typed above them is lost.
-            <>{ for inspection.groups.iter().map(|it| group(it, &side.intent)) }</>
+            <>{ for inspection.groups.iter().map(|it| group(it, &drawer.intent)) }</>
             if !inspection.offers.is_empty() {
-                { faults::section("Actions", &inspection.offers, &side.intent) }
+                { faults::section("Actions", &inspection.offers, &drawer.intent) }
             }
-            if let Some(actor) = actor { { links_of(actor, scene, &side.intent) } }
+            if let Some(actor) = actor { { links_of(actor, scene, &drawer.intent) } }
         </div>
     }
 }
@@ -84,8 +84,8 @@ fn links_of(actor: &Actor, scene: &Scene, intent: &Callback<Intent>) -> Html {
 }
 
 /// A list of everything that can be selected.
-fn choices(side: &SideProps) -> Html {
-    let scene = &side.frame.scene;
+fn choices(drawer: &DrawerProps) -> Html {
+    let scene = &drawer.frame.scene;
     let name = |id| {
         let actor = scene.actors.iter().find(|actor| actor.id == id);
         actor.map_or("?", |actor| actor.name.as_str())
@@ -97,7 +97,7 @@ fn choices(side: &SideProps) -> Html {
                 <h2 class="panel-title">{ "Nodes" }</h2>
                 <ul class="choice-list">
                     { for scene.actors.iter().map(|it| {
-                        select(Selection::Actor(it.id), it.name.clone(), &side.intent)
+                        select(Selection::Actor(it.id), it.name.clone(), &drawer.intent)
                     }) }
                 </ul>
             </section>
@@ -106,7 +106,7 @@ fn choices(side: &SideProps) -> Html {
                 <ul class="choice-list">
                     { for scene.packets.iter().take(PACKETS_MAX).map(|it| {
                         let label = format!("{} {} → {}", it.letter, name(it.from), name(it.to));
-                        select(Selection::Packet(it.id.clone()), label, &side.intent)
+                        select(Selection::Packet(it.id.clone()), label, &drawer.intent)
                     }) }
                 </ul>
             </section>

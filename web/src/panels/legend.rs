@@ -17,7 +17,7 @@ const RADIUS: f64 = 9.0;
 const MARKS: [MarkKind; 7] = [
     MarkKind::Violation,
     MarkKind::Fault,
-    MarkKind::Mended,
+    MarkKind::Healed,
     MarkKind::Role,
     MarkKind::Request,
     MarkKind::Commit,

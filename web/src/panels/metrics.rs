@@ -4,7 +4,7 @@
 use lab::{Difference, MetricRow, MetricTable};
 use yew::{Callback, Html, html};
 
-use super::SideProps;
+use super::DrawerProps;
 use super::charts::Charts;
 use crate::intent::Intent;
 use crate::look::seconds;
@@ -19,17 +19,17 @@ pub(crate) struct Compared {
 }
 
 /// The tab.
-pub(super) fn metrics(side: &SideProps) -> Html {
-    let frame = &side.frame;
+pub(super) fn metrics(drawer: &DrawerProps) -> Html {
+    let frame = &drawer.frame;
     html! {
         <div class="contents">
-            if let Some(Compared { table, difference }) = &side.compared {
-                { for difference.iter().map(|it| divergence(it, &side.intent)) }
+            if let Some(Compared { table, difference }) = &drawer.compared {
+                { for difference.iter().map(|it| divergence(it, &drawer.intent)) }
                 { both("Totals", &table.names, &table.main) }
                 { both("Messages by type", &table.names, &table.kinds) }
             }
-            <Charts series={side.series.clone()} timeline={side.timeline.clone()} at_us={frame.position.at_us} intent={side.intent.clone()} />
-            if side.compared.is_none() {
+            <Charts series={drawer.series.clone()} timeline={drawer.timeline.clone()} at_us={frame.position.at_us} intent={drawer.intent.clone()} />
+            if drawer.compared.is_none() {
                 { totals("Totals", &frame.metrics.rows()) }
                 { totals("Messages by type", &frame.metrics.kinds()) }
             }

@@ -3,7 +3,7 @@
 use lab::Branch;
 use yew::{Callback, Html, html};
 
-use super::verbs::VERBS;
+use super::fault_buttons::VERBS;
 use super::{FooterProps, speeds};
 use crate::intent::{Action, Intent, row_of};
 use crate::look::{Usable, seconds};

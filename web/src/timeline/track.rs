@@ -131,7 +131,7 @@ fn mark(at: f64, mark: &Mark) -> Html {
     let kind = match mark.kind {
         MarkKind::Violation => "is-violation",
         MarkKind::Fault => "is-fault",
-        MarkKind::Mended => "is-healed",
+        MarkKind::Healed => "is-healed",
         MarkKind::Role => "is-role",
         MarkKind::Request => "is-request",
         MarkKind::Commit => "is-commit",

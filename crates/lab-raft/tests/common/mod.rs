@@ -53,7 +53,7 @@ pub(crate) fn next_pause_point(lab: &mut RunController<Cluster>) -> bool {
             // A violation and what the script says about it are one stop.
             Stop::Violation if lab.frame(Window::default()).pause_point.is_some() => return true,
             Stop::Budget | Stop::Violation => {}
-            Stop::Reached | Stop::Quiet | Stop::InVain => return false,
+            Stop::Reached | Stop::Quiet | Stop::TimedOut => return false,
         }
     }
 }

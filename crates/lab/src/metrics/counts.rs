@@ -55,7 +55,7 @@ impl Counts {
         let world = run.world();
         let mut may_lead = matches!(
             mark,
-            Some(MarkKind::Violation | MarkKind::Role | MarkKind::Fault | MarkKind::Mended)
+            Some(MarkKind::Violation | MarkKind::Role | MarkKind::Fault | MarkKind::Healed)
         );
         let mut has_said = false;
         for event in events {

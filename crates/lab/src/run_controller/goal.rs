@@ -22,7 +22,7 @@ impl End {
     /// The result when playback reaches its time limit.
     pub(super) const fn in_time(self) -> Stop {
         match self {
-            Self::Goal(_) => Stop::InVain,
+            Self::Goal(_) => Stop::TimedOut,
             Self::Time | Self::PausePoint => Stop::Reached,
         }
     }

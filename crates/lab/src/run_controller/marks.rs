@@ -18,7 +18,7 @@ pub(super) fn more_important(one: Option<MarkKind>, other: Option<MarkKind>) -> 
 pub(super) fn chosen_mark<P: Process>(choice: &Choice<P>) -> Option<MarkKind> {
     match choice {
         Choice::Command(..) => Some(MarkKind::Request),
-        Choice::Fault(fault) if fault.heals() => Some(MarkKind::Mended),
+        Choice::Fault(fault) if fault.heals() => Some(MarkKind::Healed),
         Choice::Fault(_) => Some(MarkKind::Fault),
         Choice::Start(_)
         | Choice::Deliver(_)
@@ -36,7 +36,7 @@ pub(super) const fn code(mark: MarkKind) -> u8 {
         MarkKind::Commit => 4,
         MarkKind::Answer => 5,
         MarkKind::Request => 6,
-        MarkKind::Mended => 7,
+        MarkKind::Healed => 7,
     }
 }
 
@@ -48,7 +48,7 @@ pub(super) const fn decode(code: u8) -> Option<MarkKind> {
         4 => Some(MarkKind::Commit),
         5 => Some(MarkKind::Answer),
         6 => Some(MarkKind::Request),
-        7 => Some(MarkKind::Mended),
+        7 => Some(MarkKind::Healed),
         _ => None,
     }
 }

@@ -304,7 +304,7 @@ fn invariant(
     InvariantStatus {
         name: property.name.to_owned(),
         words: property.words.to_owned(),
-        state: if last.is_some() { InvariantState::Broken } else { InvariantState::Holds },
+        state: if last.is_some() { InvariantState::Violated } else { InvariantState::Holds },
         source: property.source.to_owned(),
         assumptions,
         broken_assumption: last.and_then(|violation| violation.broken_assumption.clone()),

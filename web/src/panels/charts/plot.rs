@@ -10,7 +10,7 @@ use crate::look::{mark_sign, real};
 /// The timeline marks that charts repeat, with their colour and their label in the legend.
 pub(super) const MARKS: [(MarkKind, Ink, &str); 3] = [
     (MarkKind::Fault, Ink::Bad, "Fault"),
-    (MarkKind::Mended, Ink::Good, "Heal"),
+    (MarkKind::Healed, Ink::Good, "Heal"),
     (MarkKind::Violation, Ink::Bad, "Violation"),
 ];
 

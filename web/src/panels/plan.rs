@@ -11,7 +11,7 @@ use crate::look::seconds;
 pub(crate) const NOW_ID: &str = "planned-now";
 
 /// The planned actions and the skipped interventions.
-pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) -> Html {
+pub(super) fn plan(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) -> Html {
     let Frame { plan, skipped, .. } = frame;
     let told = plan.len() - veiled(frame);
     html! {

@@ -16,7 +16,11 @@ pub(super) const VERBS: [(&str, Action); 5] = [
 
 /// The row of buttons, with ids that begin with `prefix`. A system that reads the wall clock shows
 /// the faults that break leases in place of Slow.
-pub(crate) fn verbs(offers: &[MenuAction], prefix: &str, intent: &Callback<Intent>) -> Html {
+pub(crate) fn fault_buttons(
+    offers: &[MenuAction],
+    prefix: &str,
+    intent: &Callback<Intent>,
+) -> Html {
     let offer_of = |verb: &str| offers.iter().find(|offer| offer.verb == verb);
     let hidden: &[&str] = if offer_of("jump").is_some() { &["slow"] } else { &["pause", "jump"] };
     let shown = VERBS.iter().filter(|(verb, _)| !hidden.contains(verb));

@@ -8,12 +8,12 @@ use crate::look::{paper, seconds};
 use crate::ports::document;
 
 /// The id of the list, which scrolls to its end as it grows.
-pub(crate) const STORY_ID: &str = "story";
+pub(crate) const EVENT_LOG_ID: &str = "story";
 
 /// The list.
-pub(super) fn story(story: &Story, intent: &Callback<Intent>) -> Html {
+pub(super) fn event_log(story: &Story, intent: &Callback<Intent>) -> Html {
     html! {
-        <ol class="story" id={STORY_ID} tabindex="0" aria-label="Event log: use the up and down arrow keys to move between events"
+        <ol class="story" id={EVENT_LOG_ID} tabindex="0" aria-label="Event log: use the up and down arrow keys to move between events"
             onkeydown={|event: KeyboardEvent| document::walk(&event, LINES)}>
             if story.lines.is_empty() {
                 <li class="empty">{ "No events yet. Press Play." }</li>

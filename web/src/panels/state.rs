@@ -8,7 +8,7 @@ use super::logs::has_logs;
 use super::quorum::quorum;
 
 /// All panels that are not part of the picture.
-pub(super) fn contents(scene: &Scene) -> Html {
+pub(super) fn state(scene: &Scene) -> Html {
     html! {
         <div class="contents">
             { for scene.panels.iter().map(|panel| {

@@ -7,27 +7,27 @@ use sim::saved::SavedRun;
 use yew::{AttrValue, Callback, Html, KeyboardEvent, Properties, function_component, html};
 
 use super::console::console;
-use super::contents::contents;
+use super::event_log::event_log;
 use super::inspect::inspect;
 use super::legend::legend;
 use super::metrics::{Compared, metrics};
-use super::script::script;
-use super::story::story;
+use super::plan::plan;
+use super::state::state;
 use crate::dialogs::Settings;
 use crate::faults;
 use crate::intent::{Action, Intent, Tab};
 use crate::look::ByAddress;
 use crate::ports::document;
-use crate::timeline::verbs;
+use crate::timeline::fault_buttons;
 
 const TABS: [(Tab, &str, &str); 9] = [
     (Tab::Inbox, "tab-inbox", "Inboxes"),
-    (Tab::Story, "tab-events", "Events"),
+    (Tab::Events, "tab-events", "Events"),
     (Tab::Inspect, "tab-inspect", "Inspect"),
     (Tab::Faults, "tab-faults", "Faults"),
     (Tab::State, "tab-state", "State"),
     (Tab::Metrics, "tab-metrics", "Metrics"),
-    (Tab::Script, "tab-plan", "Plan"),
+    (Tab::Plan, "tab-plan", "Plan"),
     (Tab::Settings, "tab-settings", "Settings"),
     (Tab::Legend, "tab-legend", "Legend"),
 ];
@@ -35,9 +35,9 @@ const TABS: [(Tab, &str, &str); 9] = [
 /// The id of the panel below the tabs, which may be scrolled.
 pub(crate) const PANEL_ID: &str = "tab-panel";
 
-/// See [`Side`].
+/// See [`Drawer`].
 #[derive(Properties, PartialEq)]
-pub(crate) struct SideProps {
+pub(crate) struct DrawerProps {
     /// Which tab is open.
     pub(crate) tab: Tab,
     /// The frame that is shown.
@@ -76,23 +76,23 @@ pub(crate) struct SideProps {
 
 /// The drawer.
 #[function_component]
-pub(crate) fn Side(props: &SideProps) -> Html {
-    let SideProps { frame, intent, .. } = props;
+pub(crate) fn Drawer(props: &DrawerProps) -> Html {
+    let DrawerProps { frame, intent, .. } = props;
     let panel = match props.tab {
-        Tab::Story => html! { <>{ of_one(props) }{ story(&props.story, intent) }</> },
+        Tab::Events => html! { <>{ of_one(props) }{ event_log(&props.story, intent) }</> },
         Tab::Inspect => html! {
             <>
                 if matches!(props.selected, Some(Selection::Actor(_))) {
-                    <div class="narrow-only">{ verbs(&props.offers, "sheet", intent) }</div>
+                    <div class="narrow-only">{ fault_buttons(&props.offers, "sheet", intent) }</div>
                 }
                 { inspect(props) }
             </>
         },
         Tab::Inbox => inbox(props),
         Tab::Faults => console(props),
-        Tab::State => contents(&frame.scene),
+        Tab::State => state(&frame.scene),
         Tab::Metrics => metrics(props),
-        Tab::Script => script(frame, &props.lesson, intent),
+        Tab::Plan => plan(frame, &props.lesson, intent),
         Tab::Settings => settings(props),
         Tab::Legend => legend(&frame.scene, intent),
     };
@@ -114,20 +114,21 @@ pub(crate) fn tab_id(tab: Tab) -> &'static str {
 }
 
 /// The form of settings. Its key discards what was typed when another run opens.
-fn settings(side: &SideProps) -> Html {
-    let key: String = side.settings.iter().flat_map(|it| [&it.key, "=", &it.value, "\n"]).collect();
+fn settings(drawer: &DrawerProps) -> Html {
+    let key: String =
+        drawer.settings.iter().flat_map(|it| [&it.key, "=", &it.value, "\n"]).collect();
     html! {
         <div class="contents">
-            <Settings {key} forms={side.settings.clone()} notice={None::<AttrValue>} refused={side.refused_setting.clone()} intent={side.intent.clone()} />
+            <Settings {key} forms={drawer.settings.clone()} notice={None::<AttrValue>} refused={drawer.refused_setting.clone()} intent={drawer.intent.clone()} />
         </div>
     }
 }
 
 /// Narrows the story to the selected node.
-fn of_one(side: &SideProps) -> Html {
-    let Some(Selection::Actor(_)) = side.selected else { return Html::default() };
-    let name = side.inspection.as_ref().map(|inspection| inspection.title.clone());
-    let (intent, of_one) = (side.intent.clone(), side.story_of_one);
+fn of_one(drawer: &DrawerProps) -> Html {
+    let Some(Selection::Actor(_)) = drawer.selected else { return Html::default() };
+    let name = drawer.inspection.as_ref().map(|inspection| inspection.title.clone());
+    let (intent, of_one) = (drawer.intent.clone(), drawer.story_of_one);
     let onchange = move |_| intent.emit(Intent::StoryOfOne);
     html! {
         <label class="switch story-of-one">
@@ -137,14 +138,14 @@ fn of_one(side: &SideProps) -> Html {
     }
 }
 
-fn tabs(side: &SideProps) -> Html {
+fn tabs(drawer: &DrawerProps) -> Html {
     html! {
         <div class="tabs" role="tablist" aria-label="Details">
-            { for shown(side).enumerate().map(|(place, (tab, id, label))| {
-                let (open, tab) = (*tab == side.tab, *tab);
-                let onclick = side.intent.reform(move |_| Intent::Tab(tab));
-                let intent = side.intent.clone();
-                let first = usize::from(side.inbox.is_none());
+            { for shown(drawer).enumerate().map(|(place, (tab, id, label))| {
+                let (open, tab) = (*tab == drawer.tab, *tab);
+                let onclick = drawer.intent.reform(move |_| Intent::Tab(tab));
+                let intent = drawer.intent.clone();
+                let first = usize::from(drawer.inbox.is_none());
                 let onkeydown = move |event: KeyboardEvent| turn(&event, &TABS[first..], place, &intent);
                 html! {
                     <button key={*id} type="button" role="tab" id={*id} class="tab" aria-controls={PANEL_ID}
@@ -157,18 +158,18 @@ fn tabs(side: &SideProps) -> Html {
 }
 
 /// The tabs of this run. Only a run with a stopped clock has inboxes.
-fn shown(side: &SideProps) -> impl Iterator<Item = &'static (Tab, &'static str, &'static str)> {
-    TABS.iter().skip(usize::from(side.inbox.is_none()))
+fn shown(drawer: &DrawerProps) -> impl Iterator<Item = &'static (Tab, &'static str, &'static str)> {
+    TABS.iter().skip(usize::from(drawer.inbox.is_none()))
 }
 
 /// The inbox of each node.
-fn inbox(side: &SideProps) -> Html {
-    let groups = side.inbox.as_deref().map_or(&[][..], |groups| groups);
+fn inbox(drawer: &DrawerProps) -> Html {
+    let groups = drawer.inbox.as_deref().map_or(&[][..], |groups| groups);
     html! {
         <div class="console inbox">
             <h2 class="unseen">{ "Pending events" }</h2>
             <p class="offer-help">{ "The clock is stopped. Choose the next event; ← steps back." }</p>
-            { faults::groups(groups, &side.intent) }
+            { faults::groups(groups, &drawer.intent) }
         </div>
     }
 }
