@@ -46,7 +46,7 @@ export async function serve({ folder = DIST, base = "/a/b/", gzipLevel = 9 } = {
       response.end(compressed.get(file));
     } catch {
       response.writeHead(404, { "Content-Type": "text/plain" });
-      response.end("There is no such file.\n");
+      response.end("File not found.\n");
     }
   });
   await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));

@@ -41,7 +41,7 @@ test("the leader crashes, exactly one watch fires, and its successor leads", asy
   assert.ok(lines.some((line) => /^Znode tree on s3 .*: c2 acts as leader of \/election; 3 wait\.$/.test(line)), lines.join("\n"));
   assert.ok(lines.includes("watch notifications: 1"));
   assert.ok(!lines.some((line) => line.endsWith("has fired")));
-  await eventually.equal(() => page.locator(".tree-about").innerText(), "c2 acts as leader of /election; 3 wait.\nwatch events: 1");
+  await eventually.equal(() => page.locator(".tree-about").innerText(), "c2 acts as leader of /election; 3 wait.\nwatch notifications: 1");
   await page.done();
 });
 

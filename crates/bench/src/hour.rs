@@ -32,7 +32,7 @@ impl Hour {
     pub fn play(&mut self, until_seconds: u64) {
         self.played_us = until_seconds * 1_000_000;
         let progress = self.lab.advance(self.played_us, u32::MAX);
-        assert!(progress.stop == Stop::Reached, "job A breaks no promise and never ends");
+        assert!(progress.stop == Stop::Reached, "job A violates no invariant and never ends");
     }
 
     /// Seeks to a time that was played.

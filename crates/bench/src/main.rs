@@ -43,7 +43,7 @@ fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let given = |flag: &str| arguments.iter().any(|argument| argument == flag);
     if let Some(unknown) = arguments.iter().find(|known| !OPTIONS.contains(&known.as_str())) {
-        println!("There is no option {unknown}; there are {}", OPTIONS.join(", "));
+        println!("Unknown option {unknown} (choose from {})", OPTIONS.join(", "));
         return ExitCode::FAILURE;
     }
     if given("--digests") {

@@ -24,7 +24,7 @@ impl Module {
         let script = crate_folder().join("node/rows.mjs");
         let mut node = Command::new("node");
         node.arg(script).arg(built).stdin(Stdio::piped()).stdout(Stdio::piped());
-        let mut node = node.spawn().map_err(|error| format!("Node does not start: {error}"))?;
+        let mut node = node.spawn().map_err(|error| format!("Cannot start Node: {error}"))?;
         let to = node.stdin.take().expect("its input is piped");
         let from = BufReader::new(node.stdout.take().expect("its output is piped"));
         Ok(Self { node, to, from })
@@ -32,7 +32,7 @@ impl Module {
 
     /// Sends a command and waits for its answer.
     pub(crate) fn ask(&mut self, command: &str) -> Result<Words, String> {
-        let lost = |error: std::io::Error| format!("Node was lost: {error}");
+        let lost = |error: std::io::Error| format!("Lost the connection to Node: {error}");
         writeln!(self.to, "{command}").map_err(lost)?;
         let mut line = String::new();
         self.from.read_line(&mut line).map_err(lost)?;
@@ -58,7 +58,7 @@ impl Drop for Module {
 /// The number at a place of an answer.
 pub(crate) fn number(words: &[String], place: usize) -> Result<f64, String> {
     let word = words.get(place).and_then(|word| word.parse().ok());
-    word.ok_or_else(|| format!("Node answered no number: {}", words.join(" ")))
+    word.ok_or_else(|| format!("Expected a number from Node, found: {}", words.join(" ")))
 }
 
 /// Writes a site for tests in other hosts: the module, and the digests of all runs as the native
@@ -96,7 +96,7 @@ fn build() -> Result<PathBuf, String> {
 }
 
 fn write(path: &Path, text: &str) -> Result<(), String> {
-    fs::write(path, text).map_err(|error| format!("{} cannot be written: {error}", path.display()))
+    fs::write(path, text).map_err(|error| format!("Cannot write {}: {error}", path.display()))
 }
 
 fn run(command: &mut Command) -> Result<(), String> {
@@ -104,7 +104,7 @@ fn run(command: &mut Command) -> Result<(), String> {
     match command.stdin(Stdio::null()).status() {
         Ok(status) if status.success() => Ok(()),
         Ok(status) => Err(format!("{name} failed ({status})")),
-        Err(error) => Err(format!("{name} does not start: {error}")),
+        Err(error) => Err(format!("Cannot start {name}: {error}")),
     }
 }
 

@@ -50,7 +50,7 @@ impl Table {
     fn row(&mut self, what: &str, budget: &str, measured: &str, held: Option<bool>) {
         let verdict = match held {
             None => "",
-            Some(true) => ", held",
+            Some(true) => ", met",
             Some(false) => {
                 self.missed.push(what.to_owned());
                 ", MISSED"
@@ -95,10 +95,10 @@ fn same_work(table: &mut Table) {
         "same work in 15 minutes of job A: this engine and the `raft` crate",
         "messages within 2%, same commits, one term",
         &format!(
-            "{messages} and {} messages, {commits} and {} commits; bare and watched: {} digest",
+            "{messages} and {} messages, {commits} and {} commits; with and without monitors: {} digest",
             theirs.messages,
             theirs.commits,
-            if watched { "one" } else { "another" },
+            if watched { "same" } else { "different" },
         ),
         Some(same && watched),
     );
@@ -127,12 +127,12 @@ fn beside_the_rival(extent: Extent, module: &mut Module, table: &mut Table) -> O
     }
     let Rates { rival, bare, watched, bare_wasm, watched_wasm } = rates;
     let what = "job A bare, native, beside the `raft` crate";
-    let unit = "simulated s per s of processor";
+    let unit = "simulated s per CPU second";
     table.compare(what, "1x, aim 2.5x", 1.0, unit, [&bare, &rival]);
     let what = "job A whole, Wasm, beside the native `raft` crate";
     table.compare(what, "0.35x, aim 1x", 0.35, unit, [&watched_wasm, &rival]);
     table.row(
-        "job A, simulated s per s of processor: bare and whole, native; bare and whole, Wasm",
+        "job A, simulated s per CPU second: bare and whole, native; bare and whole, Wasm",
         "aims 42,000; 17,600 (60x and 25x `RaftScope`, whose engine does 703 without history)",
         &format!(
             "{:.0} and {:.0}; {:.0} and {:.0} ({:.0}x and {:.0}x `RaftScope`)",
@@ -257,7 +257,7 @@ fn histories(extent: Extent, table: &mut Table) {
     let taken = median(&(0..extent.rounds).map(round).collect::<Vec<f64>>());
     let Judged { linearizable, not, unknown } = judged;
     table.row(
-        &format!("{COUNT} histories of {CALLS} operations on {KEYS} keys, judged, native"),
+        &format!("{COUNT} histories of {CALLS} operations on {KEYS} keys, checked, native"),
         "10 s, none unknown",
         &format!("{taken:.3} s; {linearizable} linearizable, {not} not, {unknown} unknown"),
         Some(taken <= BUDGET_S && unknown == 0),
@@ -272,7 +272,7 @@ fn searches(extent: Extent, table: &mut Table) {
     let rooms = [Side::Ours, Side::Theirs].map(Side::room);
     let [ours, theirs] = rooms.map(|room| room.map_or("unknown".to_owned(), |b| b.to_string()));
     table.row(
-        "bytes at the peak for a state of a large search: this one and the `stateright` crate",
+        "peak bytes per state in a large search: this one and the `stateright` crate",
         "a fifth, aim a tenth",
         &format!("{ours} and {theirs}"),
         rooms[0].zip(rooms[1]).map(|(ours, theirs)| 5 * ours <= theirs),
@@ -291,7 +291,7 @@ fn race(
     let [ours, theirs] = sides.map(|side| side.search(scope));
     table.row(
         &format!("same states of {model}: this search and the `stateright` crate"),
-        "same number, none broken",
+        "same number, no violation",
         &format!("{} and {} states", ours.states, theirs.states),
         Some(ours == theirs && !ours.broken),
     );
@@ -308,7 +308,7 @@ fn race(
     }
     let [ours, theirs] = rates;
     let what = format!("search of {model} beside the `stateright` crate, one thread, native");
-    table.compare(&what, budget, least, "states per s of processor", [&ours, &theirs]);
+    table.compare(&what, budget, least, "states per CPU second", [&ours, &theirs]);
 }
 
 fn search_in_wasm(extent: Extent, module: &mut Module, table: &mut Table) -> Outcome {
@@ -324,7 +324,7 @@ fn search_in_wasm(extent: Extent, module: &mut Module, table: &mut Table) -> Out
         theirs.push(float(states) / seconds);
     }
     let what = "search of Paxos with 3 clients, Wasm, beside the native `stateright` crate";
-    table.compare(what, "1x, aim 4x", 1.0, "states per s of processor", [&ours, &theirs]);
+    table.compare(what, "1x, aim 4x", 1.0, "states per CPU second", [&ours, &theirs]);
     Ok(())
 }
 

@@ -63,7 +63,7 @@ impl Shipped {
 
     fn play_to(&mut self, until_us: u64) {
         let progress = self.lab.advance(until_us, u32::MAX);
-        assert!(progress.stop != Stop::Violation, "job A breaks no promise");
+        assert!(progress.stop != Stop::Violation, "job A violates no invariant");
     }
 
     fn say(&mut self, words: &str) {

@@ -128,7 +128,7 @@ Usage: synod COMMAND
   replay SYSTEM FILE.jsonl
                       replay a recording of a real server and report differences
   model-check SYSTEM  check the invariants in every reachable state, within bounds
-  shrink FILE|LINK    minimize a run that violates an invariant
+  shrink FILE|LINK    minimise a run that violates an invariant
   experiment NAME     compare cluster sizes or timeouts over many runs
   serve PAGE          serve a built page on localhost
   help [COMMAND]      show this help, or the help of a command

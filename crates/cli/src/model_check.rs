@@ -51,7 +51,7 @@ one session and one write; Paxos: three ballots). The result states the bounds t
 pub(crate) const USAGE_SHRINK: &str = "\
 Usage: synod shrink FILE|LINK
 
-Minimizes a run that violates an invariant, and prints its steps and a link. The result violates
+Minimises a run that violates an invariant, and prints its steps and a link. The result violates
 the same invariant first, and no one, two or three of its steps can be removed. Shrinking also tries
 similar, shorter runs, and takes up to a minute.
 

@@ -78,7 +78,7 @@ const NO_ORDERS: [&str; 2] =
     ["administrative command to a leader", "conflicting commands to two successive leaders"];
 
 /// Coverage goals that 1,500 seeds may miss; 20,000 reach them.
-const RARE_OF_ZOOKEEPER: [&str; 1] = ["gave up: leader of an old epoch"];
+const RARE_OF_ZOOKEEPER: [&str; 1] = ["back to election: stale leader epoch"];
 
 /// Coverage goals that 5,000 seeds may miss; 20,000 reach them (`docs/sweep.md`).
 const RARE: [&str; 2] = ["client rejected by every server", "session expired"];

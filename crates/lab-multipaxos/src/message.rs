@@ -1,14 +1,13 @@
 //! The kind, appearance and fields of each message.
 
 use lab::MessageView;
-use lab::kit::{Fields, MessageText, fill};
+use lab::kit::{MessageText, fill};
 use multipaxos::{Message, Promise};
-use paxos::Ballot;
-use scene::PacketKind::{self, Granted, Refused, Request};
+use scene::PacketKind::{Granted, Refused, Request};
 use store::{Answer, Outcome};
 
 use crate::note::{ballot, list, slot, tone, value};
-use crate::tag::tag;
+use crate::tag::{reply, tag};
 
 /// The kinds of messages, as scripts name them: `lose promise 1000`.
 pub(crate) const KINDS: &[&str] = &[
@@ -49,7 +48,7 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
 /// A message as people see it.
 pub(crate) fn text(message: &Message) -> MessageText {
     let (letter, kind, about, template, fields) = match message {
-        Message::Client(it) => client(it),
+        Message::Client(it) => return client(it, tag(message)),
         Message::Prepare { ballot: it, from } => {
             let label = "Prepare {ballot}, from slot {slot}";
             ('P', Request, Some(*it), label, vec![ballot(*it), slot(*from)])
@@ -104,15 +103,16 @@ pub(crate) fn text(message: &Message) -> MessageText {
     MessageText { view, fields }
 }
 
-/// The letter, kind, ballot, label template and fields of a client message.
-fn client(message: &store::Message) -> (char, PacketKind, Option<Ballot>, &'static str, Fields) {
-    let (kind, template, fields) = match message {
+/// A client message. Its fields have the wording of traces, so its label is not made from them.
+fn client(message: &store::Message, tag: String) -> MessageText {
+    let (kind, label, fields) = match message {
         store::Message::Request(request) => {
-            (Request, "{operation}", vec![("operation", request.operation.to_string())])
+            let operation = request.operation.to_string();
+            (Request, operation.clone(), vec![("operation", operation)])
         }
         store::Message::Read { key, how, .. } => (
             Request,
-            "Read {key} ({how})",
+            format!("Read {key} {}", how.describe()),
             vec![("key", key.to_string()), ("how", how.to_string())],
         ),
         store::Message::Reply { outcome, .. } => {
@@ -120,10 +120,10 @@ fn client(message: &store::Message) -> (char, PacketKind, Option<Ballot>, &'stat
                 Outcome::Applied(_) | Outcome::Read { .. } => Granted,
                 Outcome::NotLeader(_) | Outcome::Unknown => Refused,
             };
-            (kind, "Reply: {outcome}", vec![("outcome", outcome_text(*outcome))])
+            (kind, format!("Reply: {}", reply(*outcome)), vec![("outcome", outcome_text(*outcome))])
         }
     };
-    ('C', kind, None, template, fields)
+    MessageText { view: MessageView { letter: 'C', kind, tone: tone(None), label, tag }, fields }
 }
 
 /// The outcome of a request, without the request. Traces store these strings.

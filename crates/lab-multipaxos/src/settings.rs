@@ -57,7 +57,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Election timeout",
         Values::Duration(10_000, 50_000_000),
         "150ms",
-        "Without a leader, a server starts a ballot after a random one to two times this duration",
+        "Without a leader, a server starts a ballot after a random delay of one to two times this duration",
     ),
     SettingSpec::new(
         "heartbeat-interval",

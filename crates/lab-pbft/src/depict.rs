@@ -11,7 +11,7 @@ use crate::behaviours;
 use crate::certificates::{current, phase, phase_name, request_at};
 use crate::deviations::{Equivocation, compact};
 use crate::labels::{clip, letter, numbered, tone, tone_of};
-use crate::service::{Operation, Store, answer};
+use crate::service::{Operation, Store, result_text};
 use crate::system::{Node, Replica, byzantine, nodes, replicas};
 
 /// See [`StateLine::text`].
@@ -146,7 +146,7 @@ fn of_client(config: &Config, client: &Client<Store>) -> NodeView {
             (vec![request(open), StateLine::plain("waiting")], Some(tally), Tone::Doubt)
         }
         (None, Some((last, result))) => {
-            let result = StateLine::plain(format!("result: {}", answer(*result)));
+            let result = StateLine::plain(format!("result: {}", result_text(*result)));
             (vec![request(last), result], None, Tone::Good)
         }
         (None, None) => (vec![StateLine::plain("idle")], None, Tone::Plain),

@@ -9,7 +9,7 @@ use sim::World;
 use crate::certificates::current;
 use crate::deviations::{self, Equivocation};
 use crate::labels::letter;
-use crate::service::{Operation, Store, answer};
+use crate::service::{Operation, Store, result_text};
 use crate::system::{Node, Replica, nodes};
 use crate::{behaviours, status};
 
@@ -94,7 +94,7 @@ fn of_adversary(
 }
 
 fn of_client(config: &Config, client: &Client<Store>) -> Fields {
-    let result = |(it, result): (_, &_)| format!("{}: {}", request(it), answer(*result));
+    let result = |(it, result): (_, &_)| format!("{}: {}", request(it), result_text(*result));
     let mut fields = vec![
         ("Outstanding request", or_none(client.open().map(request))),
         ("Matching replies needed", nodes(config).replies_needed().to_string()),
@@ -102,7 +102,7 @@ fn of_client(config: &Config, client: &Client<Store>) -> Fields {
         ("Last result", or_none(client.last().map(result))),
     ];
     let reply = |(replica, result): (NodeId, &_)| {
-        ("Reply", format!("“{}” from {}", answer(*result), config.roster.name(replica)))
+        ("Reply", format!("“{}” from {}", result_text(*result), config.roster.name(replica)))
     };
     fields.extend(client.replies().iter().map(reply));
     fields

@@ -6,7 +6,7 @@ use scene::PacketKind::{Granted, Request};
 use scene::Tone;
 
 use crate::labels::{clip, letter, list, name_of, numbered, tone, tone_of};
-use crate::service::answer;
+use crate::service::result_text;
 use crate::system::Message;
 
 /// See [`scene::Packet::tag`].
@@ -73,7 +73,7 @@ fn tag(message: &Message) -> String {
         Message::PrePrepare(it) => ordering(it.proposal()),
         Message::Prepare(it) => ordering(it.0),
         Message::Commit(it) => ordering(it.0),
-        Message::Reply(it) => format!("{name} {}: {}", letter(it.id), answer(it.answer)),
+        Message::Reply(it) => format!("{name} {}: {}", letter(it.id), result_text(it.answer)),
         Message::Checkpoint(it) => format!("{name} #{}", it.number.0),
         Message::ViewChange(it) => format!("{name} v{}", it.view.0),
         Message::NewView(it) => format!("{name} v{}", it.view.0),

@@ -4,12 +4,38 @@ use lab::kit::{Config, Fields};
 use pbft::{Refusal, ViewChangeReason, Watch};
 
 use crate::labels::{letter, list, name_of};
+use crate::service::result_text;
 use crate::system::{Note, nodes};
 use crate::{behaviours, deviations};
 
+/// All values that the sentence of a note needs beyond its trace fields.
+pub(crate) fn of(config: &Config, note: &Note) -> Fields {
+    let mut fields = names(config, note);
+    if let Note::Executed { answer, .. }
+    | Note::CountedReply { answer, .. }
+    | Note::AcceptedAnswer { answer, .. } = note
+    {
+        fields.push(("result", result_text(*answer)));
+    }
+    if let Note::CountedPrepare { have, need, .. }
+    | Note::CountedCommit { have, need, .. }
+    | Note::CountedCheckpoint { have, need, .. }
+    | Note::CountedViewChange { have, need, .. }
+    | Note::CountedReply { have, need, .. } = note
+    {
+        let tally = if need < have {
+            format!("{have} ({need} needed)")
+        } else {
+            format!("{have} of {need}")
+        };
+        fields.push(("tally", tally));
+    }
+    fields
+}
+
 /// Requests by their letters, and Byzantine behaviour in the words of the page.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the other notes need only their own fields")]
-pub(crate) fn of(config: &Config, note: &Note) -> Fields {
+fn names(config: &Config, note: &Note) -> Fields {
     let request = |client, timestamp| ("name", letter(nodes(config).request_id(client, timestamp)));
     match note {
         Note::TookRequest { client, timestamp }

@@ -10,7 +10,7 @@ use rpds::RedBlackTreeMap;
 use sim::{Event, World, touched};
 
 use crate::labels::{letter, name_of};
-use crate::service::{Operation, Result, answer};
+use crate::service::{Operation, Result, result_text};
 use crate::system::{Message, Note, Output, nodes, replica};
 
 /// The invariant that a history is kept for.
@@ -311,7 +311,7 @@ impl Content {
             Self::Digest(digest) => name_of(digest),
             Self::Request(None) => "nothing".to_owned(),
             Self::Request(Some((client, timestamp))) => request(config, client, timestamp),
-            Self::Answer(given) => format!("“{}”", answer(given)),
+            Self::Answer(given) => format!("“{}”", result_text(given)),
         }
     }
 }

@@ -62,7 +62,21 @@ pub(crate) fn operation(words: &[&str]) -> Option<Operation> {
     }))
 }
 
-/// An answer in words.
+/// A result as the page shows it.
+pub(crate) fn result_text(of: Result) -> String {
+    match of.0 {
+        Answer::Differs(Some(value)) => format!("failed (value is {value})"),
+        Answer::Differs(None) => "failed (no value)".to_owned(),
+        Answer::Full => "failed (too long)".to_owned(),
+        Answer::Done
+        | Answer::Value(_)
+        | Answer::Registered(_)
+        | Answer::NoSession
+        | Answer::Superseded => answer(of),
+    }
+}
+
+/// A result as digests, traces and script conditions spell it. These strings must not change.
 pub(crate) fn answer(of: Result) -> String {
     match of.0 {
         Answer::Done => "done".to_owned(),

@@ -57,7 +57,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Think time",
         Values::DurationOr("off", 1_000, 60_000_000),
         "100ms",
-        "The pause between a result and the next request, random between this and twice this. With off, clients send only the requests that you enter",
+        "A client pauses for one to two times this duration between requests. If off, clients act only on your commands",
     ),
     SettingSpec::new(
         "timeout",
@@ -71,7 +71,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Injected bug",
         Values::Flaw(FLAWS),
         "none",
-        "A rule of PBFT that this cluster breaks on purpose, to show why the rule is needed",
+        "Disables one rule of PBFT to show why it is needed",
     ),
 ];
 

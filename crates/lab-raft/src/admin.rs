@@ -59,7 +59,7 @@ fn replace(
 pub(crate) fn server(world: &World<Cluster>, name: &str) -> Result<NodeId, ActionError> {
     let known = world.config().roster.node(name);
     let known = known.filter(|node| node.0 < world.config().servers);
-    known.ok_or_else(|| ActionError::Absent(format!("There is no server called “{name}”")))
+    known.ok_or_else(|| ActionError::Absent(format!("Unknown server “{name}”")))
 }
 
 /// A change in words that a script reads too.

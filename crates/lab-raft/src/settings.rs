@@ -124,7 +124,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Think time",
         Values::DurationOr("off", 1_000, 60_000_000),
         "200ms",
-        "The minimum pause between a client's operations; the maximum is twice that. Enter “off” for clients that send only your commands",
+        "A client pauses for one to two times this duration between requests. If off, clients act only on your commands",
     ),
     SettingSpec::new(
         "timeout",
@@ -164,6 +164,6 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Injected bug",
         Values::Flaw(FLAWS),
         "none",
-        "Disables one rule of Raft, to show why the rule is needed",
+        "Disables one rule of Raft to show why it is needed",
     ),
 ];

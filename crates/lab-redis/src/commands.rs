@@ -20,7 +20,7 @@ impl CommandLine for Redis {
         &[
             ("GET lock", "Shows the holder's token"),
             ("PTTL lock", "Shows the remaining TTL in milliseconds"),
-            ("SET lock mine NX PX 10000", "Takes the lock by hand if it is free"),
+            ("SET lock mine NX PX 10000", "Acquires the lock manually if it is free"),
             (
                 "EVAL \"if redis.call('get',KEYS[1]) == ARGV[1] then \
                  return redis.call('del',KEYS[1]) else return 0 end\" 1 lock mine",
@@ -31,7 +31,7 @@ impl CommandLine for Redis {
                  return redis.call('pexpire',KEYS[1],ARGV[2]) else return 0 end\" 1 lock mine 10000",
                 "Resets the TTL if the lock has this token",
             ),
-            ("DEL lock", "Deletes the lock, whoever holds it"),
+            ("DEL lock", "Deletes the lock without checking its holder"),
             ("INCR fence", "Takes the next fencing token"),
             ("WAIT 1 100", "Waits up to 100 ms for one replica"),
             ("redis-cli -h s1 GET lock", "Sends a command to a particular server"),
@@ -126,7 +126,7 @@ fn action(config: &redis::Config, text: &str) -> Result<Action, ActionError> {
 fn redis_cli(config: &redis::Config, line: &[Bytes]) -> Result<Action, ActionError> {
     let (server, args) = match line {
         [flag, host, args @ ..] if flag.text() == "-h" => {
-            let absent = || ActionError::Absent(format!("There is no Redis server {host}"));
+            let absent = || ActionError::Absent(format!("Unknown Redis server {host}"));
             (Some(config.server_named(&host.keyword()).ok_or_else(absent)?), args)
         }
         _ => (None, line),

@@ -26,7 +26,7 @@ pub(crate) const ALL: &[Counter] = &[
     counter(
         "discarded_writes",
         "Discarded writes",
-        "Redis writes lost in full resynchronizations, summed over servers",
+        "Redis writes lost in full resynchronisations, summed over servers",
     ),
 ];
 

@@ -25,7 +25,7 @@ pub(crate) fn monitors(config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         })
     };
     let exclusion = if config.deployment == Deployment::Sentinel {
-        "Holders finish in time, clocks are synchronized, and no restart or failover loses the lock"
+        "Holders finish in time, clocks are synchronised, and no restart or failover loses the lock"
     } else {
         "Holders finish in time, clock drift is bounded, and no restart loses the lock"
     };

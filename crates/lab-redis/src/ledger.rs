@@ -39,7 +39,7 @@ pub(crate) struct Ledger {
     /// The last rank given: see [`Lease::rank`].
     rank: u64,
     pub(crate) writes: Writes,
-    /// How many writes each server discarded in its last full resynchronization.
+    /// How many writes each server discarded in its last full resynchronisation.
     pub(crate) discarded: SortedMap<NodeId, u64>,
     /// The servers on which a client last changed another one's lock, each with that client.
     pub(crate) tampered: SortedMap<NodeId, NodeId>,

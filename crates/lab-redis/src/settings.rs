@@ -66,28 +66,28 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Work time",
         DURATION_OR_OFF,
         "3s",
-        "How long a holder works before it writes and releases; off to write and release by command",
+        "How long a holder works before it writes and releases the lock. If off, it does so only on your commands",
     ),
     SettingSpec::new(
         "think",
         "Think time",
         DURATION_OR_OFF,
         "2s",
-        "A client wants the lock again after one to two times this; off to acquire by command",
+        "A client requests the lock again after one to two times this duration. If off, clients act only on your commands",
     ),
     SettingSpec::new(
         "acquire-timeout",
         "Acquire timeout",
         DURATION_OR_OFF,
         "30s",
-        "How long a client keeps trying; off to try once",
+        "How long a client keeps trying to acquire the lock. If off, it tries once",
     ),
     SettingSpec::new(
         "retry-delay",
         "Retry delay",
         DURATION,
         "500ms",
-        "A client retries after one to two times this, at random",
+        "A client retries after a random delay of one to two times this duration",
     ),
     SettingSpec::new(
         "timeout",
@@ -115,7 +115,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Renewal limit",
         Values::NumberOrOff(1, 1_000),
         "off",
-        "How often the watchdog may extend one acquisition",
+        "How many times the watchdog may extend one acquisition",
     ),
     SettingSpec::new(
         "persistence",
@@ -150,7 +150,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Sentinels",
         Values::Number(1, 5),
         "3",
-        "Sentinel only: a majority of them must authorize a failover",
+        "Sentinel only: a majority of them must authorise a failover",
     ),
     SettingSpec::new(
         "quorum",
@@ -199,7 +199,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Injected bug",
         Values::Flaw(flaws::FLAWS),
         "none",
-        "A deliberate bug that shows what a safeguard is for",
+        "Disables one safeguard of the lock to show why it is needed",
     ),
 ];
 

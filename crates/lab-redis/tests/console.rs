@@ -33,7 +33,7 @@ fn a_bad_command_is_explained_and_leaves_the_run_as_it_was() {
         ("c1 HSET a b c", "Synod simulates SET, SETNX"),
         ("c1 EVAL \"return 1\" 0", "no Lua interpreter"),
         ("c1 GET \"a", "quotes"),
-        ("c1 -h s2 GET a", "no Redis server s2"),
+        ("c1 -h s2 GET a", "Unknown Redis server s2"),
         ("c1 redis-cli -p 1 GET a", "Unsupported option -p"),
         ("c1", "Enter a command"),
         ("c1 acquire soon", "Enter a timeout"),

@@ -103,7 +103,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Snapshot interval",
         Values::NumberOrOff(1, KEPT_MAX),
         "off",
-        "Transactions between snapshots (snapCount). With off, the log is never compacted",
+        "Transactions between snapshots (snapCount). If off, the log is never compacted",
     ),
     SettingSpec::new(
         "counter-start",
@@ -132,7 +132,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Injected bug",
         Values::Flaw(FLAWS),
         "none",
-        "A deliberate bug that shows what a rule is for",
+        "Disables one rule of ZooKeeper to show why it is needed",
     ),
 ];
 

@@ -24,7 +24,7 @@ const WANTED: [&str; 19] = [
     "DIFF",
     "TRUNC",
     "SNAP",
-    "epoch accepted before",
+    "epoch already accepted",
     "transactions dropped",
     "no quorum in time",
     "lost quorum",
@@ -197,7 +197,7 @@ fn goal(event: &Event<Node>) -> Option<&'static str> {
             SyncPlan::Trunc { .. } => "TRUNC",
             SyncPlan::Snap => "SNAP",
         }),
-        Note::Zab(zab::Note::AcceptedBefore { .. }) => Some("epoch accepted before"),
+        Note::Zab(zab::Note::AcceptedBefore { .. }) => Some("epoch already accepted"),
         Note::Zab(zab::Note::Truncated { dropped: 1.., .. }) => Some("transactions dropped"),
         Note::Zab(zab::Note::GaveUp { why }) => Some(match why {
             GaveUp::NoQuorumInTime => "no quorum in time",

@@ -24,14 +24,15 @@ impl PageServer {
     /// Takes this port, or the first free one from 8080 on. The error is a sentence.
     pub fn listen(port: Option<u16>) -> Result<Self, String> {
         let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
-        let listener = match port {
-            Some(port) => {
-                bind(port).map_err(|error| format!("Port {port} is not free: {error}"))?
-            }
-            None => (PORT..PORT + PORTS_TRIED)
-                .find_map(|port| bind(port).ok())
-                .ok_or_else(|| format!("No port from {PORT} on is free. Name one with --port N"))?,
-        };
+        let listener =
+            match port {
+                Some(port) => {
+                    bind(port).map_err(|error| format!("Cannot listen on port {port}: {error}"))?
+                }
+                None => (PORT..PORT + PORTS_TRIED).find_map(|port| bind(port).ok()).ok_or_else(
+                    || format!("No free port found from {PORT} upwards. Choose one with --port N"),
+                )?,
+            };
         Ok(Self { listener })
     }
 
@@ -68,9 +69,7 @@ fn answer(mut stream: TcpStream, site: &Path) -> io::Result<()> {
     };
     let (status, kind, body) = match found {
         Some((kind, body)) => ("200 OK", kind, body),
-        None => {
-            ("404 Not Found", "text/plain; charset=utf-8", b"There is no such file.\n".to_vec())
-        }
+        None => ("404 Not Found", "text/plain; charset=utf-8", b"File not found.\n".to_vec()),
     };
     write!(
         stream,

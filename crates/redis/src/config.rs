@@ -97,7 +97,7 @@ pub struct Config {
     pub think: Option<Micros>,
     /// Whether a watchdog extends the lock after each third of the TTL.
     pub watchdog: bool,
-    /// How often the watchdog may extend one acquisition.
+    /// How many times the watchdog may extend one acquisition.
     pub max_renewals: Option<u64>,
     /// How many replicas must acknowledge the lock (`WAIT`).
     pub wait_replicas: u8,

@@ -20,7 +20,7 @@ pub enum Message {
     /// The storage's reply.
     Written(Write, Outcome),
 
-    /// A replica asks for a full resynchronization.
+    /// A replica asks for a full resynchronisation.
     Sync,
     /// The master's whole dataset.
     FullResync(Dataset),

@@ -68,7 +68,7 @@ pub enum Record {
     Append(u64, Vec<Change>),
     /// Nothing new: it makes the earlier writes durable.
     Fsync,
-    /// The dataset of a full resynchronization.
+    /// The dataset of a full resynchronisation.
     Rewrite(Dataset),
     /// The server's master, or its own number if it is one (`CONFIG REWRITE`).
     Master(NodeId),

@@ -26,36 +26,40 @@ struct Row {
 
 /// To add a row, add a line here and the function that reads it.
 const ROWS: &[Row] = &[
-    Row { what: "gzip on the wire, all systems together", budget: "2.5 MB", read: on_the_wire },
-    Row { what: "something moves, cold, 20 Mbit/s, 4x slower CPU", budget: "2.5 s", read: cold },
-    Row { what: "a cluster and a progress bar, 1.6 Mbit/s", budget: "1.5 s", read: first_paint },
+    Row { what: "download size, gzipped, all systems", budget: "2.5 MB", read: on_the_wire },
+    Row {
+        what: "time to first animation, cold cache, 20 Mbit/s, 4x slower CPU",
+        budget: "2.5 s",
+        read: cold,
+    },
+    Row { what: "first paint, 1.6 Mbit/s", budget: "1.5 s", read: first_paint },
     Row { what: "second visit", budget: "1 s", read: second_visit },
     Row {
-        what: "script time a frame, 9 nodes and 200 packets",
+        what: "script time per frame, 9 nodes and 200 packets",
         budget: "8 ms",
         read: || frame_time("ring"),
     },
     Row {
-        what: "script time a frame, Redis with Sentinel",
+        what: "script time per frame, Redis with Sentinel",
         budget: "8 ms",
         read: || frame_time("sentinel"),
     },
-    Row { what: "script time a frame, Redlock", budget: "8 ms", read: || frame_time("redlock") },
+    Row { what: "script time per frame, Redlock", budget: "8 ms", read: || frame_time("redlock") },
     Row {
-        what: "script time a frame, 101 nodes and 10,000 packets",
+        what: "script time per frame, 101 nodes and 10,000 packets",
         budget: "16 ms",
         read: crowd_time,
     },
     Row {
         what: "same run at 4 speeds and 4 frame rates",
         budget: "one digest",
-        read: || Ok(Reading::Elsewhere("held by the end-to-end tests")),
+        read: || Ok(Reading::Elsewhere("checked by the end-to-end tests")),
     },
 ];
 
 /// What stands on the module that the engine's own rows build.
 const HOSTS: Row = Row {
-    what: "same runs in Node, Chromium and Firefox, 200 of a swarm among them",
+    what: "same runs in Node, Chromium and Firefox, including 200 fuzz runs",
     budget: "one digest",
     read: hosts,
 };
@@ -74,7 +78,7 @@ pub(crate) fn bench() -> Outcome {
     missed.extend(print(&HOSTS)?);
     match missed.is_empty() {
         true => Ok(()),
-        false => failure(format!("These budgets are missed: {}", missed.join("; "))),
+        false => failure(format!("Budgets missed: {}", missed.join("; "))),
     }
 }
 
@@ -82,7 +86,7 @@ pub(crate) fn bench() -> Outcome {
 fn print(row: &Row) -> Outcome<Option<String>> {
     let (shown, held) = match (row.read)()? {
         Reading::Measured { value, held: None } => (value, true),
-        Reading::Measured { value, held: Some(true) } => (format!("{value}, held"), true),
+        Reading::Measured { value, held: Some(true) } => (format!("{value}, met"), true),
         Reading::Measured { value, held: Some(false) } => (format!("{value}, MISSED"), false),
         Reading::Unread(why) => (format!("not measured: {why}"), false),
         Reading::Elsewhere(guard) => (guard.to_owned(), true),
@@ -126,14 +130,14 @@ fn frame_time(stage: &str) -> Outcome<Reading> {
     const LIMIT_TENTHS: u32 = 80;
     let number = in_browser("e2e/bench/frames.mjs", &[stage])?;
     let Some(packets) = number("packets") else {
-        return Ok(Reading::Unread("the page did not say"));
+        return Ok(Reading::Unread("the page reported no result"));
     };
     Ok(script_time(&number, &format!("{packets} packets: "), LIMIT_TENTHS))
 }
 
 fn crowd_time() -> Outcome<Reading> {
     const LIMIT_TENTHS: u32 = 160;
-    Ok(script_time(&in_browser("e2e/bench/crowd.mjs", &[])?, "the painter alone: ", LIMIT_TENTHS))
+    Ok(script_time(&in_browser("e2e/bench/crowd.mjs", &[])?, "painter only: ", LIMIT_TENTHS))
 }
 
 /// The limit applies to the 95th percentile.
@@ -144,18 +148,18 @@ fn script_time(number: &impl Fn(&str) -> Option<u32>, of: &str, limit_tenths: u3
             value: format!("{of}median {}, p95 {}", ms(median), ms(p95)),
             held: Some(p95 <= limit_tenths),
         },
-        _ => Reading::Unread("the page did not say"),
+        _ => Reading::Unread("the page reported no result"),
     }
 }
 
 fn hosts() -> Outcome<Reading> {
     let number = in_browser("e2e/bench/hosts.mjs", &[])?;
-    let Some(runs) = number("runs") else { return Ok(Reading::Unread("nothing was played")) };
+    let Some(runs) = number("runs") else { return Ok(Reading::Unread("no run was replayed")) };
     let differ = |host: &str| number(host).map(|differ| format!("{differ} differ in {host}"));
     let hosts = ["node", "chromium", "firefox"];
     let value = match hosts.iter().find(|host| number(host) != Some(0)) {
         None => format!("one digest for each of {runs} runs"),
-        Some(host) => differ(host).unwrap_or_else(|| format!("there is no {host} here")),
+        Some(host) => differ(host).unwrap_or_else(|| format!("{host} is not installed")),
     };
     let held = hosts.iter().all(|host| number(host) == Some(0));
     Ok(Reading::Measured { value, held: Some(held) })

@@ -51,13 +51,13 @@ const STEPS: &[Step] = &[
     Step { name: "clippy, WebAssembly", tier: Tier::Long, run: clippy_wasm },
     Step { name: "start compiling the page", tier: Tier::Default, run: start_page_build },
     Step { name: "documentation", tier: Tier::Quick, run: documentation },
-    Step { name: "tools for the page", tier: Tier::Default, run: tools_for_page },
-    Step { name: "lint of the JavaScript", tier: Tier::Default, run: lint_javascript },
+    Step { name: "browser test tools", tier: Tier::Default, run: tools_for_page },
+    Step { name: "JavaScript lint", tier: Tier::Default, run: lint_javascript },
     Step { name: "tests and tidy", tier: Tier::Quick, run: tests },
-    Step { name: "the page", tier: Tier::Default, run: page },
+    Step { name: "page build", tier: Tier::Default, run: page },
     Step { name: "size budget", tier: Tier::Default, run: size_budget },
-    Step { name: "runs for every host", tier: Tier::Long, run: runs_for_every_host },
-    Step { name: "end to end in browsers", tier: Tier::Default, run: end_to_end },
+    Step { name: "reference digests", tier: Tier::Long, run: runs_for_every_host },
+    Step { name: "end-to-end tests", tier: Tier::Default, run: end_to_end },
 ];
 
 /// Runs the steps in order and stops at the first that fails.
@@ -72,11 +72,11 @@ pub(crate) fn check(tier: Tier) -> Outcome {
         let seconds = step_begun.elapsed().as_secs_f32();
         if let Err(Failure(why)) = outcome {
             println!("\n{} passed, {} failed", context.tally.passed, context.tally.failed.max(1));
-            return failure(format!("Stopped at \"{}\" after {seconds:.0} s: {why}", step.name));
+            return failure(format!("Step \"{}\" failed after {seconds:.0} s: {why}", step.name));
         }
-        println!("== {}: good, {seconds:.1} s", step.name);
+        println!("== {}: ok, {seconds:.1} s", step.name);
     }
-    println!("\nEverything asked for holds, after {:.0} s.", begun.elapsed().as_secs_f32());
+    println!("\nAll checks passed in {:.0} s.", begun.elapsed().as_secs_f32());
     println!("{} passed, {} failed", context.tally.passed, context.tally.failed);
     Ok(())
 }

@@ -19,12 +19,12 @@ use std::process::ExitCode;
 use shell::{Failure, Outcome, failure, root};
 
 const USAGE: &str = "\
-Type one of these:
-  cargo xtask serve [--port N]   build the page, serve it on this machine, rebuild when a file changes
-  cargo xtask test [--quick]     lint and test every feature; --quick leaves out the browser
+Usage:
+  cargo xtask serve [--port N]   build the page, serve it on localhost, and rebuild on changes
+  cargo xtask test [--quick]     lint and test every feature; --quick skips the browser tests
   cargo xtask test --long        also large fuzz runs, complete model checks, all themes and sizes
-  cargo xtask build              write the site to dist/, and the page as one file
-  cargo xtask bench              print the budget table, measured";
+  cargo xtask build              build the site in dist/, including a single-file page
+  cargo xtask bench              measure the performance budgets and print them as a table";
 
 fn main() -> ExitCode {
     let words: Vec<String> = env::args().skip(1).collect();
@@ -43,7 +43,7 @@ fn dispatch(words: &[&str]) -> Outcome {
         ["serve"] => serve::serve(None),
         ["serve", "--port", port] => match port.parse() {
             Ok(port) => serve::serve(Some(port)),
-            Err(_) => failure(format!("`{port}` is no port: a port is a number from 1 to 65535")),
+            Err(_) => failure(format!("Invalid port `{port}`; enter a number from 1 to 65535")),
         },
         ["test"] => check::check(check::Tier::Default),
         ["test", "--quick"] => check::check(check::Tier::Quick),
@@ -64,7 +64,7 @@ fn build() -> Outcome {
     tools::wasm_target()?;
     site::build(site::Profile::Release, &site)?;
     size::check(&site)?;
-    println!("The site is in dist/: copy that folder to any host, under any path.");
-    println!("dist/synod.html is the whole page in one file, which opens from a disk.");
+    println!("Built the site in dist/. It can be served from any host and path.");
+    println!("dist/synod.html is a self-contained copy that needs no server.");
     Ok(())
 }

@@ -17,7 +17,7 @@ pub(crate) fn run_with_progress(command: &mut Command, what: &str, usual: &str) 
         let (ended, wait) = channel::<()>();
         scope.spawn(move || {
             while wait.recv_timeout(EVERY) == Err(RecvTimeoutError::Timeout) {
-                println!("{what}: {} s so far.", begun.elapsed().as_secs());
+                println!("{what}: {} s elapsed.", begun.elapsed().as_secs());
             }
         });
         let outcome = run(command);

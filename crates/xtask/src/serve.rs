@@ -24,7 +24,7 @@ const WAITING: &str = r#"<!DOCTYPE html>
 <meta name="color-scheme" content="light dark">
 <title>Synod is being built</title>
 <h1>Synod is being built</h1>
-<p>This takes a few minutes the first time. The terminal shows how far it is, and this page turns into Synod by itself.</p>
+<p>This takes a few minutes the first time. The terminal shows the progress, and this page reloads automatically.</p>
 "#;
 
 /// Serves, prints the address, builds, and builds again when a source changes.
@@ -50,10 +50,10 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
         let newest = newest_source();
         if newest != seen {
             seen = newest;
-            println!("A source changed: building again.");
+            println!("A source file changed; rebuilding.");
             match rebuild(&site) {
                 Ok(()) => println!("Reload the page."),
-                Err(failure) => println!("{failure}. The page of the last good build stays up."),
+                Err(failure) => println!("{failure}. Still serving the last successful build."),
             }
         }
     }

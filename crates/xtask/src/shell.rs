@@ -82,14 +82,15 @@ pub(crate) fn run_seen(command: &mut Command, mut see: impl FnMut(&str)) -> Outc
     let output = child.stdout.take().expect("stdout is piped");
     let mut terminal = std::io::stdout();
     for line in BufReader::new(output).lines() {
-        let line = line.map_err(|error| Failure(format!("`{shown}` printed no text: {error}")))?;
+        let line =
+            line.map_err(|error| Failure(format!("`{shown}` printed unreadable output: {error}")))?;
         see(&line);
         writeln!(terminal, "{line}").map_err(|error| Failure(error.to_string()))?;
     }
     match child.wait() {
         Ok(status) if status.success() => Ok(()),
         Ok(status) => failure(format!("`{shown}` failed ({status})")),
-        Err(error) => failure(format!("`{shown}` was lost: {error}")),
+        Err(error) => failure(format!("Cannot wait for `{shown}`: {error}")),
     }
 }
 
@@ -156,7 +157,7 @@ pub(crate) fn files_below(folder: &Path) -> Outcome<Vec<PathBuf>> {
 
 /// A sentence about a file that could not be used.
 pub(crate) fn unusable(path: &Path, error: &std::io::Error) -> Failure {
-    Failure(format!("{} cannot be used: {error}", path.display()))
+    Failure(format!("Cannot access {}: {error}", path.display()))
 }
 
 fn show(command: &Command) -> String {

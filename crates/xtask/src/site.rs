@@ -65,7 +65,7 @@ pub(crate) fn compile_command(profile: Profile) -> Command {
 /// Compiles the program, and gives its path.
 fn compile(profile: Profile) -> Outcome<PathBuf> {
     let (folder, usual) = match profile {
-        Profile::Dev => ("debug", "1 to 2 minutes from nothing, seconds after a change"),
+        Profile::Dev => ("debug", "1 to 2 minutes for a clean build, seconds after a change"),
         Profile::Release => ("release", "2 to 4 minutes"),
     };
     run_with_progress(&mut compile_command(profile), "Compiling the page", usual)?;
@@ -84,7 +84,7 @@ fn bind(profile: Profile, program: &Path) -> Outcome<Bound> {
     bindgen.args([program, &folder]).args((profile == Profile::Release).then_some("--no-names"));
     run_with_progress(
         &mut bindgen,
-        "Writing the JavaScript around it",
+        "Generating the JavaScript bindings",
         "a minute the first time, then seconds",
     )?;
     Ok(Bound { glue: read(&folder.join(GLUE))?, program: read_bytes(&folder.join(PROGRAM))? })

@@ -36,9 +36,13 @@ pub(crate) fn check(site: &Path) -> Outcome {
     for (name, bytes) in &files {
         println!("  {:>7.1} kB  {name}", kilobytes(*bytes));
     }
-    println!("  {:>7.1} kB  on the wire (gzip), of {:.0} kB", kilobytes(all), kilobytes(SITE_MAX));
+    println!(
+        "  {:>7.1} kB  total (gzip); the limit is {:.0} kB",
+        kilobytes(all),
+        kilobytes(SITE_MAX)
+    );
     if SITE_MAX < all {
-        return failure(format!("the site weighs {all} bytes of gzip; the limit is {SITE_MAX}"));
+        return failure(format!("the gzipped site is {all} bytes; the limit is {SITE_MAX}"));
     }
     Ok(())
 }

@@ -45,7 +45,7 @@ pub(crate) fn warnings_are_errors() -> &'static [&'static str] {
     if said.starts_with(&format!("rustc {pinned}.")) {
         return &["-D", "warnings"];
     }
-    println!("This is {said}: warnings are errors on Rust {pinned} only, which CI uses.");
+    println!("Found {said}. Warnings are errors only on Rust {pinned}, which CI uses.");
     &[]
 }
 
@@ -54,7 +54,7 @@ fn apt_install(packages: &[&str]) -> Outcome {
     let by_hand = format!("Install it with: sudo apt-get install -y {}", packages.join(" "));
     if ask(&mut command("apt-get", &["--version"])).is_none() {
         return failure(format!(
-            "This is neither Debian nor Ubuntu. Install by hand: {}",
+            "Automatic installation needs Debian or Ubuntu. Install manually: {}",
             packages.join(" ")
         ));
     }

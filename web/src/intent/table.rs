@@ -190,7 +190,7 @@ pub(crate) static INTENTS: [Row; 63] = [
     row(Action::Apply, "apply", "Run this scenario", "Open the editor's text as a run", &[]).of(Area::Run),
     row(Action::Record, "record", "Record my actions", "Turn your faults and commands into a scenario", &[]).of(Area::Run),
     row(Action::ResetDraft, "retell", "Load the current run", "Replace the editor's text with the current run", &[]).of(Area::Run),
-    row(Action::Bugs, "rules", "Inject a bug", "Switch off one rule of the protocol to see what it prevents", &[key("r")]).of(Area::Run),
+    row(Action::Bugs, "rules", "Inject a bug", "Disable one rule of the protocol to see why it is needed", &[key("r")]).of(Area::Run),
     row(Action::ModelCheck, "seek", "Model check", "Search the states of a small cluster for an invariant violation", &[key("v")]).of(Area::Run),
     row(Action::StopModelCheck, "stop-seek", "Stop", "Stop the model check", &[]).of(Area::Run),
     row(Action::OpenCounterexample, "open-found", "Open the counterexample", "Step through the counterexample, with captions", &[]).of(Area::Run),

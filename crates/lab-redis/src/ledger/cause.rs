@@ -39,7 +39,7 @@ impl Cause {
                 (CLOCKS, id, "'s clock jumped forward and expired the key early")
             }
             Self::ClockOffset(id) => (
-                "synchronized clocks across a failover",
+                "synchronised clocks across a failover",
                 id,
                 "'s clock was ahead of the old master's",
             ),

@@ -238,7 +238,7 @@ impl dyn FaultContext {
         let (network, at_first) = self.networks();
         let (usual_loss, usual_delay) = self.usual();
         let loss = if network.loss_permille == at_first.loss_permille {
-            let help = "Drops this share of all messages at random";
+            let help = "Drops this fraction of all messages at random";
             let offer = self.offer("loss", "Add message loss".to_owned(), Fault::Loss(100), help);
             let steps = [10, 100, 300, 1_000].map(|n| (percent(n), Fault::Loss(n)));
             self.in_steps(offer, steps)
@@ -272,7 +272,7 @@ impl dyn FaultContext {
                 help,
             );
         }
-        let help = "Delivers this share of all messages twice, the copy 50 ms later";
+        let help = "Delivers this fraction of all messages twice, the copy 50 ms later";
         let offer = self.offer("duplicates", "Duplicate messages".to_owned(), twice(100, 50), help);
         self.in_steps(offer, [10, 100, 500].map(|n| (percent(n), twice(n, 50))))
     }

@@ -31,7 +31,7 @@ impl<S: SystemView> RunController<S> {
                 let (who, words) = (name(node), S::words(self.world(), choice));
                 let first = words.strip_prefix(&format!("{who} "));
                 let last = words.strip_suffix(&format!(" to {who}"));
-                format!("{who} is given the command “{}”.", first.or(last).unwrap_or(&words))
+                format!("{who} receives the command “{}”.", first.or(last).unwrap_or(&words))
             }
         }
     }

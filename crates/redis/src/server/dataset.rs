@@ -2,7 +2,7 @@
 
 use crate::keyspace::{Change, Keyspace};
 
-/// Everything that a full resynchronization replaces.
+/// Everything that a full resynchronisation replaces.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Dataset {
     /// The keys.

@@ -1,5 +1,5 @@
 //! Asynchronous replication, on the master and on the replica. Every connection starts with a full
-//! resynchronization.
+//! resynchronisation.
 
 use protocol::{Effects, Micros, NodeId, NodeSet, Now};
 

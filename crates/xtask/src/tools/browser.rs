@@ -55,7 +55,7 @@ fn look_for_firefox() -> Option<String> {
     let found = found();
     if found.is_none() {
         println!(
-            "There is no Firefox here: what is tested in it is left out. \
+            "Firefox is not installed, so its tests are skipped. \
              On Debian, install it with: apt-get install firefox-esr"
         );
     }

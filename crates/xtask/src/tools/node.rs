@@ -20,7 +20,7 @@ pub(crate) fn npm_tools() -> Outcome {
     if read(&mark).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
-    println!("Installing the tools of the browser tests from npm (half a minute, once).");
+    println!("Installing the browser test tools from npm (half a minute, once).");
     run(&mut command(
         "npm",
         &["ci", "--prefix", "e2e", "--no-audit", "--no-fund", "--loglevel=error"],
@@ -58,7 +58,9 @@ fn node() -> Outcome {
     if node_major() >= NODE_MAJOR_MIN {
         return Ok(());
     }
-    failure(format!("Node {NODE_MAJOR_MIN} or newer is missing. Install it from your system"))
+    failure(format!(
+        "Node {NODE_MAJOR_MIN} or newer is missing. Install it with your package manager"
+    ))
 }
 
 /// The word that npm's builds of Node use for this processor.
