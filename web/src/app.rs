@@ -139,7 +139,7 @@ pub(crate) enum Notice {
     /// A link or file that did not open.
     Trouble(Trouble),
     /// One sentence: a refusal, a success.
-    Said(AttrValue),
+    Text(AttrValue),
     /// A setting of this key is refused: why.
     Setting(AttrValue, AttrValue),
     /// The run came from a link or file: its title and its description.
@@ -286,7 +286,7 @@ impl Component for App {
                 if self.dialog == Some(Dialog::Share) {
                     self.shared.copied = Some(worked);
                 } else {
-                    self.notice = Some(act::said(if worked { COPIED } else { NOT_COPIED }));
+                    self.notice = Some(act::text_notice(if worked { COPIED } else { NOT_COPIED }));
                 }
                 true
             }

@@ -35,7 +35,7 @@ impl ModelCheck {
     /// and a line for each step (the time in microseconds, the place within it, the command).
     pub fn advance(&mut self, states: u32) -> String {
         let progress = self.0.advance(u64::from(states));
-        told(progress, self.0.as_ref())
+        progress_line(progress, self.0.as_ref())
     }
 }
 
@@ -98,7 +98,7 @@ fn number<N: std::str::FromStr>(text: &str, usual: N) -> Result<N, String> {
     })
 }
 
-fn told(progress: Progress, search: &dyn Searching) -> String {
+fn progress_line(progress: Progress, search: &dyn Searching) -> String {
     let Progress { states, steps, depth, frontier, end } = progress;
     let end = match end {
         None => "",
@@ -106,7 +106,7 @@ fn told(progress: Progress, search: &dyn Searching) -> String {
         Some(End::States | End::Depth) => "bounded",
         Some(End::Found) => "found",
     };
-    let mut told = format!("{states}\t{steps}\t{depth}\t{frontier}\t{end}");
+    let mut line = format!("{states}\t{steps}\t{depth}\t{frontier}\t{end}");
     if let Some(found) = search.found() {
         let settings = found.run.config.iter();
         let settings = settings.map(|setting| format!("{} {}", setting.key, setting.value));
@@ -114,11 +114,11 @@ fn told(progress: Progress, search: &dyn Searching) -> String {
         let steps = steps.map(|step| format!("{} {} {}", step.at_us, step.nth, step.words));
         for part in [found.invariant.to_owned(), found.words.clone(), lines(settings), lines(steps)]
         {
-            told.push('\t');
-            told.push_str(&part);
+            line.push('\t');
+            line.push_str(&part);
         }
     }
-    told
+    line
 }
 
 fn lines(parts: impl Iterator<Item = String>) -> String {

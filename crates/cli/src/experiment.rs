@@ -115,7 +115,7 @@ pub(crate) fn experiment(wanted: &Wanted, out: &mut dyn Write) -> Result<(), Fai
     Ok(write_table(experiment, &rows, out)?)
 }
 
-/// The outcomes of all runs in the order of their numbers, whoever played them.
+/// The outcomes of all runs in the order of their numbers, whichever thread ran them.
 fn play(experiment: &Experiment, jobs: usize) -> Vec<(usize, Outcome)> {
     let (runs, next) = (experiment.runs(), AtomicUsize::new(0));
     let mut outcomes = thread::scope(|scope| {

@@ -37,7 +37,7 @@ fn link_of<'a>(document: &'a str, flaw: &str) -> &'a str {
 }
 
 #[test]
-fn every_flaw_is_found_again_at_its_seed_by_the_right_promise() {
+fn every_flaw_is_found_again_at_its_seed_by_the_right_invariant() {
     for entry in catalog::SYSTEMS {
         // A system without a fuzzer has no such document.
         let Some(fuzzer) = entry.fuzz else { continue };
@@ -78,7 +78,7 @@ fn every_flaw_is_found_again_at_its_seed_by_the_right_promise() {
 }
 
 #[test]
-fn every_link_breaks_its_promise_on_the_bench() {
+fn every_link_violates_its_invariant() {
     for entry in catalog::SYSTEMS.iter().filter(|entry| entry.fuzz.is_some()) {
         let (document, _) = document(entry.name);
         for flaw in entry.flaws {

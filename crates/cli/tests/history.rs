@@ -6,9 +6,9 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::common::{Said, synod};
+use crate::common::{Printed, synod};
 
-fn check(model: &str, history: &str) -> Said {
+fn check(model: &str, history: &str) -> Printed {
     synod(&["check-history", "-", "--model", model], history)
 }
 

@@ -70,7 +70,7 @@ fn shrunk(flaw: &str, invariant: &str, run: &str) -> (String, SavedRun) {
 
 /// The other runs take longer; `crates/lab-raft/tests/by_hand` compares them with scripts.
 #[test]
-fn a_long_run_is_shrunk_to_few_steps_of_the_same_promise() {
+fn a_long_run_is_shrunk_to_few_steps_of_the_same_invariant() {
     for (flaw, most) in [("vote-not-durable", 5), ("half-quorum", 3)] {
         let line = LONG_RUNS.lines().find(|line| line.split('\t').next() == Some(flaw)).unwrap();
         let [_, invariant, run] = line.split('\t').collect::<Vec<_>>().try_into().unwrap();

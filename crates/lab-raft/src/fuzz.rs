@@ -113,7 +113,7 @@ impl Fuzzed for Cluster {
     }
 
     /// Ten election timeouts (`ValuesNotStuck` of Vanlightly's specification, bounded), plus the
-    /// time that a client may need to ask every server in vain, since some may be down permanently.
+    /// time that a client may need to try every server without success, since some may be down permanently.
     fn progress_bound(config: &ClusterConfig) -> Micros {
         Micros(10 * config.store.raft.election.max.0 + stall::search(config).0)
     }

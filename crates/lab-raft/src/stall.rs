@@ -121,7 +121,7 @@ impl StallCause {
             // A configuration that was in a message when they were chosen may be in force now.
             Self::NoMajority => config.may_change(),
             // Only a configuration that is in force when appended can be overruled. With pre-vote,
-            // its server asks the others in vain, and so has not voted for itself.
+            // its server asks the others without success, and so has not voted for itself.
             Self::Overruled => {
                 config.may_change() && raft.effective == Effective::Appended && !raft.pre_vote
             }
@@ -150,7 +150,7 @@ impl StallCause {
     }
 }
 
-/// Time that a client may need to ask every server in vain, since some may be down permanently.
+/// Time that a client may need to try every server without success, since some may be down permanently.
 pub(crate) fn search(config: &ClusterConfig) -> Micros {
     let workload = &config.store.workload;
     let one_us = workload.timeout.0 + (workload.backoff.0 << 5);
@@ -176,7 +176,7 @@ mod tests {
         let prompt = |config: ClusterConfig| {
             config.with_workload(|workload| workload.timeout = Micros::from_millis(1))
         };
-        let patient = |config: ClusterConfig| {
+        let long_timeout = |config: ClusterConfig| {
             config.with_workload(|workload| workload.timeout = Micros::from_millis(60_000))
         };
         let etcd = |config: ClusterConfig| {
@@ -203,7 +203,7 @@ mod tests {
                 vec![lame, StallCause::FollowersBehind],
             ),
             (etcd(prompt(cluster(true, true, false))), vec![lame, StallCause::OldEntriesWait]),
-            (etcd(patient(cluster(true, true, true))), vec![lame, asked]),
+            (etcd(long_timeout(cluster(true, true, true))), vec![lame, asked]),
         ] {
             assert_eq!(excused(&config), stalls);
         }

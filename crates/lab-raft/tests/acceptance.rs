@@ -366,9 +366,9 @@ fn what_a_deposed_leader_had_appended_ends_as_unknown() {
 
 #[test]
 fn a_request_refused_everywhere_has_failed_and_is_in_no_log() {
-    let patient = Span::exactly(Micros(20 * SECOND));
+    let long_timeout = Span::exactly(Micros(20 * SECOND));
     let config = quiet(3)
-        .with_raft(|raft| raft.election = patient)
+        .with_raft(|raft| raft.election = long_timeout)
         .with_workload(|workload| workload.attempts = 3);
     let mut w = Watched::new(&config, setup(5));
     while w.step(Micros(0)) {}

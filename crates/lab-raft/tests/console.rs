@@ -240,7 +240,10 @@ fn the_page_says_that_a_wrong_wall_clock_changes_nothing_and_why() {
         lines.map(|line| (line.at_us, line.who, line.text)).collect::<Vec<_>>()
     };
     assert!(story(&["jump s5 60min", "skew s2 -60min"]) == story(&[]), "and it is so");
-    assert!(story(&["drift s5 100000"]) != story(&[]), "a leader that drifts beats faster");
+    assert!(
+        story(&["drift s5 100000"]) != story(&[]),
+        "a leader with a fast clock sends heartbeats sooner"
+    );
 }
 
 #[test]

@@ -65,7 +65,7 @@ fn sends_that_wait_for_the_disk_count() {
 
 /// Machines and messages cache their fingerprints until they change. Copies of a world share them.
 #[test]
-fn what_is_kept_of_a_fingerprint_is_what_is_made_anew() {
+fn a_cached_fingerprint_equals_a_recomputed_one() {
     let id = |from, to, copy| {
         let (from, to) = (NodeId(from), NodeId(to));
         PacketId::new(from, to, 1).with_copy(copy)

@@ -42,5 +42,5 @@ fn monitors_that_are_asked_after_every_step_see_no_more() {
         assert_eq!(told, seen, "{flaw}");
         broken += told.len();
     }
-    assert!(broken > 16, "some break more than one promise");
+    assert!(broken > 16, "some violate more than one invariant");
 }

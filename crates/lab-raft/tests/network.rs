@@ -95,7 +95,7 @@ fn a_run_plays_until_its_goal_and_then_to_the_next_one() {
 }
 
 #[test]
-fn what_does_not_happen_is_waited_for_in_vain_and_no_longer_than_said() {
+fn waiting_for_an_event_that_never_occurs_ends_at_the_limit() {
     let mut lab = open(ClockMode::Runs);
     let progress = lab.travel(Travel::Until(Goal::Violation, 3_000_000), u32::MAX);
     assert_eq!((progress.stop, progress.at_us), (Stop::TimedOut, 3_000_000));

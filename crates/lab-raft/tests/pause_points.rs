@@ -54,7 +54,7 @@ fn play(lab: &mut RunController<Cluster>, until_us: u64) -> Stop {
 
 fn pause_point(lab: &mut RunController<Cluster>) -> (usize, u64, u64) {
     let frame = lab.frame(lab::Window::default());
-    (frame.pause_point.expect("it stands at a beat"), frame.position.at_us, frame.position.step)
+    (frame.pause_point.expect("it is at a pause point"), frame.position.at_us, frame.position.step)
 }
 
 fn pause_points(lab: &mut RunController<Cluster>) -> Vec<(usize, u64, u64)> {
@@ -93,7 +93,7 @@ fn playing_pauses_at_every_pause_point_and_pausing_changes_nothing() {
     while sought.travel(Travel::To(3_000_000), 100).stop == Stop::Budget {}
     assert_eq!(sought.position().at_us, 3_000_000, "whoever seeks does not stop on the way");
     sought.travel(Travel::To(0), 100);
-    assert_eq!(pause_points(&mut sought), seen, "and finds every beat afterwards");
+    assert_eq!(pause_points(&mut sought), seen, "and finds every pause point afterwards");
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn page_down_and_page_up_go_from_pause_point_to_pause_point() {
     }
     lab.travel(Travel::To(seen[2].1 + 1), 1_000);
     lab.travel(Travel::PreviousPausePoint, 50);
-    assert_eq!(pause_point(&mut lab), seen[2], "from behind a beat, back to it");
+    assert_eq!(pause_point(&mut lab), seen[2], "from after a pause point, back to it");
 }
 
 #[test]

@@ -51,7 +51,7 @@ fn walk(seed: u64) -> CoverageCounts {
     let mut rng = RandomFaults::new(seed, 1);
     let servers = 1 + u8::try_from(rng.below(5)).expect("it is small");
     let (noop, batch) = (rng.below(2) == 0, 1 + rng.below(4));
-    // Each extension of the paper is on in a quarter of the walks, drawn by separate dice.
+    // Each extension of the paper is on in a quarter of the walks, drawn by a separate generator.
     let mut more = RandomFaults::new(!seed, 1);
     let mut on = || more.below(4) == 0;
     let (pre_vote, check_quorum, sessions, window) = (on(), on(), on(), on());

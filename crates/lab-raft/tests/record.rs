@@ -67,13 +67,13 @@ fn what_was_done_at_a_pause_point_follows_it_at_once() {
             go(&mut lab, run.until_us);
             let recorded = lab.record().expect("it is short");
             let slug = scenario.slug;
-            assert_eq!(recorded.differs, None, "{slug}, beat {pause_point}");
+            assert_eq!(recorded.differs, None, "{slug}, pause point {pause_point}");
             let mut again = open(&recorded.run);
             go(&mut again, run.until_us);
             assert_eq!(
                 again.position().digest,
                 lab.position().digest,
-                "{slug}, beat {pause_point}"
+                "{slug}, pause point {pause_point}"
             );
         }
     }

@@ -33,7 +33,7 @@ fn two_thousand_storms_violate_no_invariant_and_work_goes_on_after_each() {
     });
     let mut goals = CoverageCounts::default();
     for half in halves.collect::<Vec<_>>() {
-        goals.add(half.join().expect("no storm broke a promise"));
+        goals.add(half.join().expect("no storm violated an invariant"));
     }
     goals.include(&[
         CoverageGoal::Elected,

@@ -24,7 +24,7 @@ fn replay(saved: &SavedRun) -> Run<Cluster> {
 }
 
 #[test]
-fn every_run_of_a_sweep_plays_again_from_its_link() {
+fn every_fuzz_run_replays_from_its_link() {
     for seed in 0..SEEDS {
         let outcome = (FUZZER.play)(seed, None);
         let again = replay(&outcome.run);
@@ -87,7 +87,7 @@ fn a_run_is_made_short_without_losing_what_breaks_in_it() {
 }
 
 #[test]
-fn a_sweep_keeps_to_what_is_borne_and_mends_the_rest() {
+fn fuzzing_injects_only_tolerated_faults_and_heals_them() {
     let mut lost_disks = 0;
     for seed in 0..SEEDS {
         let again = replay(&(FUZZER.play)(seed, None).run);

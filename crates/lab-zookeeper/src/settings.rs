@@ -191,7 +191,7 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Config), String> {
         timeout_ms: us("session") / 1_000,
         reconnect_max: Micros(tick_us / 2),
         connects: match settings.text("connects") {
-            "told" => Connects::WhenTold,
+            "told" => Connects::OnCommand,
             _ => Connects::Always,
         },
         flaw,

@@ -33,7 +33,7 @@ fn counts(progress: Progress) -> (u64, u64, u32, u64, Option<End>) {
 }
 
 #[test]
-fn one_election_and_one_write_break_no_promise() {
+fn one_election_and_one_write_violate_no_invariant() {
     let (run, usual) = (MODEL_CHECKER.usual)(None);
     let (depth, expected) = if test_tier::is_long() {
         (1_000, (2_075_470, 9_567_748, 61, 0, Some(End::Complete)))
@@ -45,7 +45,7 @@ fn one_election_and_one_write_break_no_promise() {
 }
 
 #[test]
-fn a_crash_and_two_writes_break_no_promise() {
+fn a_crash_and_two_writes_violate_no_invariant() {
     let (run, usual) = (MODEL_CHECKER.usual)(None);
     let workload = ["c1 create /a", "c1 create /b"].map(str::to_owned).to_vec();
     let (depth, states, expected) = if test_tier::is_long() {
@@ -127,7 +127,7 @@ fn established(flaw: Option<&str>, crashes: u8) -> (SavedRun, Bounds) {
 }
 
 #[test]
-fn two_writes_in_an_established_ensemble_break_no_promise_in_any_order() {
+fn two_writes_in_an_established_ensemble_violate_no_invariant_in_any_order() {
     let (run, bounds) = established(None, 0);
     let (progress, found) = search(&run, &bounds);
     let complete = (1_665, 5_279, 26, 0, Some(End::Complete));
@@ -135,7 +135,7 @@ fn two_writes_in_an_established_ensemble_break_no_promise_in_any_order() {
 }
 
 #[test]
-fn two_writes_in_an_established_ensemble_and_a_crash_break_no_promise() {
+fn two_writes_in_an_established_ensemble_and_a_crash_violate_no_invariant() {
     let (run, usual) = established(None, 1);
     let (depth, states, expected) = if test_tier::is_long() {
         (1_000, 2_000_000, (2_000_000, 7_750_319, 18, 823_503, Some(End::States)))
@@ -159,7 +159,7 @@ const PROPOSED: &[&str] = &[
 /// With the proposals already sent, the same number of states reaches further: to a leader that
 /// crashes while its proposals are being acknowledged.
 #[test]
-fn two_writes_that_are_proposed_and_a_crash_break_no_promise() {
+fn two_writes_that_are_proposed_and_a_crash_violate_no_invariant() {
     let (run, usual) = established(None, 1);
     let run = said(&run, &[ESTABLISHED, PROPOSED].concat());
     let (depth, states, expected) = if test_tier::is_long() {

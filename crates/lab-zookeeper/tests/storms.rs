@@ -273,7 +273,7 @@ fn watch(watched: &mut Watched, seed: u64) -> Result<u64, &'static str> {
 }
 
 #[test]
-fn storms_break_no_promise_and_work_goes_on_after_each() {
+fn storms_violate_no_invariant_and_work_goes_on_after_each() {
     let mut goals = BTreeSet::new();
     let seeds = std::env::var("SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(150);
     for seed in 0..seeds {
@@ -300,7 +300,7 @@ fn without(flaw: zab::Flaw, config: Config) -> Config {
 }
 
 #[test]
-fn each_rule_that_is_switched_off_is_found_by_its_promise() {
+fn each_injected_bug_is_found_by_its_invariant() {
     type Change = fn(Config) -> Config;
     let flaws: [(&str, Change, &[&str]); 9] = [
         (

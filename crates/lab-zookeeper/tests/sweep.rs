@@ -31,7 +31,7 @@ fn again(outcome: &Outcome) -> Run<Cluster> {
 }
 
 #[test]
-fn every_run_of_a_sweep_plays_again_from_its_link() {
+fn every_fuzz_run_replays_from_its_link() {
     for seed in 0..SEEDS {
         let outcome = (FUZZER.play)(seed, None);
         let again = again(&outcome);
@@ -76,7 +76,7 @@ fn a_run_that_nobody_keeps_from_working_is_not_said_to_be_stuck() {
 /// An outside server votes as often as the healthy ones, but a second earlier. So the healthy
 /// server that hears it never resends its own vote, until all faults are repaired.
 #[test]
-fn who_is_kept_silent_from_outside_is_excused_until_all_is_mended() {
+fn who_is_kept_silent_from_outside_is_excused_until_all_is_healed() {
     let outcome = (FUZZER.play)(1_191_902, None);
     assert_eq!(outcome.found, None);
     let mut report = Report::new(FUZZER.goals, FUZZER.stalls);
@@ -87,7 +87,7 @@ fn who_is_kept_silent_from_outside_is_excused_until_all_is_mended() {
 }
 
 #[test]
-fn a_sweep_keeps_to_what_is_borne_and_mends_the_rest() {
+fn fuzzing_injects_only_tolerated_faults_and_heals_them() {
     let mut lost_disks = 0;
     for seed in 0..SEEDS {
         let again = again(&(FUZZER.play)(seed, None));

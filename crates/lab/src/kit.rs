@@ -1,4 +1,4 @@
-//! The kit for systems: what would otherwise be written anew for each of them.
+//! The kit for systems: what would otherwise be repeated in each of them.
 //!
 //! A system implements [`Protocol`], [`Description`] and [`Presentation`], and any of the optional
 //! parts [`LeaderElection`], [`ReplicatedLog`], [`CommandLine`], [`Fuzzing`] and [`ModelChecking`].

@@ -63,7 +63,7 @@ pub struct RunController<S: SystemView> {
     redo: Vec<sim::saved::Intervention>,
     branches: Vec<SavedBranch>,
     branches_opened: u32,
-    violation_told: u64,
+    violation_reported: u64,
     drift: Option<String>,
     version: u64,
 }
@@ -158,7 +158,7 @@ impl<S: SystemView> RunController<S> {
             redo: Vec::new(),
             branches: Vec::new(),
             branches_opened: 0,
-            violation_told: 0,
+            violation_reported: 0,
             drift: None,
             version: 0,
         })
@@ -300,7 +300,7 @@ impl<S: SystemView> RunController<S> {
         self.epochs.retain(|epoch| epoch.step <= steps);
         self.tip = at;
         self.recorder.cut_at(at);
-        self.violation_told = self.violation_told.min(steps);
+        self.violation_reported = self.violation_reported.min(steps);
     }
 
     /// Restores the last checkpoint up to this step, unless the run is already between the two.
@@ -380,10 +380,10 @@ impl<S: SystemView> RunController<S> {
     /// Stops at a violation that has not been reported yet.
     fn new_violation(&mut self) -> Option<Progress> {
         let step = self.run.violations().last()?.step;
-        if step != self.steps() || step <= self.violation_told {
+        if step != self.steps() || step <= self.violation_reported {
             return None;
         }
-        self.violation_told = step;
+        self.violation_reported = step;
         // What the script says about the violation belongs to this moment.
         self.idle();
         Some(self.progress(Stop::Violation))
@@ -469,7 +469,7 @@ impl<S: SystemView> RunController<S> {
     }
 
     fn compare_moment(&mut self, moment: Moment) {
-        self.violation_told = self.violation_told.max(self.steps());
+        self.violation_reported = self.violation_reported.max(self.steps());
         if self.drift.is_none() && self.world().digest().short() != moment.digest {
             let place = match self.plan.interventions.len() {
                 0 => "before the shared moment".to_owned(),

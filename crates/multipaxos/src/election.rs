@@ -118,7 +118,7 @@ impl Server {
 
     /// Sends heartbeats. If it lacks slots that an acceptor has dropped, it starts a new
     /// ballot instead: that acceptor may have crashed, and others may still have the slots.
-    pub(crate) fn beat(&mut self, now: Now, out: &mut impl Effects<Node>) {
+    pub(crate) fn send_heartbeats(&mut self, now: Now, out: &mut impl Effects<Node>) {
         if self.lacks_dropped().is_some() {
             self.prepare(BallotReason::NoCheckpoint, out);
         } else {

@@ -102,7 +102,7 @@ impl Server {
             Input::Start => self.start(now, out),
             Input::Message { from, message } => self.receive(now, from, message, out),
             Input::Timer(Timer::Election) => self.time_out(out),
-            Input::Timer(Timer::Heartbeat) => self.beat(now, out),
+            Input::Timer(Timer::Heartbeat) => self.send_heartbeats(now, out),
             Input::Command(Command::Ballot) => self.prepare(BallotReason::Ordered, out),
             Input::Command(Command::Members(members)) => self.change_members(members, out),
             Input::Synced(write) => self.own_messages.synced(write),

@@ -79,7 +79,7 @@ impl<P: Process> Engine<P> {
 
     /// Only messages that have not arrived can be held or exchanged. Where the world had looked
     /// ahead to an arrival after this step, the message is in flight again by now.
-    pub(crate) fn check_flies(&self, choice: &Choice<P>) -> Result<(), Refused> {
+    pub(crate) fn check_in_flight(&self, choice: &Choice<P>) -> Result<(), Refused> {
         flights(choice).into_iter().flatten().try_for_each(|id| match self.flight(id)?.1 {
             PacketState::Flying => Ok(()),
             PacketState::Waiting | PacketState::Held(_) => Err(Refused::NotFlying),

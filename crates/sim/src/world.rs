@@ -67,7 +67,7 @@ impl<S: System> World<S> {
         // Messages that come by then wait where they must, and later ones are in flight again.
         self.engine.next_due();
         self.engine.take_back(step.at);
-        self.engine.check_flies(&step.choice)?;
+        self.engine.check_in_flight(&step.choice)?;
         self.engine.play(step, events);
         Ok(())
     }

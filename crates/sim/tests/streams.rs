@@ -303,14 +303,14 @@ fn only_the_next_of_a_stream_can_arrive() {
 
 #[test]
 fn whatever_is_done_to_one_message_breaks_the_stream() {
-    type Deed = fn(PacketId, PacketId) -> Fault;
-    let deeds: [Deed; 4] = [
+    type MakeFault = fn(PacketId, PacketId) -> Fault;
+    let makers: [MakeFault; 4] = [
         |one, _| Fault::Drop(one),
         |one, _| Fault::Duplicate(one),
         |one, _| Fault::Replay(one, Micros(1_000)),
         Fault::Swap,
     ];
-    for deed in deeds {
+    for make_fault in makers {
         let (mut world, mut seen) = (world(9, 0), Seen::default());
         let due = |world: &World<Counters>, id| world.packet(id).map(|packet| packet.due);
         let (at_ms, one, other) = (1_000..)
@@ -321,7 +321,7 @@ fn whatever_is_done_to_one_message_breaks_the_stream() {
                 (due(&world, one) != due(&world, other)).then_some((at_ms, one, other))
             })
             .expect("two that arrive at different times");
-        apply_fault(&mut world, at_ms, deed(one, other), &mut seen);
+        apply_fault(&mut world, at_ms, make_fault(one, other), &mut seen);
         assert!(from_a_to_b(&world).is_empty(), "all of it is lost");
         run(&mut world, 2_000, &mut seen, FaultFree::No);
         assert_eq!((seen.closed(A, B), seen.closed(B, A)), (1, 1));

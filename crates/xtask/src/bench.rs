@@ -14,7 +14,7 @@ enum Reading {
     },
     /// It should have been measured, and was not.
     Unread(&'static str),
-    /// Whoever else holds it.
+    /// Checked elsewhere, by what this names.
     Elsewhere(&'static str),
 }
 

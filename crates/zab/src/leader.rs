@@ -194,7 +194,7 @@ impl<T: Content, S: Content> Zab<T, S> {
         let limit = u64::from(self.config.init_limit) + u64::from(self.config.sync_limit);
         let voter = self.config.voters.contains(from);
         let Some(leading) = self.leading() else { return };
-        // A late packet from before the learner connected anew.
+        // A late packet from before the learner reconnected.
         if leading.learners.get(from).is_some_and(|known| connection < known.connection) {
             return;
         }

@@ -58,7 +58,7 @@ pub enum Connects {
     /// From the beginning, and again after every loss (Kazoo, Curator).
     Always,
     /// On command.
-    WhenTold,
+    OnCommand,
 }
 
 impl Config {

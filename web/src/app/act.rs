@@ -22,7 +22,7 @@ impl App {
     pub(super) fn act(&mut self, ctx: &Context<Self>, intent: Intent) -> bool {
         let had_menu = !intent.keeps_menu_open() && document::close_popover();
         let had_notice =
-            self.notice.take_if(|it| matches!(it, Notice::Said(_) | Notice::Foreign(..))).is_some();
+            self.notice.take_if(|it| matches!(it, Notice::Text(_) | Notice::Foreign(..))).is_some();
         // Escape closes one thing at a time.
         if intent == Intent::Do(Action::Leave) && (had_menu || had_notice && self.dialog.is_none())
         {
@@ -220,7 +220,8 @@ impl App {
         self.refresh_panels();
         let Some((PendingSeek { reply, then_play, .. }, stop)) = arrived else { return };
         if stop == Stop::TimedOut {
-            self.notice = Some(said("The event did not occur within 10 minutes of simulated time"));
+            self.notice =
+                Some(text_notice("The event did not occur within 10 minutes of simulated time"));
         }
         if let Some(reply) = reply {
             while self.lags() {
@@ -237,7 +238,7 @@ impl App {
 
     fn verb(&mut self, verb: &str) {
         let Some(offer) = self.pane.shown.offers.iter().find(|offer| offer.verb == verb) else {
-            self.notice = Some(said("This fault does not apply to the selection"));
+            self.notice = Some(text_notice("This fault does not apply to the selection"));
             return;
         };
         let done = match &offer.disabled {
@@ -245,13 +246,13 @@ impl App {
             None => self.intervene_as(&offer.words.clone(), self.twin_of(verb).as_deref()),
         };
         if let Err(why) = done {
-            self.notice = Some(Notice::Said(why.into()));
+            self.notice = Some(Notice::Text(why.into()));
         }
     }
 
     pub(super) fn say(&mut self, words: &str) {
         if let Err(why) = self.intervene(words) {
-            self.notice = Some(Notice::Said(why.into()));
+            self.notice = Some(Notice::Text(why.into()));
         }
     }
 
@@ -281,7 +282,7 @@ impl App {
                 self.mirror_change(change, last_us);
                 self.changed();
             }
-            Err(why) => self.notice = Some(Notice::Said(why.to_string().into())),
+            Err(why) => self.notice = Some(Notice::Text(why.to_string().into())),
         }
     }
 
@@ -391,7 +392,7 @@ impl App {
 
     fn toggle_full_screen(&mut self) {
         if !document::toggle_full_screen() {
-            self.notice = Some(said("This browser does not support full screen"));
+            self.notice = Some(text_notice("This browser does not support full screen"));
         }
     }
 
@@ -409,6 +410,6 @@ impl App {
     }
 }
 
-pub(super) fn said(words: &'static str) -> Notice {
-    Notice::Said(AttrValue::Static(words))
+pub(super) fn text_notice(words: &'static str) -> Notice {
+    Notice::Text(AttrValue::Static(words))
 }

@@ -55,7 +55,7 @@ impl App {
         let Some(scenario) = self.pane.run.system.scenarios.get(place) else { return };
         match file::read(scenario.toml) {
             Ok(saved) => self.open_lesson(saved, scenario.shows),
-            Err(why) => self.notice = Some(Notice::Said(why.to_string().into())),
+            Err(why) => self.notice = Some(Notice::Text(why.to_string().into())),
         }
     }
 

@@ -32,9 +32,9 @@ impl App {
             Ok(recorded) => {
                 self.fill_draft(&recorded.run);
                 self.draft.own = true;
-                self.notice = recorded.differs.map(|why| Notice::Said(why.into()));
+                self.notice = recorded.differs.map(|why| Notice::Text(why.into()));
             }
-            Err(why) => self.notice = Some(Notice::Said(why.0.into())),
+            Err(why) => self.notice = Some(Notice::Text(why.0.into())),
         }
     }
 

@@ -1,7 +1,7 @@
 //! Pauses a run before it exhausts the memory of the page, so that it is not lost.
 
 use super::App;
-use super::act::said;
+use super::act::text_notice;
 use super::answer::done;
 use super::player::PendingSeek;
 use crate::ports::memory_taken_mb;
@@ -26,7 +26,7 @@ impl App {
         }
         self.redraw();
         self.pause();
-        self.notice = Some(said(
+        self.notice = Some(text_notice(
             "The run stopped at the 2 GB memory limit. You can still rewind, share or save it",
         ));
         true

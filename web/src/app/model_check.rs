@@ -54,7 +54,7 @@ impl App {
         let opened = story.and_then(|story| self.open(story, Origin::Scenario));
         match opened {
             Ok(()) => document::close_dialog(),
-            Err(why) => self.notice = Some(Notice::Said(why.into())),
+            Err(why) => self.notice = Some(Notice::Text(why.into())),
         }
     }
 }

@@ -55,7 +55,7 @@ impl App {
         let opened =
             run::find_system(name).and_then(|system| self.open((system.first)(), Origin::Page));
         if let Err(why) = opened {
-            self.notice = Some(Notice::Said(why.into()));
+            self.notice = Some(Notice::Text(why.into()));
         }
     }
 
@@ -66,7 +66,7 @@ impl App {
         let with = card.it.with.clone();
         self.open_lesson(saved, shows);
         if let Some(Err(why)) = with.map(|with| self.stand_beside(with)) {
-            self.notice = Some(Notice::Said(why.into()));
+            self.notice = Some(Notice::Text(why.into()));
         }
     }
 
@@ -84,7 +84,7 @@ impl App {
                 // Not the button that opened the gallery: playing comes next.
                 self.focus.request("do-continue");
             }
-            Err(why) => self.notice = Some(Notice::Said(why.into())),
+            Err(why) => self.notice = Some(Notice::Text(why.into())),
         }
     }
 
@@ -117,7 +117,7 @@ impl App {
         } else {
             let form = self.pane.shown.settings.iter().find(|form| form.key == key);
             let label = form.map_or(key, |form| &form.label);
-            self.notice = Some(Notice::Said(format!("{label}: {why}").into()));
+            self.notice = Some(Notice::Text(format!("{label}: {why}").into()));
         }
     }
 
@@ -145,7 +145,7 @@ impl App {
         self.beside = beside;
         self.difference = None;
         if let Err(why) = &opened {
-            self.notice = Some(Notice::Said(why.clone().into()));
+            self.notice = Some(Notice::Text(why.clone().into()));
         }
         opened.is_ok()
     }
@@ -153,7 +153,7 @@ impl App {
     pub(super) fn return_to_earlier(&mut self) {
         let Some(saved) = self.earlier.pop() else { return };
         if let Err(why) = self.install(saved, Origin::Page) {
-            self.notice = Some(Notice::Said(why.into()));
+            self.notice = Some(Notice::Text(why.into()));
         }
     }
 
@@ -173,7 +173,7 @@ impl App {
                         self.pane.trees.view = view_of(text);
                     }
                     Ok(()) => {}
-                    Err(why) => self.notice = Some(Notice::Said(why.clone().into())),
+                    Err(why) => self.notice = Some(Notice::Text(why.clone().into())),
                 }
                 opened
             }
@@ -252,7 +252,7 @@ impl App {
                     document::close_dialog();
                 }
             }
-            Err(why) => self.notice = Some(Notice::Said(why.into())),
+            Err(why) => self.notice = Some(Notice::Text(why.into())),
         }
         true
     }

@@ -79,7 +79,7 @@ impl App {
                 document::close_dialog();
                 self.notice = self.unknown_words(&left_out);
             }
-            Err(why) => self.notice = Some(Notice::Said(why.into())),
+            Err(why) => self.notice = Some(Notice::Text(why.into())),
         }
     }
 
@@ -89,7 +89,7 @@ impl App {
         let all = left_out.join(", ");
         let words =
             format!("{system} does not support: {all}. All other actions apply to both runs");
-        (!left_out.is_empty()).then(|| Notice::Said(words.into()))
+        (!left_out.is_empty()).then(|| Notice::Text(words.into()))
     }
 
     /// Opens a run beside the active one, at the same time.
@@ -115,7 +115,7 @@ impl App {
         let opened = second.and_then(|saved| self.stand_beside(saved));
         if let Err(why) = opened {
             let words = format!("The second run could not be opened. {why}");
-            self.notice = Some(Notice::Said(words.into()));
+            self.notice = Some(Notice::Text(words.into()));
         }
     }
 
@@ -130,7 +130,7 @@ impl App {
         }
     }
 
-    /// Starts the shown runs anew, without what a person did to them, and with this change.
+    /// Restarts the shown runs with this change, and without the user's interventions.
     pub(super) fn restart(&mut self, change: fn(&mut SavedRun)) {
         let fresh = |pane: &Pane| {
             let mut saved = pane.run.fresh();
@@ -140,7 +140,7 @@ impl App {
         let other = self.beside.as_ref().map(fresh);
         self.replace(fresh(&self.pane));
         if let Some(Err(why)) = other.map(|other| self.stand_beside(other)) {
-            self.notice = Some(Notice::Said(why.into()));
+            self.notice = Some(Notice::Text(why.into()));
         }
     }
 
@@ -184,7 +184,7 @@ impl App {
     }
 
     /// Brings the other run to the time of the active one, as far as a frame allows. Returns whether
-    /// the page must be drawn anew.
+    /// the page must be redrawn.
     pub(super) fn catch_up(&mut self) -> bool {
         let at_us = self.pane.run.lab.position().at_us;
         let Some(beside) = &mut self.beside else { return false };
@@ -222,7 +222,7 @@ impl App {
         let done = done.or_else(|why| lab.intervene(&to_anybody(words).ok_or(why)?));
         if let Err(why) = done {
             let why = format!("Not applied to {}: {why}", beside.run.system.title);
-            self.notice = Some(Notice::Said(why.into()));
+            self.notice = Some(Notice::Text(why.into()));
         }
     }
 

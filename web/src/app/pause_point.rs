@@ -26,7 +26,7 @@ impl App {
             NextPausePoint::Never if played => self.pause(),
             NextPausePoint::Never => {
                 self.play();
-                self.notice = Some(Notice::Said(AttrValue::Static(NEVER)));
+                self.notice = Some(Notice::Text(AttrValue::Static(NEVER)));
             }
             NextPausePoint::At(_) | NextPausePoint::Far | NextPausePoint::Last => {}
         }

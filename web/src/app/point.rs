@@ -113,7 +113,7 @@ impl App {
     pub(super) fn partition(&mut self, names: &[String]) {
         if names.is_empty() || names.len() == self.pane.shown.frame.scene.actors.len() {
             let why = "A partition needs two sides: select at least one node, but not all";
-            self.notice = Some(Notice::Said(AttrValue::Static(why)));
+            self.notice = Some(Notice::Text(AttrValue::Static(why)));
         } else {
             self.say(&format!("partition {}", names.join(" ")));
         }

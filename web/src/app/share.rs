@@ -5,7 +5,7 @@ use scene::layout::arrange;
 use scene::svg::{Beneath, Theme as Colours, paint_with_words};
 use sim::saved::{SavedRun, file, pair};
 
-use super::act::said;
+use super::act::text_notice;
 use super::trees::encode;
 use super::{App, Dialog, Shared};
 use crate::look::seconds;
@@ -52,7 +52,7 @@ impl App {
         };
         let name = self.file_name("toml");
         let was_saved = files::save(&name, "application/toml", &text);
-        self.notice = Some(said(if was_saved { SAVED } else { NOT_SAVED }));
+        self.notice = Some(text_notice(if was_saved { SAVED } else { NOT_SAVED }));
     }
 
     /// Saves the picture as SVG.
@@ -60,14 +60,14 @@ impl App {
         let picture = self.picture();
         let name = self.file_name("svg");
         let was_saved = files::save(&name, "image/svg+xml", &picture);
-        self.notice = Some(said(if was_saved { SAVED } else { NOT_SAVED }));
+        self.notice = Some(text_notice(if was_saved { SAVED } else { NOT_SAVED }));
     }
 
     /// Saves the picture as PNG.
     pub(super) fn save_png(&mut self) {
         let picture = self.picture();
         self.painting = Painting::start(self.file_name("png"), &picture);
-        self.notice = Some(said(if self.painting.is_some() { SAVED } else { NOT_SAVED }));
+        self.notice = Some(text_notice(if self.painting.is_some() { SAVED } else { NOT_SAVED }));
     }
 
     fn file_name(&self, ending: &str) -> String {

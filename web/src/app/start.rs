@@ -161,7 +161,7 @@ fn begin() -> Beginning {
             let notice = (!own).then(|| super::open::foreign(&run));
             Beginning { run, notice, travel }
         }
-        Err(words) => first(Some(Notice::Said(words.into()))),
+        Err(words) => first(Some(Notice::Text(words.into()))),
     }
 }
 

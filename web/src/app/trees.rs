@@ -5,7 +5,7 @@ use scene::{ActorId, Folding};
 use sim::saved::{SavedRun, link, pair};
 
 use super::App;
-use super::act::said;
+use super::act::text_notice;
 use super::course::LECTURE;
 use super::pane::Pane;
 use super::run::PAUSES;
@@ -85,7 +85,7 @@ impl App {
         match self.view_of(&self.pane) {
             Some(View::Tree) => self.view_as(View::Logs),
             Some(View::Logs) => self.view_as(View::Tree),
-            None => self.notice = Some(said("This system has no tree")),
+            None => self.notice = Some(text_notice("This system has no tree")),
         }
     }
 

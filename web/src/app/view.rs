@@ -83,7 +83,7 @@ impl App {
         let compared = table.map(|table| Compared { table, difference: self.difference.clone() });
         let refused_setting = match &self.notice {
             Some(Notice::Setting(key, why)) => Some((key.clone(), why.clone())),
-            Some(Notice::Said(_) | Notice::Trouble(_) | Notice::Foreign(..)) | None => None,
+            Some(Notice::Text(_) | Notice::Trouble(_) | Notice::Foreign(..)) | None => None,
         };
         html! {
             <Drawer tab={self.drawer.tab} frame={shown.settled.clone()} series={shown.series.clone()} timeline={shown.timeline.clone()} {compared}
@@ -184,7 +184,7 @@ impl App {
     /// The last notice as a sentence, for a dialog.
     fn sentence(&self) -> Option<AttrValue> {
         match &self.notice {
-            Some(Notice::Said(words)) => Some(words.clone()),
+            Some(Notice::Text(words)) => Some(words.clone()),
             Some(Notice::Trouble(trouble)) => Some(trouble.cause.clone().into()),
             Some(Notice::Foreign(..) | Notice::Setting(..)) | None => None,
         }

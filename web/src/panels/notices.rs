@@ -33,7 +33,7 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
             { match &props.notice {
                 // A refused setting is told beside its field.
                 None | Some(Notice::Setting(..)) => Html::default(),
-                Some(Notice::Said(words)) => said(words, intent),
+                Some(Notice::Text(words)) => toast(words, intent),
                 Some(Notice::Foreign(title, about)) => foreign(title, about, intent),
                 Some(Notice::Trouble(trouble)) => bad_link(trouble, intent),
             } }
@@ -47,7 +47,7 @@ fn dismiss(intent: &Callback<Intent>) -> Html {
     html! { <button type="button" class="button small" {onclick}>{ "Dismiss" }</button> }
 }
 
-fn said(words: &AttrValue, intent: &Callback<Intent>) -> Html {
+fn toast(words: &AttrValue, intent: &Callback<Intent>) -> Html {
     html! { <div class="notice toast"><p>{ words.clone() }</p>{ dismiss(intent) }</div> }
 }
 

@@ -13,7 +13,7 @@ pub(crate) const NOW_ID: &str = "planned-now";
 /// The planned actions and the skipped interventions.
 pub(super) fn plan(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) -> Html {
     let Frame { plan, skipped, .. } = frame;
-    let told = plan.len() - veiled(frame);
+    let revealed = plan.len() - veiled(frame);
     html! {
         <div class="script">
             if !lesson.about.is_empty() { <p class="about">{ lesson.about.clone() }</p> }
@@ -27,8 +27,8 @@ pub(super) fn plan(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) 
                 <p class="empty">{ "This run has no script. You inject the faults yourself." }</p>
             }
             <ol class="plan">
-                { for plan[..told].iter().enumerate().map(|(at, it)| planned(at, it, (frame.pause_point == Some(at)).then_some(NOW_ID), intent)) }
-                if told < plan.len() {
+                { for plan[..revealed].iter().enumerate().map(|(at, it)| planned(at, it, (frame.pause_point == Some(at)).then_some(NOW_ID), intent)) }
+                if revealed < plan.len() {
                     <li class="planned is-ahead">
                         <span class="planned-sign" aria-hidden="true">{ "?" }</span>
                         <span class="planned-words">{ "Hidden until you continue" }</span>

@@ -66,7 +66,7 @@ pub(crate) fn Tree(props: &TreeProps) -> Html {
                 <p class="tree-about">
                     <b>{ tree.about.clone() }</b>
                     if 0 < tree.told {
-                        <span class="tree-told" title="Watch notifications sent to clients so far">{ format!("watch notifications: {}", tree.told) }</span>
+                        <span class="tree-notifications" title="Watch notifications sent to clients so far">{ format!("watch notifications: {}", tree.told) }</span>
                     }
                 </p>
             </div>

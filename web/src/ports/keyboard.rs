@@ -38,7 +38,7 @@ pub(crate) struct Press {
     pub(crate) control: bool,
     /// With Alt.
     pub(crate) alt: bool,
-    /// Held down, not pressed anew.
+    /// Repeated because the key is held down.
     pub(crate) repeat: bool,
     /// The element that has the focus.
     pub(crate) focus: Focus,

@@ -4,14 +4,14 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 
 /// Output and exit status of the program.
-pub(crate) struct Said {
+pub(crate) struct Printed {
     pub(crate) status: i32,
     pub(crate) out: String,
     pub(crate) err: String,
 }
 
 /// Runs the program with this on standard input.
-pub(crate) fn synod(arguments: &[&str], input: &str) -> Said {
+pub(crate) fn synod(arguments: &[&str], input: &str) -> Printed {
     let mut program = Command::new(env!("CARGO_BIN_EXE_synod"));
     program.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = program.spawn().unwrap();
@@ -23,7 +23,7 @@ pub(crate) fn synod(arguments: &[&str], input: &str) -> Said {
     });
     let output = child.wait_with_output().unwrap();
     feeder.join().unwrap();
-    Said {
+    Printed {
         status: output.status.code().unwrap(),
         out: String::from_utf8(output.stdout).unwrap(),
         err: String::from_utf8(output.stderr).unwrap(),

@@ -15,31 +15,31 @@ use super::{compare, open, scenario, settle};
 use crate::common::synod;
 
 #[test]
-fn scenarios_of_raft_are_told_in_the_same_words() {
-    are_told_in_the_same_words("raft", 20);
+fn raft_stories_are_unchanged() {
+    check_stories("raft", 20);
 }
 
 #[test]
-fn scenarios_of_zookeeper_are_told_in_the_same_words() {
-    are_told_in_the_same_words("zookeeper", 20);
+fn zookeeper_stories_are_unchanged() {
+    check_stories("zookeeper", 20);
 }
 
 #[test]
-fn scenarios_of_paxos_are_told_in_the_same_words() {
-    are_told_in_the_same_words("paxos", 12);
+fn paxos_stories_are_unchanged() {
+    check_stories("paxos", 12);
 }
 
 #[test]
-fn scenarios_of_multipaxos_are_told_in_the_same_words() {
-    are_told_in_the_same_words("multipaxos", 9);
+fn multipaxos_stories_are_unchanged() {
+    check_stories("multipaxos", 9);
 }
 
 #[test]
-fn scenarios_of_pbft_are_told_in_the_same_words() {
-    are_told_in_the_same_words("pbft", 14);
+fn pbft_stories_are_unchanged() {
+    check_stories("pbft", 14);
 }
 
-fn are_told_in_the_same_words(system: &str, at_least: usize) {
+fn check_stories(system: &str, at_least: usize) {
     let listed = synod(&["scenarios"], "").out;
     let all = listed.lines().filter_map(|line| line.split(' ').next());
     let all = all.map(|name| (name, file::read(&scenario(name)).unwrap()));

@@ -224,8 +224,8 @@ impl Reader {
         let digest = text(&summary["digest"]);
         let hex = digest.len() == 16 && digest.chars().all(|digit| digit.is_ascii_hexdigit());
         self.complaints.unless(hex, || format!("{digest} is no digest"));
-        let unbroken = list(&summary["breaches"]).is_empty();
-        self.complaints.unless(unbroken, || "the summary says that a promise broke".to_owned());
+        let no_violation = list(&summary["breaches"]).is_empty();
+        self.complaints.unless(no_violation, || "the summary reports a violation".to_owned());
         self.clients.end(&self.rules, &mut self.complaints);
     }
 }

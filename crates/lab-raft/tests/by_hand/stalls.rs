@@ -79,7 +79,7 @@ fn what_is_done_by_hand_keeps_a_majority_from_getting_anything_done_and_all_of_i
 }
 
 #[test]
-fn what_a_sweep_leaves_of_its_runs_is_at_most_a_fifth_more() {
+fn the_shrunk_runs_are_at_most_a_fifth_longer() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/flaws.md");
     let document = std::fs::read_to_string(path).unwrap();
     for stall in STALL_CAUSES {

@@ -125,7 +125,7 @@ fn an_answer_of_an_old_term_is_believed() {
 }
 
 #[test]
-fn a_campaign_asks_for_the_next_term_whatever_rule_is_broken() {
+fn a_campaign_asks_for_the_next_term_with_any_injected_bug() {
     for flaw in [Flaw::HalfQuorum, Flaw::LongerLogOnly, Flaw::TruncateAlways] {
         let [_, mut server] = both(3, &[1], flaw);
         let effects = server.step(Input::Timer(Timer::Election));

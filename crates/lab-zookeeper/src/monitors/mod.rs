@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn every_promise_has_a_name_of_its_own() {
+    fn invariant_names_are_unique() {
         let invariants: Vec<_> = all().iter().map(|monitor| monitor.property()).collect();
         for (i, invariant) in invariants.iter().enumerate() {
             assert!(invariants[i + 1..].iter().all(|other| other.name != invariant.name));

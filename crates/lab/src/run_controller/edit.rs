@@ -139,9 +139,9 @@ impl<S: SystemView> RunController<S> {
         self.recorded_digests = branch.recorded_digests;
         self.redo.clear();
         self.at = self.world().now();
-        let told = std::mem::replace(&mut self.violation_told, u64::MAX);
+        let reported = std::mem::replace(&mut self.violation_reported, u64::MAX);
         self.play(branch.tip, u32::MAX, End::Time);
-        self.violation_told = told.max(self.steps());
+        self.violation_reported = reported.max(self.steps());
         // Stand where the two part, so that the difference can be watched.
         self.go_to_time(fork, u32::MAX);
         Ok(())

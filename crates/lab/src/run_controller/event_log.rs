@@ -113,7 +113,7 @@ impl<S: SystemView> EventLog<S> {
         let mut part = oldest.pop().unwrap_or_default();
         part.clear();
         self.parts.push(part);
-        self.parts[0].steps.first().filter(|_| forgets).map(|told| told.step)
+        self.parts[0].steps.first().filter(|_| forgets).map(|logged| logged.step)
     }
 
     pub(super) fn clear(&mut self) {
@@ -136,8 +136,8 @@ impl<S: SystemView> EventLog<S> {
 
     /// The notes of this step.
     pub(super) fn noted(&self, step: u64) -> impl Iterator<Item = (NodeId, &NoteOf<S>)> {
-        let told = self.parts.iter().filter_map(move |part| Some(part.of(part.find(step)?)));
-        told.flatten().filter_map(|tale| match tale.what {
+        let logged = self.parts.iter().filter_map(move |part| Some(part.of(part.find(step)?)));
+        logged.flatten().filter_map(|tale| match tale.what {
             EventKind::Note(node, note) => Some((node, note)),
             EventKind::Chosen(_) | EventKind::Lost(..) | EventKind::Violation(_) => None,
         })
@@ -156,33 +156,33 @@ impl<S: SystemView> Part<S> {
 
     /// The index of this step, if it is here.
     fn find(&self, step: u64) -> Option<usize> {
-        self.steps.binary_search_by_key(&step, |told| told.step).ok()
+        self.steps.binary_search_by_key(&step, |logged| logged.step).ok()
     }
 
     fn keep_until(&mut self, step: u64) {
-        let end = self.steps.partition_point(|told| told.step <= step);
-        if let Some(told) = self.steps.get(end) {
-            self.events.truncate(told.first);
+        let end = self.steps.partition_point(|logged| logged.step <= step);
+        if let Some(logged) = self.steps.get(end) {
+            self.events.truncate(logged.first);
         }
         self.steps.truncate(end);
     }
 
     fn keep_after(&mut self, step: u64) {
-        let from = self.steps.partition_point(|told| told.step <= step);
-        let gone = self.steps.get(from).map_or(self.events.len(), |told| told.first);
+        let from = self.steps.partition_point(|logged| logged.step <= step);
+        let gone = self.steps.get(from).map_or(self.events.len(), |logged| logged.first);
         self.events.drain(..gone);
         self.steps.drain(..from);
-        self.steps.iter_mut().for_each(|told| told.first -= gone);
+        self.steps.iter_mut().for_each(|logged| logged.first -= gone);
     }
 
     /// The events for the story of the step at this index, in order.
     fn of(&self, at: usize) -> impl DoubleEndedIterator<Item = LoggedEvent<'_, S>> {
-        let told = &self.steps[at];
+        let logged = &self.steps[at];
         let end = self.steps.get(at + 1).map_or(self.events.len(), |next| next.first);
-        let extras = told.extras.as_deref();
+        let extras = logged.extras.as_deref();
         let chosen = extras.and_then(|extras| extras.chosen.as_ref()).map(EventKind::Chosen);
         let broken = extras.and_then(|extras| extras.broken.as_deref()).map(EventKind::Violation);
-        let events = self.events[told.first..end].iter().filter_map(|event| match event {
+        let events = self.events[logged.first..end].iter().filter_map(|event| match event {
             Event::Note { node, note } => Some(EventKind::Note(*node, note)),
             Event::Lost { packet, why } => Some(EventKind::Lost(*packet, *why)),
             Event::Sent(_)
@@ -195,6 +195,6 @@ impl<S: SystemView> Part<S> {
             | Event::Stopped(_) => None,
         });
         let whats = chosen.into_iter().chain(events).chain(broken);
-        whats.map(|what| LoggedEvent { step: told.step, at: told.at, what })
+        whats.map(|what| LoggedEvent { step: logged.step, at: logged.at, what })
     }
 }

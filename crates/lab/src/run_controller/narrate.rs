@@ -15,16 +15,17 @@ impl<S: SystemView> RunController<S> {
     /// Plays the run again and makes each intervention a pause point. Each follows the one before
     /// at once, so this works only for runs in which nothing happens by itself in between.
     pub(super) fn as_story(&self) -> Result<SavedRun, Refused> {
-        let told = SavedRun {
+        let scripted = SavedRun {
             interventions: self.plan.interventions.clone(),
             digests: Vec::new(),
             moment: None,
             ..self.saved.clone()
         };
-        let mut anew = Self::open_as(self.which, &told).map_err(|why| Refused(why.words))?;
-        let (mut script, mut done) = (told.script.clone(), 0);
-        while let Some(step) = anew.step(World::<S>::TIME_MAX) {
-            let now = anew.run.interventions_done();
+        let mut replayed =
+            Self::open_as(self.which, &scripted).map_err(|why| Refused(why.words))?;
+        let (mut script, mut done) = (scripted.script.clone(), 0);
+        while let Some(step) = replayed.step(World::<S>::TIME_MAX) {
+            let now = replayed.run.interventions_done();
             if now == done {
                 continue;
             }
@@ -33,15 +34,15 @@ impl<S: SystemView> RunController<S> {
             let first = script.is_empty();
             let trigger =
                 if first { Trigger::At(1) } else { Trigger::When(Trigger::IMMEDIATELY.to_owned()) };
-            let caption = anew.what_came().unwrap_or_else(|| anew.sentence(&step.choice));
-            let words = told.interventions[now - 1].words.clone();
+            let caption = replayed.what_came().unwrap_or_else(|| replayed.sentence(&step.choice));
+            let words = scripted.interventions[now - 1].words.clone();
             let caption = caption.chars().take(Self::CAPTION_MAX).collect();
             script.push(Action { trigger, words, caption, pause_point: true, ask: String::new() });
         }
         if ACTIONS_MAX < script.len() {
             return Err(Refused("This run has too many steps for a scenario".to_owned()));
         }
-        Ok(SavedRun { script, interventions: Vec::new(), ..told })
+        Ok(SavedRun { script, interventions: Vec::new(), ..scripted })
     }
 
     /// The most important sentence about the last step, the first one of equals.

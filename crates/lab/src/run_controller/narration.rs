@@ -175,7 +175,7 @@ impl<S: SystemView> RunController<S> {
             at_us = at_us.max(turn.at().0);
             let news = narrator.hear(&self.saved.script, &run, &turn, &events);
             let breaks = run.violations().last().is_some_and(|violation| {
-                violation.step == run.world().steps() && self.violation_told < violation.step
+                violation.step == run.world().steps() && self.violation_reported < violation.step
             });
             if News::New <= news || breaks {
                 let arrives = matches!(&turn, Turn::Step(step) if matches!(step.choice, Choice::Deliver(_) | Choice::Sync(_)));

@@ -91,7 +91,7 @@ impl<S: SystemView> RunController<S> {
                 return NextPausePoint::Never;
             };
             let news = run.violations().last().is_some_and(|violation| {
-                violation.step == run.world().steps() && self.violation_told < violation.step
+                violation.step == run.world().steps() && self.violation_reported < violation.step
             });
             if news || reached < run.pause_points().len() {
                 return NextPausePoint::At(turn.at().0);

@@ -37,22 +37,22 @@ impl<S: SystemView> RunController<S> {
                 "Only a run of at most {limit} steps can become a scenario"
             )));
         }
-        let (whole, seen) = self.play_anew(saved)?;
+        let (whole, seen) = self.replay_saved(saved)?;
         let digest = whole.world().digest();
-        let mut told = whole.outcome().told_as_script(saved, &seen, Late::AtOnce)?;
-        let mut is_same = self.play_anew(&told)?.0.world().digest() == digest;
+        let mut scripted = whole.outcome().to_script(saved, &seen, Late::AtOnce)?;
+        let mut is_same = self.replay_saved(&scripted)?.0.world().digest() == digest;
         if !is_same {
-            told = whole.outcome().told_as_script(saved, &seen, Late::Later)?;
-            is_same = self.play_anew(&told)?.0.world().digest() == digest;
+            scripted = whole.outcome().to_script(saved, &seen, Late::Later)?;
+            is_same = self.replay_saved(&scripted)?.0.world().digest() == digest;
         }
         let differs = "You intervened between two simultaneous events. The scenario acts one microsecond \
              later, so the run may differ from there on.";
-        Ok(Recorded { run: told, differs: (!is_same).then(|| differs.to_owned()) })
+        Ok(Recorded { run: scripted, differs: (!is_same).then(|| differs.to_owned()) })
     }
 
     /// Plays this run again up to the tip. Also returns, for each intervention, the last script
     /// action with an effect that ran before it at the same time.
-    fn play_anew(&self, saved: &SavedRun) -> Result<(Self, Vec<Option<usize>>), Refused> {
+    fn replay_saved(&self, saved: &SavedRun) -> Result<(Self, Vec<Option<usize>>), Refused> {
         let mut replayed = Self::open_as(self.which, saved).map_err(|why| Refused(why.words))?;
         let mut seen = vec![None; saved.interventions.len()];
         loop {
@@ -82,7 +82,7 @@ impl<S: SystemView> RunController<S> {
 }
 
 impl Outcome<'_> {
-    fn told_as_script(
+    fn to_script(
         &self,
         saved: &SavedRun,
         seen: &[Option<usize>],

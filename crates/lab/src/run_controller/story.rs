@@ -16,26 +16,26 @@ impl<S: SystemView> RunController<S> {
     pub(super) fn tell_story(&mut self, of: Option<ActorId>, lines_max: usize) -> Story {
         let who = of.map(|node| self.world().name(NodeId(node)));
         let who = who.as_deref();
-        let mut lines = self.lines_told(who, lines_max);
+        let mut lines = self.logged_lines(who, lines_max);
         if lines.len() < lines_max && self.told_from > 0 {
             self.remember_more();
-            lines = self.lines_told(who, lines_max);
+            lines = self.logged_lines(who, lines_max);
         }
         lines.reverse();
         Story { lines }
     }
 
     /// Newest first.
-    fn lines_told(&self, who: Option<&str>, lines_max: usize) -> Vec<StoryLine> {
+    fn logged_lines(&self, who: Option<&str>, lines_max: usize) -> Vec<StoryLine> {
         let here = self.steps();
-        let told = self.event_log.newest_first().filter(|told| told.step <= here);
+        let logged = self.event_log.newest_first().filter(|logged| logged.step <= here);
         let is_meant = |line: &StoryLine| who.is_none_or(|who| line.who == who);
-        told.filter_map(|told| self.line_of(&told)).filter(is_meant).take(lines_max).collect()
+        logged.filter_map(|logged| self.line_of(&logged)).filter(is_meant).take(lines_max).collect()
     }
 
-    fn line_of(&self, told: &LoggedEvent<'_, S>) -> Option<StoryLine> {
+    fn line_of(&self, logged: &LoggedEvent<'_, S>) -> Option<StoryLine> {
         let name = |node| self.world().name(node);
-        let (who, text, rule, weight) = match &told.what {
+        let (who, text, rule, weight) = match &logged.what {
             EventKind::Note(node, note) => {
                 let said = S::say(self.world(), *node, note);
                 (name(*node), said.text, said.rule, said.weight)
@@ -61,13 +61,13 @@ impl<S: SystemView> RunController<S> {
             }
         };
         (weight != Weight::Silent).then(|| StoryLine {
-            at_us: told.at.0,
-            step: told.step,
+            at_us: logged.at.0,
+            step: logged.step,
             who,
             text,
             rule,
             meaningful: weight == Weight::Meaningful,
-            now: told.step == self.steps(),
+            now: logged.step == self.steps(),
         })
     }
 

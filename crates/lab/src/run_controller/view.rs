@@ -189,24 +189,24 @@ impl<S: SystemView> RunController<S> {
     /// The last meaningful event, or a caption of the script if that is newer.
     pub(super) fn narrate(&self) -> Narration {
         let caption = caption(self.at, &self.saved.script, self.run.actions());
-        let recent = self.event_log.newest_first().filter(|told| told.at <= self.at);
-        let said = recent.take(400).find_map(|told| match &told.what {
+        let recent = self.event_log.newest_first().filter(|logged| logged.at <= self.at);
+        let said = recent.take(400).find_map(|logged| match &logged.what {
             EventKind::Note(node, note) => {
                 let said = S::say(self.world(), *node, note);
                 let name = self.world().name(*node);
                 (said.weight == Weight::Meaningful).then(|| {
                     let headline = format!("{name} {}", said.text);
-                    (told.at, Narration { headline, detail: String::new(), rule: said.rule })
+                    (logged.at, Narration { headline, detail: String::new(), rule: said.rule })
                 })
             }
             EventKind::Chosen(choice) => {
                 let headline = self.sentence(choice);
-                Some((told.at, Narration { headline, ..Narration::default() }))
+                Some((logged.at, Narration { headline, ..Narration::default() }))
             }
             EventKind::Violation(words) => {
                 let headline = "Invariant violated".to_owned();
                 let detail = format!("{words}.");
-                Some((told.at, Narration { headline, detail, ..Narration::default() }))
+                Some((logged.at, Narration { headline, detail, ..Narration::default() }))
             }
             EventKind::Lost(..) => None,
         });

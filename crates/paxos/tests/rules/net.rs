@@ -1,4 +1,4 @@
-//! A small network for these tests. Messages wait until a schedule, the clock or dice deliver them.
+//! A small network for these tests. Messages wait until a schedule, the clock or a random walk delivers them.
 //! Disks sync at once unless they stall.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};

@@ -19,7 +19,7 @@ pub(super) type Routes = BTreeMap<(ActorId, ActorId), Route>;
 pub struct Route {
     points: Vec<Point>,
     length: f64,
-    /// Kept, because formatting all curves anew would dominate the time of a frame.
+    /// Kept, because formatting all curves again would dominate the time of a frame.
     outline: OnceCell<Rc<str>>,
 }
 

@@ -28,7 +28,7 @@ const CLEARANCE: f64 = 2.0;
 const AHEAD: [f64; 13] =
     [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0, 72.0, -72.0, 90.0, -90.0, 110.0, -110.0];
 const ASIDE: [f64; 11] = [0.0, 14.0, -14.0, 28.0, -28.0, 54.0, -54.0, 80.0, -80.0, 108.0, -108.0];
-/// A pill that is farther from its message than this is placed anew.
+/// A pill that is farther from its message than this is repositioned.
 const LEASH: f64 = 160.0;
 /// A message that has moved farther than this since the last frame has jumped in time.
 const JUMP: f64 = 60.0;

@@ -92,7 +92,7 @@ impl Canonical for Shows {
 const HOUR: u64 = 3_600_000_000;
 
 /// The reports of A until `END`: the time of the world, the timer, and both clocks.
-struct Said {
+struct Observed {
     digest: u64,
     by_a: Vec<(u64, Timer, u64, u64)>,
     by_b: usize,
@@ -100,22 +100,27 @@ struct Said {
     dials: Vec<(u64, u64)>,
 }
 
-impl Said {
+impl Observed {
     fn ticks(&self, after: u64) -> Vec<(u64, u64)> {
-        let all = self.by_a.iter().filter(|said| said.1 == Timer::Tick && said.0 > after);
-        all.map(|said| (said.0, said.2)).collect()
+        let all =
+            self.by_a.iter().filter(|observed| observed.1 == Timer::Tick && observed.0 > after);
+        all.map(|observed| (observed.0, observed.2)).collect()
     }
 
     fn alarms(&self) -> Vec<u64> {
-        self.by_a.iter().filter(|said| said.1 == Timer::Alarm).map(|said| said.0).collect()
+        self.by_a
+            .iter()
+            .filter(|observed| observed.1 == Timer::Alarm)
+            .map(|observed| observed.0)
+            .collect()
     }
 }
 
-fn watch(faults: &[(u64, Fault)]) -> Said {
+fn watch(faults: &[(u64, Fault)]) -> Observed {
     let network = Network { delay: Delay::Constant { us: TRAVEL_US }, loss_permille: 0 };
     let fsync = Delay::Constant { us: FSYNC_US };
     let mut world = World::<Watch>::new((), Setup { network, fsync, seed: 7 });
-    let mut said = Said { digest: 0, by_a: Vec::new(), by_b: 0, dials: Vec::new() };
+    let mut observed = Observed { digest: 0, by_a: Vec::new(), by_b: 0, dials: Vec::new() };
     let (mut events, mut faults) = (Vec::new(), faults.iter().peekable());
     loop {
         let due = world.next_due().filter(|step| step.at <= END);
@@ -132,23 +137,23 @@ fn watch(faults: &[(u64, Fault)]) -> Said {
         let host = world.host(A).expect("it is there");
         if matches!(step.choice, Choice::Fault(_)) {
             let tick = host.timers.iter().find(|armed| armed.timer == Timer::Tick);
-            said.dials.extend(tick.map(|armed| (armed.armed.0, armed.due.0)));
+            observed.dials.extend(tick.map(|armed| (armed.armed.0, armed.due.0)));
         }
         for event in &events {
             match event {
                 Event::Output { node: A, output: Shows(timer, monotonic, wall) } => {
-                    said.by_a.push((step.at.0, *timer, monotonic.0, wall.0));
+                    observed.by_a.push((step.at.0, *timer, monotonic.0, wall.0));
                 }
-                Event::Output { .. } => said.by_b += 1,
+                Event::Output { .. } => observed.by_b += 1,
                 _ => {}
             }
         }
     }
-    said.digest = world.digest().value();
-    said
+    observed.digest = world.digest().value();
+    observed
 }
 
-fn moves_clock(faults: &[(u64, Fault)], what: &str, holds: impl Fn(&Said) -> bool) {
+fn moves_clock(faults: &[(u64, Fault)], what: &str, holds: impl Fn(&Observed) -> bool) {
     let (with, without) = (watch(faults), watch(&faults[..faults.len() - 1]));
     assert_ne!(with.digest, without.digest, "{what}: the digest is the same");
     assert!(!holds(&without), "without the fault: {what}");
@@ -161,19 +166,23 @@ const HALF: u64 = 55_000;
 
 #[test]
 fn a_skewed_wall_clock_shows_another_time_until_it_is_normal() {
-    let wall = |said: &Said, after: u64, skew: i64| {
-        let mut late = said.by_a.iter().filter(|said| said.0 > after).peekable();
+    let wall = |observed: &Observed, after: u64, skew: i64| {
+        let mut late = observed.by_a.iter().filter(|observed| observed.0 > after).peekable();
         late.peek().is_some()
-            && late.all(|said| said.3 == (HOUR + said.0).saturating_add_signed(skew))
+            && late.all(|observed| observed.3 == (HOUR + observed.0).saturating_add_signed(skew))
     };
     let ahead = (HALF, Fault::Skew(A, 600_000_000));
-    moves_clock(std::slice::from_ref(&ahead), "10 min ahead", |said| wall(said, HALF, 600_000_000));
+    moves_clock(std::slice::from_ref(&ahead), "10 min ahead", |observed| {
+        wall(observed, HALF, 600_000_000)
+    });
     let behind = (HALF, Fault::Skew(A, -3_600_000_000));
-    moves_clock(&[behind], "an hour behind", |said| wall(said, HALF, -3_600_000_000));
-    moves_clock(&[ahead, (LATER, Fault::Skew(A, 0))], "right again", |said| wall(said, LATER, 0));
+    moves_clock(&[behind], "an hour behind", |observed| wall(observed, HALF, -3_600_000_000));
+    moves_clock(&[ahead, (LATER, Fault::Skew(A, 0))], "right again", |observed| {
+        wall(observed, LATER, 0)
+    });
     let back = [(HALF, Fault::Jump(A, 5_000_000)), (LATER, Fault::Jump(A, -8_000_000))];
-    moves_clock(&back[..1], "5 s ahead", |said| wall(said, HALF, 5_000_000));
-    moves_clock(&back, "and 8 s back", |said| wall(said, LATER, -3_000_000));
+    moves_clock(&back[..1], "5 s ahead", |observed| wall(observed, HALF, 5_000_000));
+    moves_clock(&back, "and 8 s back", |observed| wall(observed, LATER, -3_000_000));
 }
 
 #[test]
@@ -181,7 +190,7 @@ fn a_jump_of_the_wall_clock_moves_its_timers_and_no_others() {
     let jump = |us| [(HALF, Fault::Jump(A, us))];
     let ticks = watch(&[]).ticks(0);
     for (us, first) in [(30_000, 70_000), (60_000, HALF), (-30_000, 130_000)] {
-        moves_clock(&jump(us), "the alarm", |said| said.alarms()[0] == first);
+        moves_clock(&jump(us), "the alarm", |observed| observed.alarms()[0] == first);
         assert_eq!(watch(&jump(us)).ticks(0), ticks, "ticks are by the monotonic clock");
     }
 }
@@ -190,8 +199,8 @@ fn a_jump_of_the_wall_clock_moves_its_timers_and_no_others() {
 fn a_drifting_clock_counts_at_its_rate_and_moves_the_timers_that_are_set() {
     for (ppm, first, every) in [(100_000, 59_546, 9_091), (-100_000, 60_556, 11_112)] {
         let drift = [(HALF, Fault::Drift(A, ppm))];
-        moves_clock(&drift, "the ticks", |said| {
-            let ticks = said.ticks(HALF);
+        moves_clock(&drift, "the ticks", |observed| {
+            let ticks = observed.ticks(HALF);
             ticks[0].0 == first && ticks.windows(2).all(|pair| pair[1].0 - pair[0].0 == every)
         });
         let ticks = watch(&drift).ticks(HALF);
@@ -202,8 +211,8 @@ fn a_drifting_clock_counts_at_its_rate_and_moves_the_timers_that_are_set() {
         let (over, left) = (HALF - armed, due - HALF);
         assert!(over.abs_diff(left) <= 1, "the dial stays half way: {over} and {left}");
         let normal = [drift[0].clone(), (150_000, Fault::Drift(A, 0))];
-        moves_clock(&normal, "10 ms again", |said| {
-            let ticks = said.ticks(170_000);
+        moves_clock(&normal, "10 ms again", |observed| {
+            let ticks = observed.ticks(170_000);
             ticks.windows(2).all(|pair| pair[1].0 - pair[0].0 == 10_000)
         });
     }

@@ -60,18 +60,18 @@ pub(super) fn breaks<S: Searched>(
     trace: &[RecordedStep<S>],
     invariant: &str,
 ) -> Option<Broke<S>> {
-    let mut alike = Alike { which: Which::Last, had_choice: false };
+    let mut alike = Alike { pick: Pick::Last, had_choice: false };
     let with_last = play(&mut begun.clone(), trace, &mut alike, invariant);
     if with_last.is_some() || !alike.had_choice {
         return with_last;
     }
-    alike.which = Which::First;
+    alike.pick = Pick::First;
     play(&mut begun.clone(), trace, &mut alike, invariant)
 }
 
 /// Makes those of these steps that are possible.
 pub(super) fn go_on<S: Searched>(moment: &mut Moment<S>, trace: &[RecordedStep<S>]) {
-    let mut alike = Alike { which: Which::Last, had_choice: false };
+    let mut alike = Alike { pick: Pick::Last, had_choice: false };
     play(moment, trace, &mut alike, "");
 }
 
@@ -103,7 +103,7 @@ pub(super) fn told<S: Searched>(
 
 /// The message to take if none has the same content: the first or the last of its kind on its link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Which {
+enum Pick {
     First,
     Last,
 }
@@ -111,7 +111,7 @@ enum Which {
 /// Finds the messages that steps mean.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Alike {
-    which: Which,
+    pick: Pick,
     /// True if another message could have been meant.
     had_choice: bool,
 }
@@ -140,9 +140,9 @@ impl Alike {
         let (first, _) = of_kind.next()?;
         let last = of_kind.last().map_or(first, |(last, _)| last);
         self.had_choice |= first != last;
-        Some(match self.which {
-            Which::First => first,
-            Which::Last => last,
+        Some(match self.pick {
+            Pick::First => first,
+            Pick::Last => last,
         })
     }
 }

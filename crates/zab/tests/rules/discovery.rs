@@ -25,7 +25,7 @@ fn accepted_ack(net: &Net, from: u8) -> Option<(Option<Epoch>, Zxid)> {
 }
 
 #[test]
-fn the_epoch_stands_in_the_high_half_and_the_counter_begins_anew() {
+fn the_epoch_is_the_high_half_and_the_counter_restarts() {
     let mut net = Net::new(three());
     net.run_ms(5_000);
     (1..=3).for_each(|op| net.propose(2, op));

@@ -150,7 +150,7 @@ fn nobody_goes_back(net: &Net, seed: u64) {
 }
 
 #[test]
-fn whatever_happens_no_promise_is_broken_and_all_ends_well() {
+fn random_faults_violate_no_invariant_and_the_ensemble_recovers() {
     let mut transactions = 0;
     for seed in 0..80 {
         let net = random_faults(seed);

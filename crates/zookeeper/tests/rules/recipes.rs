@@ -120,7 +120,7 @@ fn who_is_suspended_stops_acting_and_goes_on_in_the_same_session() {
 }
 
 #[test]
-fn who_lost_its_session_begins_anew_at_the_end() {
+fn a_client_that_lost_its_session_rejoins_at_the_end() {
     let mut net = contending("elect /election", 3);
     let client = net.servers();
     net.isolate(client);
@@ -257,7 +257,7 @@ fn a_create_that_is_still_on_its_way_is_waited_for() {
 }
 
 #[test]
-fn who_begins_anew_gives_back_first_what_it_has() {
+fn a_client_that_restarts_a_recipe_first_releases_its_znode() {
     let mut net = contending("elect /election", 2);
     let client = net.servers();
     // The release is lost on the way, with its connection.

@@ -212,11 +212,12 @@ fn a_lesson_about_actions_that_are_not_there_is_malformed() {
     assert_eq!(with(&[6, 0, 0, 0, 0]), Err(BadLink::Malformed), "six questions");
     assert!(body::from_bytes(Form::Lesson, &bare).is_ok());
     let twice = |tail: &[u8]| {
-        let ends =
-            whole.strip_suffix(b"\x01\x01\x01\0\x09Who wins?").expect("one beat, one question");
+        let ends = whole
+            .strip_suffix(b"\x01\x01\x01\0\x09Who wins?")
+            .expect("one pause point, one question");
         body::from_bytes(Form::Lesson, &[ends, tail].concat())
     };
-    assert_eq!(twice(&[2, 1, 1, 0]), Err(BadLink::Malformed), "one action is a beat twice");
+    assert_eq!(twice(&[2, 1, 1, 0]), Err(BadLink::Malformed), "one action is a pause point twice");
     assert_eq!(twice(&[0, 2, 0, 1, b'a', 0, 1, b'b']), Err(BadLink::Malformed), "it asks twice");
 }
 
