@@ -142,8 +142,8 @@ pub(crate) enum Notice {
     Text(AttrValue),
     /// A setting of this key is refused: why.
     Setting(AttrValue, AttrValue),
-    /// The run came from a link or file: its title and its description.
-    Foreign(AttrValue, AttrValue),
+    /// The run came from a link or file: its author's note.
+    Foreign(AttrValue),
 }
 
 /// What the share dialog shows.

@@ -275,9 +275,11 @@ pub struct Packet {
 }
 
 impl Packet {
-    /// Whether both belong to one broadcast: they have the same sender, send time and tag.
+    /// Whether both belong to one broadcast, or are equal replies to one node.
     pub fn is_copy_of(&self, other: &Self) -> bool {
-        (self.from, self.sent_us) == (other.from, other.sent_us) && self.tag == other.tag
+        let is_broadcast = (self.from, self.sent_us) == (other.from, other.sent_us);
+        let are_replies = self.kind != PacketKind::Request && self.to == other.to;
+        (is_broadcast || are_replies) && self.tag == other.tag
     }
 }
 

@@ -3,7 +3,6 @@
 use lab::{Flaw, OpenError, OpensAt, Shows, Travel};
 use sim::saved::check::Place;
 use sim::saved::{SavedRun, alias};
-use yew::AttrValue;
 
 use super::course::{Course, LECTURE};
 use super::point::PausedByDialog;
@@ -21,10 +20,10 @@ use crate::ports::document;
 /// How many replaced runs are kept to return to.
 const EARLIER_MAX: usize = 20;
 
-/// The notice about a run from a link or file.
-pub(super) fn foreign(run: &Run) -> Notice {
-    let text = |text: &str| AttrValue::from(text.to_owned());
-    Notice::Foreign(text(run.title()), text(&run.saved.about))
+/// The author's note of a run from a link or file, or else its title.
+pub(super) fn foreign(run: &Run) -> Option<Notice> {
+    let note = [&run.saved.about, &run.saved.title].into_iter().find(|text| !text.is_empty())?;
+    Some(Notice::Foreign(note.clone().into()))
 }
 
 impl App {
@@ -219,7 +218,8 @@ impl App {
         self.pane.shown = Shown::new(self.pane.run.lab.as_mut(), room, &look);
         document::scroll_up(&[PANEL_ID]);
         self.notice = matches!(origin, Origin::Link | Origin::PausingLink | Origin::File)
-            .then(|| foreign(&self.pane.run));
+            .then(|| foreign(&self.pane.run))
+            .flatten();
         self.name_page();
         self.tell_shell();
         self.drawer.adapt_to(&self.pane.run);

@@ -51,10 +51,8 @@ pub(crate) enum Origin {
 pub(crate) struct Trouble {
     /// What is wrong.
     pub(crate) cause: String,
-    /// What kind of text it was, which decides the advice.
+    /// What kind of text it was.
     pub(crate) kind: TroubleKind,
-    /// How many characters arrived.
-    pub(crate) received: usize,
 }
 
 /// The kind of text that did not open.
@@ -126,18 +124,15 @@ pub(super) const PAUSES: &str = "&pauses=on";
 
 /// Reads a link, a fragment or the text of a file.
 pub(crate) fn read(text: &str) -> Result<(SavedRun, Origin), Trouble> {
-    let received = text.trim().chars().count();
     if text.contains('\n') && !is_link(text) {
-        return read_file(text).map(|saved| (saved, Origin::File)).map_err(|cause| Trouble {
-            cause,
-            kind: TroubleKind::File,
-            received,
-        });
+        return read_file(text)
+            .map(|saved| (saved, Origin::File))
+            .map_err(|cause| Trouble { cause, kind: TroubleKind::File });
     }
     let origin = if text.contains(PAUSES) { Origin::PausingLink } else { Origin::Link };
-    link::decode(text).map(|saved| (normalize::run(&saved), origin)).map_err(|error: BadLink| {
-        Trouble { cause: error.to_string(), kind: TroubleKind::Link, received }
-    })
+    link::decode(text)
+        .map(|saved| (normalize::run(&saved), origin))
+        .map_err(|error: BadLink| Trouble { cause: error.to_string(), kind: TroubleKind::Link })
 }
 
 const TOO_LARGE: &str =

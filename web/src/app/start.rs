@@ -158,7 +158,7 @@ fn begin() -> Beginning {
     let opened = run::find_system(&saved.lab).and_then(|system| Run::open(system, saved, origin));
     match opened {
         Ok(run) => {
-            let notice = (!own).then(|| super::open::foreign(&run));
+            let notice = super::open::foreign(&run).filter(|_| !own);
             Beginning { run, notice, travel }
         }
         Err(words) => first(Some(Notice::Text(words.into()))),

@@ -34,7 +34,7 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
                 // A refused setting is told beside its field.
                 None | Some(Notice::Setting(..)) => Html::default(),
                 Some(Notice::Text(words)) => toast(words, intent),
-                Some(Notice::Foreign(title, about)) => foreign(title, about, intent),
+                Some(Notice::Foreign(note)) => foreign(note, intent),
                 Some(Notice::Trouble(trouble)) => bad_link(trouble, intent),
             } }
         </div>
@@ -52,8 +52,7 @@ fn toast(words: &AttrValue, intent: &Callback<Intent>) -> Html {
 }
 
 /// The note of a link or file. It is marked as a quotation, since anybody can write one.
-fn foreign(title: &AttrValue, about: &AttrValue, intent: &Callback<Intent>) -> Html {
-    let note = if about.is_empty() { title } else { about };
+fn foreign(note: &AttrValue, intent: &Callback<Intent>) -> Html {
     html! {
         <div class="notice toast is-note">
             <p>{ "From the author of this run: " }<q>{ note.clone() }</q></p>
@@ -67,20 +66,13 @@ const LINK_FIELD: &str = "notice-link";
 
 /// A link or file that did not open: why, and what to do.
 fn bad_link(trouble: &Trouble, intent: &Callback<Intent>) -> Html {
-    let (what, advice) = match trouble.kind {
-        TroubleKind::Link => (
-            "This link could not be opened",
-            "Ask the sender for the complete link: chat apps truncate long ones.",
-        ),
-        TroubleKind::File => ("This file could not be opened", "It may have been modified."),
+    let what = match trouble.kind {
+        TroubleKind::Link => "This link could not be opened",
+        TroubleKind::File => "This file could not be opened",
     };
     html! {
         <div class="notice is-bad bad-link" role="alert">
             <p><b>{ what }{ ". " }</b>{ trouble.cause.clone() }</p>
-            <p class="bad-link-more">
-                { format!("{} characters were received. {advice} ", trouble.received) }
-                { "Nothing else was changed." }
-            </p>
             <form class="bad-link-form" onsubmit={opens_field(LINK_FIELD, intent)}>
                 <label for={LINK_FIELD}>{ "Paste the complete link" }</label>
                 <input type="text" class="field" id={LINK_FIELD} autocomplete="off" spellcheck="false" />
