@@ -45,10 +45,14 @@ async function visit(context, { latency, mbit }) {
   });
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: SLOWER });
   await page.addInitScript(() => {
+    // A message has moved once it was painted in one frame, and the clock is further in a later one.
+    let paintedAtUs = Infinity;
     const look = () => {
-      if (window.synod?.state?.()?.frame.scene.packets.length) {
+      const state = window.synod?.state?.();
+      if (state?.at_us > paintedAtUs) {
         window.moving_ms = performance.now();
       } else {
+        paintedAtUs = state?.frame.scene.packets.length ? state.at_us : Infinity;
         requestAnimationFrame(look);
       }
     };

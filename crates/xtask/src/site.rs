@@ -126,7 +126,7 @@ fn assemble(
     let glue = place(GLUE, bound.glue.as_bytes())?;
     let program = place(PROGRAM, &bound.program)?;
     let bytes = format!("data-wasm-bytes=\"{}\"", bound.program.len());
-    let mut page = page
+    let mut page = bundle_styles(page, &mut place)?
         .replace(&format!("\"{GLUE}\""), &format!("\"{glue}\""))
         .replace(&format!("\"{PROGRAM}\""), &format!("\"{program}\""))
         .replace("data-wasm-bytes=\"\"", &bytes);
@@ -137,6 +137,25 @@ fn assemble(
         page = page.replace(&format!("\"web/{path}\""), &format!("\"{address}\""));
     }
     Ok(page)
+}
+
+/// The page with one style sheet in place of all of them, because each request delays the start.
+fn bundle_styles(
+    page: &str,
+    place: &mut impl FnMut(&str, &[u8]) -> Outcome<String>,
+) -> Outcome<String> {
+    const LINK: &str = "<link rel=\"stylesheet\" href=\"";
+    let mut pieces = page.split(LINK);
+    let before = pieces.next().unwrap_or_default();
+    let (mut styles, mut after) = (Vec::new(), String::new());
+    for piece in pieces {
+        let (path, rest) = piece.split_once("\">").ok_or_else(|| {
+            Failure("index.html has an unclosed link to a style sheet".to_owned())
+        })?;
+        styles.extend(read_bytes(&root().join(path))?);
+        after.push_str(rest.trim_start());
+    }
+    Ok(format!("{before}{LINK}{}\">\n{after}", place("style.css", &styles)?))
 }
 
 /// Empties a folder, which is made where there is none.
@@ -182,6 +201,10 @@ mod tests {
         let mut names = Vec::new();
         let page = assemble(&page, &bound, |name, content| {
             assert!(!content.is_empty(), "{name}");
+            if name == "style.css" {
+                let css = String::from_utf8_lossy(content);
+                assert!(css.starts_with("/* Tokens") && css.contains(".is-lecture"), "in order");
+            }
             names.push(name.to_owned());
             Ok(format!("./at/{name}"))
         });
@@ -190,7 +213,7 @@ mod tests {
             page.contains("data-wasm=\"./at/synod-web_bg.wasm\" data-wasm-bytes=\"3\""),
             "{page}"
         );
-        assert!(page.contains("href=\"./at/tokens.css\"") && !page.contains("\"web/"), "{page}");
+        assert!(page.contains("href=\"./at/style.css\"") && !page.contains("\"web/"), "{page}");
         let given = names.len();
         names.sort();
         names.dedup();

@@ -103,8 +103,11 @@ impl App {
             return false;
         };
         measured.size = size;
-        self.redraw();
-        self.refresh_panels();
+        match part {
+            Part::Stage(_) => self.redraw(),
+            Part::Table(_) => self.refresh_panels(),
+            Part::Track => {}
+        }
         true
     }
 

@@ -74,7 +74,9 @@ impl Run {
     /// Opens a run of this system. The error is a message for the user.
     pub(crate) fn open(system: System, saved: SavedRun, origin: Origin) -> Result<Self, String> {
         let lab = (system.open)(&saved).map_err(|error| error.to_string())?;
-        let unusual = ByAddress::new(unusual(system, lab.as_ref()));
+        let is_first = saved == (system.first)();
+        let unusual =
+            ByAddress::new(if is_first { Vec::new() } else { unusual(system, lab.as_ref()) });
         Ok(Self { lab, system, saved: ByAddress::new(saved), origin, unusual })
     }
 

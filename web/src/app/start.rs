@@ -1,7 +1,7 @@
 //! Starts the page: with the run of the address, the run of this tab, or the first run.
 
 use catalog::SYSTEMS;
-use lab::{Stop, Travel};
+use lab::{Travel, Window};
 use yew::html::Scope;
 use yew::{Callback, Component, NodeRef};
 
@@ -29,12 +29,8 @@ use crate::stage::Slot;
 const TRACK: Size = (520.0, 48.0);
 const STAGE: Size = (1280.0, 440.0);
 
-/// How long before the first meaningful event the page begins: an eighth of a second at first
-/// speed.
-const LEAD_US: u64 = 6_000;
-/// How far that event is looked for: this many slices of this many steps.
-const SLICES_MAX: u32 = 20;
-const SLICE: u32 = 200;
+/// The most steps that are skipped to reach the first message.
+const SKIPPED_MAX: u32 = 100;
 
 /// The run with which the page begins.
 struct Beginning {
@@ -165,14 +161,14 @@ fn begin() -> Beginning {
     }
 }
 
-/// The first run, shortly before its first meaningful event, so that a visitor sees it happen.
+/// The first run at its first message, so that a visitor sees movement at once.
 fn about_to_begin(system: System) -> Run {
     let mut run = Run::first(system);
-    let lab = run.lab.as_mut();
-    let arrived = (0..SLICES_MAX).map(|_| lab.travel(Travel::NextMeaningful, SLICE));
-    let stop = arrived.into_iter().find(|progress| progress.stop != Stop::Budget);
-    if let Some(progress) = stop {
-        lab.travel(Travel::To(progress.at_us.saturating_sub(LEAD_US)), SLICE);
+    for _ in 0..SKIPPED_MAX {
+        if !run.lab.frame(Window::default()).scene.packets.is_empty() {
+            break;
+        }
+        run.lab.travel(Travel::Step, 1);
     }
     run
 }
