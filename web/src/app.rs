@@ -338,10 +338,7 @@ impl Component for App {
         self.page(ctx)
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, first_render: bool) {
-        if first_render && self.is_busy() {
-            self.frames.ask();
-        }
+    fn rendered(&mut self, ctx: &Context<Self>, _first_render: bool) {
         self.watch_sizes();
         self.focus.restore(&FOCUS_FALLBACKS);
         self.time_note();

@@ -110,6 +110,9 @@ impl App {
         if !said.is_empty() {
             app.open_second(&said);
         }
+        if app.is_busy() {
+            app.frames.ask();
+        }
         app.name_page();
         app.tell_shell();
         app

@@ -14,6 +14,9 @@ use super::window;
 /// task.
 pub(crate) const FRAME_MS_MAX: f64 = 100.0;
 
+/// What the first frame after a rest counts for, so that movement begins in it.
+const FIRST_FRAME_MS: f64 = 16.0;
+
 /// One frame of the page.
 #[derive(Clone, Copy, Debug)]
 #[expect(clippy::struct_field_names, reason = "units stand last, and all are milliseconds")]
@@ -54,7 +57,7 @@ impl FrameSource {
     /// Takes the frame that arrived.
     pub(crate) fn take(&mut self, (at_ms, began_ms): (f64, f64), budget_ms: f64) -> Frame {
         self.request = None;
-        let passed_ms = self.last_ms.map_or(0.0, |last| within(at_ms - last, 0.0, FRAME_MS_MAX));
+        let passed_ms = self.last_ms.map_or(FIRST_FRAME_MS, |last| within(at_ms - last, 0.0, FRAME_MS_MAX));
         self.last_ms = Some(at_ms);
         Frame { passed_ms, began_ms, budget_ms: Some(budget_ms) }
     }
