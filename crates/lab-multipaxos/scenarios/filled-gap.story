@@ -1,12 +1,12 @@
-10ms  s1 is given the command “prepare”.
+10ms  s1 receives the command “prepare”.
 10ms s1 sends Prepare for ballot 1.1, covering all slots from 1.
 32ms s1 becomes the leader in ballot 1.1 with promises from s1 and s2.
 32ms  The network now drops all “accept” messages from s1.
-32ms  c1 is given the command “put x 1 to s1”.
+32ms  c1 receives the command “put x 1 to s1”.
 42ms  The network stops dropping “accept” messages from s1.
-42ms  c2 is given the command “put y 2 to s1”.
+42ms  c2 receives the command “put y 2 to s1”.
 63ms  s1 crashes; its disk survives.
-63ms  s2 is given the command “prepare”.
+63ms  s2 receives the command “prepare”.
 63ms s2 sends Prepare for ballot 2.2, covering all slots from 1.
 64ms s2 promises ballot 2.2 and reports that it accepted y=2 for slot 2.
 74ms s3 promises ballot 2.2 and reports that it accepted y=2 for slot 2.

@@ -1,13 +1,13 @@
-10ms  s1 is given the command “prepare”.
+10ms  s1 receives the command “prepare”.
 10ms s1 sends Prepare for ballot 1.1, covering all slots from 1.
-23ms  c1 is given the command “put x 1 to s1”.
-27ms  s2 is given the command “prepare”.
+23ms  c1 receives the command “put x 1 to s1”.
+27ms  s2 receives the command “prepare”.
 27ms s2 sends Prepare for ballot 2.2, covering all slots from 1.
 32ms s1 becomes the leader in ballot 1.1 with promises from s1 and s2.
 38ms s1 promises ballot 2.2 and reports that it accepted x=1 for slot 1.
 43ms s2 refuses Accept for x=1 in slot 1, ballot 1.1, because it has promised 2.2.
 43ms s3 refuses Accept for x=1 in slot 1, ballot 1.1, because it has promised 2.2.
-44ms  s1 is given the command “prepare”.
+44ms  s1 receives the command “prepare”.
 44ms s1 sends Prepare for ballot 3.1, covering all slots from 1.
 45ms s1 promises ballot 3.1 and reports that it accepted x=1 for slot 1.
 49ms s2 becomes the leader in ballot 2.2 with promises from s1 and s2.
@@ -15,7 +15,7 @@
 55ms s2 promises ballot 3.1 and reports that it accepted x=1 for slot 1.
 59ms s1 refuses Accept for x=1 in slot 1, ballot 2.2, because it has promised 3.1.
 59ms s3 refuses Accept for x=1 in slot 1, ballot 2.2, because it has promised 3.1.
-61ms  s2 is given the command “prepare”.
+61ms  s2 receives the command “prepare”.
 61ms s2 sends Prepare for ballot 4.2, covering all slots from 1.
 62ms s2 promises ballot 4.2 and reports that it accepted x=1 for slot 1.
 66ms s1 becomes the leader in ballot 3.1 with promises from s1 and s2.
@@ -23,7 +23,7 @@
 72ms s1 promises ballot 4.2 and reports that it accepted x=1 for slot 1.
 76ms s2 refuses Accept for x=1 in slot 1, ballot 3.1, because it has promised 4.2.
 76ms s3 refuses Accept for x=1 in slot 1, ballot 3.1, because it has promised 4.2.
-78ms  s1 is given the command “prepare”.
+78ms  s1 receives the command “prepare”.
 78ms s1 sends Prepare for ballot 5.1, covering all slots from 1.
 79ms s1 promises ballot 5.1 and reports that it accepted x=1 for slot 1.
 83ms s2 becomes the leader in ballot 4.2 with promises from s1 and s2.

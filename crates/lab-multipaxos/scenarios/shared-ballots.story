@@ -1,13 +1,13 @@
 0s  The latency between c1 and s1 is now 2ms.
 0s  The latency between c2 and s2 is now 2ms.
-10ms  s1 is given the command “prepare”.
+10ms  s1 receives the command “prepare”.
 10ms s1 sends Prepare for ballot 1.1, covering all slots from 1.
-10ms  s2 is given the command “prepare”.
+10ms  s2 receives the command “prepare”.
 10ms s2 sends Prepare for ballot 1.1, covering all slots from 1.
 31ms s2 becomes the leader in ballot 1.1 with promises from s1 and s2.
 31ms s1 becomes the leader in ballot 1.1 with promises from s1 and s2.
-31ms  c1 is given the command “put x 1 to s1”.
-31ms  c2 is given the command “put x 2 to s2”.
+31ms  c1 receives the command “put x 1 to s1”.
+31ms  c2 receives the command “put x 2 to s2”.
 34ms  Invariant violated. One value per ballot: Both x=2 for slot 1 in ballot 1.1 and x=1 for slot 1 in ballot 1.1 were accepted
 197.678ms s1 times out and sends Prepare for ballot 2.1, covering all slots from 1.
 198.678ms s1 promises ballot 2.1 and reports that it accepted x=2 for slot 1.

@@ -1,4 +1,4 @@
-10ms  c1 is given the command “propose x to p1”.
+10ms  c1 receives the command “propose x to p1”.
 10ms c1 asks p1 to propose “x”.
 20ms p1 starts ballot 1.1 and sends Prepare to all acceptors.
 31ms a1 promises ballot 1.1 and has no accepted value to report.
@@ -10,7 +10,7 @@
 52ms a1 accepts “x” in ballot 1.1.
 52ms  p1 crashes; its disk survives.
 80ms  The link between p2 and a3 is cut.
-80ms  c2 is given the command “propose y to p2”.
+80ms  c2 receives the command “propose y to p2”.
 80ms c2 asks p2 to propose “y”.
 90ms p2 starts ballot 1.2 and sends Prepare to all acceptors.
 101ms a1 promises ballot 1.2 and reports that it accepted “x” in ballot 1.1.

@@ -1,7 +1,7 @@
-10ms  c1 is given the command “propose x to p1”.
+10ms  c1 receives the command “propose x to p1”.
 10ms c1 asks p1 to propose “x”.
 20ms p1 starts ballot 1.1 and sends Prepare to all acceptors.
-28ms  c2 is given the command “propose y to p2”.
+28ms  c2 receives the command “propose y to p2”.
 28ms c2 asks p2 to propose “y”.
 31ms a1 promises ballot 1.1 and has no accepted value to report.
 31ms a2 promises ballot 1.1 and has no accepted value to report.

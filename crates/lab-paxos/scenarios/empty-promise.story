@@ -1,6 +1,6 @@
-10ms  c1 is given the command “propose x to p1”.
+10ms  c1 receives the command “propose x to p1”.
 10ms c1 asks p1 to propose “x”.
-20ms  c2 is given the command “propose y to p2”.
+20ms  c2 receives the command “propose y to p2”.
 20ms c2 asks p2 to propose “y”.
 20ms p1 starts ballot 1.1 and sends Prepare to all acceptors.
 30ms p2 starts ballot 1.2 and sends Prepare to all acceptors.

@@ -1,5 +1,5 @@
 10ms  A partition separates p1, a1, a2, c1 from p2, a3, l1, c2.
-10ms  c1 is given the command “propose x to p1”.
+10ms  c1 receives the command “propose x to p1”.
 10ms c1 asks p1 to propose “x”.
 20ms p1 starts ballot 1.1 and sends Prepare to all acceptors.
 31ms a1 promises ballot 1.1 and has no accepted value to report.
@@ -12,7 +12,7 @@
 71ms  a2 crashes; its disk survives.
 71ms  a2 restarts.
 71ms  A partition separates p1, a1, c1 from p2, a2, a3, l1, c2.
-71ms  c2 is given the command “propose y to p2”.
+71ms  c2 receives the command “propose y to p2”.
 71ms c2 asks p2 to propose “y”.
 81ms p2 starts ballot 1.2 and sends Prepare to all acceptors.
 92ms a2 promises ballot 1.2 and has no accepted value to report.

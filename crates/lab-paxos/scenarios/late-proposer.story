@@ -1,5 +1,5 @@
 10ms  p1 is isolated from all other nodes.
-10ms  c2 is given the command “propose y to p2”.
+10ms  c2 receives the command “propose y to p2”.
 10ms c2 asks p2 to propose “y”.
 20ms p2 starts ballot 1.2 and sends Prepare to all acceptors.
 31ms a1 promises ballot 1.2 and has no accepted value to report.
@@ -13,7 +13,7 @@
 63ms l1 learns that “y” is chosen: a1 and a2 accepted it in ballot 1.2.
 73ms c2 learns that its value “y” is chosen.
 73ms  The link faults of p1 are healed.
-73ms  c1 is given the command “propose x to p1”.
+73ms  c1 receives the command “propose x to p1”.
 73ms c1 asks p1 to propose “x”.
 83ms p1 starts ballot 1.1 and sends Prepare to all acceptors.
 94ms a1 refuses Prepare for ballot 1.1, because it has promised ballot 1.2.

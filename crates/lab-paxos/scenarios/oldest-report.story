@@ -1,4 +1,4 @@
-10ms  c1 is given the command “propose x to p1”.
+10ms  c1 receives the command “propose x to p1”.
 10ms c1 asks p1 to propose “x”.
 20ms p1 starts ballot 1.1 and sends Prepare to all acceptors.
 31ms a1 promises ballot 1.1 and has no accepted value to report.
@@ -7,7 +7,7 @@
 42ms p1 sends Accept for its own value “x” in ballot 1.1, with promises from a1 and a2.
 42ms  A partition separates p1, a1, c1 from p2, a2, a3, l1, c2.
 52ms a1 accepts “x” in ballot 1.1.
-60ms  c2 is given the command “propose y to p2”.
+60ms  c2 receives the command “propose y to p2”.
 60ms c2 asks p2 to propose “y”.
 70ms p2 starts ballot 1.2 and sends Prepare to all acceptors.
 81ms a2 promises ballot 1.2 and has no accepted value to report.
@@ -19,7 +19,7 @@
 113ms l1 learns that “y” is chosen: a2 and a3 accepted it in ballot 1.2.
 123ms c2 learns that its value “y” is chosen.
 123ms  A partition separates p1, a1, a2, c1 from p2, a3, l1, c2.
-123ms  p1 is given the command “prepare”.
+123ms  p1 receives the command “prepare”.
 123ms p1 starts ballot 2.1 and sends Prepare to all acceptors.
 134ms a1 promises ballot 2.1 and reports that it accepted “x” in ballot 1.1.
 134ms a2 promises ballot 2.1 and reports that it accepted “y” in ballot 1.2.

@@ -1,4 +1,4 @@
-20ms  c1 is given the command “propose x to p1”.
+20ms  c1 receives the command “propose x to p1”.
 20ms c1 asks p1 to propose “x”.
 30ms p1 starts ballot 1.1 and sends Prepare to all acceptors.
 41ms a1 promises ballot 1.1 and has no accepted value to report.

@@ -1,6 +1,6 @@
 10ms  The network now drops all “accepted” messages.
 10ms  The link between p1 and a3 is cut.
-10ms  c1 is given the command “propose x to p1”.
+10ms  c1 receives the command “propose x to p1”.
 10ms c1 asks p1 to propose “x”.
 20ms p1 starts ballot 1.1 and sends Prepare to all acceptors.
 31ms a1 promises ballot 1.1 and has no accepted value to report.
@@ -10,7 +10,7 @@
 52ms a2 accepts “x” in ballot 1.1.
 60ms  p1 crashes; its disk survives.
 60ms  The network stops dropping “accepted” messages.
-80ms  p2 is given the command “prepare”.
+80ms  p2 receives the command “prepare”.
 80ms p2 starts ballot 1.2 and sends Prepare to all acceptors.
 91ms a1 promises ballot 1.2 and reports that it accepted “x” in ballot 1.1.
 91ms a2 promises ballot 1.2 and reports that it accepted “x” in ballot 1.1.

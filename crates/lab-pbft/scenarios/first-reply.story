@@ -1,4 +1,4 @@
-10ms  c1 is given the command “put x 7”.
+10ms  c1 receives the command “put x 7”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.
@@ -20,7 +20,7 @@
 64ms  s3 turns Byzantine: it sends wrong replies.
 64ms s3 becomes Byzantine: it sends wrong replies.
 64ms  The latency between s3 and c1 is now 1ms.
-64ms  c1 is given the command “get x”.
+64ms  c1 receives the command “get x”.
 64ms c1 sends its request to s1, the last primary it knows of.
 75ms s1 assigns sequence number 2 to request B.
 86ms s2 accepts PRE-PREPARE B for sequence number 2 in view 0.

@@ -2,7 +2,7 @@
 10ms  The network now drops all “prepare” messages to s2.
 10ms  The network now drops all “prepare” messages to s3.
 10ms  The link between s1 and s2 is cut.
-10ms  c1 is given the command “put x 1”.
+10ms  c1 receives the command “put x 1”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 32ms s3 accepts PRE-PREPARE A for sequence number 1 in view 0.
@@ -17,17 +17,17 @@
 60ms  The network now drops all “request” messages from s3 to s2.
 60ms  The network now drops all “commit” messages to s1.
 60ms  The network now drops all “commit” messages to s3.
-60ms  s1 is given the command “change-view”.
+60ms  s1 receives the command “change-view”.
 60ms s1 starts a view change to view 1 (prepared: none).
-60ms  s2 is given the command “change-view”.
+60ms  s2 receives the command “change-view”.
 60ms s2 starts a view change to view 1 (prepared: none).
-60ms  s3 is given the command “change-view”.
+60ms  s3 receives the command “change-view”.
 60ms s3 starts a view change to view 1 (prepared: none).
 71ms s2 starts view 1 with VIEW-CHANGE messages from s1, s2 and s3 (carried over: none).
 82ms s1 enters view 1 with primary s2 (carried over: none).
 82ms s3 enters view 1 with primary s2 (carried over: none).
 110ms  The network stops dropping “request” messages from s1 to s2.
-120ms  c2 is given the command “put x 2”.
+120ms  c2 receives the command “put x 2”.
 120ms c2 sends its request to s1, the last primary it knows of.
 141ms s2 assigns sequence number 1 to request B.
 152ms s1 accepts PRE-PREPARE B for sequence number 1 in view 1.
@@ -41,9 +41,9 @@
 174ms  The link faults of s4 are healed.
 174ms  The network stops dropping “commit” messages to s1.
 174ms  The network stops dropping “commit” messages to s3.
-174ms  s1 is given the command “change-view”.
+174ms  s1 receives the command “change-view”.
 174ms s1 starts a view change to view 2 (prepared: B at #1).
-174ms  s3 is given the command “change-view”.
+174ms  s3 receives the command “change-view”.
 174ms s3 starts a view change to view 2 (prepared: B at #1).
 185ms s4 joins s1 and s3 in a view change to view 2 (prepared: A at #1).
 196ms s3 starts view 2 with VIEW-CHANGE messages from s1, s3 and s4 (carried over: A at #1).

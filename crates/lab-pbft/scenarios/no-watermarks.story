@@ -1,6 +1,6 @@
 10ms  s4 turns Byzantine: it misnumbers requests.
 10ms s4 becomes Byzantine: it misnumbers requests.
-10ms  c1 is given the command “append x a”.
+10ms  c1 receives the command “append x a”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.
@@ -25,7 +25,7 @@
 54ms s2 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
 54ms s2 executes A (append x a) at sequence number 1: done.
 64ms c1 accepts the result “done” from s1 and s2.
-64ms  c1 is given the command “append x b”.
+64ms  c1 receives the command “append x b”.
 64ms c1 sends its request to s1, the last primary it knows of.
 75ms s1 assigns sequence number 2 to request B.
 75ms  Invariant violated. Bounded logs: The log of s1 holds 3 sequence numbers, but its watermarks allow 2

@@ -1,9 +1,9 @@
 10ms  The network now drops all “pre-prepare” messages to s4.
-10ms  c1 is given the command “append x a”.
+10ms  c1 receives the command “append x a”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 24ms  The network stops dropping “pre-prepare” messages to s4.
-26ms  c2 is given the command “append x b”.
+26ms  c2 receives the command “append x b”.
 26ms c2 sends its request to s1, the last primary it knows of.
 32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.
 32ms s3 accepts PRE-PREPARE A for sequence number 1 in view 0.

@@ -1,7 +1,7 @@
 10ms  The network now drops all “commit” messages to s1.
 10ms  The network now drops all “commit” messages to s2.
 10ms  The network now drops all “commit” messages to s3.
-10ms  c1 is given the command “put x 7”.
+10ms  c1 receives the command “put x 7”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.
@@ -17,11 +17,11 @@
 54ms  The network stops dropping “commit” messages to s1.
 54ms  The network stops dropping “commit” messages to s2.
 54ms  The network stops dropping “commit” messages to s3.
-100ms  s1 is given the command “change-view”.
+100ms  s1 receives the command “change-view”.
 100ms s1 starts a view change to view 1 (prepared: A at #1).
-100ms  s2 is given the command “change-view”.
+100ms  s2 receives the command “change-view”.
 100ms s2 starts a view change to view 1 (prepared: A at #1).
-100ms  s3 is given the command “change-view”.
+100ms  s3 receives the command “change-view”.
 100ms s3 starts a view change to view 1 (prepared: A at #1).
 111ms s2 starts view 1 with VIEW-CHANGE messages from s1, s2 and s3 (carried over: A at #1).
 122ms s1 enters view 1 with primary s2 (carried over: A at #1).

@@ -1,6 +1,6 @@
 10ms  s1 turns Byzantine: it stays silent.
 10ms s1 becomes Byzantine: it stays silent.
-10ms  c1 is given the command “put x 7”.
+10ms  c1 receives the command “put x 7”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 110ms c1 times out and broadcasts its request to all replicas.

@@ -1,6 +1,6 @@
 10ms  s1 turns Byzantine: it delays messages.
 10ms s1 becomes Byzantine: it delays messages.
-10ms  c1 is given the command “append x a”.
+10ms  c1 receives the command “append x a”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 21ms s1 delays its messages by 150ms.
@@ -21,7 +21,7 @@
 203ms s3 commits A at sequence number 1, with COMMITs from s2, s3 and s4.
 203ms s3 executes A (append x a) at sequence number 1: done.
 213ms c1 accepts the result “done” from s2 and s3.
-213ms  c1 is given the command “append x b”.
+213ms  c1 receives the command “append x b”.
 213ms c1 sends its request to s1, the last primary it knows of.
 224ms s1 assigns sequence number 2 to request B.
 331ms s2 accepts PRE-PREPARE B for sequence number 2 in view 0.
@@ -41,7 +41,7 @@
 353ms s3 commits B at sequence number 2, with COMMITs from s2, s3 and s4.
 353ms s3 executes B (append x b) at sequence number 2: done.
 363ms c1 accepts the result “done” from s2 and s3.
-363ms  c1 is given the command “append x c”.
+363ms  c1 receives the command “append x c”.
 363ms c1 sends its request to s1, the last primary it knows of.
 374ms s1 assigns sequence number 3 to request C.
 502ms s2 accepts PRE-PREPARE C for sequence number 3 in view 0.

@@ -1,5 +1,5 @@
 10ms  s4 is isolated from all other nodes.
-10ms  c1 is given the command “append x a”.
+10ms  c1 receives the command “append x a”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.
@@ -14,7 +14,7 @@
 54ms s2 commits A at sequence number 1, with COMMITs from s1, s2 and s3.
 54ms s2 executes A (append x a) at sequence number 1: done.
 64ms c1 accepts the result “done” from s1 and s2.
-64ms  c1 is given the command “append x b”.
+64ms  c1 receives the command “append x b”.
 64ms c1 sends its request to s1, the last primary it knows of.
 75ms s1 assigns sequence number 2 to request B.
 86ms s2 accepts PRE-PREPARE B for sequence number 2 in view 0.
@@ -31,7 +31,7 @@
 118ms c1 accepts the result “done” from s1 and s2.
 119ms s3 has a stable checkpoint at sequence number 2, signed by s1, s2 and s3, and truncates its log.
 119ms s1 has a stable checkpoint at sequence number 2, signed by s1, s2 and s3, and truncates its log.
-119ms  c1 is given the command “append x c”.
+119ms  c1 receives the command “append x c”.
 119ms c1 sends its request to s1, the last primary it knows of.
 119ms s2 has a stable checkpoint at sequence number 2, signed by s1, s2 and s3, and truncates its log.
 130ms s1 assigns sequence number 3 to request C.
@@ -47,7 +47,7 @@
 163ms s2 commits C at sequence number 3, with COMMITs from s1, s2 and s3.
 163ms s2 executes C (append x c) at sequence number 3: done.
 173ms c1 accepts the result “done” from s1 and s2.
-173ms  c1 is given the command “append x d”.
+173ms  c1 receives the command “append x d”.
 173ms c1 sends its request to s1, the last primary it knows of.
 184ms s1 assigns sequence number 4 to request D.
 195ms s2 accepts PRE-PREPARE D for sequence number 4 in view 0.
@@ -65,7 +65,7 @@
 228ms s3 has a stable checkpoint at sequence number 4, signed by s1, s2 and s3, and truncates its log.
 228ms s1 has a stable checkpoint at sequence number 4, signed by s1, s2 and s3, and truncates its log.
 228ms  The link faults of s4 are healed.
-228ms  c1 is given the command “append x e”.
+228ms  c1 receives the command “append x e”.
 228ms c1 sends its request to s1, the last primary it knows of.
 228ms s2 has a stable checkpoint at sequence number 4, signed by s1, s2 and s3, and truncates its log.
 239ms s1 assigns sequence number 5 to request E.
@@ -82,7 +82,7 @@
 272ms s2 commits E at sequence number 5, with COMMITs from s1, s2 and s3.
 272ms s2 executes E (append x e) at sequence number 5: done.
 282ms c1 accepts the result “done” from s1 and s2.
-282ms  c1 is given the command “append x f”.
+282ms  c1 receives the command “append x f”.
 282ms c1 sends its request to s1, the last primary it knows of.
 293ms s1 assigns sequence number 6 to request F.
 304ms s2 accepts PRE-PREPARE F for sequence number 6 in view 0.

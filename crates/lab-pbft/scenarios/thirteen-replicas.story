@@ -1,4 +1,4 @@
-10ms  c1 is given the command “put x 7”.
+10ms  c1 receives the command “put x 7”.
 10ms c1 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 32ms s2 accepts PRE-PREPARE A for sequence number 1 in view 0.

@@ -2,9 +2,9 @@
 10ms s1 becomes Byzantine: it equivocates.
 10ms  s2 turns Byzantine: it equivocates.
 10ms s2 becomes Byzantine: it equivocates.
-10ms  c1 is given the command “put x 1”.
+10ms  c1 receives the command “put x 1”.
 10ms c1 sends its request to s1, the last primary it knows of.
-10ms  c2 is given the command “put x 2”.
+10ms  c2 receives the command “put x 2”.
 10ms c2 sends its request to s1, the last primary it knows of.
 21ms s1 assigns sequence number 1 to request A.
 21ms s1 assigns sequence number 2 to request B.

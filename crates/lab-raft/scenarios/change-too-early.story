@@ -2,14 +2,14 @@
 77.919ms s1 wins term 1 with the votes of s1, s3, s4.
 105.132ms s1 commits entry 1: 3 of 4 servers have it.
 140.665ms  A partition separates s1, s5 from the rest.
-140.665ms  s1 is given the command “member add s5”.
+140.665ms  s1 receives the command “member add s5”.
 140.665ms s1 appends a new configuration as entry 2.
 140.665ms s1 switches to a configuration with voters s1, s2, s3, s4, s5.
 179.526ms s5 switches to a configuration with voters s1, s2, s3, s4, s5.
 179.526ms s2 requests votes for term 2.
 205.57ms s2 wins term 2 with the votes of s2, s3, s4.
 205.57ms  A partition separates (s1, s5), (s2, s3), (s4) and the rest.
-205.57ms  s2 is given the command “member remove s1”.
+205.57ms  s2 receives the command “member remove s1”.
 205.57ms s2 appends a new configuration as entry 3.
 205.57ms s2 switches to a configuration with voters s2, s3, s4.
 231.832ms s2 commits entry 2: 2 of 3 servers have it.

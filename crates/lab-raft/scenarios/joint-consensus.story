@@ -1,12 +1,12 @@
 50ms s1 sends PreVote for term 1.
 73.703ms s1 requests votes for term 1.
 101.969ms s1 wins term 1 with the votes of s1, s2.
-101.969ms  c1 is given the command “put x 1 to s1”.
+101.969ms  c1 receives the command “put x 1 to s1”.
 127.631ms s1 commits entry 1: 2 of 3 servers have it.
 153.176ms s1 commits entry 2: 2 of 3 servers have it.
 164.179ms  s5 is isolated from all other nodes.
 164.179ms  The connection of s4 is clogged, so messages queue up.
-164.179ms  s1 is given the command “member joint s1,s4,s5”.
+164.179ms  s1 receives the command “member joint s1,s4,s5”.
 164.179ms s1 appends a joint configuration as entry 3.
 164.179ms s1 enters joint consensus with new voters s1, s4, s5.
 176.281ms s3 enters joint consensus with new voters s1, s4, s5.
@@ -19,7 +19,7 @@
 451.406ms s4 switches to a configuration with voters s1, s4, s5.
 465.306ms s1 commits entry 4: 2 of 3 servers have it.
 465.306ms  The link faults of s5 are healed.
-465.306ms  c1 is given the command “put x 2 to s1”.
+465.306ms  c1 receives the command “put x 2 to s1”.
 504.705ms s1 commits entry 5: 2 of 3 servers have it.
 540.73ms s5 switches to a configuration with voters s1, s4, s5.
 608.993ms s2 sends PreVote for term 2.

@@ -1,16 +1,16 @@
 50ms s1 requests votes for term 1.
 79.543ms s1 wins term 1 with the votes of s1, s3, s6, s7, s9.
-79.543ms  c1 is given the command “put x 1 to s1”.
+79.543ms  c1 receives the command “put x 1 to s1”.
 106.365ms s1 commits entry 1: 5 of 9 servers have it.
 132.751ms s1 commits entry 2: 5 of 9 servers have it.
 146.289ms  A partition separates (s1, s2, c1), (s3, s4) and (s5, s6, s7, s8, s9, c2).
-146.289ms  c1 is given the command “put x 2 to s1”.
+146.289ms  c1 receives the command “put x 2 to s1”.
 310.179ms s3 requests votes for term 2.
 315.312ms s9 requests votes for term 2.
 320.657ms s6 requests votes for term 2.
 470.918ms s9 requests votes for term 3.
 502.244ms s9 wins term 3 with the votes of s5, s6, s7, s8, s9.
-502.244ms  c2 is given the command “put x 3 to s9”.
+502.244ms  c2 receives the command “put x 3 to s9”.
 533.158ms s9 commits entry 3: 5 of 9 servers have it.
 561.761ms s9 commits entry 4: 5 of 9 servers have it.
 575.29ms s3 requests votes for term 3.

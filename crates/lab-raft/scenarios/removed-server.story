@@ -1,9 +1,9 @@
 50ms s1 requests votes for term 1.
 76.442ms s1 wins term 1 with the votes of s1, s2, s3.
-76.442ms  c1 is given the command “put x 1 to s1”.
+76.442ms  c1 receives the command “put x 1 to s1”.
 103.312ms s1 commits entry 1: 3 of 4 servers have it.
 131.057ms s1 commits entry 2: 3 of 4 servers have it.
-190.959ms  s1 is given the command “member remove s4”.
+190.959ms  s1 receives the command “member remove s4”.
 190.959ms s1 appends a new configuration as entry 3.
 190.959ms s1 switches to a configuration with voters s1, s2, s3.
 201.04ms s2 switches to a configuration with voters s1, s2, s3.

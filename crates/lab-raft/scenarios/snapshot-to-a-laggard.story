@@ -1,15 +1,15 @@
 50ms s1 requests votes for term 1.
 74.292ms s1 wins term 1 with the votes of s1, s2.
-74.292ms  c1 is given the command “put a 1 to s1”.
+74.292ms  c1 receives the command “put a 1 to s1”.
 98.013ms s1 commits entry 1: 2 of 3 servers have it.
 127.951ms s1 commits entry 2: 2 of 3 servers have it.
 188.118ms  s3 crashes; its disk survives.
-188.118ms  c1 is given the command “put b 2 to s1”.
-188.118ms  c1 is given the command “put c 3 to s1”.
-188.118ms  c1 is given the command “put d 4 to s1”.
-188.118ms  c1 is given the command “put e 5 to s1”.
-188.118ms  c1 is given the command “put f 6 to s1”.
-188.118ms  c1 is given the command “put g 7 to s1”.
+188.118ms  c1 receives the command “put b 2 to s1”.
+188.118ms  c1 receives the command “put c 3 to s1”.
+188.118ms  c1 receives the command “put d 4 to s1”.
+188.118ms  c1 receives the command “put e 5 to s1”.
+188.118ms  c1 receives the command “put f 6 to s1”.
+188.118ms  c1 receives the command “put g 7 to s1”.
 224.995ms s1 commits entry 3: 2 of 3 servers have it.
 278.462ms s1 commits entry 4: 2 of 3 servers have it.
 278.462ms s1 takes a snapshot up to entry 4 and keeps its log from entry 3.
@@ -25,6 +25,6 @@
 574.292ms s1 sends its snapshot up to entry 8 to s3.
 587.982ms s3 installs the snapshot of s1 up to entry 8 and discards 2 entries beyond its commit index.
 587.982ms s3 switches to a configuration with voters s1, s2, s3.
-587.982ms  c1 is given the command “put h 8 to s1”.
+587.982ms  c1 receives the command “put h 8 to s1”.
 625.02ms s1 commits entry 9: 2 of 3 servers have it.
 digest 215f81a348ac0b09

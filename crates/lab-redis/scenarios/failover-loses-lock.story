@@ -1,10 +1,10 @@
 1s  The network now drops all “replicate” messages.
-1.1s  c1 is given the command “try-acquire”.
+1.1s  c1 receives the command “try-acquire”.
 1.11s s1 grants the lock to c1, with the value c1-1.
 1.12s c1 acquires the lock, valid for 29.6 s.
 1.5s  s1 crashes; its disk survives.
 1.5s  The network stops dropping “replicate” messages.
-2s  c2 is given the command “acquire”.
+2s  c2 receives the command “acquire”.
 2.02s c2 abandons its attempt after an error or a timeout.
 2.587681s c2 abandons its attempt after an error or a timeout.
 3.427952s c2 abandons its attempt after an error or a timeout.

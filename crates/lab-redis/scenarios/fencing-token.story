@@ -1,10 +1,10 @@
-50ms  c1 is given the command “SET fence 32”.
+50ms  c1 receives the command “SET fence 32”.
 71ms c1 runs SET: OK
-100ms  c1 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
 110ms s1 grants the lock to c1, with the value c1-2.
 142ms c1 acquires the lock with fencing token 33, valid for 9.8 s.
 1s  c1 is paused.
-2s  c2 is given the command “acquire”.
+2s  c2 receives the command “acquire”.
 2.02s c2 finds the lock taken.
 2.918797s c2 finds the lock taken.
 3.826493s c2 finds the lock taken.
@@ -21,7 +21,7 @@
 10.891451s s1 grants the lock to c2, with the value c2-d.
 10.923451s c2 acquires the lock with fencing token 34, valid for 9.8 s.
 10.923451s  Invariant violated. Mutual Exclusion: c2 acquired the lock while c1 still acts as its holder
-12s  c2 is given the command “write”.
+12s  c2 receives the command “write”.
 12.01s db1 accepts c2's write with fencing token 34.
 13s  c1 resumes.
 13.01s db1 rejects c1's write: token 33 is lower than 34.

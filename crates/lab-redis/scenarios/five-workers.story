@@ -1,8 +1,8 @@
-100ms  c1 is given the command “acquire”.
-101ms  c2 is given the command “acquire”.
-102ms  c3 is given the command “acquire”.
-103ms  c4 is given the command “acquire”.
-104ms  c5 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
+101ms  c2 receives the command “acquire”.
+102ms  c3 receives the command “acquire”.
+103ms  c4 receives the command “acquire”.
+104ms  c5 receives the command “acquire”.
 110ms s1 grants the lock to c1, with the value c1-1.
 120ms c1 acquires the lock, valid for 9.8 s.
 121ms c2 finds the lock taken.

@@ -1,7 +1,7 @@
-100ms  c1 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
 110ms s1 grants the lock to c1, with the value c1-1.
 120ms c1 acquires the lock, valid for 9.8 s.
-2s  c2 is given the command “acquire”.
+2s  c2 receives the command “acquire”.
 2.02s c2 finds the lock taken.
 2.918797s c2 finds the lock taken.
 3.13s db1 accepts c1's write.

@@ -1,8 +1,8 @@
 50ms  The link between c1 and s4 is cut.
 50ms  The link between c1 and s5 is cut.
-100ms  c1 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
 120ms c1 acquires the lock on 3 of 5 masters, valid for 9.8 s.
-1s  c2 is given the command “acquire”.
+1s  c2 receives the command “acquire”.
 1.02s c2 gets no majority, and releases its attempt on all masters.
 1.6902s c2 gets no majority, and releases its attempt on all masters.
 2s  s3 crashes; its disk survives.

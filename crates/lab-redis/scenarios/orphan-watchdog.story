@@ -1,8 +1,8 @@
-100ms  c1 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
 110ms s1 grants the lock to c1, with the value c1-1.
-110ms  c1 is given the command “interrupt”.
+110ms  c1 receives the command “interrupt”.
 110ms c1 is interrupted, and its worker stops.
-1s  c2 is given the command “acquire”.
+1s  c2 receives the command “acquire”.
 1.02s c2 finds the lock taken.
 3.292899s c2 finds the lock taken.
 6.002908s c2 finds the lock taken.

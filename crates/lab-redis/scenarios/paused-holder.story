@@ -1,8 +1,8 @@
-100ms  c1 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
 110ms s1 grants the lock to c1, with the value c1-1.
 120ms c1 acquires the lock, valid for 9.8 s.
 1s  c1 is paused.
-2s  c2 is given the command “acquire”.
+2s  c2 receives the command “acquire”.
 2.02s c2 finds the lock taken.
 2.918797s c2 finds the lock taken.
 3.826493s c2 finds the lock taken.
@@ -19,7 +19,7 @@
 10.891451s s1 grants the lock to c2, with the value c2-d.
 10.901451s c2 acquires the lock, valid for 9.8 s.
 10.901451s  Invariant violated. Mutual Exclusion: c2 acquired the lock while c1 still acts as its holder
-12s  c2 is given the command “write”.
+12s  c2 receives the command “write”.
 12.01s db1 accepts c2's write.
 13s  c1 resumes.
 13.01s db1 accepts c1's write.

@@ -1,7 +1,7 @@
-100ms  c1 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
 120ms c1 acquires the lock on 3 of 5 masters, valid for 9.8 s.
 1s  c1 is paused.
-2s  c2 is given the command “acquire”.
+2s  c2 receives the command “acquire”.
 2.02s c2 gets no majority, and releases its attempt on all masters.
 2.6902s c2 gets no majority, and releases its attempt on all masters.
 3.441978s c2 gets no majority, and releases its attempt on all masters.
@@ -20,7 +20,7 @@
 10.111s s5 expires c1's lock, and does not notify c1.
 10.716226s c2 acquires the lock on 3 of 5 masters, valid for 9.8 s.
 10.716226s  Invariant violated. Mutual Exclusion: c2 acquired the lock while c1 still acts as its holder
-12s  c2 is given the command “write”.
+12s  c2 receives the command “write”.
 12.01s db1 accepts c2's write.
 13s  c1 resumes.
 13.01s db1 accepts c1's write.

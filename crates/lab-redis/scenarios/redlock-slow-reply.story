@@ -1,8 +1,8 @@
 50ms  The link between c1 and s4 is cut.
 50ms  The link between c1 and s5 is cut.
-100ms  c1 is given the command “try-acquire”.
+100ms  c1 receives the command “try-acquire”.
 110ms  The link between c1 and s3 is clogged, so messages queue up.
-1s  c2 is given the command “acquire”.
+1s  c2 receives the command “acquire”.
 1.02s c2 gets no majority, and releases its attempt on all masters.
 1.6902s c2 gets no majority, and releases its attempt on all masters.
 2.441978s c2 gets no majority, and releases its attempt on all masters.

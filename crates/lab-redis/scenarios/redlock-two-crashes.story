@@ -1,8 +1,8 @@
-100ms  c1 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
 120ms c1 acquires the lock on 3 of 5 masters, valid for 9.8 s.
 1s  s1 crashes; its disk survives.
 1s  s2 crashes; its disk survives.
-2s  c2 is given the command “acquire”.
+2s  c2 receives the command “acquire”.
 2.02s c2 gets no majority, and releases its attempt on all masters.
 2.786655s c2 gets no majority, and releases its attempt on all masters.
 3.13s db1 accepts c1's write.

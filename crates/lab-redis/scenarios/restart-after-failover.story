@@ -1,4 +1,4 @@
-500ms  c1 is given the command “acquire”.
+500ms  c1 receives the command “acquire”.
 510ms s1 grants the lock to c1, with the value c1-1.
 520ms c1 acquires the lock, valid for 29.6 s.
 2s  s1 crashes; its disk survives.
@@ -12,7 +12,7 @@
 5.856076s sen2 asks for votes to lead the failover in epoch 1.
 5.878076s sen2 wins epoch 1 and promotes s2.
 5.888076s s2 becomes a master, with only the writes that it has received.
-5.888076s  c2 is given the command “acquire”.
+5.888076s  c2 receives the command “acquire”.
 5.908076s c2 abandons its attempt after an error or a timeout.
 5.910076s s3 becomes a replica of s2.
 5.928076s c2 learns from a Sentinel that s2 is the master.

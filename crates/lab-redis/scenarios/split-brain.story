@@ -1,9 +1,9 @@
 1.5s  A partition separates s1, sen1, c1 from the rest.
-2s  c1 is given the command “INCR orders”.
+2s  c1 receives the command “INCR orders”.
 2.02s c1 runs INCR: (integer) 1
-3s  c1 is given the command “INCR orders”.
+3s  c1 receives the command “INCR orders”.
 3.02s c1 runs INCR: (integer) 2
-4s  c1 is given the command “INCR orders”.
+4s  c1 receives the command “INCR orders”.
 4.02s c1 runs INCR: (integer) 3
 4.707093s sen3 marks s1 as subjectively down (SDOWN).
 5.161386s sen2 marks s1 as subjectively down (SDOWN).
@@ -13,15 +13,15 @@
 5.914217s sen2 wins epoch 1 and promotes s2.
 5.924217s s2 becomes a master, with only the writes that it has received.
 5.946217s s3 becomes a replica of s2.
-8s  c1 is given the command “INCR orders”.
+8s  c1 receives the command “INCR orders”.
 8.02s c1 runs INCR: (integer) 4
-9s  c2 is given the command “-h s2 INCR orders”.
+9s  c2 receives the command “-h s2 INCR orders”.
 9.02s c2 runs INCR: (integer) 1
-10s  c1 is given the command “INCR orders”.
+10s  c1 receives the command “INCR orders”.
 10.02s c1 runs INCR: (integer) 5
-11s  c1 is given the command “INCR orders”.
+11s  c1 receives the command “INCR orders”.
 11.02s c1 runs INCR: (integer) 6
-12s  c1 is given the command “INCR orders”.
+12s  c1 receives the command “INCR orders”.
 12.02s c1 runs INCR: (integer) 7
 13s  The partition heals.
 20.191386s s1 becomes a replica of s2.

@@ -1,7 +1,7 @@
-100ms  c1 is given the command “acquire”.
+100ms  c1 receives the command “acquire”.
 110ms s1 grants the lock to c1, with the value c1-1.
 120ms c1 acquires the lock, valid for 5.9 s.
-1s  c2 is given the command “acquire”.
+1s  c2 receives the command “acquire”.
 1.02s c2 finds the lock taken.
 2.14s c1 extends the lock, now valid for 5.9 s.
 2.684233s c2 finds the lock taken.

@@ -1,10 +1,10 @@
 67.02ms s3 is elected in round 1 with the votes of s1, s3.
 134.289ms s3 becomes leader of epoch 1: s1, s3 have its history, committed up to 0x0.
 233.453ms s3 commits 0x100000001 with 2 ACKs; the quorum is 2.
-245.591ms  c1 is given the command “connect s3”.
+245.591ms  c1 receives the command “connect s3”.
 245.591ms  The fsync latency of s1 is now 500ms. Pings do not wait for fsync and a commit needs only a quorum of disks, so the leader keeps its role (SyncRequestProcessor).
 245.591ms  The fsync latency of s2 is now 500ms. Pings do not wait for fsync and a commit needs only a quorum of disks, so the leader keeps its role (SyncRequestProcessor).
-268.293ms  c1 is given the command “create /x”.
+268.293ms  c1 receives the command “create /x”.
 303.644ms s3 commits 0x100000002 with 2 ACKs; the quorum is 2.
 303.644ms  Invariant violated. Durable on a quorum: s3 delivered 0x100000002 with only 1 of the required copies on disk
 315.624ms  s1 loses power, and with it all unsynced writes.

@@ -2,11 +2,11 @@
 132.234ms s3 becomes leader of epoch 1: s1, s3 have its history, committed up to 0x0.
 202.528ms s3 commits 0x100000001 (createSession, timeout 1000 ms) with 2 ACKs; the quorum is 2.
 215.936ms s3 commits 0x100000002 (createSession, timeout 1000 ms) with 2 ACKs; the quorum is 2.
-243.202ms  c1 is given the command “elect /election”.
+243.202ms  c1 receives the command “elect /election”.
 291.487ms s3 commits 0x100000003 (create /election) with 2 ACKs; the quorum is 2.
 371.403ms s3 commits 0x100000004 (create /election/c1.0.1.1-n-0000000000) with 2 ACKs; the quorum is 2.
 449.748ms c1 becomes leader with c1.0.1.1-n-0000000000, in session 0x100000000000001.
-449.748ms  c2 is given the command “elect /election”.
+449.748ms  c2 receives the command “elect /election”.
 497.353ms s3 commits 0x100000005 (error NodeExists) with 2 ACKs; the quorum is 2.
 573.275ms s3 commits 0x100000006 (create /election/c2.0.1.1-n-0000000001) with 2 ACKs; the quorum is 2.
 623.346ms c2 owns c2.0.1.1-n-0000000001 and watches c1.0.1.1-n-0000000000.

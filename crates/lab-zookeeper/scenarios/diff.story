@@ -1,11 +1,11 @@
 66.418ms s3 is elected in round 1 with the votes of s2, s3.
 125.849ms s3 becomes leader of epoch 1: s2, s3 have its history, committed up to 0x0.
 181.388ms s3 commits 0x100000001 (createSession, timeout 2000 ms) with 2 ACKs; the quorum is 2.
-193.238ms  c1 is given the command “create /a”.
+193.238ms  c1 receives the command “create /a”.
 226.152ms s3 commits 0x100000002 (create /a) with 2 ACKs; the quorum is 2.
 238.452ms  s1 crashes; its disk survives.
-238.452ms  c1 is given the command “create /b”.
-240.128ms  c1 is given the command “create /c”.
+238.452ms  c1 receives the command “create /b”.
+240.128ms  c1 receives the command “create /c”.
 280.805ms s3 commits 0x100000003 (create /b) with 2 ACKs; the quorum is 2.
 282.316ms s3 commits 0x100000004 (create /c) with 2 ACKs; the quorum is 2.
 282.316ms  s1 restarts.

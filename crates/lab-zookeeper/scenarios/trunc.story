@@ -3,11 +3,11 @@
 235.859ms s3 commits 0x100000001 (createSession, timeout 2000 ms) with 2 ACKs; the quorum is 2.
 243.777ms s3 commits 0x100000002 (createSession, timeout 2000 ms) with 2 ACKs; the quorum is 2.
 267.836ms s3 commits 0x100000003 (createSession, timeout 2000 ms) with 2 ACKs; the quorum is 2.
-291.582ms  c3 is given the command “connect s3”.
-291.582ms  c1 is given the command “create /a”.
+291.582ms  c3 receives the command “connect s3”.
+291.582ms  c1 receives the command “create /a”.
 325.897ms s3 commits 0x100000004 (create /a) with 2 ACKs; the quorum is 2.
 335.937ms  A partition separates s3, c3 from s1, s2, c1, c2.
-335.937ms  c3 is given the command “create /lost”.
+335.937ms  c3 receives the command “create /lost”.
 350.494ms s1 loses the connection to its leader, and looks for a new one.
 351.716ms s2 loses the connection to its leader, and looks for a new one.
 416.835ms s2 is elected in round 2 with the votes of s1, s2.
@@ -17,6 +17,6 @@
 595.512ms  All partitions and cut links are healed.
 684.618ms s2 sends s3 TRUNC, to cut its log from 0x100000005 back to 0x100000004.
 697.419ms s3 discards 1 transaction after 0x100000004 that its leader does not have.
-726.957ms  c1 is given the command “create /kept”.
+726.957ms  c1 receives the command “create /kept”.
 776.338ms s2 commits 0x200000001 (create /kept) with 2 ACKs; the quorum is 2.
 digest 8c56447c9bee44ba

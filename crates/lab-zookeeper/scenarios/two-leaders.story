@@ -3,15 +3,15 @@
 202.528ms s3 commits 0x100000001 (createSession, timeout 2000 ms) with 2 ACKs; the quorum is 2.
 215.936ms s3 commits 0x100000002 (createSession, timeout 2000 ms) with 2 ACKs; the quorum is 2.
 225.789ms s3 commits 0x100000003 (createSession, timeout 2000 ms) with 2 ACKs; the quorum is 2.
-241.928ms  c1 is given the command “elect /election”.
+241.928ms  c1 receives the command “elect /election”.
 291.58ms s3 commits 0x100000004 (create /election) with 2 ACKs; the quorum is 2.
 371.96ms s3 commits 0x100000005 (create /election/c1.0.1.1-n-0000000000) with 2 ACKs; the quorum is 2.
 451.94ms c1 becomes leader with c1.0.1.1-n-0000000000, in session 0x100000000000001.
-451.94ms  c2 is given the command “elect /election”.
+451.94ms  c2 receives the command “elect /election”.
 496.522ms s3 commits 0x100000006 (error NodeExists) with 2 ACKs; the quorum is 2.
 567.22ms s3 commits 0x100000007 (create /election/c2.0.1.1-n-0000000001) with 2 ACKs; the quorum is 2.
 620.192ms c2 owns c2.0.1.1-n-0000000001 and watches c1.0.1.1-n-0000000000.
-643.454ms  c3 is given the command “elect /election”.
+643.454ms  c3 receives the command “elect /election”.
 678.933ms s3 commits 0x100000008 (error NodeExists) with 2 ACKs; the quorum is 2.
 728.834ms s3 commits 0x100000009 (create /election/c3.0.1.1-n-0000000002) with 2 ACKs; the quorum is 2.
 766.338ms c3 owns c3.0.1.1-n-0000000002 and watches c2.0.1.1-n-0000000001.
@@ -28,12 +28,12 @@
 2.990453s s3 commits 0x10000000c (error NodeExists) with 2 ACKs; the quorum is 2.
 3.059626s s3 commits 0x10000000d (create /election/c1.0.1.2-n-0000000003) with 2 ACKs; the quorum is 2.
 3.098353s c1 owns c1.0.1.2-n-0000000003 and watches c3.0.1.1-n-0000000002.
-3.126895s  c2 is given the command “create /store by-c2”.
+3.126895s  c2 receives the command “create /store by-c2”.
 3.177245s s3 commits 0x10000000e (create /store) with 2 ACKs; the quorum is 2.
-3.204641s  c1 is given the command “set /store by-c1”.
+3.204641s  c1 receives the command “set /store by-c1”.
 3.247053s s3 commits 0x10000000f (set /store, version 1) with 2 ACKs; the quorum is 2.
-3.261842s  c1 is given the command “multi check /election/c1.0.1.1-n-0000000000; set /store again-by-c1”.
+3.261842s  c1 receives the command “multi check /election/c1.0.1.1-n-0000000000; set /store again-by-c1”.
 3.302518s s3 commits 0x100000010 (failed multi: NoNode) with 2 ACKs; the quorum is 2.
-3.31361s  c2 is given the command “multi check /election/c2.0.1.1-n-0000000001; set /store right-by-c2”.
+3.31361s  c2 receives the command “multi check /election/c2.0.1.1-n-0000000001; set /store right-by-c2”.
 3.362975s s3 commits 0x100000011 (check; set /store, version 2) with 2 ACKs; the quorum is 2.
 digest 0bc6c3b34d20ede9
