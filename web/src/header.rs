@@ -67,7 +67,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
 pub(crate) fn bug_badge(bug: Option<&Flaw>) -> Html {
     html! {
         if let Some(bug) = bug {
-            <p class="bug-badge" title={bug.label}><b>{ "Injected bug: " }</b>{ bug.label }</p>
+            <p class="bug-badge" title={bug.label}><b>{ "Injected bug" }</b><span>{ ": " }{ bug.label }</span></p>
         }
     }
 }
