@@ -187,6 +187,16 @@ test("a violation opens by itself, whole, without moving or covering the picture
   }
 });
 
+test("narrow logs scroll to the entry that the caption names", async () => {
+  const page = await open("snapshot-to-a-laggard.toml", { hash: "lecture=on", size: HALL });
+  for (let presses = 0; !/no longer has entry 3/.test(await page.textContent(".headline")); presses += 1) {
+    assert.ok(presses < 12, "the caption is reached");
+    await jumpToPausePoint(page);
+  }
+  await eventually.equal(() => page.textContent(".log-index >> nth=0"), "3");
+  await page.done();
+});
+
 test("a phone shows the picture and a one-row player without scrolling, and a sheet when a node is tapped", async () => {
   const page = await open("leader-crash.toml", { size: SIZES.phone, touch: true });
   await eventually.match(() => page.textContent(".is-note q"), /leader/i, "the author's note");

@@ -6,12 +6,16 @@ use yew::{Callback, Html, html};
 use crate::intent::{Action, Intent};
 use crate::menu::{item, menu};
 
+/// The longest description of a single fault that fits the badge.
+const NAMED_MAX: usize = 16;
+
 /// The badge; nothing if no fault is active.
 pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
     let count = frame.faults.len();
     let summary = match &frame.faults[..] {
         [] => return Html::default(),
-        [one] => one.text.clone(),
+        [one] if one.text.chars().count() <= NAMED_MAX => one.text.clone(),
+        [_] => "1 active fault".to_owned(),
         _ => format!("{count} active faults"),
     };
     let label = html! {

@@ -3,7 +3,7 @@
 
 mod columns;
 
-use columns::Columns;
+use columns::{Columns, first_named};
 use lab::Frame;
 use scene::{Actor, Cell, LogPanel, LogRow, Panel, Scene, Shape};
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
@@ -56,7 +56,9 @@ pub(super) fn has_logs(scene: &Scene) -> bool {
 }
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
-    let columns = Columns::new(panel, logs.first, logs.width - BESIDE);
+    let planned = logs.frame.pause_point.map(|at| &logs.frame.plan[at]);
+    let named = planned.and_then(|it| first_named(panel, &format!("{} {}", it.caption, it.ask)));
+    let columns = Columns::new(panel, logs.first.or(named), logs.width - BESIDE);
     html! {
         <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
             <div class="log-row log-head">

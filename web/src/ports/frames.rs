@@ -57,7 +57,8 @@ impl FrameSource {
     /// Takes the frame that arrived.
     pub(crate) fn take(&mut self, (at_ms, began_ms): (f64, f64), budget_ms: f64) -> Frame {
         self.request = None;
-        let passed_ms = self.last_ms.map_or(FIRST_FRAME_MS, |last| within(at_ms - last, 0.0, FRAME_MS_MAX));
+        let passed_ms =
+            self.last_ms.map_or(FIRST_FRAME_MS, |last| within(at_ms - last, 0.0, FRAME_MS_MAX));
         self.last_ms = Some(at_ms);
         Frame { passed_ms, began_ms, budget_ms: Some(budget_ms) }
     }

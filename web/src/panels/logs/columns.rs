@@ -38,6 +38,28 @@ impl Columns {
     }
 }
 
+/// The first column that a caption names, which must then be in view: `entry 3`, `slots 1 to 5`, or
+/// a name with a colon such as `1:5`.
+pub(super) fn first_named(panel: &LogPanel, caption: &str) -> Option<u64> {
+    let names = entry_names(caption);
+    let is_named = |index: &u64| {
+        let cells = panel.rows.iter().flat_map(|row| &row.cells).filter(|it| it.index == *index);
+        let head = panel.head(*index);
+        cells.map(|cell| &cell.name).chain([&head]).any(|name| names.contains(&name.as_str()))
+    };
+    (panel.first..=panel.last.min(panel.first + LogPanel::COLUMNS_MAX)).find(is_named)
+}
+
+fn entry_names(caption: &str) -> Vec<&str> {
+    let words: Vec<&str> =
+        caption.split(' ').map(|it| it.trim_matches(|c: char| !c.is_alphanumeric())).collect();
+    let is_noun = |word: &str| {
+        ["entry", "entries", "slot", "slots"].iter().any(|it| word.eq_ignore_ascii_case(it))
+    };
+    let numbered = words.windows(2).filter(|pair| is_noun(pair[0])).map(|pair| pair[1]);
+    numbered.chain(words.iter().copied().filter(|word| word.contains(':'))).collect()
+}
+
 /// As many of these columns as fit, but at least one.
 fn fitting(
     panel: &LogPanel,
@@ -63,4 +85,15 @@ fn column(panel: &LogPanel, index: u64) -> (&'static str, f64) {
         .fold(0.0, f64::max);
     let fits = WIDTHS.into_iter().find(|(_, width)| needed + PADDING <= *width);
     fits.unwrap_or(WIDTHS[WIDTHS.len() - 1])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::entry_names;
+
+    #[test]
+    fn a_caption_names_entries_by_number_or_by_zxid() {
+        assert_eq!(entry_names("Entry 3, of term 2, replaces slots 1 to 5."), ["3", "1"]);
+        assert_eq!(entry_names("s1 reports its last zxid, 1:2, to s3: it is behind."), ["1:2"]);
+    }
 }
