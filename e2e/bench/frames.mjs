@@ -1,4 +1,4 @@
-// The script time of a frame on a full stage. Usage: node frames.mjs [ring] [sentinel] [redlock]; all by default.
+// The script time of a frame on a full stage. Usage: node frames.mjs [ring] [pair] [sentinel] [redlock]; all by default.
 
 import { launch } from "../lib/browser.mjs";
 import { serve } from "../lib/server.mjs";
@@ -6,6 +6,7 @@ import { serve } from "../lib/server.mjs";
 const STAGES = {
   // Messages travel longer than election timers run, so that everyone asks for votes without end.
   ring: { lab: "raft", delay: "constant 330ms", config: ["servers = 9", "clients = 2"], packetsMin: 200 },
+  pair: { lab: "raft", delay: "constant 10ms", config: ["[with]", 'lab = "multipaxos"', "[with.config]", "servers = 5"], packetsMin: 1 },
   sentinel: {
     lab: "redis",
     delay: "constant 10ms",

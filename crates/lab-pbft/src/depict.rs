@@ -4,13 +4,14 @@ use lab::kit::{Cluster, Config, Value};
 use lab::{Narration, NodeView};
 use pbft::{Adversary, Behaviour, Client, Disk, Phase, Request};
 use protocol::NodeId;
+use scene::measure::clip;
 use scene::{StateLine, Tally, Tone};
 use sim::World;
 
 use crate::behaviours;
 use crate::certificates::{current, phase, phase_name, request_at};
 use crate::deviations::{Equivocation, compact};
-use crate::labels::{clip, letter, numbered, tone, tone_of};
+use crate::labels::{letter, numbered, tone, tone_of};
 use crate::service::{Operation, Store, result_text};
 use crate::system::{Node, Replica, byzantine, nodes, replicas};
 

@@ -48,14 +48,6 @@ pub(crate) fn list(proposals: impl Iterator<Item = Proposal>) -> String {
     if all.is_empty() { "none".to_owned() } else { all.join(", ") }
 }
 
-/// The text, shortened with an ellipsis to at most this many characters.
-pub(crate) fn clip(text: String, max: usize) -> String {
-    if text.chars().count() <= max {
-        return text;
-    }
-    text.chars().take(max - 1).chain(['…']).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -4,8 +4,9 @@ use lab::MessageView;
 use pbft::{Proposal, Proposed};
 use scene::PacketKind::{Granted, Request};
 use scene::Tone;
+use scene::measure::clip;
 
-use crate::labels::{clip, letter, list, name_of, numbered, tone, tone_of};
+use crate::labels::{letter, list, name_of, numbered, tone, tone_of};
 use crate::service::result_text;
 use crate::system::Message;
 

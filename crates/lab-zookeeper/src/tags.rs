@@ -1,6 +1,7 @@
 //! The short labels drawn on messages, with the packet names of `Leader.java` and the commands of
 //! `zkCli`.
 
+use scene::measure::clip;
 use zab::{FromLeader, FromLearner, ServerState};
 use zookeeper::{
     Answer, Between, Message, Mode, Op, Outcome, Path, Sequential, ToClient, ToServer, WatchEvent,
@@ -9,7 +10,7 @@ use zookeeper::{
 
 use crate::depict::short;
 use crate::messages::sets_watch;
-use crate::words::{self, brief, clip};
+use crate::words::{self, brief};
 
 /// The maximum length of a tag, in characters.
 const TAG_MAX: usize = 24;

@@ -140,14 +140,6 @@ pub(crate) fn brief(name: &str) -> String {
 /// The number of digits in the sequence number of a znode.
 const SEQUENCE_DIGITS: usize = 10;
 
-/// Shortens a text to `max` characters, with an ellipsis.
-pub(crate) fn clip(text: String, max: usize) -> String {
-    if text.chars().count() <= max {
-        return text;
-    }
-    text.chars().take(max - 1).chain(['…']).collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::brief;

@@ -77,6 +77,14 @@ pub fn width(text: &str, face: Face) -> f64 {
     }
 }
 
+/// The text, shortened with an ellipsis to at most `max` characters.
+pub fn clip(text: String, max: usize) -> String {
+    if text.chars().count() <= max {
+        return text;
+    }
+    text.chars().take(max - 1).chain(['…']).collect()
+}
+
 /// The text, or its longest beginning with `…` that fits; nothing if not even one letter does.
 pub fn fit(text: &str, face: Face, room: f64) -> String {
     if width(text, face) <= room {

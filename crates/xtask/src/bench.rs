@@ -39,6 +39,7 @@ const ROWS: &[Row] = &[
         budget: "8 ms",
         read: || frame_time("ring"),
     },
+    Row { what: "script time per frame, two runs", budget: "8 ms", read: || frame_time("pair") },
     Row {
         what: "script time per frame, Redis with Sentinel",
         budget: "8 ms",

@@ -45,16 +45,7 @@ impl App {
         let Beginning { run, notice, travel } = begin();
         let preferences = read_preferences();
         document::set_theme(preferences.theme);
-        let speed = SPEEDS[preferences.speed].1;
-        let mut player = Player::new(speed);
-        player.pause_points = preferences.pauses(run.origin);
-        player.discrete = media::reduced_motion();
-        // Inside another page nothing moves before the reader asks for it.
-        player.playing = travel.is_none() && !run.is_stopped() && !address::is_embedded();
-        let travel = travel.or(run.is_stopped().then_some(Travel::To(0)));
-        player.pending_seek =
-            travel.map(|travel| PendingSeek { travel, reply: None, then_play: false });
-        player.anchor(run.lab.position().at_us);
+        let player = first_player(&run, travel, &preferences);
         let said = said().unwrap_or_default();
         let trees = Trees::new(view_of(&said));
         let course = Course::of(run.system, run.title());
@@ -128,6 +119,21 @@ impl App {
             pane.table.watch(Part::Table(pane.slot), &link);
         }
     }
+}
+
+/// The player of the run that the page begins with: paused at `travel`, or else playing.
+fn first_player(run: &Run, travel: Option<Travel>, preferences: &Preferences) -> Player {
+    let speed = SPEEDS[preferences.speed].1;
+    let mut player = Player::new(speed);
+    player.pause_points = preferences.pauses(run.origin);
+    player.discrete = media::reduced_motion();
+    // Inside another page nothing moves before the reader asks for it.
+    player.playing = travel.is_none() && !run.is_stopped() && !address::is_embedded();
+    let travel = travel.or(run.is_stopped().then_some(Travel::To(0)));
+    player.pending_seek =
+        travel.map(|travel| PendingSeek { travel, reply: None, then_play: false });
+    player.anchor(run.lab.position().at_us);
+    player
 }
 
 /// The run in the address, as a fragment. A page without an address of its own, such as one inside

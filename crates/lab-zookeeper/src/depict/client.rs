@@ -3,6 +3,7 @@
 use lab::NodeView;
 use lab::kit::Cluster;
 use protocol::NodeId;
+use scene::measure::clip;
 use scene::{StateLine, Tone};
 use sim::World;
 use zookeeper::{
@@ -12,7 +13,7 @@ use zookeeper::{
 use crate::observed_state::{Line, ObservedState};
 use crate::system::{host, leader, server};
 use crate::tags;
-use crate::words::{self, clip};
+use crate::words;
 
 /// The maximum length of a state line, in characters.
 const LINE_MAX: usize = 20;
