@@ -15,3 +15,11 @@ export async function choose(page, menu, action) {
   }
   await page.click(`#${menu} [data-action=${action}]`);
 }
+
+/** Opens the menu `tools`, `more`, `faults` or `invariants`, calls `read`, and closes it again. */
+export async function inMenu(page, menu, read) {
+  await page.click(`#${menu}-button`);
+  const result = await read();
+  await page.keyboard.press("Escape");
+  return result;
+}

@@ -82,7 +82,7 @@ test("without a bug: a majority has the entry of an older term, and it is not co
   assert.ok(frame.lamps.every((invariant) => invariant.state === "Holds"));
   assert.deepEqual(frame.skipped, []);
   await eventually.equal(() => page.textContent("#invariants-button .badge-text"), `${frame.lamps.length} invariants hold`);
-  await eventually.equal(() => page.locator(".invariant.is-violated, .violation").count(), 0);
+  await eventually.equal(() => page.locator(".badge.is-bad, .violation").count(), 0);
   await page.done();
 });
 

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { choose, openTab } from "../lib/controls.mjs";
+import { choose, inMenu, openTab } from "../lib/controls.mjs";
 import { jumpToPausePoint } from "../lib/playback.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
@@ -192,7 +192,7 @@ test("without colour: roles differ in shape, invariants in sign, committed entri
   });
   assert.equal(new Set(Object.values(shapes)).size, Object.keys(shapes).length, JSON.stringify(shapes));
   assert.ok(Object.keys(shapes).length >= 2);
-  const signs = async () => new Set(await page.locator(".invariant-sign").allTextContents());
+  const signs = async () => new Set(await inMenu(page, "invariants", () => page.locator(".invariant-sign").allTextContents()));
   await eventually.deepEqual(() => signs(), new Set(["✓"]));
   // An entry that is not committed has a dashed border, whatever its colours.
   const lines = async (cell) => new Set(await page.locator(cell).evaluateAll((cells) => cells.map((it) => getComputedStyle(it).borderStyle)));

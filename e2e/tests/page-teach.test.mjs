@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { openTab } from "../lib/controls.mjs";
+import { inMenu, openTab } from "../lib/controls.mjs";
 import { QUESTION_DEBOUNCE_MS, stopped } from "../lib/playback.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
@@ -109,7 +109,7 @@ test("the Plan tab shows the current pause point; if the next is never reached, 
 
 test("stopping at pause points can be switched on and off, and does not change the run", async () => {
   const page = await lesson();
-  const pauses = () => page.isChecked("#pause-points");
+  const pauses = () => inMenu(page, "more", () => page.isChecked("#pause-points"));
   await eventually.equal(() => pauses(), false, "a run from a file plays on");
   await page.keyboard.press("b");
   await eventually.equal(() => pauses(), true);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { inMenu } from "../lib/controls.mjs";
 import { jumpToPausePoint } from "../lib/playback.mjs";
 import { recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
@@ -106,7 +107,7 @@ test("a link keeps the chosen view, and whether the run stops at pause points", 
     await eventually.equal(() => other.locator(".key-table .logs").count(), logs);
     await eventually.equal(() => other.locator(".tree").count(), 1 - logs);
     assert.ok(await other.isVisible(".cluster"), "the servers are shown in both views");
-    await eventually.equal(() => other.isChecked("#pause-points"), pauses);
+    await eventually.equal(() => inMenu(other, "more", () => other.isChecked("#pause-points")), pauses);
     await other.done();
   }
 });

@@ -10,7 +10,7 @@ use yew::{AttrValue, Callback, Event, Html, Properties, function_component, html
 use crate::app::spoken;
 use crate::intent::{Action, Intent, PairIntent, row_of};
 use crate::look::{ByAddress, button};
-use crate::menu::{item, menu, switch};
+use crate::menu::{item, switch, use_menu};
 use crate::ports::events;
 
 /// The id of the list of systems.
@@ -39,6 +39,7 @@ pub(crate) struct HeaderProps {
 #[function_component]
 pub(crate) fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { system, title, frame, changed, to_both, details, intent } = props;
+    let (faults_menu, invariants_menu) = (use_menu(), use_menu());
     let toggle = intent.reform(|_| Intent::Do(Action::Details));
     html! {
         <header class="header">
@@ -49,8 +50,8 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                 { bug_badge(frame.flaw) }
                 { for changed.iter().map(|changed| settings_badge(changed, intent)) }
             </div>
-            { active_faults::badge(frame, intent) }
-            { invariants::badge(frame, intent) }
+            { active_faults::badge(&faults_menu, frame, intent) }
+            { invariants::badge(&invariants_menu, frame, intent) }
             <nav class="header-buttons" aria-label="Page">
                 { button(Action::Gallery, "quiet wide-only", intent) }
                 <Tools to_both={*to_both} intent={intent.clone()} />
@@ -105,6 +106,7 @@ struct ToolsProps {
 /// The Tools menu. In a narrow window it also holds the other buttons of the header.
 #[function_component]
 fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
+    let menu = use_menu();
     let group = |class: &'static str, actions: &[Action]| {
         html! { <div {class}>{ for actions.iter().map(|action| item(*action, intent)) }</div> }
     };
@@ -112,21 +114,23 @@ fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
     let label = html! {
         <><span class="tools-label">{ "Tools" }</span><span class="narrow-only" aria-hidden="true">{ "☰" }</span></>
     };
-    let body = html! {
-        <>
-            { group("menu-group narrow-only", &[Action::Gallery, Action::Details, Action::Lecture, Action::Share]) }
-            if let Some(to_both) = to_both {
-                <div class="menu-group">
-                    { switch("to-both", "Apply faults to both runs", *to_both, &set_both) }
-                    { item(Action::CopyTable, intent) }
-                </div>
-            }
-            { group("menu-group", &[Action::Compare, Action::Experiments, Action::ModelCheck, Action::Bugs, Action::Editor]) }
-            { group("menu-group", &[Action::Metrics, Action::Settings, Action::OpenFile, Action::SaveFile]) }
-            { group("menu-group", &[Action::Glossary, Action::Legend, Action::Help, Action::Theme, Action::FullScreen]) }
-        </>
+    let body = || {
+        html! {
+            <>
+                { group("menu-group narrow-only", &[Action::Gallery, Action::Details, Action::Lecture, Action::Share]) }
+                if let Some(to_both) = to_both {
+                    <div class="menu-group">
+                        { switch("to-both", "Apply faults to both runs", *to_both, &set_both) }
+                        { item(Action::CopyTable, intent) }
+                    </div>
+                }
+                { group("menu-group", &[Action::Compare, Action::Experiments, Action::ModelCheck, Action::Bugs, Action::Editor]) }
+                { group("menu-group", &[Action::Metrics, Action::Settings, Action::OpenFile, Action::SaveFile]) }
+                { group("menu-group", &[Action::Glossary, Action::Legend, Action::Help, Action::Theme, Action::FullScreen]) }
+            </>
+        }
     };
-    menu("tools", "quiet has-arrow", label, body)
+    menu.view("tools", "quiet has-arrow", label, body)
 }
 
 fn logo() -> Html {

@@ -1,6 +1,8 @@
 //! Drop-down menus: a button with a popover, and items from the table of actions.
 
-use yew::{Callback, Event, Html, KeyboardEvent, classes, html};
+use yew::{
+    Callback, Event, Html, KeyboardEvent, UseStateHandle, classes, hook, html, use_state_eq,
+};
 
 use crate::intent::{Action, Intent, row_of};
 use crate::look::Usable;
@@ -9,18 +11,39 @@ use crate::ports::{document, events};
 /// The controls that the arrow keys move among.
 const ITEMS: &str = ":popover-open :is(button, input, summary)";
 
-/// A button that opens a popover. The popover has this id, and the button `ID-button`.
-pub(crate) fn menu(id: &'static str, class: &'static str, label: Html, body: Html) -> Html {
-    let onkeydown = |event: KeyboardEvent| {
-        if !events::is_in_list(&event) {
-            document::walk(&event, ITEMS);
+/// A menu. Its body is rendered only once the user has reached its button, so that a closed menu
+/// costs neither loading time nor time in each frame.
+pub(crate) struct Menu(UseStateHandle<bool>);
+
+/// The state of one menu.
+#[hook]
+pub(crate) fn use_menu() -> Menu {
+    Menu(use_state_eq(|| false))
+}
+
+impl Menu {
+    /// A button that opens a popover. The popover has this id, and the button `ID-button`.
+    pub(crate) fn view(
+        &self,
+        id: &'static str,
+        class: &'static str,
+        label: Html,
+        body: impl FnOnce() -> Html,
+    ) -> Html {
+        let onkeydown = |event: KeyboardEvent| {
+            if !events::is_in_list(&event) {
+                document::walk(&event, ITEMS);
+            }
+        };
+        let is_reached = self.0.setter();
+        let reach = Callback::from(move |()| is_reached.set(true));
+        html! {
+            <div class="menu-room" {onkeydown}>
+                <button type="button" id={format!("{id}-button")} class={classes!("button", class)} popovertarget={id}
+                    onfocus={reach.reform(|_| ())} onclick={reach.reform(|_| ())}>{ label }</button>
+                <div {id} class="popover" popover="auto">if *self.0 { { body() } }</div>
+            </div>
         }
-    };
-    html! {
-        <div class="menu-room" {onkeydown}>
-            <button type="button" id={format!("{id}-button")} class={classes!("button", class)} popovertarget={id}>{ label }</button>
-            <div {id} class="popover" popover="auto">{ body }</div>
-        </div>
     }
 }
 

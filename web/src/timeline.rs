@@ -16,6 +16,7 @@ use crate::app::SPEEDS;
 use crate::header::bug_badge;
 use crate::intent::{Action, Intent, row_of};
 use crate::look::{ByAddress, sign_button};
+use crate::menu::use_menu;
 use crate::ports::events;
 
 /// The id of the clock, whose text is painted in every frame.
@@ -64,7 +65,7 @@ pub(crate) struct FooterProps {
 /// The player row.
 #[function_component]
 pub(crate) fn Footer(props: &FooterProps) -> Html {
-    let intent = &props.intent;
+    let (intent, menu) = (&props.intent, use_menu());
     let button = |action, path| round(action, row_of(action).label, path, intent);
     html! {
         <footer class="footer">
@@ -85,7 +86,7 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
             } else {
                 { speeds(props) }
                 { fault_buttons(&props.offers, "verb", intent) }
-                { more::more(props) }
+                { menu.view("more", "verb has-arrow", html! { "More" }, || more::more(props)) }
             }
         </footer>
     }

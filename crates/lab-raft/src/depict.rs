@@ -4,6 +4,7 @@ use kv::{Answer, How, Node, Operation, Outcome, Phase};
 use lab::NodeView;
 use protocol::NodeId;
 use raft::{Raft, Role};
+use scene::measure::clip;
 use scene::{StateLine, Tone, VoteMark};
 use sim::World;
 
@@ -147,14 +148,6 @@ pub(crate) fn value_text(value: Option<kv::Word>) -> String {
 
 fn line(text: String) -> StateLine {
     StateLine::plain(clip(text, STATE_MAX))
-}
-
-/// Shortens a text to `max` characters. Keys and values that a user types can be long.
-pub(crate) fn clip(text: String, max: usize) -> String {
-    if text.chars().count() <= max {
-        return text;
-    }
-    text.chars().take(max - 1).chain(['…']).collect()
 }
 
 /// An entry in a cell of the log. Those of the built-in workload take at most five characters.

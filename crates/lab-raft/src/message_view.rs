@@ -3,9 +3,10 @@
 use kv::{Answer, Outcome, Request};
 use lab::MessageView;
 use raft::{Append, AppendResult, Message};
+use scene::measure::clip;
 use scene::{PacketKind, Tone};
 
-use crate::depict::{clip, entry_text, value_text};
+use crate::depict::{entry_text, value_text};
 
 /// The longest tag, in characters.
 const TAG_MAX: usize = 24;

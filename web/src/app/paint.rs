@@ -65,7 +65,14 @@ impl App {
 
     /// Updates everything but the stages.
     pub(super) fn refresh_panels(&mut self) {
-        self.panes().for_each(Pane::refresh);
+        self.panes().for_each(Pane::refresh_table);
+        self.pane.refresh_panels();
+        // A pause is announced with the events that led to it.
+        if self.shows(Tab::Events) || !self.player.playing {
+            self.pane
+                .shown
+                .refresh_events(self.pane.run.lab.as_mut(), self.pane.selection.as_ref());
+        }
         if self.shows(Tab::Faults) {
             self.pane.refresh_console();
         }

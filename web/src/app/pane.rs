@@ -124,11 +124,15 @@ impl Pane {
         self.shown.redraw(self.run.lab.as_mut(), self.window, self.stage.size, kept);
     }
 
-    /// Updates the data of the panels.
-    pub(super) fn refresh(&mut self) {
+    /// Updates its key table or tree.
+    pub(super) fn refresh_table(&mut self) {
         let look = self.trees.look(self.window.tree_of, self.table.size);
-        let lab = self.run.lab.as_mut();
-        self.shown.refresh_panels(lab, self.selection.as_ref(), &look);
+        self.shown.refresh_table(self.run.lab.as_ref(), &look);
+    }
+
+    /// Updates the data of the player and the drawer, which show only the selected run.
+    pub(super) fn refresh_panels(&mut self) {
+        self.shown.refresh_panels(self.run.lab.as_mut(), self.selection.as_ref());
         self.shown.inbox = self.run.is_stopped().then(|| ByAddress::new(self.run.lab.inbox()));
     }
 

@@ -74,7 +74,7 @@ impl Shown {
             pause_points_us: ByAddress::default(),
             timeline: ByAddress::new(lab.timeline(MARKS_MAX)),
             series: ByAddress::new(lab.series()),
-            story: ByAddress::new(lab.story(LINES_MAX)),
+            story: ByAddress::default(),
             is_of_one: false,
             story_of_one: None,
             inspection: None,
@@ -111,29 +111,40 @@ impl Shown {
         self.frame = ByAddress::new(frame);
     }
 
-    /// Updates the data of the panels beside the stage.
+    /// Updates the key table and the tree.
+    pub(crate) fn refresh_table(&mut self, lab: &dyn Simulation, look: &TreeLook) {
+        self.settled = self.frame.clone();
+        self.tree = lab.tree(look).map(ByAddress::new);
+    }
+
+    /// Updates the data of the player and the drawer, except the event log.
     pub(crate) fn refresh_panels(
         &mut self,
         lab: &mut dyn Simulation,
         selection: Option<&Selection>,
-        look: &TreeLook,
     ) {
+        self.timeline = ByAddress::new(lab.timeline(MARKS_MAX));
+        self.record_pause_points();
+        self.series = ByAddress::new(lab.series());
+        let chosen = self.tree.as_ref().and_then(|tree| tree.chosen.clone());
+        let inspection = selection.map(|selection| lab.inspect(selection));
+        self.inspection = inspection.or(chosen).map(ByAddress::new);
+        self.offers = ByAddress::new(lab.offers(selection));
+    }
+
+    /// Updates the event log.
+    pub(crate) fn refresh_events(
+        &mut self,
+        lab: &mut dyn Simulation,
+        selection: Option<&Selection>,
+    ) {
+        self.story = ByAddress::new(lab.story(LINES_MAX));
         self.story_of_one = match selection {
             Some(Selection::Actor(node)) if self.is_of_one => {
                 Some(ByAddress::new(lab.story_of(*node, LINES_MAX)))
             }
             Some(_) | None => None,
         };
-        self.settled = self.frame.clone();
-        self.timeline = ByAddress::new(lab.timeline(MARKS_MAX));
-        self.record_pause_points();
-        self.series = ByAddress::new(lab.series());
-        self.story = ByAddress::new(lab.story(LINES_MAX));
-        self.tree = lab.tree(look).map(ByAddress::new);
-        let chosen = self.tree.as_ref().and_then(|tree| tree.chosen.clone());
-        let inspection = selection.map(|selection| lab.inspect(selection));
-        self.inspection = inspection.or(chosen).map(ByAddress::new);
-        self.offers = ByAddress::new(lab.offers(selection));
     }
 
     /// Going back keeps the later pause points, unless the run has taken another course.

@@ -4,13 +4,13 @@ use lab::{FaultLine, Frame};
 use yew::{Callback, Html, html};
 
 use crate::intent::{Action, Intent};
-use crate::menu::{item, menu};
+use crate::menu::{Menu, item};
 
 /// The longest description of a single fault that fits the badge.
 const NAMED_MAX: usize = 16;
 
 /// The badge; nothing if no fault is active.
-pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
+pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let count = frame.faults.len();
     let summary = match &frame.faults[..] {
         [] => return Html::default(),
@@ -21,13 +21,15 @@ pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
     let label = html! {
         <><span class="narrow-only" aria-hidden="true">{ format!("✕ {count}") }</span><span class="badge-text">{ summary }</span></>
     };
-    let body = html! {
-        <>
-            <ul class="menu-group fault-list" aria-label="Active faults">{ for frame.faults.iter().map(|it| fault(it, intent)) }</ul>
-            <div class="menu-group">{ item(Action::HealAll, intent) }</div>
-        </>
+    let body = || {
+        html! {
+            <>
+                <ul class="menu-group fault-list" aria-label="Active faults">{ for frame.faults.iter().map(|it| fault(it, intent)) }</ul>
+                <div class="menu-group">{ item(Action::HealAll, intent) }</div>
+            </>
+        }
     };
-    menu("faults", "badge is-doubt", label, body)
+    menu.view("faults", "badge is-doubt", label, body)
 }
 
 fn fault(fault: &FaultLine, intent: &Callback<Intent>) -> Html {

@@ -5,10 +5,10 @@ use yew::{Callback, Html, html};
 
 use crate::intent::Intent;
 use crate::look::word as explained;
-use crate::menu::menu;
+use crate::menu::Menu;
 
 /// The badge.
-pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
+pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let all = &frame.invariants;
     let violated: Vec<&InvariantStatus> =
         all.iter().filter(|it| it.state == InvariantState::Violated).collect();
@@ -18,7 +18,7 @@ pub(super) fn badge(frame: &Frame, intent: &Callback<Intent>) -> Html {
         _ => ("badge is-bad", "✗", format!("{} invariants violated", violated.len())),
     };
     let label = html! { <><span aria-hidden="true">{ sign }</span><span class="badge-text">{ text }</span></> };
-    menu("invariants", class, label, invariants(all, intent))
+    menu.view("invariants", class, label, || invariants(all, intent))
 }
 
 /// All invariants, violated ones first, so that they are seen without scrolling.

@@ -7,9 +7,9 @@ use super::fault_buttons::VERBS;
 use super::{FooterProps, speeds};
 use crate::intent::{Action, Intent, row_of};
 use crate::look::{Usable, seconds};
-use crate::menu::{item, labelled_item, menu, switch};
+use crate::menu::{item, labelled_item, switch};
 
-/// The menu with its button.
+/// The body of the menu.
 pub(super) fn more(footer: &FooterProps) -> Html {
     let FooterProps { frame, offers, playback, intent, .. } = footer;
     let item_if = |action, usable: bool| {
@@ -28,7 +28,7 @@ pub(super) fn more(footer: &FooterProps) -> Html {
         Action::Network,
     ];
     let pauses = intent.reform(|_| Intent::Do(Action::PausePoints));
-    let body = html! {
+    html! {
         <>
             <div role="group" aria-label="Faults">
                 <div class="menu-group">{ for faults }{ item(Action::Faults, intent) }</div>
@@ -54,8 +54,7 @@ pub(super) fn more(footer: &FooterProps) -> Html {
                 </div>
             </div>
         </>
-    };
-    menu("more", "verb has-arrow", html! { "More" }, body)
+    }
 }
 
 /// Other branches of the run. A pointer can also use the curves below the timeline.
