@@ -6,7 +6,7 @@
 import { launch } from "../lib/browser.mjs";
 import { serve } from "../lib/server.mjs";
 
-const VISITS = 3;
+const VISITS = 5;
 const MOVING_MS_MAX = 30000;
 const SLOWER = 4;
 const FAST = { latency: 20, mbit: 20 };
@@ -50,7 +50,7 @@ async function visit(context, { latency, mbit }) {
     const look = () => {
       const state = window.synod?.state?.();
       if (state?.at_us > paintedAtUs) {
-        window.moving_ms = performance.now();
+        console.log(`moving ${performance.now()}`);
       } else {
         paintedAtUs = state?.frame.scene.packets.length ? state.at_us : Infinity;
         requestAnimationFrame(look);
@@ -58,9 +58,10 @@ async function visit(context, { latency, mbit }) {
     };
     requestAnimationFrame(look);
   });
+  // Polling would run the driver's own script on the slowed thread.
+  const report = page.waitForEvent("console", { predicate: (it) => it.text().startsWith("moving "), timeout: MOVING_MS_MAX });
   await page.goto(server.url);
-  await page.waitForFunction(() => window.moving_ms, null, { timeout: MOVING_MS_MAX });
-  const moving = await page.evaluate(() => window.moving_ms);
+  const moving = Number((await report).text().split(" ")[1]);
   const painted = await page.evaluate(() => performance.getEntriesByName("first-contentful-paint")[0].startTime);
   await page.close();
   return { painted, moving };
