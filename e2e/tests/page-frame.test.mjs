@@ -160,8 +160,14 @@ test("menus, the drawer and buttons that disappear hand the focus on", async () 
 
 test("the text of the picture follows the caption while the run plays", async () => {
   const page = await synod.openPage();
+  const text = () => page.textContent("[aria-label='Cluster as text']");
+  const leads = /s\d, leader, term/;
+  await api(page).pause();
+  await api(page).seek(0);
+  await eventually.doesNotMatch(text, leads);
   await page.selectOption(".footer > .speeds", { label: "1/10×" });
-  await eventually.match(() => page.textContent("[aria-label='Cluster as text']"), /leader/i);
+  await api(page).play();
+  await eventually.match(text, leads);
   assert.equal((await api(page).state()).playing, true);
   await page.done();
 });

@@ -36,9 +36,8 @@ impl App {
     fn pane(&self, pane: &Pane) -> Html {
         let view = self.view_of(pane);
         let has_tree = view == Some(View::Tree);
-        let is_active = pane.slot == self.pane.slot;
         html! {
-            <div key={pane.slot.id("pane")} class={classes!("pane", is_active.then_some("is-active"), has_tree.then_some("has-tree"))}>
+            <div key={pane.slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"))}>
                 if self.beside.is_some() { { self.pane_title(pane) } }
                 <div class="stage-room" ref={pane.stage.node.clone()}>
                     <Stage picture={pane.picture()} reading={pane.shown.reading.clone()}

@@ -9,7 +9,7 @@ use crate::look::tone_class;
 pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
     let missing = panel.rows_max.saturating_sub(panel.rows.len());
     html! {
-        <section class={classes!("logs", "grid", panel.has_bands.then_some("has-bands"))} aria-label={label} tabindex="0">
+        <section class="logs grid" aria-label={label} tabindex="0">
             <table>
                 <thead><tr class="log-head">
                     <th scope="col" class="log-title">{ panel.title.clone() }</th>
