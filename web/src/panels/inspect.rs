@@ -105,7 +105,8 @@ fn choices(drawer: &DrawerProps) -> Html {
                 <h2 class="panel-title">{ format!("Messages in flight: {}", scene.packets.len()) }</h2>
                 <ul class="choice-list">
                     { for scene.packets.iter().take(PACKETS_MAX).map(|it| {
-                        let label = format!("{} {} → {}", it.letter, name(it.from), name(it.to));
+                        let what = if it.tag.is_empty() { &it.label } else { &it.tag };
+                        let label = format!("{} → {}: {what}", name(it.from), name(it.to));
                         select(Selection::Packet(it.id.clone()), label, &drawer.intent)
                     }) }
                 </ul>
