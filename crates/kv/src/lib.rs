@@ -4,18 +4,23 @@
 //! here too. A [`Server`] is a Raft server that applies its log to a [`Machine`] and answers
 //! clients. A [`Node`] is a server or a client, as the simulator runs it.
 //!
+//! The [`Driver`] inside a server serves any [`StateMachine`].
+//!
 //! Invariant: a client is answered only after its entry is applied (Raft figure 2); a request that
 //! a deposed leader had appended ends as *unknown*, never as *failed*.
 //!
 //! Reads can bypass the log: see [`How`].
 
+mod driver;
 mod message;
 mod node;
 mod node_command;
 mod note;
 mod reading;
+mod replicated;
 mod server;
 
+pub use driver::{Driver, Event, Owner, StateMachine};
 pub use message::Message;
 pub use node::{Config, Disk, Node, Output, Record, Repeats, Timer};
 pub use node_command::NodeCommand;

@@ -7,6 +7,7 @@ use protocol::{Canonical, Digest, Effects, Input, NodeId, Now, Process};
 use raft::{Entry, Index, Raft};
 use store::{Answer, Client, ClientOutput, ClientTimer, Forward, Request, Serial, Workload};
 
+use crate::driver::Owner;
 use crate::message::Message;
 use crate::node_command::NodeCommand;
 use crate::note::Note;
@@ -155,6 +156,8 @@ impl Process for Node {
         Raft::write(disk, record.0);
     }
 }
+
+impl Owner<Request> for Node {}
 
 /// Inputs for clients do nothing to a server: a mistaken sender is not the server's fault.
 fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {

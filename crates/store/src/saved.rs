@@ -9,7 +9,7 @@ use crate::request::Serial;
 use crate::word::Word;
 
 /// Whether a snapshot contains the sessions.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sessions {
     /// Yes (thesis 6.3).
     Saved,
