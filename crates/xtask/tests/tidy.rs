@@ -25,6 +25,8 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("multipaxos", &["protocol", "paxos", "store", "rpds"]),
     // Its protocol is about digests and signatures.
     ("pbft", &["protocol", "sha2", "hmac"]),
+    // Its snapshots are bytes.
+    ("mvcc", &["protocol", "rpds", "serde", "postcard"]),
     ("storage", &["protocol"]),
     // The error of a script names its SHA-1.
     ("redis", &["protocol", "storage", "sha1"]),
@@ -77,6 +79,7 @@ const CORES: &[&str] = &[
     "paxos",
     "multipaxos",
     "pbft",
+    "mvcc",
     "storage",
     "redis",
 ];

@@ -1,0 +1,30 @@
+//! etcd's key-value API as plain types, and the multi-version store that serves it.
+//!
+//! The store is the state machine that Raft replicates. It has no clock and no connections: a
+//! member counts leases down, and delivers [`Store::events`] to its watchers.
+//!
+//! Behaviour and error texts follow etcd 3.4. Nested transactions are left out.
+
+mod bytes;
+mod canonical;
+mod error;
+mod history;
+mod key;
+mod lease;
+mod range;
+mod request;
+mod response;
+mod snapshot;
+mod store;
+mod summed;
+mod txn;
+
+pub use bytes::Bytes;
+pub use error::Error;
+pub use key::{Event, EventKind, KeyRange, KeyValue, Revision};
+pub use lease::{Lease, LeaseId, MAX_LEASE_TTL, minimum_ttl};
+pub use request::{
+    Compare, DeleteRange, Op, Put, Range, Relation, Request, SortOrder, SortTarget, Target, Txn,
+};
+pub use response::{DeleteResponse, OpResponse, PutResponse, RangeResponse, Response, TxnResponse};
+pub use store::{Rules, Store};

@@ -1,0 +1,63 @@
+//! A persistent ordered map that is hashed in constant time.
+
+use std::hash::{Hash, Hasher};
+use std::ops::Deref;
+
+use protocol::{Canonical, Digest};
+use rpds::RedBlackTreeMap;
+
+/// A map with the sum of the digests of its entries, which does not depend on the order of writes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SummedMap<K: Ord, V> {
+    sum: u64,
+    entries: RedBlackTreeMap<K, V>,
+}
+
+fn digest_of(key: &impl Canonical, value: &impl Canonical) -> u64 {
+    let mut digest = Digest::default();
+    (key, value).canonical(&mut digest);
+    digest.value()
+}
+
+impl<K: Ord + Canonical, V: Canonical> SummedMap<K, V> {
+    pub(crate) fn new() -> Self {
+        Self { sum: 0, entries: RedBlackTreeMap::new() }
+    }
+
+    pub(crate) fn set(&mut self, key: K, value: V) {
+        self.subtract(&key);
+        self.sum = self.sum.wrapping_add(digest_of(&key, &value));
+        self.entries.insert_mut(key, value);
+    }
+
+    pub(crate) fn unset(&mut self, key: &K) {
+        self.subtract(key);
+        self.entries.remove_mut(key);
+    }
+
+    fn subtract(&mut self, key: &K) {
+        if let Some(old) = self.entries.get(key) {
+            self.sum = self.sum.wrapping_sub(digest_of(key, old));
+        }
+    }
+}
+
+impl<K: Ord, V> Deref for SummedMap<K, V> {
+    type Target = RedBlackTreeMap<K, V>;
+
+    fn deref(&self) -> &Self::Target {
+        &self.entries
+    }
+}
+
+impl<K: Ord, V> Hash for SummedMap<K, V> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.sum.hash(state);
+    }
+}
+
+impl<K: Ord, V> Canonical for SummedMap<K, V> {
+    fn canonical(&self, digest: &mut Digest) {
+        digest.word(self.sum);
+    }
+}
