@@ -23,4 +23,6 @@ pub(crate) use logs::Logs;
 pub(crate) use metrics::Compared;
 pub(crate) use notices::Notices;
 pub(crate) use plan::NOW_ID;
-pub(crate) use tree::{Tree, TreeProps, room_within, sign_id, thumbnail as tree_thumbnail};
+pub(crate) use tree::{
+    Tree, TreeProps, card_gauge_ids, room_within, sign_id, thumbnail as tree_thumbnail,
+};

@@ -10,6 +10,7 @@ use std::fmt::Display;
 
 pub(crate) use actor::shape_class;
 use lab::{Frame, Selection};
+pub(crate) use label::gauge;
 pub(crate) use message::messages;
 use scene::layout::Layout;
 use scene::shapes::{decimal, number};
@@ -62,7 +63,7 @@ pub(crate) fn dial_id(slot: Slot, id: ActorId, place: usize) -> String {
 }
 
 /// The ids of the bar and of the reading of its gauge.
-pub(crate) fn gauge_ids(slot: Slot, id: ActorId) -> [String; 2] {
+pub(crate) fn gauge_ids(slot: Slot, id: impl Display) -> [String; 2] {
     ["gauge", "reading"].map(|part| slot.id(format_args!("{part}-{id}")))
 }
 

@@ -4,13 +4,15 @@
 
 use serde::Serialize;
 
-use crate::form::{ActorId, Tone, TreeChange, TreeShape};
+use crate::form::{ActorId, Tone, TreeChange, TreeShape, TreeStyle};
 use crate::geometry::{Point, Rect, elapsed};
-use crate::layout::Line;
+use crate::layout::{GaugeBar, Line};
 
 /// A tree of names with its layout.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct TreeDrawing {
+    /// See [`crate::TreePanel::style`].
+    pub style: &'static TreeStyle,
     /// See [`crate::TreePanel::title`].
     pub title: String,
     /// See [`crate::TreePanel::about`].
@@ -112,6 +114,8 @@ pub struct TreeHandle {
     pub tone: Tone,
     /// Its text. Coordinates count from the corner of the box.
     pub lines: Vec<Line>,
+    /// Its gauge, with coordinates like those of its text.
+    pub gauge: Option<GaugeBar>,
     /// The tooltip, which screen readers read too.
     pub hint: String,
     /// Whether it is a tab stop by default.

@@ -2,7 +2,11 @@
 //!
 //! Left out: colour and position. A [`Tone`] carries a meaning, and `layout` finds the positions.
 
+mod tree;
+
 use serde::Serialize;
+
+pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher};
 
 /// The number of a node, the same in every part of a scene.
 pub type ActorId = u8;
@@ -551,108 +555,4 @@ impl QuorumPart {
         let Self { name, need, have, members } = self;
         format!("{name}: {have} of {}, quorum {need}", members.len())
     }
-}
-
-/// A tree of names as one actor has it, with its watchers.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct TreePanel {
-    /// Its heading: `Tree at z2 (leader, epoch 2)`.
-    pub title: String,
-    /// The most important fact, in a sentence: `n-0000000004 of c2 leads; c3 waits for it`.
-    pub about: String,
-    /// The actor that has this tree.
-    pub of: ActorId,
-    /// All actors that have a tree.
-    pub holders: Vec<ActorId>,
-    /// Parents before their children, and siblings in order; the first one is the root.
-    pub nodes: Vec<TreeNode>,
-    /// Actors that watch, own or stand for something in it, in the order in which they are listed.
-    pub watchers: Vec<TreeWatcher>,
-    /// The watches, from watchers to nodes.
-    pub watches: Vec<TreeWatch>,
-    /// The number of notifications of changes up to here.
-    pub told: u64,
-}
-
-/// A node of a tree.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct TreeNode {
-    /// Its number for life, never used again, so that a node can be followed as the tree changes.
-    pub id: u64,
-    /// The whole path: `/election/n-0000000004`.
-    pub path: String,
-    /// The last part of the path; `/` for the root.
-    pub name: String,
-    /// The place of its parent in [`TreePanel::nodes`]; none for the root.
-    pub parent: Option<u32>,
-    /// The outline, which shows how long it stays.
-    pub shape: TreeShape,
-    /// Whether its parent numbered it. If so, its left corners are cut, like those of a tag.
-    pub numbered: bool,
-    /// Its description: `ephemeral · sequential · c2`, or `5 children`.
-    pub words: String,
-    /// The meaning of its colour.
-    pub tone: Tone,
-    /// Whether it is on the highlighted path, and drawn with a ring.
-    pub ringed: bool,
-    /// Its owner, if any: an index in [`TreePanel::watchers`].
-    pub owner: Option<u32>,
-    /// Its change in the last event.
-    pub change: TreeChange,
-    /// The difference in another actor's tree: `not at z3 yet`. Empty if there is none.
-    pub differs: String,
-    /// All facts about it, name and value, in the terms of the field.
-    pub facts: Vec<(String, String)>,
-}
-
-/// The outline of a node of a tree.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum TreeShape {
-    /// It stays until somebody deletes it.
-    Solid,
-    /// It goes with the session of its owner: a dashed outline.
-    Dashed,
-    /// It goes when it has been emptied: a double outline.
-    Double,
-    /// It goes some time after its last change: a dotted outline.
-    Dotted,
-}
-
-/// The change of a node of a tree in the last event.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum TreeChange {
-    /// Nothing.
-    None,
-    /// It is new.
-    New,
-    /// Its content or its children changed.
-    Changed,
-    /// It is gone, and shown once more.
-    Gone,
-}
-
-/// An actor that watches, owns or stands for something in a tree.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct TreeWatcher {
-    /// The actor.
-    pub actor: ActorId,
-    /// Its state, written after its name: `leads`, `waits`, `is notified`, `expired`.
-    pub state: String,
-    /// One more short line: `session 5.4 s · via z2`.
-    pub words: String,
-    /// The meaning of its colour.
-    pub tone: Tone,
-}
-
-/// A watch, from the actor that set it to the node that it is set on.
-#[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct TreeWatch {
-    /// The place of the watcher in [`TreePanel::watchers`].
-    pub watcher: u32,
-    /// The place of the node in [`TreePanel::nodes`].
-    pub node: u32,
-    /// The kind of change that it waits for: `data`, `children`, `exists`.
-    pub kind: String,
-    /// If it has fired: when the notification left, and when it arrives, in microseconds.
-    pub news: Option<(u64, u64)>,
 }

@@ -113,7 +113,7 @@ pub struct Line {
 }
 
 /// The point of a line of text that its position refers to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 pub enum Anchor {
     /// The left end.
     Start,

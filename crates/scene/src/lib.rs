@@ -22,7 +22,7 @@ pub use form::{
     Actor, ActorId, Cell, ConsolePanel, Dial, Fate, Gauge, GridCell, GridPanel, GridRow, Group,
     Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind, Panel, Progress, QuorumPanel,
     QuorumPart, Scene, Shape, StateLine, TablePanel, Tally, Tier, Tone, TreeChange, TreeNode,
-    TreePanel, TreeShape, TreeWatch, TreeWatcher, VoteMark, Window,
+    TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark, Window,
 };
 pub use geometry::{Point, Rect, within};
 pub use topology::Connection;

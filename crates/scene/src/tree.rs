@@ -6,8 +6,8 @@
 //! subtrees into each other (Reingold and Tilford 1981, Buchheim and others 2002) is a little
 //! lower, but one more node can move everything in it.
 //!
-//! In a room too narrow for columns the tree is a stair: every node has a row of its own, and its
-//! children are below it, indented by a step.
+//! A list of keys, and a tree in a room too narrow for columns, is a stair: every node has a row of
+//! its own, and its children are below it, indented by a step.
 //!
 //! Invariant: siblings keep the panel's order. Rows keep their height while a tree grows. A new
 //! node moves no leaf above it, and no node by more than one row. Nodes move sideways only if the
@@ -25,7 +25,7 @@ mod words;
 use crate::drawing::Folding;
 use crate::form::{Scene, TreePanel};
 use crate::geometry::{Point, Rect, real};
-use crate::layout::Line;
+use crate::layout::{GaugeBar, Line};
 
 use place::Columns;
 use rows::{Order, Rows};
@@ -65,6 +65,8 @@ pub struct Card {
     pub at: Rect,
     /// Its text, cut to fit. Coordinates count from the corner of the box.
     pub lines: Vec<Line>,
+    /// Its gauge, with coordinates like those of its text.
+    pub gauge: Option<GaugeBar>,
 }
 
 /// A row in place of siblings that are folded away.
@@ -160,6 +162,7 @@ fn rows_expected(panel: &TreePanel, order: Order) -> u32 {
     let rows = taking_part.saturating_add(ROWS_BESIDE).max(ROWS_MIN);
     match order {
         Order::Columns => rows,
+        Order::Stair if panel.style.is_list => rows.saturating_add(1),
         // The root and the parent of them all have rows of their own.
         Order::Stair => rows.saturating_add(2),
     }
@@ -183,7 +186,11 @@ fn placed(
     folding: Folding,
     fitting: impl FnOnce(&Rows, Order) -> u32,
 ) -> Tree {
-    let columns = Columns::of(rows::deepest(panel), room.x);
+    let columns = if panel.style.is_list {
+        Columns::stair(room.x)
+    } else {
+        Columns::of(rows::deepest(panel), room.x)
+    };
     let rows = Rows::of(panel, folding, columns.order);
     let density = Density::of(fitting(&rows, columns.order), room.y);
     place::Placing { scene, panel, rows: &rows, columns, density }.tree()

@@ -14,7 +14,7 @@ use super::trees::Trees;
 use super::{App, Msg, Part};
 use crate::intent::Intent;
 use crate::look::ByAddress;
-use crate::panels::sign_id;
+use crate::panels::{card_gauge_ids, sign_id};
 use crate::ports::canvas::Canvas;
 use crate::ports::gauges;
 use crate::ports::size::SizeWatch;
@@ -175,12 +175,15 @@ impl Pane {
                 gauges::arc(&dial_id(self.slot, actor.id, dial_place), left);
             }
         }
-        for place in &self.shown.layout.places {
-            if let Some(bar) = &place.label.gauge {
-                let [fill_id, reading_id] = gauge_ids(self.slot, place.id);
-                gauges::width(&fill_id, bar.filled(at_us).width);
-                gauges::text(&reading_id, &bar.gauge.reading(at_us));
-            }
+        let places = self.shown.layout.places.iter();
+        let of_nodes =
+            places.filter_map(|it| Some((it.label.gauge.as_ref()?, gauge_ids(self.slot, it.id))));
+        let cards = self.shown.tree.iter().flat_map(|tree| &tree.drawing.handles);
+        let of_cards =
+            cards.filter_map(|it| Some((it.gauge.as_ref()?, card_gauge_ids(self.slot, it))));
+        for (bar, [fill_id, reading_id]) in of_nodes.chain(of_cards) {
+            gauges::width(&fill_id, bar.filled(at_us).width);
+            gauges::text(&reading_id, &bar.gauge.reading(at_us));
         }
         let signs = self.shown.tree.iter().flat_map(|tree| &tree.drawing.signs);
         for (sign_place, sign) in signs.enumerate() {

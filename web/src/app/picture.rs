@@ -36,6 +36,13 @@ impl App {
     fn pane(&self, pane: &Pane) -> Html {
         let view = self.view_of(pane);
         let has_tree = view == Some(View::Tree);
+        let with_logs = pane.shown.tree.as_ref().is_some_and(|tree| tree.drawing.style.with_logs);
+        let logs = || {
+            html! {
+                <Logs slot={pane.slot} frame={pane.shown.settled.clone()} width={pane.table.size.0}
+                    first={pane.window.log_first} intent={pane.intent.clone()} />
+            }
+        };
         html! {
             <div key={pane.slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"))}>
                 if self.beside.is_some() { { self.pane_title(pane) } }
@@ -48,10 +55,10 @@ impl App {
                     if has_tree {
                         if let Some(tree) = pane.tree() { <Tree ..tree /> }
                     } else {
-                        <Logs slot={pane.slot} frame={pane.shown.settled.clone()} width={pane.table.size.0}
-                            first={pane.window.log_first} intent={pane.intent.clone()} />
+                        { logs() }
                     }
                 </div>
+                if has_tree && with_logs && self.beside.is_none() { <div class="log-strip">{ logs() }</div> }
                 if self.beside.is_some() { { key_metrics(&pane.shown.settled.metrics) } }
             </div>
         }

@@ -16,7 +16,7 @@ use yew::{Callback, Classes, Html, Properties, classes, function_component, html
 use crate::intent::Intent;
 use crate::look::{ByAddress, tone_class};
 use crate::ports::gauges::moved;
-use crate::stage::Slot;
+use crate::stage::{Slot, gauge, gauge_ids};
 
 /// The height of the heading and the legend, in CSS pixels.
 const AROUND: f64 = 96.0;
@@ -66,7 +66,7 @@ pub(crate) fn Tree(props: &TreeProps) -> Html {
                 <p class="tree-about">
                     <b>{ tree.about.clone() }</b>
                     if 0 < tree.told {
-                        <span class="tree-notifications" title="Watch notifications sent to clients so far">{ format!("watch notifications: {}", tree.told) }</span>
+                        <span class="tree-notifications" title="Sent to clients so far">{ format!("watch {}s: {}", tree.style.news, tree.told) }</span>
                     }
                 </p>
             </div>
@@ -89,7 +89,8 @@ impl TreeProps {
             let actor = self.frame.scene.actors.iter().find(|actor| actor.id == id);
             actor.map(|actor| actor.name.clone()).unwrap_or_default()
         };
-        let choice = |of: Option<ActorId>, label: String, title: &'static str| {
+        let choice = |of: Option<ActorId>, label: String, which: &str| {
+            let title = format!("Show the tree of {which} {}", tree.style.holder);
             let intent = self.intent.clone();
             let onclick = move |_| intent.emit(Intent::TreeOf(of));
             html! {
@@ -99,8 +100,8 @@ impl TreeProps {
         };
         html! {
             <div class="tree-holders" role="group" aria-label="Server whose tree is shown">
-                { choice(None, "Newest".to_owned(), "Show the tree of the most up-to-date server") }
-                { for tree.holders.iter().map(|id| choice(Some(*id), name(*id), "Show the tree of this server")) }
+                { choice(None, "Newest".to_owned(), "the most up-to-date") }
+                { for tree.holders.iter().map(|id| choice(Some(*id), name(*id), "this")) }
             </div>
         }
     }
@@ -124,7 +125,7 @@ impl TreeProps {
                 transform={place(it)}
                 tabindex={if stop { "0" } else { "-1" }} aria-pressed={if chosen { "true" } else { "false" }}>
                 <title>{ it.hint.clone() }</title>
-                { card(it) }
+                { card(it, self.slot, None) }
             </g>
         }
     }
@@ -172,7 +173,7 @@ pub(crate) fn thumbnail(tree: &TreeDrawing, at_us: u64) -> Html {
     let cards = drawing(tree, |it| {
         let kind =
             if matches!(it.what, TreeThing::Watcher(_)) { "tree-watcher" } else { "tree-node" };
-        html! { <g class={classes!(kind, look(it))} transform={place(it)}>{ card(it) }</g> }
+        html! { <g class={classes!(kind, look(it))} transform={place(it)}>{ card(it, Slot::First, Some(at_us)) }</g> }
     });
     html! { <>{ cards }{ for tree.signs.iter().map(|it| sign(it, at_us, None)) }</> }
 }
@@ -198,11 +199,21 @@ fn look(it: &TreeHandle) -> Classes {
     classes!(tone_class(it.tone), shape_class(it.shape), change_class(it.change), differs)
 }
 
-fn card(it: &TreeHandle) -> Html {
+/// The ids of the bar and of the reading of a card's gauge.
+pub(crate) fn card_gauge_ids(slot: Slot, it: &TreeHandle) -> [String; 2] {
+    let id = match it.what {
+        TreeThing::Node(id) | TreeThing::Fold(id) => id,
+        TreeThing::Watcher(id) => id.into(),
+    };
+    gauge_ids(slot, format_args!("tree-{id}"))
+}
+
+fn card(it: &TreeHandle, slot: Slot, still_us: Option<u64>) -> Html {
     html! {
         <>
             { for it.outlines.iter().map(outline) }
             { for it.lines.iter().map(text) }
+            if let Some(bar) = &it.gauge { { gauge(bar, card_gauge_ids(slot, it), still_us) } }
         </>
     }
 }
@@ -220,7 +231,8 @@ fn text(line: &Line) -> Html {
     let class = match line.face {
         Face::Name => "tree-name",
         Face::Role | Face::Caption => "tree-role",
-        Face::Small | Face::Headline | Face::Text | Face::Note => "tree-words",
+        Face::Text => "tree-badge",
+        Face::Small | Face::Headline | Face::Note => "tree-words",
         Face::Tag => "tree-tag",
     };
     html! { <text {class} x={number(line.at.x)} y={number(line.at.y)}>{ line.text.clone() }</text> }

@@ -32,7 +32,7 @@ pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
         <>
             { for label.lines.iter().map(|it| explained(it, props.intent.as_ref())) }
             { for label.pips.iter().map(pip) }
-            if let Some(bar) = &label.gauge { { gauge(props, bar) } }
+            if let Some(bar) = &label.gauge { { gauge(bar, gauge_ids(props.slot, props.id), props.still_us) } }
         </>
     }
 }
@@ -85,17 +85,17 @@ fn pip(pip: &Pip) -> Html {
     html! { <circle {class} cx={number(pip.centre.x)} cy={number(pip.centre.y)} r={number(pip.radius)} /> }
 }
 
-fn gauge(props: &NodeLabelProps, bar: &GaugeBar) -> Html {
-    let [fill_id, reading_id] =
-        gauge_ids(props.slot, props.id).map(|id| props.still_us.is_none().then_some(id));
-    let filled = props.still_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
+/// A gauge at the time of a thumbnail, or else an empty one that each frame paints by these ids.
+pub(crate) fn gauge(bar: &GaugeBar, ids: [String; 2], still_us: Option<u64>) -> Html {
+    let [fill_id, reading_id] = ids.map(|id| still_us.is_none().then_some(id));
+    let filled = still_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
     html! {
         <g class={classes!("gauge", tone_class(bar.gauge.tone))}>
             { rounded(classes!("gauge-track"), bar.track, 4.0, None) }
             { rounded(classes!("gauge-fill"), filled, 4.0, fill_id) }
             <text class="label" id={reading_id} text-anchor={bar.anchor.word()} x={number(bar.at.x)} y={number(bar.at.y)}
                 font-size={number(Face::Note.size())}>
-                if let Some(at_us) = props.still_us { { bar.gauge.reading(at_us) } }
+                if let Some(at_us) = still_us { { bar.gauge.reading(at_us) } }
             </text>
         </g>
     }

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use lab::kit::Cluster;
 use protocol::{Digest, NodeId};
-use scene::{Tone, TreeChange, TreeNode, TreePanel, TreeShape};
+use scene::{Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle};
 use sim::World;
 use zab::Zxid;
 use zookeeper::{Change, Lifetime, LockKind, Path, Sequential, Server, Stage, TxnBody, Znode};
@@ -23,6 +23,21 @@ use self::gone::Gone;
 use crate::history;
 use crate::observed_state::ObservedState;
 use crate::system::{leader, servers};
+
+const STYLE: TreeStyle = TreeStyle {
+    is_list: false,
+    with_logs: false,
+    shapes: &[
+        (TreeShape::Dashed, "ephemeral"),
+        (TreeShape::Double, "container"),
+        (TreeShape::Dotted, "TTL"),
+    ],
+    numbered: "sequential",
+    ringed: "highlighted path",
+    gauge: "",
+    news: "notification",
+    holder: "server",
+};
 
 /// All running servers with the state in their memory.
 type Loaded<'a> = Vec<(NodeId, Cow<'a, Server>)>;
@@ -49,6 +64,7 @@ pub(super) fn panel(world: &World<Cluster>, seen: &ObservedState, of: Option<u8>
     let role =
         if shown.zab().leads() { format!("leader, epoch {epoch}") } else { lag(world, shown) };
     TreePanel {
+        style: &STYLE,
         title: format!("Znode tree on {} ({role})", world.name(node)),
         about: clients.about(),
         of: node.0,
@@ -66,18 +82,11 @@ fn unavailable(world: &World<Cluster>, seen: &ObservedState, clients: &Clients) 
         id: id(Zxid(0), &Path::root()),
         path: "/".to_owned(),
         name: "/".to_owned(),
-        parent: None,
-        shape: TreeShape::Solid,
-        numbered: false,
         words: "no server running".to_owned(),
-        tone: Tone::Plain,
-        ringed: false,
-        owner: None,
-        change: TreeChange::None,
-        differs: String::new(),
-        facts: Vec::new(),
+        ..TreeNode::default()
     };
     TreePanel {
+        style: &STYLE,
         title: "Znode tree".to_owned(),
         about: clients.about(),
         of: 0,
@@ -176,6 +185,7 @@ impl Drawn<'_> {
             change,
             differs: self.differs(path, znode),
             facts: facts(znode),
+            ..TreeNode::default()
         }
     }
 
@@ -250,7 +260,6 @@ impl Drawn<'_> {
             numbered: is_numbered(self.shown, &one.path, one.created),
             words: one.at.map_or("deleted".to_owned(), |zxid| format!("deleted at {zxid}")),
             tone: Tone::Bad,
-            ringed: false,
             owner: match one.lifetime {
                 Lifetime::Ephemeral(session) => self.clients.owner(session),
                 Lifetime::Persistent | Lifetime::Container | Lifetime::Ttl(_) => None,
@@ -258,6 +267,7 @@ impl Drawn<'_> {
             change: TreeChange::Gone,
             differs: kept,
             facts: vec![("czxid".to_owned(), one.created.to_string())],
+            ..TreeNode::default()
         }
     }
 }

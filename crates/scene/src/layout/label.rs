@@ -94,7 +94,7 @@ pub struct Pip {
 }
 
 /// A gauge in its place.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct GaugeBar {
     /// The gauge; without its label where that has no room.
     pub gauge: Gauge,
@@ -107,6 +107,17 @@ pub struct GaugeBar {
 }
 
 impl GaugeBar {
+    /// A bar with the remaining time beside it, which together fill the width of `area`.
+    pub(crate) fn inline(gauge: Gauge, area: Rect) -> Self {
+        let width = area.width - measure::width(WIDEST_TIME, Face::Note) - 2.0;
+        Self {
+            gauge: Gauge { label: "", ..gauge },
+            track: Rect::new(area.x, area.centre().y - 4.0, width, 8.0),
+            at: Point::new(area.right(), area.centre().y + 4.0),
+            anchor: Anchor::End,
+        }
+    }
+
     /// The part of the bar that is filled at this time.
     pub fn filled(&self, at_us: u64) -> Rect {
         Rect { width: self.track.width * self.gauge.fraction(at_us), ..self.track }
@@ -231,13 +242,7 @@ impl Label {
     /// A bar with the remaining time beside it.
     fn add_inline_gauge(&mut self, gauge: Gauge, row: Setting) -> Rect {
         let area = gauge_area(row);
-        let width = area.width - measure::width(WIDEST_TIME, Face::Note) - 2.0;
-        self.gauge = Some(GaugeBar {
-            gauge: Gauge { label: "", ..gauge },
-            track: Rect::new(area.x, area.centre().y - 4.0, width, 8.0),
-            at: Point::new(area.right(), area.centre().y + 4.0),
-            anchor: Anchor::End,
-        });
+        self.gauge = Some(GaugeBar::inline(gauge, area));
         area
     }
 }

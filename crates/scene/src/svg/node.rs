@@ -133,7 +133,7 @@ fn line(out: &mut String, line: &LabelLine, theme: &Theme) {
     write_text(out, line.at, set, &line.text);
 }
 
-fn gauge(out: &mut String, bar: &GaugeBar, at_us: u64, theme: &Theme) {
+pub(super) fn gauge(out: &mut String, bar: &GaugeBar, at_us: u64, theme: &Theme) {
     write_box(out, bar.track, 4.0, &format!("fill=\"{}\"", theme.line));
     write_box(out, bar.filled(at_us), 4.0, &format!("fill=\"{}\"", theme.stroke(bar.gauge.tone)));
     let set = Type::of(Face::Note, bar.anchor, theme.soft);

@@ -173,16 +173,18 @@ impl<'a> Painting<'a> {
         let gone = node.change == TreeChange::Gone;
         self.texts(out, card, |face| match face {
             Face::Name if gone => self.theme.faint,
-            Face::Name => self.theme.ink,
+            Face::Name | Face::Text => self.theme.ink,
             Face::Role | Face::Caption | Face::Small if node.differs.is_empty() => self.theme.soft,
-            Face::Tag
-            | Face::Role
-            | Face::Caption
-            | Face::Small
-            | Face::Headline
-            | Face::Text
-            | Face::Note => self.theme.warn,
+            Face::Tag | Face::Role | Face::Caption | Face::Small | Face::Headline | Face::Note => {
+                self.theme.warn
+            }
         });
+        if let Some(bar) = &card.gauge {
+            let (x, y) = (number(card.at.x), number(card.at.y));
+            push(out, format_args!("<g transform=\"translate({x} {y})\">"));
+            super::node::gauge(out, bar, self.at_us, self.theme);
+            push(out, format_args!("</g>"));
+        }
         if let (true, Some(name)) = (gone, card.lines.first()) {
             let start = Point::new(card.at.x + name.at.x, card.at.y + name.at.y - 4.0);
             let end = start.moved(crate::measure::width(&name.text, name.face), 0.0);
@@ -195,17 +197,7 @@ impl<'a> Painting<'a> {
     fn texts(&self, out: &mut String, card: &Card, colour: impl Fn(Face) -> &'static str) {
         for Line { text, at, face } in &card.lines {
             let at = at.moved(card.at.x, card.at.y);
-            // A tag lies on the outline, so its text needs a halo.
-            let halo = *face == Face::Tag;
-            if halo {
-                let paper = self.theme.paper;
-                let look = format!("stroke=\"{paper}\" stroke-width=\"7\" paint-order=\"stroke\"");
-                push(out, format_args!("<g {look}>"));
-            }
             write_text(out, at, Type::of(*face, Anchor::Start, colour(*face)), text);
-            if halo {
-                push(out, format_args!("</g>"));
-            }
         }
     }
 }

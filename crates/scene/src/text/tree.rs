@@ -22,11 +22,13 @@ pub(super) fn lines(scene: &Scene, panel: &TreePanel, lines: &mut Vec<String>) {
     }
     lines.extend(panel.watchers.iter().map(|watcher| watcher_line(scene, watcher)));
     lines.extend(panel.watches.iter().filter_map(|watch| watch_line(scene, panel, watch)));
-    lines.push(format!("watch notifications: {}", panel.told));
+    lines.push(format!("watch {}s: {}", panel.style.news, panel.told));
 }
 
 fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
-    let mut words: Vec<String> = node.words.split(" · ").map(str::to_owned).collect();
+    let mut words = vec![node.badge.clone()];
+    words.extend(node.words.split(" · ").map(str::to_owned));
+    words.extend(node.gauge.map(|gauge| gauge.reading(scene.at_us)));
     let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
     let owner = owner.map(|owner| name(scene, owner.actor));
     words.extend(owner.filter(|owner| !words.contains(owner)).map(|owner| format!("of {owner}")));

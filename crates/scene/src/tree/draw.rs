@@ -19,6 +19,7 @@ pub fn draw(scene: &Scene, panel: &TreePanel, room: Point, folding: Folding) -> 
     let handles = nodes.chain(folds).chain(watchers).collect();
     let signs = signs(panel, &tree).collect();
     TreeDrawing {
+        style: panel.style,
         title: panel.title.clone(),
         about: panel.about.clone(),
         told: panel.told,
@@ -65,7 +66,7 @@ pub fn inspect(scene: &Scene, panel: &TreePanel, id: u64) -> Option<NodeFacts> {
         ("watched by".to_owned(), format!("{who}, {}, {state}", watch.kind))
     }));
     if !node.differs.is_empty() {
-        facts.push(("other servers".to_owned(), node.differs.clone()));
+        facts.push((format!("other {}s", panel.style.holder), node.differs.clone()));
     }
     Some(NodeFacts { path: node.path.clone(), words: node.words.clone(), facts })
 }
@@ -85,6 +86,7 @@ fn plain(what: TreeThing, card: &Card) -> TreeHandle {
         differs: false,
         tone: Tone::Plain,
         lines: card.lines.clone(),
+        gauge: card.gauge.clone(),
         hint: String::new(),
         first: false,
     }
@@ -212,7 +214,8 @@ fn lines(panel: &TreePanel, tree: &Tree) -> Vec<(TreeLine, String)> {
 
 /// The text of a node for screen readers.
 fn spoken(node: &TreeNode) -> String {
-    let mut words = vec![node.path.as_str(), node.words.as_str(), tag(node.change), &node.differs];
+    let mut words =
+        vec![node.path.as_str(), &node.badge, &node.words, tag(node.change), &node.differs];
     words.extend(node.ringed.then_some("highlighted"));
     words.retain(|word| !word.is_empty());
     words.join(", ")

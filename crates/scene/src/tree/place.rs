@@ -103,7 +103,7 @@ impl Columns {
         Self { manner, watchers, end, width, order: Order::Columns }
     }
 
-    fn stair(room: f64) -> Self {
+    pub(super) fn stair(room: f64) -> Self {
         let width = room.max(STAIR_MIN);
         let watcher = (width * STAIR_SHARE).clamp(STAIR.watcher, WATCHER_MAX);
         let bend = STAIR.bend + (width - PHONE).max(0.0) * BEND_SHARE;
@@ -168,20 +168,20 @@ impl Placing<'_> {
 
     fn node(&self, node: usize) -> Option<Card> {
         let at = self.column(self.rows.nodes[node]?, self.rows.depths[node]);
-        Some(Card { at, lines: words::of_node(&self.panel.nodes[node], at, self.density) })
+        Some(words::of_node(&self.panel.nodes[node], at, self.density))
     }
 
     fn watcher(&self, watcher: usize) -> Card {
         let width = self.columns.manner.watcher;
         let at = self.rect(self.rows.watchers[watcher], self.columns.watchers, width);
         let lines = words::of_watcher(self.scene, &self.panel.watchers[watcher], at, self.density);
-        Card { at, lines }
+        Card { at, lines, gauge: None }
     }
 
     fn folds(&self, nodes: &[Option<Card>]) -> Vec<Fold> {
         let fold = |fold: &super::rows::FoldRow| {
             let at = self.column(fold.row, self.rows.depths[fold.parent] + 1);
-            let card = Card { at, lines: words::of_fold(fold.count, at) };
+            let card = Card { at, lines: words::of_fold(fold.count, at), gauge: None };
             let parent = nodes[fold.parent].as_ref();
             let branch = parent.map_or_else(String::new, |parent| self.branch(&parent.at, &at));
             Fold { parent: fold.parent, count: fold.count, card, branch }

@@ -6,12 +6,24 @@ use super::{
 };
 use crate::drawing::Folding;
 use crate::form::{
-    Actor, Group, Life, Scene, Shape, Tone, TreeChange, TreeNode, TreePanel, TreeShape, TreeWatch,
-    TreeWatcher,
+    Actor, Gauge, Group, Life, Panel, Scene, Shape, Tone, TreeChange, TreeNode, TreePanel,
+    TreeShape, TreeStyle, TreeWatch, TreeWatcher,
 };
 use crate::geometry::{Point, Rect};
+use crate::measure::width;
 
 const ROOM: Point = Point::new(908.0, 470.0);
+
+const STYLE: TreeStyle = TreeStyle {
+    is_list: false,
+    with_logs: false,
+    shapes: &[(TreeShape::Dashed, "ephemeral")],
+    numbered: "sequential",
+    ringed: "highlighted path",
+    gauge: "TTL",
+    news: "notification",
+    holder: "server",
+};
 
 /// A panel made by hand, for every test of trees.
 pub(crate) struct Maker {
@@ -23,6 +35,7 @@ impl Maker {
     /// A root, and `/election` and `/config` below it.
     pub(crate) fn new() -> Self {
         let panel = TreePanel {
+            style: &STYLE,
             title: "Tree at z2 (leader, epoch 2)".into(),
             about: "n-0000000001 of c1 leads".into(),
             of: 2,
@@ -50,15 +63,10 @@ impl Maker {
             path: path.replace("//", "/"),
             name: name.into(),
             parent,
-            shape: TreeShape::Solid,
             numbered: name.starts_with("n-"),
             words: words.into(),
-            tone: Tone::Plain,
-            ringed: false,
-            owner: None,
-            change: TreeChange::None,
-            differs: String::new(),
             facts: vec![("czxid".into(), "0x200000009".into())],
+            ..TreeNode::default()
         });
         place
     }
@@ -395,11 +403,53 @@ fn texts_stay_within_their_cards() {
         for card in tree.nodes.iter().flatten().chain(&tree.watchers) {
             assert!(!card.lines[0].text.is_empty());
             for line in &card.lines {
-                let end = line.at.x + crate::measure::width(&line.text, line.face);
+                let end = line.at.x + width(&line.text, line.face);
                 assert!(end <= card.at.width - 9.0, "{} ends at {end}", line.text);
             }
         }
     }
+}
+
+/// An election as a list of keys, each with a badge, a gauge and a tag.
+fn leased_keys() -> Maker {
+    let mut maker = Maker::election(3);
+    maker.panel.style = &TreeStyle { is_list: true, ..STYLE };
+    let gauge = Gauge { label: "for", full_us: 8_000_000, due_us: 2_000_000, tone: Tone::Plain };
+    for node in &mut maker.panel.nodes[4..] {
+        (node.badge, node.gauge, node.change) = ("rev 12".into(), Some(gauge), TreeChange::Changed);
+    }
+    maker
+}
+
+#[test]
+fn texts_and_gauges_share_a_card_without_touching_each_other_or_its_outline() {
+    for room in [ROOM, Point::new(533.0, 430.0), Point::new(360.0, 400.0), Point::new(360.0, 200.0)]
+    {
+        for card in leased_keys().tree_in(room).nodes.iter().flatten() {
+            let texts = card.lines.iter().map(|line| {
+                Rect::new(line.at.x, line.at.y - 9.0, width(&line.text, line.face), 11.0)
+            });
+            let bar = card.gauge.iter().map(|it| Rect { width: it.at.x - it.track.x, ..it.track });
+            let parts: Vec<Rect> = texts.chain(bar).collect();
+            let inside = Rect { x: 0.0, y: 0.0, ..card.at }.grown(-2.0);
+            for (place, part) in parts.iter().enumerate() {
+                assert!(inside.holds(part), "{room:?}: {card:?}");
+                assert!(!parts[..place].iter().any(|it| it.overlaps(part)), "{room:?}: {card:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn both_painters_show_the_badge_and_the_gauge_of_a_key() {
+    let Maker { scene, panel } = leased_keys();
+    assert!(legend(&panel).contains(&"bar: TTL".to_owned()));
+    let scene = Scene { at_us: 500_000, panels: vec![Panel::Tree(panel)], ..scene };
+    let text = crate::text::paint(&scene);
+    assert!(text.contains("n-0000000003: rev 12, ephemeral, sequential, c3, for 1.5 s"), "{text}");
+    let layout = crate::layout::arrange(&scene, 900.0, 400.0);
+    let svg = crate::svg::paint_with_logs(&scene, &layout, &crate::svg::Theme::LIGHT);
+    assert!(svg.contains(">rev 12<") && svg.contains(">1.5 s<"), "{svg}");
 }
 
 #[test]

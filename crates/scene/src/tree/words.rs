@@ -1,9 +1,9 @@
 //! The texts on the cards of a tree, cut to fit, and the legend of its signs.
 
-use super::Density;
-use crate::form::{Scene, TreeChange, TreeNode, TreePanel, TreeShape, TreeWatcher};
+use super::{Card, Density};
+use crate::form::{Gauge, Scene, TreeChange, TreeNode, TreePanel, TreeShape, TreeWatcher};
 use crate::geometry::{Point, Rect};
-use crate::layout::Line;
+use crate::layout::{GaugeBar, Line};
 use crate::measure::{self, Face};
 
 /// From the sides of a card to its text.
@@ -13,20 +13,76 @@ const DIFFERS: char = '≠';
 /// From a name to what follows it on the same line.
 const BETWEEN: f64 = 9.0;
 
-/// The texts of a node: its name, and the most important fact about it.
-pub(super) fn of_node(node: &TreeNode, at: Rect, density: Density) -> Vec<Line> {
+/// The width of a gauge with its reading, in a card of two lines and in a card of one.
+const GAUGE: f64 = 124.0;
+const GAUGE_SHORT: f64 = 74.0;
+
+/// The card of a node: its name, its badge, its gauge, and the most important fact about it.
+pub(super) fn of_node(node: &TreeNode, at: Rect, density: Density) -> Card {
     let tag = tag(node.change);
     let name = Text { text: &node.name, face: Face::Name };
     let second = if node.differs.is_empty() { node.words.clone() } else { differs(node) };
-    match density {
+    let mut lines = Vec::new();
+    let gauge = match density {
         Density::Wide | Density::Cards | Density::Close => {
-            let mut lines = two(name, &second, at);
-            let place = Point::new(at.width - INSET - measure::width(tag, Face::Tag), 3.5);
-            lines.extend((!tag.is_empty()).then(|| line(tag, place, Face::Tag)));
-            lines
+            let [mut upper, mut lower] = Space::two(at);
+            let badge = upper.end_with(&node.badge, Face::Text);
+            let gauge = node.gauge.map(|gauge| lower.end_with_gauge(gauge, GAUGE));
+            let tag =
+                if gauge.is_some() { &mut upper } else { &mut lower }.end_with(tag, Face::Tag);
+            lines.extend(two(name, &second, [upper, lower]).into_iter().chain(badge).chain(tag));
+            gauge
         }
-        Density::Lines if tag.is_empty() => one(name, &second, Face::Small, at, beside(node)),
-        Density::Lines => one(name, tag, Face::Tag, at, Beside::Always),
+        Density::Lines => {
+            let mut space = Space::one(at);
+            let badge = space.end_with(&node.badge, Face::Text);
+            let gauge = node.gauge.map(|gauge| space.end_with_gauge(gauge, GAUGE_SHORT));
+            lines.extend(if tag.is_empty() {
+                one(name, &second, Face::Small, space, beside(node))
+            } else {
+                one(name, tag, Face::Tag, space, Beside::Always)
+            });
+            lines.extend(badge);
+            gauge
+        }
+    };
+    Card { at, lines, gauge }
+}
+
+/// The part of a line of a card that is still free. It begins at the inset.
+#[derive(Clone, Copy)]
+struct Space {
+    width: f64,
+    baseline: f64,
+}
+
+impl Space {
+    fn one(card: Rect) -> Self {
+        Self { width: card.width - 2.0 * INSET, baseline: card.height / 2.0 + 4.5 }
+    }
+
+    fn two(card: Rect) -> [Self; 2] {
+        [-3.0, 13.0].map(|down| Self { baseline: card.height / 2.0 + down, ..Self::one(card) })
+    }
+
+    fn start(self) -> Point {
+        Point::new(INSET, self.baseline)
+    }
+
+    /// Takes this width from its end, and returns where that begins.
+    fn take(&mut self, width: f64) -> Point {
+        let start = self.start().moved(self.width - width, 0.0);
+        self.width -= width + BETWEEN;
+        start
+    }
+
+    fn end_with(&mut self, text: &str, face: Face) -> Option<Line> {
+        (!text.is_empty()).then(|| line(text, self.take(measure::width(text, face)), face))
+    }
+
+    fn end_with_gauge(&mut self, gauge: Gauge, width: f64) -> GaugeBar {
+        let start = self.take(width);
+        GaugeBar::inline(gauge, Rect::new(start.x, start.y - 8.0, width, 8.0))
     }
 }
 
@@ -43,8 +99,10 @@ pub(super) fn of_watcher(
     let fits = measure::width(&head, Face::Role) <= at.width - 2.0 * INSET;
     let head = Text { text: head.trim(), face: if fits { Face::Role } else { Face::Small } };
     match density {
-        Density::Wide | Density::Cards | Density::Close => two(head, &watcher.words, at),
-        Density::Lines => one(head, &watcher.words, Face::Small, at, Beside::IfRoom),
+        Density::Wide | Density::Cards | Density::Close => {
+            two(head, &watcher.words, Space::two(at))
+        }
+        Density::Lines => one(head, &watcher.words, Face::Small, Space::one(at), Beside::IfRoom),
     }
 }
 
@@ -64,20 +122,30 @@ pub fn tag(change: TreeChange) -> &'static str {
 }
 
 /// The legend: one short text for each sign that this panel has.
-pub fn legend(panel: &TreePanel) -> Vec<&'static str> {
-    let has = |shape| panel.nodes.iter().any(|node| node.shape == shape);
+pub fn legend(panel: &TreePanel) -> Vec<String> {
+    let style = panel.style;
+    let any = |has: &dyn Fn(&TreeNode) -> bool| panel.nodes.iter().any(has);
     let watch = |fired| panel.watches.iter().any(|watch| watch.news.is_some() == fired);
+    let outlines = style.shapes.iter().map(|(shape, meaning)| {
+        let sign = match shape {
+            TreeShape::Solid => "solid",
+            TreeShape::Dashed => "dashed",
+            TreeShape::Double => "double",
+            TreeShape::Dotted => "dotted",
+        };
+        (any(&|node| node.shape == *shape), sign, *meaning)
+    });
+    let elsewhere = format!("differs on another {}", style.holder);
     let signs = [
-        (has(TreeShape::Dashed), "dashed: ephemeral"),
-        (has(TreeShape::Double), "double: container"),
-        (has(TreeShape::Dotted), "dotted: TTL"),
-        (panel.nodes.iter().any(|node| node.numbered), "cut corners: sequential"),
-        (panel.nodes.iter().any(|node| node.ringed), "blue outline: highlighted path"),
-        (watch(false), "arrow: watch"),
-        (watch(true), "!: notification"),
-        (panel.nodes.iter().any(|node| !node.differs.is_empty()), "≠: differs on another server"),
+        (any(&|node| node.numbered), "cut corners", style.numbered),
+        (any(&|node| node.gauge.is_some()), "bar", style.gauge),
+        (any(&|node| node.ringed), "blue outline", style.ringed),
+        (watch(false), "arrow", "watch"),
+        (watch(true), "!", style.news),
+        (any(&|node| !node.differs.is_empty()), "≠", elsewhere.as_str()),
     ];
-    signs.into_iter().filter(|(shown, _)| *shown).map(|(_, words)| words).collect()
+    let shown = outlines.chain(signs).filter(|(is_shown, ..)| *is_shown);
+    shown.map(|(_, sign, meaning)| format!("{sign}: {meaning}")).collect()
 }
 
 fn differs(node: &TreeNode) -> String {
@@ -111,13 +179,11 @@ impl Text<'_> {
 }
 
 /// Two texts, one below the other.
-fn two(head: Text<'_>, second: &str, at: Rect) -> Vec<Line> {
-    let room = at.width - 2.0 * INSET;
-    let middle = at.height / 2.0;
-    let second = measure::fit_parts(second, Face::Small, room);
+fn two(head: Text<'_>, second: &str, [upper, lower]: [Space; 2]) -> Vec<Line> {
+    let second = measure::fit_parts(second, Face::Small, lower.width);
     vec![
-        line(&head.fit(room), Point::new(INSET, middle - 3.0), head.face),
-        line(&second, Point::new(INSET, middle + 13.0), Face::Small),
+        line(&head.fit(upper.width), upper.start(), head.face),
+        line(&second, lower.start(), Face::Small),
     ]
 }
 
@@ -130,16 +196,19 @@ enum Beside {
     Always,
 }
 
-/// `Always` if the first word of the text explains the outline.
+/// `Always` if the first word of the text explains the outline, and no gauge does.
 fn beside(node: &TreeNode) -> Beside {
-    let says = node.differs.is_empty() && (node.numbered || node.shape != TreeShape::Solid);
-    if says { Beside::Always } else { Beside::IfRoom }
+    let is_marked = node.numbered || node.shape != TreeShape::Solid;
+    if is_marked && node.differs.is_empty() && node.gauge.is_none() {
+        Beside::Always
+    } else {
+        Beside::IfRoom
+    }
 }
 
 /// Two texts side by side, the second with as many parts as fit.
-fn one(head: Text<'_>, second: &str, face: Face, at: Rect, beside: Beside) -> Vec<Line> {
-    let room = at.width - 2.0 * INSET;
-    let baseline = at.height / 2.0 + 4.5;
+fn one(head: Text<'_>, second: &str, face: Face, space: Space, beside: Beside) -> Vec<Line> {
+    let room = space.width;
     let (first, _) = second.split_once(" · ").unwrap_or((second, ""));
     let left = room - BETWEEN - measure::width(first, face);
     let shorter = beside == Beside::Always && HEAD_MIN <= left;
@@ -148,8 +217,8 @@ fn one(head: Text<'_>, second: &str, face: Face, at: Rect, beside: Beside) -> Ve
     let whole = measure::width(first, face) <= room - taken || second.starts_with(DIFFERS);
     let second = if whole { second } else { "" };
     let second = measure::fit_parts(second, face, room - taken);
-    let mut lines = vec![line(&text, Point::new(INSET, baseline), head.face)];
-    let place = Point::new(INSET + taken, baseline);
+    let mut lines = vec![line(&text, space.start(), head.face)];
+    let place = space.start().moved(taken, 0.0);
     lines.extend((!second.is_empty()).then(|| line(&second, place, face)));
     lines
 }
