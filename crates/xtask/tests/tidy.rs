@@ -30,6 +30,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("storage", &["protocol"]),
     // The error of a script names its SHA-1.
     ("redis", &["protocol", "storage", "sha1"]),
+    ("registry", &["protocol"]),
     ("sim", &["protocol"]),
     ("verify", &["protocol", "sim"]),
     ("scene", &[]),
@@ -82,6 +83,7 @@ const CORES: &[&str] = &[
     "mvcc",
     "storage",
     "redis",
+    "registry",
 ];
 
 /// What a core must not name. `sim` decides what happens, so it keeps to this too.

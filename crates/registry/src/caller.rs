@@ -1,0 +1,245 @@
+//! A caller: it caches the list of its service's instances, and sends requests to them.
+//!
+//! This file has the caches. `resolver` talks to the registry, and `requests` to the instances.
+
+use std::rc::Rc;
+
+use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, SortedMap, Span};
+
+use crate::config::{Config, Flaw, Service};
+use crate::deadlines::Deadlines;
+use crate::listing::{Endpoint, Listing};
+use crate::message::Message;
+use crate::node::{Command, Node, Timer};
+use crate::note::CallerNote;
+
+mod requests;
+mod resolver;
+
+pub use requests::Attempt;
+pub(crate) use requests::draw;
+use resolver::Resolver;
+
+/// A list that a caller has received.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Cached {
+    /// The list.
+    pub listing: Listing,
+    /// The server that sent it.
+    pub from: NodeId,
+    /// When it arrived, by the caller's monotonic clock.
+    pub received: Micros,
+}
+
+/// What a resolver reports.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Resolved {
+    /// This server sent a list of the caller's service.
+    List(NodeId, Listing),
+    /// A lookup from the console ended; without a list, it failed.
+    Lookup(Option<Listing>),
+}
+
+/// A caller.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Caller {
+    config: Rc<Config>,
+    id: NodeId,
+    resolver: Resolver,
+    cached: Option<Cached>,
+    /// The load balancer's list. None until a list has had a passing instance.
+    balanced: Option<Cached>,
+    lookup: Option<(Service, Lookup)>,
+    /// The last number of a request or an attempt.
+    serial: u64,
+    attempts: Deadlines<Attempt>,
+    /// The instance that round robin chose last.
+    last_choice: Option<NodeId>,
+    /// The consecutive failures of each instance.
+    failures: SortedMap<NodeId, u64>,
+    ejected: Deadlines<NodeId>,
+}
+
+/// The state of a lookup from the console.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Lookup {
+    /// The registry has not answered yet.
+    Pending,
+    /// Its answer.
+    Found(Listing),
+    /// It did not answer in time, or refused.
+    Failed,
+}
+
+impl Caller {
+    pub(crate) fn boot(config: Rc<Config>, id: NodeId, boots: u32) -> Self {
+        Self {
+            id,
+            resolver: Resolver::new(&config, id, boots),
+            cached: None,
+            balanced: None,
+            lookup: None,
+            serial: u64::from(boots) << 32,
+            attempts: Deadlines::new(Timer::RequestTimeout),
+            last_choice: None,
+            failures: SortedMap::default(),
+            ejected: Deadlines::new(Timer::Ejection),
+            config,
+        }
+    }
+
+    /// The last list that it received.
+    pub const fn cached(&self) -> Option<&Cached> {
+        self.cached.as_ref()
+    }
+
+    /// The list that its load balancer uses. It lags behind only with [`Config::balancer_cache`].
+    pub const fn balanced(&self) -> Option<&Cached> {
+        self.balanced.as_ref()
+    }
+
+    /// The instances that the load balancer takes for healthy, including ejected ones.
+    pub fn targets(&self) -> NodeSet {
+        match &self.balanced {
+            Some(list) if self.config.has(Flaw::IgnoreHealth) => list.listing.instances(),
+            Some(list) => list.listing.passing(),
+            None => NodeSet::default(),
+        }
+    }
+
+    /// The last lookup from the console.
+    pub const fn lookup(&self) -> Option<&(Service, Lookup)> {
+        self.lookup.as_ref()
+    }
+
+    /// The registry server that it talks to.
+    pub const fn server(&self) -> NodeId {
+        self.resolver.server()
+    }
+
+    pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
+        let time = now.monotonic;
+        match input {
+            Input::Start => {
+                // Instances that start at the same time register first.
+                let timeout = self.config.registry_timeout.0;
+                out.set_timer(
+                    Timer::Poll,
+                    Span { min: Micros(timeout / 4), max: Micros(timeout / 2) },
+                );
+            }
+            Input::Command(Command::Request) => self.request(time, out),
+            Input::Command(Command::Discover(service)) => {
+                self.lookup = Some((service, Lookup::Pending));
+                self.resolver.look_up(service, out);
+            }
+            Input::Message { message: Message::Response(number, status), .. } => {
+                self.answered(time, number, status, out);
+            }
+            Input::Timer(Timer::Request) => {
+                repeat(Timer::Request, self.config.request_interval, out);
+                self.request(time, out);
+            }
+            Input::Timer(Timer::RequestTimeout) => self.time_out(time, out),
+            Input::Timer(Timer::Ejection) => self.readmit(time, out),
+            Input::Timer(Timer::BalancerCache) => self.refresh_balancer(out),
+            Input::Timer(Timer::Poll) => self.poll(out),
+            Input::Message { .. } | Input::Timer(_) | Input::Closed { .. } => {
+                if let Some(resolved) = self.resolver.step(input, out) {
+                    self.resolved(time, resolved, out);
+                }
+            }
+            Input::Command(_) | Input::Synced(_) => {}
+        }
+    }
+
+    /// Until it knows an instance, a caller asks more often.
+    fn poll(&mut self, out: &mut impl Effects<Node>) {
+        let Config { poll_interval, registry_timeout, .. } = *self.config;
+        let is_known = self.balanced.is_some();
+        let interval = if is_known { poll_interval } else { poll_interval.min(registry_timeout) };
+        out.set_timer(Timer::Poll, Span::exactly(interval));
+        self.resolver.refresh(out);
+    }
+
+    fn resolved(&mut self, now: Micros, resolved: Resolved, out: &mut impl Effects<Node>) {
+        match resolved {
+            Resolved::List(from, listing) => {
+                self.adopt(Cached { listing, from, received: now }, out);
+            }
+            Resolved::Lookup(listing) => {
+                let Some((service, lookup)) = &mut self.lookup else { return };
+                if let Some(listing) = &listing {
+                    out.note(CallerNote::LookedUp(*service, listing.passing()).into());
+                }
+                *lookup = listing.map_or(Lookup::Failed, Lookup::Found);
+            }
+        }
+    }
+
+    /// Replaces the cached list, even by an empty or an older one.
+    fn adopt(&mut self, mut list: Cached, out: &mut impl Effects<Node>) {
+        let (from, index) = (list.from, list.listing.index);
+        if let Some(old) = &self.cached {
+            if self.config.has(Flaw::MergeLists) {
+                list.listing.endpoints = merge(&old.listing, &list.listing);
+            }
+            if index < old.listing.index && self.config.shares_index(old.from, from) {
+                out.note(CallerNote::IndexWentBack { from: old.listing.index, to: index }.into());
+            }
+        }
+        let (before, after) = (passing(self.cached.as_ref()), list.listing.passing());
+        let (added, removed) = (after.without(before), before.without(after));
+        out.note(CallerNote::Listed { from, index, added, removed, passing: after.count() }.into());
+
+        let is_first = self.balanced.is_none() && !after.is_empty();
+        if is_first {
+            self.begin(out);
+        }
+        if is_first || self.balanced.is_some() && self.config.balancer_cache.is_none() {
+            self.balanced = Some(list.clone());
+        }
+        self.cached = Some(list);
+    }
+
+    /// Starts the periodic work, each timer at a random phase.
+    fn begin(&self, out: &mut impl Effects<Node>) {
+        let timers = [
+            (Timer::Poll, Some(self.config.poll_interval)),
+            (Timer::BalancerCache, self.config.balancer_cache),
+            (Timer::Request, self.config.request_interval),
+        ];
+        for (timer, interval) in timers {
+            if let Some(max) = interval {
+                out.set_timer(timer, Span { min: Micros(max.0 / 10), max });
+            }
+        }
+    }
+
+    fn refresh_balancer(&mut self, out: &mut impl Effects<Node>) {
+        repeat(Timer::BalancerCache, self.config.balancer_cache, out);
+        let (before, after) = (passing(self.balanced.as_ref()), passing(self.cached.as_ref()));
+        self.balanced.clone_from(&self.cached);
+        if before != after {
+            let (added, removed) = (after.without(before), before.without(after));
+            out.note(CallerNote::BalancerRefreshed { added, removed }.into());
+        }
+    }
+}
+
+fn passing(list: Option<&Cached>) -> NodeSet {
+    list.map(|list| list.listing.passing()).unwrap_or_default()
+}
+
+fn repeat(timer: Timer, interval: Option<Micros>, out: &mut impl Effects<Node>) {
+    if let Some(interval) = interval {
+        out.set_timer(timer, Span::exactly(interval));
+    }
+}
+
+/// The new instances, and the old ones that the new list lacks: see [`Flaw::MergeLists`].
+fn merge(old: &Listing, new: &Listing) -> Rc<[Endpoint]> {
+    let both = old.endpoints.iter().chain(new.endpoints.iter());
+    let latest: SortedMap<_, _> = both.map(|it| (it.registration.instance, it)).collect();
+    latest.values().map(|it| (*it).clone()).collect()
+}

@@ -1,0 +1,148 @@
+//! A caller's requests: load balancing, timeouts, retries and outlier ejection.
+
+use protocol::{Canonical, Digest, Effects, Micros, NodeId, NodeSet};
+
+use super::Caller;
+use crate::config::Balancing;
+use crate::message::{Message, Status};
+use crate::node::{Node, Output};
+use crate::note::{CallerNote, Failure};
+
+/// An attempt that waits for a response.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Attempt {
+    /// The number of its request, as in [`Output`].
+    pub request: u64,
+    /// Its own number, as in [`Message::Request`].
+    pub number: u64,
+    /// The instance.
+    pub to: NodeId,
+    /// The instances at which this request has already failed.
+    pub failed: NodeSet,
+}
+
+/// Draws a node. A core has no random numbers, so the draw is a hash of `salt`, which includes a
+/// time and thereby depends on the seed of the run.
+pub(crate) fn draw(nodes: NodeSet, salt: impl Canonical) -> Option<NodeId> {
+    let mut digest = Digest::default();
+    salt.canonical(&mut digest);
+    let nth = digest.value().checked_rem(nodes.count())?;
+    nodes.iter().nth(usize::try_from(nth).ok()?)
+}
+
+impl Caller {
+    /// The attempts that wait for a response, oldest first.
+    pub fn attempts(&self) -> impl Iterator<Item = &Attempt> {
+        self.attempts.iter()
+    }
+
+    /// The instances that it has ejected.
+    pub fn ejected(&self) -> NodeSet {
+        self.ejected.iter().copied().collect()
+    }
+
+    pub(super) fn request(&mut self, now: Micros, out: &mut impl Effects<Node>) {
+        self.serial += 1;
+        let (request, failed) = (self.serial, NodeSet::default());
+        out.output(Output::Requested(request));
+        if let Some(to) = self.choose(now, failed) {
+            self.send(now, Attempt { request, number: request, to, failed }, out);
+        } else {
+            out.note(CallerNote::NoInstance.into());
+            out.output(Output::Failed(request));
+        }
+    }
+
+    pub(super) fn answered(
+        &mut self,
+        now: Micros,
+        number: u64,
+        status: Status,
+        out: &mut impl Effects<Node>,
+    ) {
+        let Some(attempt) = self.attempts.take(now, |it| it.number == number, out) else { return };
+        if status == Status::Ok {
+            self.failures.remove(attempt.to);
+            out.note(
+                CallerNote::Succeeded { at: attempt.to, retry: attempt.failed.count() }.into(),
+            );
+            out.output(Output::Succeeded(attempt.request));
+        } else {
+            self.fail(now, attempt, Failure::Status(status), out);
+        }
+    }
+
+    pub(super) fn time_out(&mut self, now: Micros, out: &mut impl Effects<Node>) {
+        if let Some(attempt) = self.attempts.expire(now, out) {
+            self.fail(now, attempt, Failure::Timeout, out);
+        }
+    }
+
+    pub(super) fn readmit(&mut self, now: Micros, out: &mut impl Effects<Node>) {
+        if let Some(instance) = self.ejected.expire(now, out) {
+            out.note(CallerNote::Readmitted(instance).into());
+        }
+    }
+
+    fn send(&mut self, now: Micros, attempt: Attempt, out: &mut impl Effects<Node>) {
+        out.note(CallerNote::Sent { to: attempt.to, retry: attempt.failed.count() }.into());
+        out.send(attempt.to, Message::Request(attempt.number, self.config.service_of(self.id)));
+        self.attempts.push(now, self.config.request_timeout, attempt, out);
+    }
+
+    fn fail(&mut self, now: Micros, attempt: Attempt, why: Failure, out: &mut impl Effects<Node>) {
+        let Attempt { request, to: at, mut failed, .. } = attempt;
+        failed.insert(at);
+        let next =
+            if failed.count() <= self.config.retries { self.choose(now, failed) } else { None };
+        out.note(CallerNote::Failed { at, why, next }.into());
+        self.count_failure(now, at, out);
+        if let Some(to) = next {
+            self.serial += 1;
+            self.send(now, Attempt { request, number: self.serial, to, failed }, out);
+        } else {
+            out.output(Output::Failed(request));
+        }
+    }
+
+    fn count_failure(&mut self, now: Micros, instance: NodeId, out: &mut impl Effects<Node>) {
+        let Some(ejection) = self.config.ejection else { return };
+        if self.ejected().contains(instance) {
+            return;
+        }
+        let failures = self.failures.entry(instance);
+        *failures += 1;
+        if *failures >= ejection.failures {
+            self.failures.remove(instance);
+            self.ejected.push(now, ejection.duration, instance, out);
+            out.note(CallerNote::Ejected(instance).into());
+        }
+    }
+
+    /// Chooses an instance that this request has not tried. If all of those are ejected, it ignores
+    /// the ejections, like Envoy's panic mode.
+    fn choose(&mut self, now: Micros, failed: NodeSet) -> Option<NodeId> {
+        let untried = self.targets().without(failed);
+        let admitted = untried.without(self.ejected());
+        let mut candidates = if admitted.is_empty() { untried } else { admitted };
+        let salt = (self.id, now, self.serial);
+        match self.config.balancing {
+            // Retries do not move the rotation on, which would skew the load.
+            Balancing::RoundRobin => {
+                let after = candidates.iter().find(|it| Some(*it) > self.last_choice);
+                let choice = after.or_else(|| candidates.first())?;
+                if failed.is_empty() {
+                    self.last_choice = Some(choice);
+                }
+                Some(choice)
+            }
+            Balancing::Random => draw(candidates, salt),
+            Balancing::TwoChoices => {
+                let first = draw(candidates, salt)?;
+                candidates.remove(first);
+                let both = [first].into_iter().chain(draw(candidates, (salt, first)));
+                both.min_by_key(|instance| self.attempts().filter(|it| it.to == *instance).count())
+            }
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! An instance of a service: it starts, registers, serves, drains and stops.
+
+use std::rc::Rc;
+
+use protocol::{Effects, Input, Micros, NodeId, Now, Span};
+
+use crate::config::Config;
+use crate::deadlines::Deadlines;
+use crate::listing::{Incarnation, Registration};
+use crate::message::{Message, Status};
+use crate::node::{Command, Node, Timer};
+use crate::note::InstanceNote;
+
+mod registrar;
+
+use registrar::Registrar;
+
+/// The state of an instance's process.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Phase {
+    /// It does not run: it is a spare, or it has stopped. Connections are refused.
+    Stopped,
+    /// It runs, but answers 503.
+    Starting,
+    /// It serves requests.
+    Serving,
+    /// It is deregistering, and still serves requests.
+    Draining,
+}
+
+/// How a running instance answers requests and health checks. Its heartbeats are not affected.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Behaviour {
+    /// With 200, at once.
+    Healthy,
+    /// With 200, after [`Config::slow_latency`].
+    Slow,
+    /// With 500.
+    Failing,
+    /// Never.
+    Hanging,
+}
+
+/// An instance.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Instance {
+    config: Rc<Config>,
+    registration: Rc<Registration>,
+    phase: Phase,
+    behaviour: Behaviour,
+    registrar: Registrar,
+    /// Whether the heartbeat timer has fired since the process started.
+    has_begun_heartbeats: bool,
+    slow_responses: Deadlines<(NodeId, Message)>,
+    requests: u64,
+}
+
+impl Instance {
+    pub(crate) fn boot(config: Rc<Config>, id: NodeId, boots: u32) -> Self {
+        let registration = Registration {
+            instance: id,
+            incarnation: Incarnation { boot: boots + 1, start: 0 },
+            service: config.service_of(id),
+            address: config.address(id),
+            metadata: Rc::clone(&config.metadata),
+        };
+        Self {
+            registration: Rc::new(registration),
+            phase: Phase::Stopped,
+            behaviour: Behaviour::Healthy,
+            registrar: Registrar::new(&config, id),
+            has_begun_heartbeats: false,
+            slow_responses: Deadlines::new(Timer::Respond),
+            requests: 0,
+            config,
+        }
+    }
+
+    /// What it registers. A spare that has never run has start 0 in its incarnation.
+    pub fn registration(&self) -> &Registration {
+        &self.registration
+    }
+
+    /// The state of its process.
+    pub const fn phase(&self) -> Phase {
+        self.phase
+    }
+
+    /// How it answers.
+    pub const fn behaviour(&self) -> Behaviour {
+        self.behaviour
+    }
+
+    /// Whether it believes that it is registered.
+    pub const fn is_registered(&self) -> bool {
+        self.registrar.is_registered()
+    }
+
+    /// The registry server that it talks to.
+    pub const fn server(&self) -> NodeId {
+        self.registrar.server()
+    }
+
+    /// How many requests it has received since it booted.
+    pub const fn requests(&self) -> u64 {
+        self.requests
+    }
+
+    pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
+        match input {
+            Input::Start => {
+                let Registration { instance, incarnation, .. } = *self.registration;
+                if !self.config.is_spare(instance) || incarnation.boot > 1 {
+                    self.start(None, out);
+                }
+            }
+            Input::Command(command) => self.command(command, out),
+            Input::Message { from, message: Message::Request(number, _) } => {
+                self.requests += 1;
+                self.serve(now, from, |status| Message::Response(number, status), out);
+            }
+            Input::Message { from, message: Message::Check(number) } => {
+                self.serve(now, from, |status| Message::Checked(number, status), out);
+            }
+            Input::Timer(Timer::Respond) => {
+                if let Some((to, response)) = self.slow_responses.expire(now.monotonic, out) {
+                    out.send(to, response);
+                }
+            }
+            Input::Timer(Timer::Startup) => {
+                self.phase = Phase::Serving;
+                out.note(InstanceNote::Ready.into());
+            }
+            Input::Timer(Timer::Heartbeat) => self.heartbeat(out),
+            Input::Timer(Timer::Drain) => self.stop(now, out),
+            Input::Message { .. } | Input::Timer(_) | Input::Synced(_) | Input::Closed { .. } => {
+                self.registrar.step(&input, out);
+            }
+        }
+    }
+
+    fn command(&mut self, command: Command, out: &mut impl Effects<Node>) {
+        let is_active = matches!(self.phase, Phase::Starting | Phase::Serving);
+        match command {
+            Command::Start(metadata) if self.phase == Phase::Stopped => self.start(metadata, out),
+            Command::Stop if is_active => self.drain(out),
+            Command::Heartbeat if is_active => self.heartbeat(out),
+            Command::Behave(behaviour) => {
+                self.behaviour = behaviour;
+                out.note(InstanceNote::Behaves(behaviour).into());
+            }
+            Command::Start(_)
+            | Command::Stop
+            | Command::Heartbeat
+            | Command::Request
+            | Command::Discover(_)
+            | Command::Evict(_)
+            | Command::SelfPreservation(_) => {}
+        }
+    }
+
+    fn start(&mut self, metadata: Option<Rc<str>>, out: &mut impl Effects<Node>) {
+        let registration = Rc::make_mut(&mut self.registration);
+        registration.incarnation.start += 1;
+        if let Some(metadata) = metadata {
+            registration.metadata = metadata;
+        }
+        out.note(InstanceNote::Started(registration.incarnation).into());
+        (self.behaviour, self.has_begun_heartbeats) = (Behaviour::Healthy, false);
+
+        let Config { startup, register_delay, checks, .. } = *self.config;
+        if startup.0 == 0 {
+            self.phase = Phase::Serving;
+        } else {
+            self.phase = Phase::Starting;
+            out.set_timer(Timer::Startup, Span::exactly(startup));
+        }
+        match register_delay.0 + if checks.is_some() { 0 } else { startup.0 } {
+            0 => self.heartbeat(out),
+            delay => out.set_timer(Timer::Heartbeat, Span::exactly(Micros(delay))),
+        }
+    }
+
+    /// The first interval is random, so that instances that start together do not stay in step.
+    fn heartbeat(&mut self, out: &mut impl Effects<Node>) {
+        let max = self.config.heartbeat;
+        let min = if self.has_begun_heartbeats { max } else { Micros(max.0 / 2) };
+        self.has_begun_heartbeats = true;
+        out.set_timer(Timer::Heartbeat, Span { min, max });
+        self.registrar.renew(&self.registration, out);
+    }
+
+    fn drain(&mut self, out: &mut impl Effects<Node>) {
+        self.phase = Phase::Draining;
+        out.note(InstanceNote::Draining(self.config.drain).into());
+        out.cancel_timer(Timer::Startup);
+        out.cancel_timer(Timer::Heartbeat);
+        out.set_timer(Timer::Drain, Span::exactly(self.config.drain));
+        self.registrar.deregister(&self.registration, out);
+    }
+
+    fn stop(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        self.phase = Phase::Stopped;
+        out.note(InstanceNote::Stopped.into());
+        while self.slow_responses.expire(now.monotonic, out).is_some() {}
+        self.registrar.stop(out);
+    }
+
+    fn serve(
+        &mut self,
+        now: Now,
+        to: NodeId,
+        response: impl Fn(Status) -> Message,
+        out: &mut impl Effects<Node>,
+    ) {
+        let status = match (self.phase, self.behaviour) {
+            (Phase::Stopped, _) => Status::Refused,
+            (_, Behaviour::Hanging) => return,
+            (Phase::Starting, _) => Status::Starting,
+            (_, Behaviour::Failing) => Status::Error,
+            (_, Behaviour::Healthy) => Status::Ok,
+            (_, Behaviour::Slow) => {
+                let (latency, response) = (self.config.slow_latency, response(Status::Ok));
+                return self.slow_responses.push(now.monotonic, latency, (to, response), out);
+            }
+        };
+        out.send(to, response(status));
+    }
+}

@@ -1,0 +1,29 @@
+//! Service discovery: instances register and send heartbeats, and callers look them up.
+//!
+//! Read [`Instance`] for the life of a service process, [`Server`] for leases, health checks and
+//! replication, and [`Caller`] for caching and load balancing. [`Config::failure_window`] bounds how
+//! long callers keep using a dead instance.
+//!
+//! `docs/systems/registry.md` lists what the model leaves out.
+
+mod bound;
+mod caller;
+mod canonical;
+mod config;
+mod deadlines;
+mod endpoints;
+mod instance;
+mod listing;
+mod message;
+mod node;
+mod note;
+mod server;
+
+pub use caller::{Attempt, Cached, Caller, Lookup};
+pub use config::{Backend, Balancing, Checks, Config, Discovery, Ejection, Flaw, Service};
+pub use instance::{Behaviour, Instance, Phase};
+pub use listing::{Endpoint, Health, Incarnation, Listing, Registration, Row};
+pub use message::{Message, Operation, Outcome, Status};
+pub use node::{Command, Disk, Node, Output, Record, Timer};
+pub use note::{CallerNote, Cause, Failure, InstanceNote, Note, Removal, ServerNote};
+pub use server::{Renewals, Server};

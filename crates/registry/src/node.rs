@@ -1,0 +1,144 @@
+//! Any node of a deployment as one process, with its timers, commands and outputs.
+
+use std::rc::Rc;
+
+use protocol::{Effects, Input, NodeId, Now, Process};
+
+use crate::caller::Caller;
+use crate::config::{Config, Service};
+use crate::instance::{Behaviour, Instance};
+use crate::listing::Row;
+use crate::message::Message;
+use crate::note::Note;
+use crate::server::Server;
+
+/// A node.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Node {
+    /// The single server, or a Eureka-style peer.
+    Server(Box<Server>),
+    /// An instance of a service.
+    Instance(Box<Instance>),
+    /// A caller.
+    Caller(Box<Caller>),
+}
+
+/// A timer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// Server: the period over which it counts heartbeats ends.
+    RenewalWindow,
+    /// Server: it scans for expired leases.
+    Eviction,
+    /// Server: it refreshes the response cache.
+    ResponseCache,
+    /// Server: it sends health checks.
+    Check,
+    /// Server: the unanswered health checks fail.
+    CheckTimeout,
+    /// Server: it answers the watches that have seen no change.
+    WatchWait,
+    /// Server: it has waited long enough after a restart.
+    ReadGuard,
+    /// Instance: its startup time ends.
+    Startup,
+    /// Instance: it registers, or sends a heartbeat.
+    Heartbeat,
+    /// Instance: a slow response is ready.
+    Respond,
+    /// Instance: draining ends.
+    Drain,
+    /// Instance and caller: the registry has not answered.
+    RegistryTimeout,
+    /// Caller: it queries the registry.
+    Poll,
+    /// Caller: a lookup from the console times out.
+    LookupTimeout,
+    /// Caller: the load balancer copies the list.
+    BalancerCache,
+    /// Caller: it sends the next request.
+    Request,
+    /// Caller: the oldest attempt times out.
+    RequestTimeout,
+    /// Caller: the oldest ejection ends.
+    Ejection,
+}
+
+/// A command from a person. A node ignores those for other kinds of nodes.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Command {
+    /// Stopped instance: start and register, with this metadata if any is given.
+    Start(Option<Rc<str>>),
+    /// Starting or serving instance: deregister, drain and stop.
+    Stop,
+    /// Instance: answer requests and health checks in this way. Heartbeats continue.
+    Behave(Behaviour),
+    /// Starting or serving instance: send a heartbeat now.
+    Heartbeat,
+    /// Caller: send one request.
+    Request,
+    /// Caller: look up a service for the console. Its cached list stays as it is.
+    Discover(Service),
+    /// [`Server`]: remove this instance. If it is alive, it registers again.
+    Evict(NodeId),
+    /// Eureka-style peer: switch self-preservation on or off, until the next restart.
+    SelfPreservation(bool),
+}
+
+/// What a caller reports about the request with this number.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Output {
+    /// It began.
+    Requested(u64),
+    /// An instance answered 200.
+    Succeeded(u64),
+    /// Its last attempt failed, or there was no instance to try.
+    Failed(u64),
+}
+
+/// A write to a disk.
+pub type Record = ();
+/// A disk.
+pub type Disk = ();
+
+impl Node {
+    /// Boots a node from its disk; `boots` counts its earlier boots.
+    pub fn boot(config: &Rc<Config>, id: NodeId, (): &Disk, boots: u32) -> Self {
+        let config = Rc::clone(config);
+        if config.server_ids().contains(id) {
+            Self::Server(Box::new(Server::boot(config, id, boots)))
+        } else if config.instance_ids().contains(id) {
+            Self::Instance(Box::new(Instance::boot(config, id, boots)))
+        } else {
+            Self::Caller(Box::new(Caller::boot(config, id, boots)))
+        }
+    }
+
+    /// The table of a registry server of any backend, by rising instance. Empty for other nodes.
+    pub fn rows(&self) -> Vec<Row> {
+        match self {
+            Self::Server(server) => server.rows(),
+            Self::Instance(_) | Self::Caller(_) => Vec::new(),
+        }
+    }
+}
+
+impl Process for Node {
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Record = Record;
+    type Disk = Disk;
+    type Output = Output;
+    type Note = Note;
+
+    fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
+        match self {
+            Self::Server(server) => server.step(now, input, out),
+            Self::Instance(instance) => instance.step(now, input, out),
+            Self::Caller(caller) => caller.step(now, input, out),
+        }
+    }
+
+    fn write((): &mut Disk, (): Record) {}
+}

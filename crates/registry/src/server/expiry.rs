@@ -1,0 +1,119 @@
+//! The scan for expired leases. The single server marks an instance critical and removes it later.
+//! A peer evicts at once, within the limits of Eureka's `AbstractInstanceRegistry.evict`.
+
+use protocol::{Effects, NodeSet, Now, Span};
+
+use super::{Entry, Server};
+use crate::caller::draw;
+use crate::config::{Config, Flaw};
+use crate::node::{Node, Timer};
+use crate::note::{Cause, Removal, ServerNote};
+
+/// The heartbeats that a peer received in the last [`Config::renewal_window`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Renewals {
+    /// How many arrived, directly or from other peers.
+    pub received: u64,
+    /// How many the registered instances should send.
+    pub expected: u64,
+    /// With self-preservation, eviction needs more than this many.
+    pub threshold: u64,
+}
+
+/// The state of self-preservation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Preservation {
+    pub(super) is_enabled: bool,
+    /// The heartbeats in the current window.
+    pub(super) count: u64,
+    /// The heartbeats in the last complete window.
+    last_count: Option<u64>,
+}
+
+impl Preservation {
+    pub(super) const fn new(config: &Config) -> Self {
+        Self { is_enabled: config.self_preservation, count: 0, last_count: None }
+    }
+}
+
+impl Server {
+    /// The heartbeats of the last window. None until the first has ended, and on the single server.
+    pub fn renewals(&self) -> Option<Renewals> {
+        let Config { expected_heartbeat, renewal_percent, .. } = *self.config;
+        let time = self.entries.len() as u64 * self.config.renewal_window().0;
+        Some(Renewals {
+            received: self.preservation.last_count?,
+            expected: time / expected_heartbeat.0,
+            threshold: time * renewal_percent / (100 * expected_heartbeat.0),
+        })
+    }
+
+    /// Whether self-preservation is switched on.
+    pub const fn has_self_preservation(&self) -> bool {
+        self.preservation.is_enabled
+    }
+
+    /// Whether self-preservation would stop a scan from evicting now.
+    pub fn is_preserving(&self) -> bool {
+        self.preservation.is_enabled
+            && !self.config.has(Flaw::NoSelfPreservation)
+            && !self.entries.is_empty()
+            && self.renewals().is_some_and(|it| it.received <= it.threshold)
+    }
+
+    pub(super) fn close_renewal_window(&mut self, out: &mut impl Effects<Node>) {
+        self.preservation.last_count = Some(std::mem::take(&mut self.preservation.count));
+        out.set_timer(Timer::RenewalWindow, Span::exactly(self.config.renewal_window()));
+    }
+
+    pub(super) fn scan(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        out.set_timer(Timer::Eviction, Span::exactly(self.config.eviction_interval));
+        let expired = self.select(|entry| {
+            let (monotonic, wall) = entry.renewed;
+            let (then, now) = match self.config.has(Flaw::WallClockExpiry) {
+                false => (monotonic, now.monotonic),
+                true => (wall, now.wall),
+            };
+            then.0 + self.config.lease().0 < now.0
+        });
+        if self.is_peer() {
+            return self.evict(now, expired, out);
+        }
+        for instance in expired.iter() {
+            if let Some(entry) = self.entries.get_mut(instance) {
+                entry.is_expired = true;
+            }
+            self.update_health(now, instance, Cause::Ttl, out);
+        }
+        let limit = self.config.deregister_after.0;
+        let overdue = self
+            .select(|it| it.critical_since.is_some_and(|since| since.0 + limit <= now.monotonic.0));
+        overdue.iter().for_each(|instance| self.remove(instance, Removal::Critical, out));
+    }
+
+    /// Evicts in random order, so that a limited scan does not empty one service first.
+    fn evict(&mut self, now: Now, mut expired: NodeSet, out: &mut impl Effects<Node>) {
+        if expired.is_empty() {
+            return;
+        }
+        if let Some(renewals) = self.renewals().filter(|_| self.is_preserving()) {
+            return out.note(ServerNote::Preserved(expired, renewals).into());
+        }
+        let limit = match self.config.has(Flaw::NoSelfPreservation) {
+            false => self.config.eviction_limit(self.entries.len() as u64),
+            true => expired.count(),
+        };
+        for nth in 0..limit {
+            let Some(instance) = draw(expired, (self.id, now.monotonic, nth)) else { break };
+            expired.remove(instance);
+            self.remove(instance, Removal::Expired, out);
+        }
+        if !expired.is_empty() {
+            out.note(ServerNote::EvictionLimited(expired).into());
+        }
+    }
+
+    pub(super) fn select(&self, matches: impl Fn(&Entry) -> bool) -> NodeSet {
+        self.entries.iter().filter(|(_, entry)| matches(entry)).map(|(id, _)| id).collect()
+    }
+}
