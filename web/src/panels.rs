@@ -12,6 +12,7 @@ mod line;
 mod logs;
 mod metrics;
 mod notices;
+mod outcomes;
 mod plan;
 mod quorum;
 mod state;

@@ -17,7 +17,8 @@ use scene::shapes::{decimal, number};
 use scene::{ActorId, Point};
 pub(crate) use tile::rounded;
 use yew::{
-    Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, function_component, html,
+    Callback, Html, MouseEvent, NodeRef, PointerEvent, Properties, classes, function_component,
+    html,
 };
 
 use crate::intent::Intent;
@@ -65,6 +66,11 @@ pub(crate) fn dial_id(slot: Slot, id: ActorId, place: usize) -> String {
 /// The ids of the bar and of the reading of its gauge.
 pub(crate) fn gauge_ids(slot: Slot, id: impl Display) -> [String; 2] {
     ["gauge", "reading"].map(|part| slot.id(format_args!("{part}-{id}")))
+}
+
+/// The id of the bar of an entry in its list.
+pub(crate) fn bar_id(slot: Slot, id: ActorId, place: usize) -> String {
+    slot.id(format_args!("bar-{id}-{place}"))
 }
 
 /// The line that a person draws around servers: its id is that of [`Slot::id`].
@@ -147,8 +153,9 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
     let titles = props.layout.titles.iter().map(|title| {
         html! { <text class="tier-title" transform={title.transform()}>{ title.text.clone() }</text> }
     });
+    let scene = &props.frame.scene;
     html! {
-        <g class={props.frame.scene.has_tiers().then_some("tiers")}>
+        <g class={classes!(scene.has_tiers().then_some("tiers"), scene.is_directory().then_some("directory"))}>
             if let Some(region) = &props.layout.minority { { tile::shade("minority", region) } }
             if let Some(region) = &props.layout.quorum { { tile::shade("quorum-shade", region) } }
             <g>{ for titles }</g>

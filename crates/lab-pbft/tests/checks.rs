@@ -56,7 +56,8 @@ fn before_the_first_request_no_replica_has_got_anywhere() {
             scene::Panel::Log(_)
             | scene::Panel::Table(_)
             | scene::Panel::Tree(_)
-            | scene::Panel::Console(_) => {
+            | scene::Panel::Console(_)
+            | scene::Panel::Chart(_) => {
                 panic!("PBFT has a grid and quorums")
             }
         }

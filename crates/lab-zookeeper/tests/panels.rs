@@ -25,9 +25,12 @@ fn tree(lab: &mut dyn Simulation, of: u8) -> TreePanel {
     assert!(frame.skipped.is_empty(), "{:?}", frame.skipped);
     let mut trees = frame.scene.panels.into_iter().filter_map(|panel| match panel {
         Panel::Tree(tree) => Some(tree),
-        Panel::Log(_) | Panel::Table(_) | Panel::Quorum(_) | Panel::Grid(_) | Panel::Console(_) => {
-            None
-        }
+        Panel::Log(_)
+        | Panel::Table(_)
+        | Panel::Quorum(_)
+        | Panel::Grid(_)
+        | Panel::Console(_)
+        | Panel::Chart(_) => None,
     });
     trees.next().expect("an ensemble has a tree")
 }
@@ -88,7 +91,8 @@ fn a_new_leader_knows_what_its_followers_have_before_it_proposes_anything() {
         | Panel::Quorum(_)
         | Panel::Tree(_)
         | Panel::Grid(_)
-        | Panel::Console(_) => None,
+        | Panel::Console(_)
+        | Panel::Chart(_) => None,
     });
     let logs = logs.expect("there are logs");
     let known: Vec<u64> =

@@ -163,7 +163,8 @@ fn tree_of(slug: &str) -> scene::TreePanel {
         | scene::Panel::Table(_)
         | scene::Panel::Quorum(_)
         | scene::Panel::Grid(_)
-        | scene::Panel::Console(_) => None,
+        | scene::Panel::Console(_)
+        | scene::Panel::Chart(_) => None,
     });
     tree.expect("it has a tree")
 }
@@ -210,7 +211,8 @@ fn decides_at(us: u64) -> (String, u64) {
         | scene::Panel::Table(_)
         | scene::Panel::Tree(_)
         | scene::Panel::Grid(_)
-        | scene::Panel::Console(_) => None,
+        | scene::Panel::Console(_)
+        | scene::Panel::Chart(_) => None,
     });
     let quorum = quorum.expect("it is always there");
     (quorum.about, quorum.parts[0].have)

@@ -1,7 +1,10 @@
 //! The typed side of the contract: how a system describes itself so that it can be drawn.
 
 use protocol::{Micros, NodeId};
-use scene::{Gauge, PacketKind, Panel, Scene, Shape, StateLine, Tally, Tone, VoteMark, Window};
+use scene::{
+    ActorId, Entry, Gauge, PacketKind, Panel, Scene, Shape, StateLine, Tally, Tone, Usage,
+    VoteMark, Window,
+};
 use sim::{Choice, Event, MessageOf, NoteOf, OutputOf, TimerOf, World};
 use verify::Subject;
 
@@ -169,6 +172,10 @@ pub struct NodeView {
     pub state: Vec<StateLine>,
     /// See [`scene::Actor::tally`].
     pub tally: Option<Tally>,
+    /// See [`scene::Actor::list`].
+    pub list: Vec<Option<Entry>>,
+    /// See [`scene::Actor::uses`].
+    pub uses: Vec<(ActorId, Usage)>,
 }
 
 impl NodeView {

@@ -8,9 +8,12 @@ use crate::contract::{Fact, FactGroup, Inspection, TreeLook, TreeView};
 pub fn place(scene: &Scene, look: &TreeLook) -> Option<TreeView> {
     let panel = scene.panels.iter().find_map(|panel| match panel {
         Panel::Tree(panel) => Some(panel),
-        Panel::Log(_) | Panel::Table(_) | Panel::Grid(_) | Panel::Quorum(_) | Panel::Console(_) => {
-            None
-        }
+        Panel::Log(_)
+        | Panel::Table(_)
+        | Panel::Grid(_)
+        | Panel::Quorum(_)
+        | Panel::Console(_)
+        | Panel::Chart(_) => None,
     })?;
     let room = Point::new(look.room.0, look.room.1);
     let chosen = look.node.and_then(|id| tree::inspect(scene, panel, id));

@@ -6,6 +6,9 @@ mod tree;
 
 use serde::Serialize;
 
+use crate::chart::ChartPanel;
+use crate::directory::{Entry, Usage};
+
 pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher};
 
 /// The number of a node, the same in every part of a scene.
@@ -88,6 +91,12 @@ pub struct Actor {
     pub state: Vec<StateLine>,
     /// The quorum that it is collecting.
     pub tally: Option<Tally>,
+    /// Its list in a directory, with a slot for each node that it can ever list.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub list: Vec<Option<Entry>>,
+    /// The links that it uses now. A directory draws no other idle links.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub uses: Vec<(ActorId, Usage)>,
 }
 
 impl Actor {
@@ -355,6 +364,8 @@ pub enum Panel {
     Tree(TreePanel),
     /// The transcript of one client's command line.
     Console(ConsolePanel),
+    /// Successes and failures over time.
+    Chart(ChartPanel),
 }
 
 /// The last commands of a client, as its command-line tool prints them.

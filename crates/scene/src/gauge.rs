@@ -1,12 +1,17 @@
 //! The reading of a gauge at a moment.
 
 use crate::form::Gauge;
-use crate::geometry::elapsed;
+use crate::geometry::{Rect, elapsed};
 
 impl Gauge {
     /// How full it is, from 1 to 0.
     pub fn fraction(&self, at_us: u64) -> f64 {
         elapsed(0, self.full_us.max(1), self.due_us.saturating_sub(at_us))
+    }
+
+    /// The part of a bar that is filled at this time.
+    pub(crate) fn filled(&self, track: Rect, at_us: u64) -> Rect {
+        Rect { width: track.width * self.fraction(at_us), ..track }
     }
 
     /// Its label and the remaining time: `expires in 6.5 s`. The time is rounded up, so that it is

@@ -1,5 +1,6 @@
 //! The positions of everything on the stage: nodes with their labels, links, and messages in flight.
-//! Peers and their clients form a ring; tiers form columns, or rows on an upright stage.
+//! Peers and their clients form a ring; tiers form columns, or rows on an upright stage; a
+//! directory is a row between two columns.
 //!
 //! Invariant: bodies and the room for labels depend on the nodes of a cluster and on the size of the
 //! stage, never on a role or a text, so nothing moves during a run. No link crosses a label or a
@@ -8,6 +9,7 @@
 //! Left out: panels, which stand beside the stage.
 
 mod cell;
+mod directory;
 mod label;
 mod motion;
 mod plan;
@@ -29,6 +31,7 @@ use crate::geometry::{Point, Rect};
 use crate::measure::Face;
 use crate::shapes;
 
+pub use label::list::EntryBar;
 pub use label::{Emphasis, GaugeBar, Label, LabelLine, Pip};
 pub use motion::PacketPose;
 pub use plan::Plan;

@@ -5,6 +5,8 @@
 //!
 //! Left out: colour. A [`Tone`] carries a meaning, the theme of the page maps it to a colour.
 
+mod chart;
+mod directory;
 mod drawing;
 mod form;
 mod gauge;
@@ -17,6 +19,8 @@ pub mod text;
 mod topology;
 pub mod tree;
 
+pub use chart::{ChartPanel, Outcomes};
+pub use directory::{Entry, Usage};
 pub use drawing::{Folding, TreeDrawing, TreeHandle, TreeLine, TreeOutline, TreeSign, TreeThing};
 pub use form::{
     Actor, ActorId, Cell, ConsolePanel, Dial, Fate, Gauge, GridCell, GridPanel, GridRow, Group,

@@ -3,6 +3,7 @@
 //! It writes presentation attributes only, no script and no style, and escapes every text. Left
 //! out: the page's own drawing, which can be selected and reached by keyboard.
 
+mod chart;
 mod grid;
 mod logs;
 mod messages;
@@ -236,6 +237,10 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
                 let (table, end) = grid::paint(panel, height, layout.width, theme);
                 body += &table;
                 height = end;
+            }
+            Panel::Chart(panel) => {
+                body += &chart::paint(panel, height, layout.width, theme);
+                height += chart::HEIGHT;
             }
             Panel::Table(_) | Panel::Quorum(_) | Panel::Console(_) => {}
         }

@@ -40,6 +40,7 @@ fn paint_with(scene: &Scene, tree_lines: fn(&Scene, &TreePanel, &mut Vec<String>
             Panel::Grid(grid) => grid_lines(grid, &mut lines),
             Panel::Quorum(quorum) => quorum_lines(scene, quorum, &mut lines),
             Panel::Tree(tree) => tree_lines(scene, tree, &mut lines),
+            Panel::Chart(chart) => lines.push(chart.reading()),
             Panel::Console(console) => console_lines(scene, console, &mut lines),
         }
     }
@@ -58,6 +59,7 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
     parts.extend(actor.epoch.iter().map(|epoch| format!("{} {epoch}", scene.epoch_name)));
     parts.extend((actor.headline != actor.role).then(|| actor.headline.clone()));
     parts.extend(actor.gauge.map(|gauge| gauge.reading(scene.at_us)));
+    parts.extend(actor.directory_in_words(scene));
     parts.extend(actor.state_in_words().map(str::to_owned));
     parts.extend(actor.tally.map(|tally| tally.reading()));
     let refusals = actor.votes.iter().filter(|vote| **vote == VoteMark::Refused).count();

@@ -1,5 +1,6 @@
 //! The nodes of a scene that are connected, and the lines to draw between them.
 
+use crate::directory::Usage;
 use crate::form::{Actor, ActorId, Group, Link, LinkState, Scene};
 
 /// A line between two actors.
@@ -13,6 +14,8 @@ pub struct Connection {
     pub fault: Option<LinkState>,
     /// Whether it passes a tier. Lines share a lane there, so a sign on one would mark them all.
     pub is_bundled: bool,
+    /// What one of its ends uses it for, in a directory.
+    pub usage: Option<Usage>,
 }
 
 impl Scene {
@@ -39,26 +42,29 @@ impl Scene {
             && neighbours.all(|other| self.is_cut(actor.id, other.id))
     }
 
-    /// The lines to draw: between neighbours, and wherever a message is in flight. Faulty ones are last,
-    /// so that no other line hides them.
+    /// The lines to draw: between neighbours (in a directory, those in use), and wherever a message
+    /// is in flight. Faulty ones are last, so that no other line hides them.
     pub fn connections(&self) -> Vec<Connection> {
-        let mut connections = Vec::new();
+        let (mut connections, is_directory) = (Vec::new(), self.is_directory());
         for (index, a) in self.actors.iter().enumerate() {
             for b in &self.actors[index + 1..] {
                 let mut in_flight = self.packets.iter().map(|packet| (packet.from, packet.to));
-                if self.is_wired(a, b) || in_flight.any(|ends| joins(ends, a.id, b.id)) {
+                let usage = a.usage(b.id).max(b.usage(a.id));
+                let is_drawn = if is_directory { usage.is_some() } else { self.is_wired(a, b) };
+                if is_drawn || in_flight.any(|ends| joins(ends, a.id, b.id)) {
                     let link = self.link(a.id, b.id);
                     let (from, to) = link.map_or((a.id, b.id), |link| (link.from, link.to));
                     connections.push(Connection {
                         from,
                         to,
                         fault: link.map(|link| link.state),
-                        is_bundled: self.skips_tier(from, to),
+                        is_bundled: !is_directory && self.skips_tier(from, to),
+                        usage,
                     });
                 }
             }
         }
-        connections.sort_by_key(|connection| connection.fault.is_some());
+        connections.sort_by_key(|connection| (connection.fault.is_some(), connection.usage));
         connections
     }
 

@@ -18,7 +18,7 @@ use crate::panels::{card_gauge_ids, sign_id};
 use crate::ports::canvas::Canvas;
 use crate::ports::gauges;
 use crate::ports::size::SizeWatch;
-use crate::stage::{Picture, Pointed, Slot, dial_id, gauge_ids};
+use crate::stage::{Picture, Pointed, Slot, bar_id, dial_id, gauge_ids};
 
 /// A shown run, with all that the page keeps of it.
 pub(super) struct Pane {
@@ -176,6 +176,11 @@ impl Pane {
             }
         }
         let places = self.shown.layout.places.iter();
+        for place in places.clone() {
+            for (index, bar) in place.label.bars.iter().enumerate() {
+                gauges::width(&bar_id(self.slot, place.id, index), bar.filled(at_us).width);
+            }
+        }
         let of_nodes =
             places.filter_map(|it| Some((it.label.gauge.as_ref()?, gauge_ids(self.slot, it.id))));
         let cards = self.shown.tree.iter().flat_map(|tree| &tree.drawing.handles);

@@ -29,6 +29,7 @@ pub(super) fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {
     html! {
         <div class="legend">
             { section("Nodes", nodes(scene, intent)) }
+            if scene.is_directory() { { section("Lists", lists()) } }
             { section("Messages and links", messages()) }
             if has_logs(scene) { { section("Logs", logs(scene.epoch_name)) } }
             { section("Timeline", timeline()) }
@@ -86,7 +87,7 @@ fn nodes(scene: &Scene, intent: &Callback<Intent>) -> Html {
             if any(|actor| actor.in_quorum) {
                 { row("quorum-shade", html! { <circle cx="18" cy="12" r="11" /> }, "In a quorum that chose a value") }
             }
-            if any(|actor| actor.gauge.is_some()) { { row("", gauge, "Time left on a TTL or lease") } }
+            if scene.is_directory() || any(|actor| actor.gauge.is_some()) { { row("", gauge, "Time left on a TTL or lease") } }
             if any(|actor| !actor.mark.is_empty()) {
                 { text_row("3", &format!("Below a name: the node's {}", scene.epoch_name)) }
             }
@@ -94,10 +95,26 @@ fn nodes(scene: &Scene, intent: &Callback<Intent>) -> Html {
     }
 }
 
+fn link(class: &'static str) -> Html {
+    html! { <path {class} d="M1 12H35" /> }
+}
+
+fn lists() -> Html {
+    let chip = || html! { <rect x="5" y="4" width="26" height="16" rx="5" /> };
+    html! {
+        <>
+            { row("state-chip is-filled tone-bad", chip(), "Stale entry: listed as usable, but unable to serve") }
+            { row("state-chip is-outlined tone-doubt", chip(), "Listed, but avoided for now") }
+            { row("", link("link is-requests"), "The caller sends requests here") }
+            { row("", link("link is-failures"), "The caller sends requests here, and they fail") }
+            { row("", link("link is-control"), "Heartbeats, list updates or replication") }
+        </>
+    }
+}
+
 fn messages() -> Html {
     let pill = || html! { <rect x="2" y="5" width="32" height="14" rx="7" /> };
     let dot = |r: &'static str| html! { <circle cx="18" cy="12" {r} /> };
-    let link = |class: &'static str| html! { <path {class} d="M1 12H35" /> };
     html! {
         <>
             { row("packet is-request", pill(), "Request") }

@@ -9,6 +9,7 @@ use scene::{Actor, Cell, LogPanel, LogRow, Panel, Scene, Shape};
 use yew::{Callback, Html, InputEvent, Properties, classes, function_component, html};
 
 use super::grid::grid;
+use super::outcomes::outcomes;
 use crate::intent::Intent;
 use crate::look::{ByAddress, term_class};
 use crate::ports::events;
@@ -32,7 +33,7 @@ pub(crate) struct LogsProps {
     pub(crate) intent: Callback<Intent>,
 }
 
-/// All logs and tables that stand below the stage.
+/// All logs, tables and charts that stand below the stage.
 #[function_component]
 pub(crate) fn Logs(props: &LogsProps) -> Html {
     let scene = &props.frame.scene;
@@ -43,6 +44,8 @@ pub(crate) fn Logs(props: &LogsProps) -> Html {
                 Some(log(panel, scene, props))
             } else if let Panel::Grid(panel) = panel {
                 (!has_logs).then(|| grid(panel, props.slot.label(&panel.title)))
+            } else if let Panel::Chart(chart) = panel {
+                Some(outcomes(chart, props.slot.label(chart.subject)))
             } else {
                 None
             }

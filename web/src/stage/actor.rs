@@ -3,7 +3,7 @@
 use lab::Selection;
 use scene::layout::{Body, Place};
 use scene::shapes::{Outline, number};
-use scene::{Actor, ActorId, Life, Point, Shape, shapes};
+use scene::{Actor, ActorId, Life, Point, Scene, Shape, shapes};
 use yew::{AttrValue, Callback, Html, MouseEvent, classes, html};
 
 use super::label::NodeLabel;
@@ -68,7 +68,7 @@ fn handle(
     body: Html,
 ) -> Html {
     let (id, intent) = (actor.id, intent.clone());
-    let spoken = AttrValue::from(spoken(actor));
+    let spoken = AttrValue::from(spoken(actor, &props.frame.scene));
     let selected = props.selection == Some(Selection::Actor(id));
     let onclick = move |event: MouseEvent| {
         event.stop_propagation();
@@ -84,7 +84,8 @@ fn handle(
     }
 }
 
-fn spoken(actor: &Actor) -> String {
+fn spoken(actor: &Actor, scene: &Scene) -> String {
+    let directory = actor.directory_in_words(scene);
     let tally = actor.tally.map(|tally| tally.reading());
     let mut words = vec![actor.name.as_str(), actor.mark.as_str(), actor.role.as_str()];
     match actor.life {
@@ -94,6 +95,7 @@ fn spoken(actor: &Actor) -> String {
         Life::Paused => words.push("paused"),
     }
     words.push(&actor.headline);
+    words.extend(directory.iter().map(String::as_str));
     words.extend(actor.state_in_words());
     words.extend(tally.as_deref());
     words.push(&actor.alert);

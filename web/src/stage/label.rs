@@ -1,14 +1,14 @@
-//! The label of a node: its role, its state as text or chips, its tally and its gauge.
+//! The label of a node: its role, its list, its state as text or chips, its tally and its gauge.
 
 use catalog::glossary;
-use scene::layout::{Emphasis, GaugeBar, Label, LabelLine, Pip};
+use scene::layout::{Emphasis, EntryBar, GaugeBar, Label, LabelLine, Pip};
 use scene::measure::Face;
 use scene::shapes::number;
 use scene::{ActorId, Rect};
 use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, html};
 
 use super::tile::rounded;
-use super::{Slot, gauge_ids};
+use super::{Slot, bar_id, gauge_ids};
 use crate::intent::Intent;
 use crate::look::tone_class;
 
@@ -32,6 +32,7 @@ pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
         <>
             { for label.lines.iter().map(|it| explained(it, props.intent.as_ref())) }
             { for label.pips.iter().map(pip) }
+            { for label.bars.iter().enumerate().map(|(index, bar)| entry_bar(props, index, bar)) }
             if let Some(bar) = &label.gauge { { gauge(bar, gauge_ids(props.slot, props.id), props.still_us) } }
         </>
     }
@@ -83,6 +84,17 @@ fn line(line: &LabelLine) -> Html {
 fn pip(pip: &Pip) -> Html {
     let class = if pip.is_filled { "pip is-filled" } else { "pip" };
     html! { <circle {class} cx={number(pip.centre.x)} cy={number(pip.centre.y)} r={number(pip.radius)} /> }
+}
+
+fn entry_bar(props: &NodeLabelProps, index: usize, bar: &EntryBar) -> Html {
+    let id = props.still_us.is_none().then(|| bar_id(props.slot, props.id, index));
+    let filled = props.still_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
+    html! {
+        <g class={classes!("gauge", tone_class(bar.gauge.tone))}>
+            { rounded(classes!("gauge-track"), bar.track, 4.0, None) }
+            { rounded(classes!("gauge-fill"), filled, 4.0, id) }
+        </g>
+    }
 }
 
 /// A gauge at the time of a thumbnail, or else an empty one that each frame paints by these ids.

@@ -5,7 +5,7 @@
 use lab::Selection;
 use scene::layout::Route;
 use scene::shapes::{decimal, number};
-use scene::{Connection, LinkState, Point};
+use scene::{Connection, LinkState, Point, Usage};
 use yew::{AttrValue, Html, Properties, classes, function_component, html};
 
 use super::Picture;
@@ -46,10 +46,15 @@ fn Wire(props: &WireProps) -> Html {
         Some(LinkState::CutOneWay) => "link cut one-way",
         Some(LinkState::Slow) => "link slow",
     };
+    let usage = line.usage.map(|usage| match usage {
+        Usage::Control => "is-control",
+        Usage::Requests => "is-requests",
+        Usage::Failures => "is-failures",
+    });
     html! {
         <g class={classes!("link-group", chosen.then_some("is-chosen"))}>
             <polyline class="link-touch" points={points.clone()} />
-            <polyline {class} points={points.clone()} />
+            <polyline class={classes!(class, usage)} points={points.clone()} />
             { sign.clone() }
         </g>
     }

@@ -138,6 +138,8 @@ impl<S: SystemView> RunController<S> {
             headline: face.headline,
             alert: face.alert,
             gauge: face.gauge,
+            list: face.list,
+            uses: face.uses,
         }
     }
 

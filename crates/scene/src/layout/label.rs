@@ -1,8 +1,10 @@
 //! The label of a node, fitted to its room. Text that is too large is set a little smaller. If that
 //! is not enough, the least important lines are left out; the tooltip of the node has them all.
 
+pub(super) mod list;
 mod rows;
 
+use list::EntryBar;
 use rows::{Content, Row};
 
 use super::Anchor;
@@ -31,6 +33,8 @@ pub struct Label {
     pub pips: Vec<Pip>,
     /// Its time limit.
     pub gauge: Option<GaugeBar>,
+    /// The time limits of the entries in its list.
+    pub bars: Vec<EntryBar>,
     /// The box around all of these.
     pub bounds: Rect,
 }
@@ -120,7 +124,7 @@ impl GaugeBar {
 
     /// The part of the bar that is filled at this time.
     pub fn filled(&self, at_us: u64) -> Rect {
-        Rect { width: self.track.width * self.gauge.fraction(at_us), ..self.track }
+        self.gauge.filled(self.track, at_us)
     }
 }
 
@@ -152,6 +156,8 @@ pub(super) fn set(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<char>)
         let setting = Setting { area, anchor: cell.anchor, scale };
         let taken = match row.content {
             Content::Text(text, face, emphasis) => label.add_line(text, face, emphasis, setting),
+            Content::Entries(slots) => label.add_entries(slots, setting),
+            Content::Names(entries) => label.add_names(&entries, setting),
             Content::Tally(tally) => label.add_tally(tally, setting),
             Content::Gauge(gauge) => label.add_gauge(gauge, setting),
             Content::InlineGauge(gauge) => label.add_inline_gauge(gauge, setting),

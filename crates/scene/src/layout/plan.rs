@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::cell::{Cell, Kind};
 use super::route::Routes;
-use super::{Layout, Place, Title, label, motion, region, ring, tiers};
+use super::{Layout, Place, Title, directory, label, motion, region, ring, tiers};
 use crate::form::{ActorId, Scene, Tier};
 use crate::geometry::Point;
 
@@ -12,13 +12,14 @@ use crate::geometry::Point;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plan {
     size: Point,
-    actors: Vec<(ActorId, Kind)>,
+    /// The kind of each actor, and the slots of its list.
+    actors: Vec<(ActorId, Kind, usize)>,
     tiers: Vec<Tier>,
     wires: Vec<(ActorId, ActorId)>,
     arrangement: Arrangement,
 }
 
-/// A ring or tiers, fitted to a stage.
+/// A ring, tiers or a directory, fitted to a stage.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Arrangement {
     pub(super) zoom: f64,
@@ -34,7 +35,11 @@ impl Plan {
     pub fn new(scene: &Scene, width: f64, height: f64) -> Self {
         let usable = |side: f64| if side.is_finite() { side.max(1.0) } else { 1.0 };
         let size = Point::new(usable(width), usable(height));
-        let arrange = if scene.has_tiers() { tiers::arrange } else { ring::arrange };
+        let arrange = match scene.has_tiers() {
+            true if scene.is_directory() => directory::arrange,
+            true => tiers::arrange,
+            false => ring::arrange,
+        };
         Self {
             size,
             actors: kinds(scene).collect(),
@@ -78,6 +83,6 @@ impl Plan {
     }
 }
 
-fn kinds(scene: &Scene) -> impl Iterator<Item = (ActorId, Kind)> {
-    scene.actors.iter().map(|actor| (actor.id, Kind::of(actor)))
+fn kinds(scene: &Scene) -> impl Iterator<Item = (ActorId, Kind, usize)> {
+    scene.actors.iter().map(|actor| (actor.id, Kind::of(actor), actor.list.len()))
 }

@@ -102,3 +102,9 @@ pub(super) fn curve([start, first, second, end]: [Point; 4]) -> impl Iterator<It
         start.toward(first, t).toward(middle, t).toward(middle.toward(second.toward(end, t), t), t)
     })
 }
+
+/// An S-shaped curve that is horizontal at both ends.
+pub(super) fn bend(from: Point, to: Point) -> impl Iterator<Item = Point> {
+    let pull = (to.x - from.x) * 0.4;
+    curve([from, from.moved(pull, 0.0), to.moved(-pull, 0.0), to])
+}

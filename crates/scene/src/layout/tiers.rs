@@ -19,11 +19,11 @@ use crate::measure::{self, Face};
 use crate::shapes::number;
 
 /// The room for the titles.
-const TITLE: f64 = 22.0;
+pub(super) const TITLE: f64 = 22.0;
 /// The least and the greatest distance between two cells of a band.
 const GAP: (f64, f64) = (6.0, 60.0);
 /// The ratio of each scale that is tried to the one before.
-const ZOOM_STEP: f64 = 0.97;
+pub(super) const ZOOM_STEP: f64 = 0.97;
 
 /// The heading of a tier.
 #[derive(Clone, Debug, PartialEq)]
@@ -40,7 +40,7 @@ pub struct Title {
 
 impl Title {
     /// The title of a band with this middle, on a stage of this width.
-    fn new(tier: &Tier, middle: f64, width: f64, axis: Axis) -> Self {
+    pub(super) fn new(tier: &Tier, middle: f64, width: f64, axis: Axis) -> Self {
         let text = tier.title.to_uppercase();
         let half = Point::new(measure::width(&text, Face::Tag) * 0.57, 7.0);
         let middle = within(middle, half.x + 1.0, width - half.x - 1.0);
@@ -50,6 +50,12 @@ impl Title {
             at: axis.point(Point::new(middle, TITLE - 8.0)),
             is_rotated: axis == Axis::Rows,
         }
+    }
+
+    /// The same title, further down.
+    pub(super) fn lowered(self, by: f64) -> Self {
+        let bounds = Rect { y: self.bounds.y + by, ..self.bounds };
+        Self { bounds, at: self.at.moved(0.0, by), ..self }
     }
 
     /// The SVG transform that moves a centred text from the origin to its place.

@@ -2,7 +2,7 @@
 
 use super::{Theme, Type, escape, look, push, write_box, write_circle, write_line, write_text};
 use crate::form::{Actor, Life, Scene, Shape, Tone};
-use crate::geometry::Point;
+use crate::geometry::{Point, Rect};
 use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Place};
 use crate::measure::Face;
 use crate::shapes::{self, Outline};
@@ -108,6 +108,9 @@ fn label(out: &mut String, label: &Label, at_us: u64, theme: &Theme) {
         let fill = if pip.is_filled { theme.good } else { theme.panel };
         write_circle(out, pip.centre, pip.radius, &look(fill, theme.good, 1.4, "none"));
     }
+    for it in &label.bars {
+        bar(out, [it.track, it.filled(at_us)], it.gauge.tone, theme);
+    }
     if let Some(bar) = &label.gauge {
         gauge(out, bar, at_us, theme);
     }
@@ -133,9 +136,13 @@ fn line(out: &mut String, line: &LabelLine, theme: &Theme) {
     write_text(out, line.at, set, &line.text);
 }
 
-pub(super) fn gauge(out: &mut String, bar: &GaugeBar, at_us: u64, theme: &Theme) {
-    write_box(out, bar.track, 4.0, &format!("fill=\"{}\"", theme.line));
-    write_box(out, bar.filled(at_us), 4.0, &format!("fill=\"{}\"", theme.stroke(bar.gauge.tone)));
-    let set = Type::of(Face::Note, bar.anchor, theme.soft);
-    write_text(out, bar.at, set, &bar.gauge.reading(at_us));
+fn bar(out: &mut String, [track, filled]: [Rect; 2], tone: Tone, theme: &Theme) {
+    write_box(out, track, 4.0, &format!("fill=\"{}\"", theme.line));
+    write_box(out, filled, 4.0, &format!("fill=\"{}\"", theme.stroke(tone)));
+}
+
+pub(super) fn gauge(out: &mut String, it: &GaugeBar, at_us: u64, theme: &Theme) {
+    bar(out, [it.track, it.filled(at_us)], it.gauge.tone, theme);
+    let set = Type::of(Face::Note, it.anchor, theme.soft);
+    write_text(out, it.at, set, &it.gauge.reading(at_us));
 }

@@ -1,6 +1,7 @@
 //! The stage from back to front: shaded regions, titles, links, nodes and messages.
 
 use super::{Theme, Type, look, messages, node, push, write_box, write_cross, write_text};
+use crate::directory::Usage;
 use crate::form::{LinkState, Scene};
 use crate::geometry::Point;
 use crate::layout::{Anchor, Layout, Region};
@@ -54,7 +55,12 @@ fn link(out: &mut String, connection: Connection, layout: &Layout, theme: &Theme
         Some(LinkState::Slow) => (theme.warn, "9 6", None),
     };
     let width = if is_split && connection.fault == Some(LinkState::Cut) { 0.6 } else { 1.4 };
-    let look = look("none", colour, width, dashes);
+    let look = match connection.usage.filter(|_| connection.fault.is_none()) {
+        None => look("none", colour, width, dashes),
+        Some(Usage::Control) => look("none", theme.faint, 1.0, "4 4"),
+        Some(Usage::Requests) => look("none", theme.good, 2.0, "none") + " opacity=\"0.4\"",
+        Some(Usage::Failures) => look("none", theme.bad, 3.2, "none"),
+    };
     push(out, format_args!("<polyline points=\"{}\" {look}/>", route.outline()));
     if let Some(fraction) = cut_at.filter(|_| !connection.is_bundled) {
         write_cross(out, route.pose(fraction).0, 4.0, colour);

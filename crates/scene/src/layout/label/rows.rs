@@ -1,6 +1,7 @@
-//! The content of a label from top to bottom: role, state, tally, gauge and alert.
+//! The content of a label from top to bottom: role, list, state, tally, gauge and alert.
 
-use super::{Emphasis, SCALE_MIN};
+use super::{Emphasis, SCALE_MIN, list};
+use crate::directory::Entry;
 use crate::form::{Actor, Gauge, Group, Life, Scene, Shape, StateLine, Tally, Tone};
 use crate::layout::Body;
 use crate::layout::cell::{Align, Cell};
@@ -13,6 +14,8 @@ pub(super) struct Row {
 
 pub(super) enum Content {
     Text(String, Face, Emphasis),
+    Entries(Vec<Option<Entry>>),
+    Names(Vec<Entry>),
     Tally(Tally),
     Gauge(Gauge),
     InlineGauge(Gauge),
@@ -22,6 +25,7 @@ pub(super) enum Content {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
     Role,
+    List,
     Alert,
     Gauge,
     Chip,
@@ -44,6 +48,7 @@ impl Content {
             Self::Text(_, Face::Headline, _) => 21.0,
             Self::Text(_, Face::Note, _) | Self::InlineGauge(_) => 16.0,
             Self::Text(..) | Self::Tally(_) => 19.0,
+            Self::Entries(_) | Self::Names(_) => list::LINE,
             Self::Gauge(_) => 28.0,
         }
     }
@@ -59,9 +64,11 @@ pub(super) fn of(
     let mut rows = Rows { all: Vec::with_capacity(4), width: cell.text.width };
     match cell.body {
         Body::Node { .. } => rows.role(scene, actor, cell, density),
+        Body::Card(_) if scene.is_directory() => rows.title(scene, actor),
         Body::Card(_) => rows.heading(scene, actor, density),
     }
     let head = rows.all.len();
+    rows.list(actor);
     if let Some(gauge) = actor.gauge {
         let content = if density == Density::Full { Content::Gauge } else { Content::InlineGauge };
         rows.all.push(Row { content: content(gauge), rank: Rank::Gauge });
@@ -102,11 +109,12 @@ impl Rows {
             Life::Up | Life::Paused => Emphasis::Normal,
         };
         let fault = fault(scene, actor);
-        let is_in_title =
-            || scene.tiers.iter().any(|tier| tier.title.trim_end_matches('s') == role);
         let mark = if cell.body.is_small() && !actor.life.is_down() { &*actor.mark } else { "" };
         let is_plain = emphasis == Emphasis::Normal && fault.is_empty() && mark.is_empty();
-        if is_plain && density == Density::Compact && is_in_title() {
+        if is_plain
+            && (density == Density::Compact || scene.is_directory())
+            && is_in_title(scene, role)
+        {
             return;
         }
         let text = if actor.life.is_down() { fault.to_owned() } else { joined([role, fault]) };
@@ -129,6 +137,36 @@ impl Rows {
             self.text(joined([name, role, fault]), Face::Note, emphasis, Rank::Role);
             let face = if density == Density::Full { Face::Headline } else { Face::Role };
             self.text(headline.clone(), face, Emphasis::Normal, Rank::Role);
+        }
+    }
+
+    /// The one heading of a card in a directory: its name, then its fault or else its role.
+    fn title(&mut self, scene: &Scene, actor: &Actor) {
+        let role = if is_in_title(scene, &actor.role) { "" } else { &actor.role };
+        let detail = Some(fault(scene, actor)).filter(|fault| !fault.is_empty()).unwrap_or(role);
+        let emphasis = match actor.life {
+            Life::Crashed | Life::Gone => Emphasis::Muted(Tone::Plain),
+            Life::Up | Life::Paused if actor.is_leader => Emphasis::Leader,
+            Life::Up | Life::Paused => Emphasis::Normal,
+        };
+        let content = Content::Text(joined([&actor.name, detail]), Face::Role, emphasis);
+        self.all.push(Row { content, rank: Rank::Role });
+    }
+
+    /// The table of a server, in which every entry keeps its place, or the names of a client.
+    fn list(&mut self, actor: &Actor) {
+        let row = |content| Row { content, rank: Rank::List };
+        if actor.group == Group::Client {
+            let entries: Vec<Entry> = actor.list.iter().flatten().cloned().collect();
+            let lines = entries.chunks(list::names_per_line(self.width));
+            self.all.extend(lines.map(|line| row(Content::Names(line.to_vec()))));
+        } else {
+            let columns = list::columns(actor.list.len(), self.width);
+            self.all.extend(actor.list.chunks(columns).map(|line| {
+                let mut slots = line.to_vec();
+                slots.resize(columns, None);
+                row(Content::Entries(slots))
+            }));
         }
     }
 
@@ -169,6 +207,10 @@ impl Rows {
             self.all.extend(lines.into_iter().map(row));
         }
     }
+}
+
+fn is_in_title(scene: &Scene, role: &str) -> bool {
+    scene.tiers.iter().any(|tier| tier.title.trim_end_matches('s') == role)
 }
 
 fn fault(scene: &Scene, actor: &Actor) -> &'static str {

@@ -7,7 +7,7 @@ use super::Grid;
 use crate::form::ActorId;
 use crate::geometry::{Point, Rect, real};
 use crate::layout::cell::Cell;
-use crate::layout::route::{Routes, curve};
+use crate::layout::route::{Routes, bend, curve};
 use crate::layout::{Body, Route};
 
 /// The distance that wires keep from cells.
@@ -135,10 +135,4 @@ impl Grid {
         gaps.map(|pair| f64::midpoint(pair[0].bottom(), pair[1].y))
             .fold(last, |best, y| if (y - wanted).abs() < (best - wanted).abs() { y } else { best })
     }
-}
-
-/// An S-shaped curve that is horizontal at both ends.
-fn bend(from: Point, to: Point) -> impl Iterator<Item = Point> {
-    let pull = (to.x - from.x) * 0.4;
-    curve([from, from.moved(pull, 0.0), to.moved(-pull, 0.0), to])
 }

@@ -1,0 +1,129 @@
+//! A bar chart of successes and failures over time, and its outlines for every painter.
+
+use std::fmt::Write as _;
+
+use serde::Serialize;
+
+use crate::geometry::{Rect, real};
+use crate::shapes::number;
+
+/// The part of its slot that a bar fills.
+const BAR_WIDTH: f64 = 0.8;
+
+/// Successes and failures in equal intervals of time.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ChartPanel {
+    /// The things counted, in the plural: `Requests`.
+    pub subject: &'static str,
+    /// The start of the first interval, in seconds.
+    pub from_s: u64,
+    /// The length of an interval, in seconds.
+    pub interval_s: u64,
+    /// The number of intervals on the axis, including those still to come.
+    pub slots: usize,
+    /// The counts of each interval so far.
+    pub bars: Vec<Outcomes>,
+    /// The counts of the whole run.
+    pub total: Outcomes,
+}
+
+/// How many things succeeded, and how many failed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Outcomes {
+    /// The successes.
+    pub succeeded: u32,
+    /// The failures.
+    pub failed: u32,
+}
+
+impl std::ops::Add for Outcomes {
+    type Output = Self;
+
+    fn add(self, other: Self) -> Self {
+        Self { succeeded: self.succeeded + other.succeeded, failed: self.failed + other.failed }
+    }
+}
+
+impl ChartPanel {
+    /// Its heading: `Requests per 2 s`.
+    pub fn title(&self) -> String {
+        match self.interval_s {
+            1 => format!("{} per second", self.subject),
+            seconds => format!("{} per {seconds} s", self.subject),
+        }
+    }
+
+    /// The labels of the two colours: `58 succeeded`, `2 failed`.
+    pub fn legend(&self) -> [String; 2] {
+        [format!("{} succeeded", self.total.succeeded), format!("{} failed", self.total.failed)]
+    }
+
+    /// The count at the top of the chart.
+    pub fn peak(&self) -> u32 {
+        self.bars.iter().map(|bar| bar.succeeded + bar.failed).max().unwrap_or(0).max(1)
+    }
+
+    /// The labels at the start, the middle and the end of the time axis.
+    pub fn ticks(&self) -> [String; 3] {
+        [0, self.slots / 2, self.slots].map(|slot| format!("{} s", self.start_s(slot)))
+    }
+
+    /// The values of `d=` for the successes, and for the failures stacked on them.
+    pub fn paths(&self, area: Rect) -> [String; 2] {
+        let (pitch, unit) = (area.width / real(self.slots), area.height / f64::from(self.peak()));
+        let width = number(pitch * BAR_WIDTH);
+        let mut paths = [String::new(), String::new()];
+        for (slot, bar) in self.bars.iter().enumerate() {
+            let (x, mut y) = (number(area.x + real(slot) * pitch), area.bottom());
+            let parts = paths.iter_mut().zip([bar.succeeded, bar.failed]);
+            for (path, count) in parts.filter(|(_, count)| 0 < *count) {
+                let [base, top] = [y, y - f64::from(count) * unit].map(number);
+                write!(path, "M{x} {base}V{top}h{width}V{base}z").expect("a String takes any text");
+                y -= f64::from(count) * unit;
+            }
+        }
+        paths
+    }
+
+    /// The chart in words: the totals, and the span of the failures that it shows.
+    pub fn reading(&self) -> String {
+        let has_failures = |bar: &Outcomes| 0 < bar.failed;
+        let first = self.bars.iter().position(has_failures);
+        let span = first.zip(self.bars.iter().rposition(has_failures)).map(|(first, last)| {
+            format!("; failures between {} s and {} s", self.start_s(first), self.start_s(last + 1))
+        });
+        format!("{}: {}{}", self.subject, self.legend().join(", "), span.unwrap_or_default())
+    }
+
+    const fn start_s(&self, slot: usize) -> u64 {
+        self.from_s + slot as u64 * self.interval_s
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn failures_are_stacked_on_successes_and_named_with_their_times() {
+        let bars =
+            [(4, 0), (1, 3), (0, 0)].map(|(succeeded, failed)| Outcomes { succeeded, failed });
+        let chart = ChartPanel {
+            subject: "Requests",
+            from_s: 10,
+            interval_s: 2,
+            slots: 4,
+            bars: bars.to_vec(),
+            total: bars[0] + bars[1],
+        };
+        assert_eq!(
+            chart.paths(Rect::new(0.0, 0.0, 40.0, 8.0)),
+            ["M0 8V0h8V8zM10 8V6h8V8z", "M10 6V0h8V6z"]
+        );
+        assert_eq!(chart.ticks(), ["10 s", "14 s", "18 s"]);
+        assert_eq!(
+            chart.reading(),
+            "Requests: 5 succeeded, 3 failed; failures between 12 s and 14 s"
+        );
+    }
+}
