@@ -62,6 +62,11 @@ fn write_values(series: &Series, signal: &Signal, out: &mut dyn Write) -> io::Re
     writeln!(out, "# TYPE {family} {kind}")?;
     for (nth, at_us) in series.sample_times() {
         if let Some(value) = signal.values[nth] {
+            let value = if signal.unit == Unit::Duration {
+                exact_seconds(value)
+            } else {
+                value.to_string()
+            };
             writeln!(out, "{} {value} {}", signal.name, exact_seconds(at_us))?;
         }
     }

@@ -9,21 +9,29 @@ use storage::Outcome;
 use crate::invariants::{MUTUAL_EXCLUSION, NO_STALE_WRITE};
 use crate::ledger::Ledger;
 
-const fn counter(name: &'static str, label: &'static str, help: &'static str) -> Counter {
-    Counter { name, label, help }
-}
-
 pub(crate) const ALL: &[Counter] = &[
-    counter("lock_attempts", "Lock attempts", "Attempts to acquire the lock, including retries"),
-    counter("lock_acquisitions", "Lock acquisitions", "Attempts that succeeded"),
-    counter(
+    Counter::total(
+        "lock_attempts",
+        "Lock attempts",
+        "Attempts to acquire the lock, including retries",
+    ),
+    Counter::total("lock_acquisitions", "Lock acquisitions", "Attempts that succeeded"),
+    Counter::total(
         "lock_overlaps",
         "Overlapping holders",
         "Acquisitions while another client acted as the holder",
     ),
-    counter("stale_writes", "Stale writes", "Writes accepted after the write of a later holder"),
-    counter("fenced_writes", "Fenced writes", "Writes that the storage rejected for their token"),
-    counter(
+    Counter::total(
+        "stale_writes",
+        "Stale writes",
+        "Writes accepted after the write of a later holder",
+    ),
+    Counter::total(
+        "fenced_writes",
+        "Fenced writes",
+        "Writes that the storage rejected for their token",
+    ),
+    Counter::total(
         "discarded_writes",
         "Discarded writes",
         "Redis writes lost in full resynchronisations, summed over servers",

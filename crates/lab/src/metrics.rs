@@ -38,12 +38,35 @@ pub struct Metrics {
 /// A metric that only one system has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Counter {
-    /// Its name in metrics files, between the name of the system and `_total`: `stale_writes`.
+    /// Its name in metrics files, after the name of the system and before its unit: `stale_writes`.
     pub name: &'static str,
     /// Its label in tables and charts: `Stale writes`.
     pub label: &'static str,
     /// Its definition, in one line.
     pub help: &'static str,
+    /// [`Unit::Total`] or [`Unit::Duration`].
+    #[serde(skip)]
+    unit: Unit,
+}
+
+impl Counter {
+    /// A count that only grows: name, label and help.
+    pub const fn total(name: &'static str, label: &'static str, help: &'static str) -> Self {
+        Self { name, label, help, unit: Unit::Total }
+    }
+
+    /// A duration in microseconds that rises and falls. Zero stands for no value.
+    pub const fn duration(name: &'static str, label: &'static str, help: &'static str) -> Self {
+        Self { name, label, help, unit: Unit::Duration }
+    }
+
+    fn text(self, value: u64) -> String {
+        match (self.unit, value) {
+            (Unit::Duration, 0) => "–".to_owned(),
+            (Unit::Duration, us) => spaced(us),
+            (_, count) => count.to_string(),
+        }
+    }
 }
 
 /// How the requests of clients ended.
@@ -118,7 +141,7 @@ impl Metrics {
         ];
         let row = |label: &str, value, help| MetricRow { label: label.to_owned(), value, help };
         let own =
-            self.counters.iter().map(|(it, total)| row(it.label, total.to_string(), Some(it.help)));
+            self.counters.iter().map(|(it, total)| row(it.label, it.text(*total), Some(it.help)));
         own.chain(rows.map(|(label, value)| row(label, value, None))).collect()
     }
 

@@ -86,7 +86,11 @@ pub trait SystemView: Subject {
     fn metrics_prefix(config: &Self::Config) -> &'static str;
     /// What a client reports of a request, and the number that it gave to it.
     fn request(output: &OutputOf<Self>) -> Option<(u64, RequestEvent)>;
-    /// Updates the totals of [`Texts::counters`], in their order, after a step with these events.
+    /// Those of [`Texts::counters`] that exist with these settings.
+    fn counters(config: &Self::Config) -> &'static [Counter] {
+        Self::texts(config).counters
+    }
+    /// Updates the totals of [`Self::counters`], in their order, after a step with these events.
     fn count(
         _: &World<Self>,
         _: &Self::ObservedState,

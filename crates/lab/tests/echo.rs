@@ -76,7 +76,7 @@ const SPEC: Spec = Spec {
         wall_clock: "",
         slow_disk: "",
         assumptions: &[],
-        counters: &[Counter { name: "outputs", label: "Outputs", help: "Commands echoed" }],
+        counters: &[Counter::total("outputs", "Outputs", "Commands echoed")],
     },
     lost_disk: "",
     settings: &[],

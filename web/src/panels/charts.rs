@@ -87,7 +87,7 @@ fn ordered(series: &Series) -> Vec<&Signal> {
     let mut signals: Vec<&Signal> = series.signals.iter().collect();
     signals.sort_by_key(|signal| match signal.unit {
         Unit::Truth => 0,
-        Unit::Time => 1,
+        Unit::Time | Unit::Duration => 1,
         Unit::Number | Unit::Total => 2,
     });
     signals

@@ -19,7 +19,7 @@ use super::{
 use crate::contract::{
     Fact, FactGroup, MarkKind, MenuGroup, Narration, SettingForm, TreeLook, TreeView,
 };
-use crate::metrics::RequestEvent;
+use crate::metrics::{Counter, RequestEvent};
 use crate::status::{Epoch, Status};
 use crate::system_entry::Flaw;
 use crate::system_view::{MessageView, NodeView, NoteText, SystemView, Texts};
@@ -248,6 +248,10 @@ impl SystemView for Cluster {
 
     fn request(output: &Message) -> Option<(u64, RequestEvent)> {
         output.of.request(output)
+    }
+
+    fn counters(config: &Config) -> &'static [Counter] {
+        config.which.counters(config)
     }
 
     fn count(world: &World<Self>, seen: &Seen, events: &[Event<Node>], totals: &mut [u64]) {

@@ -12,7 +12,7 @@ use super::{
     Cluster, Config, Fields, Fuzzing, Message, ModelChecking, Node, Note, Presentation, RoleWord,
     Seen, Sentences, SettingSpec, Test,
 };
-use crate::metrics::RequestEvent;
+use crate::metrics::{Counter, RequestEvent};
 use crate::status::Status;
 use crate::system_view::Texts;
 
@@ -99,6 +99,10 @@ pub trait Description: Adapter + Presentation + Debug {
     /// The history event in an output of a key-value client.
     fn history_event(&self, _output: &Message) -> Option<Heard> {
         None
+    }
+    /// See [`SystemView::counters`](crate::SystemView::counters).
+    fn counters(&self, _: &Config) -> &'static [Counter] {
+        self.spec().texts.counters
     }
     /// See [`SystemView::count`](crate::SystemView::count).
     fn count(&self, _: &World<Cluster>, _: &Seen, _: &[Event<Node>], _totals: &mut [u64]) {}

@@ -84,7 +84,7 @@ impl Counts {
             }
         }
         self.arrive(world);
-        self.totals.resize(S::texts(world.config()).counters.len(), 0);
+        self.totals.resize(S::counters(world.config()).len(), 0);
         S::count(world, run.seen(), events, &mut self.totals);
         if has_said {
             self.committed = self.committed.max(S::committed(world));

@@ -24,7 +24,9 @@ impl fmt::Display for Csv<'_> {
             for signal in &series.signals {
                 match (signal.values[nth], signal.unit) {
                     (None, _) => write!(out, ",")?,
-                    (Some(us), Unit::Time) => write!(out, ",{}", exact_seconds(us))?,
+                    (Some(us), Unit::Time | Unit::Duration) => {
+                        write!(out, ",{}", exact_seconds(us))?
+                    }
                     (Some(value), _) => write!(out, ",{value}")?,
                 }
             }

@@ -47,6 +47,8 @@ pub enum Unit {
     Total,
     /// A p99 latency in microseconds, over the last [`Series::window_us`].
     Time,
+    /// A gauge in microseconds.
+    Duration,
 }
 
 /// A cumulative latency histogram for each sample of a [`Series`].
@@ -78,6 +80,23 @@ pub(crate) struct Operated {
     /// The minimum election timeout.
     pub(crate) election_timeout: Option<Micros>,
     pub(crate) counters: &'static [Counter],
+}
+
+impl Counter {
+    /// Its samples, where it is the counter of this index.
+    fn signal(&self, prefix: &str, samples: &[Counts], current: &Counts, index: usize) -> Signal {
+        let is_total = self.unit == Unit::Total;
+        let value = |counts: &Counts| Some(counts.total(index)).filter(|it| is_total || 0 < *it);
+        Signal {
+            name: format!("{prefix}_{}_{}", self.name, if is_total { "total" } else { "seconds" }),
+            label: self.label,
+            help: Some(self.help),
+            unit: self.unit,
+            values: samples.iter().map(value).collect(),
+            current: value(current),
+            limit: None,
+        }
+    }
 }
 
 /// The p99 fsync latency should stay below 10 ms (<https://etcd.io/docs/v3.6/faq/>).
@@ -187,11 +206,12 @@ impl Recorder {
                 it.messages()[1].into()
             }),
         ]);
-        for (index, Counter { name, label, help }) in of.counters.iter().enumerate() {
-            let total =
-                signal(&format!("{name}_total"), label, Unit::Total, None, &|it| it.total(index));
-            signals.push(Signal { help: Some(help), ..total });
-        }
+        signals.extend(
+            of.counters
+                .iter()
+                .enumerate()
+                .map(|(index, counter)| counter.signal(of.prefix, &self.counts, current, index)),
+        );
         Series { every_us: self.every_us, signals }
     }
 

@@ -64,7 +64,7 @@ impl<S: SystemView> RunController<S> {
     fn metrics(&self) -> Metrics {
         let config = self.world().config();
         let metrics = self.counts.metrics(S::kinds(config), self.at);
-        let counters = S::texts(config).counters.iter().enumerate();
+        let counters = S::counters(config).iter().enumerate();
         let counters = counters.map(|(index, counter)| (*counter, self.counts.total(index)));
         Metrics {
             counters: counters.collect(),
@@ -79,7 +79,7 @@ impl<S: SystemView> RunController<S> {
             prefix: S::metrics_prefix(config),
             has_leader: S::has_leader(config),
             election_timeout: S::election_timeout(config),
-            counters: S::texts(config).counters,
+            counters: S::counters(config),
         }
     }
 

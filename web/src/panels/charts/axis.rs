@@ -29,7 +29,7 @@ fn round_step(range: u64, intervals: u64) -> u64 {
 pub(super) fn value_label(value: u64, unit: Unit) -> String {
     match (unit, value) {
         (Unit::Truth, _) => text::value(Some(value), unit),
-        (Unit::Time, 1..) => spaced(value),
+        (Unit::Time | Unit::Duration, 1..) => spaced(value),
         (_, 1_000_000..) => format!("{}M", decimal(real(value) / 1e6, 1)),
         (_, 10_000..) => format!("{}k", value / 1_000),
         _ => value.to_string(),

@@ -185,7 +185,7 @@ impl Canvas {
         if points.last().is_none_or(|(last_us, _)| *last_us < context.at_us) {
             points.push((context.at_us, signal.current));
         }
-        let is_gauge = matches!(signal.unit, Unit::Truth | Unit::Number);
+        let is_gauge = matches!(signal.unit, Unit::Truth | Unit::Number | Unit::Duration);
         let (mut path, mut continues) = (String::new(), false);
         for (at_us, value) in points {
             if let Some(value) = value {

@@ -15,14 +15,14 @@ pub(super) fn value(value: Option<u64>, unit: Unit) -> String {
         (Some(0), Unit::Truth) => "no".to_owned(),
         (Some(_), Unit::Truth) => "yes".to_owned(),
         (Some(count), Unit::Number | Unit::Total) => count.to_string(),
-        (Some(us), Unit::Time) => spaced(us),
+        (Some(us), Unit::Time | Unit::Duration) => spaced(us),
     }
 }
 
 /// How the values are aggregated; empty for a gauge.
 pub(super) fn aggregation(signal: &Signal, series: &Series) -> String {
     match signal.unit {
-        Unit::Truth | Unit::Number => String::new(),
+        Unit::Truth | Unit::Number | Unit::Duration => String::new(),
         Unit::Total => "total".to_owned(),
         Unit::Time => format!("p99, last {}", spaced(series.window_us())),
     }
