@@ -79,7 +79,7 @@ pub(crate) const SPEC: Spec = Spec {
         "ended x=1",
         "ended get x",
     ],
-    sentences: Sentences { lines: include_str!("notes.txt"), of_flaws: flaws::SHOW },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: flaws::SHOW },
 };
 
 impl Protocol for MultiPaxos {
@@ -193,7 +193,7 @@ impl Presentation for MultiPaxos {
         message::text(message.get()).view
     }
 
-    fn message_data(&self, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
         texts(message::text(message.get()).fields)
     }
 

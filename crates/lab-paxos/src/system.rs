@@ -66,7 +66,7 @@ pub(crate) const SPEC: Spec = Spec {
         "learned x",
         "answered x",
     ],
-    sentences: Sentences { lines: include_str!("notes.txt"), of_flaws: flaws::SHOW },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: flaws::SHOW },
 };
 
 impl Protocol for Paxos {
@@ -163,7 +163,7 @@ impl Presentation for Paxos {
         message::text(message.get()).view
     }
 
-    fn message_data(&self, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
         texts(message::text(message.get()).fields)
     }
 

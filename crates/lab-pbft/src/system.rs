@@ -96,7 +96,7 @@ pub(crate) const SPEC: Spec = Spec {
         "answered 7",
         "done 2",
     ],
-    sentences: Sentences { lines: include_str!("notes.txt"), of_flaws: flaws::SHOW },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: flaws::SHOW },
 };
 
 impl Protocol for Pbft {
@@ -213,7 +213,7 @@ impl Presentation for Pbft {
         message::view(message.get())
     }
 
-    fn message_data(&self, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
         texts(trace::fields(message.get()))
     }
 

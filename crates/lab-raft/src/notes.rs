@@ -15,7 +15,7 @@ use crate::config::{ClusterConfig, name};
 use crate::flaws;
 
 pub(crate) const SENTENCES: Sentences =
-    Sentences { lines: include_str!("notes.txt"), of_flaws: flaws::SHOW };
+    Sentences { files: &[include_str!("notes.txt")], of_flaws: flaws::SHOW };
 
 /// The kind of mark that a note gets on the timeline, if any.
 pub(crate) const fn mark(note: &kv::Note) -> Option<MarkKind> {

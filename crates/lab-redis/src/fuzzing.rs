@@ -89,7 +89,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "master cut off with clients",
     ],
     faults_max: 300,
-    varies: true,
+    varies: |_| true,
     ..FuzzSpec::DEFAULT
 };
 

@@ -54,7 +54,7 @@ pub(crate) const SPEC: Spec = Spec {
     kinds: message::KINDS,
     role_words: status::ROLE_WORDS,
     script_facts: status::SCRIPT_FACTS,
-    sentences: Sentences { lines: include_str!("notes.txt"), of_flaws: flaws::NOTES },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: flaws::NOTES },
 };
 
 impl Protocol for Redis {
@@ -192,7 +192,7 @@ impl Presentation for Redis {
         message::view(message.get())
     }
 
-    fn message_data(&self, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
         message::data(message.get())
     }
 

@@ -15,7 +15,7 @@ use lab::kit::{
 };
 use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::saved::{SavedRun, Setting};
-use sim::{Event, World};
+use sim::{Choice, Event, World};
 use verify::Rng;
 use zab::{Role, Zxid};
 use zookeeper::{Config, Note, ServerNote, SessionState};
@@ -60,7 +60,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
     // Below the default, because ZooKeeper's commands are longer and the run must fit into a link.
     faults_max: 360,
     // Most flaws need a session that expires or a server that is silent, and so a running clock.
-    varies: true,
+    varies: |_| true,
     ..FuzzSpec::DEFAULT
 };
 
@@ -229,11 +229,17 @@ impl Fuzzing for ZooKeeper {
         }
     }
 
-    fn look(&self, _: &World<Cluster>, events: &[Event<Node>], see: &mut dyn FnMut(usize)) {
+    fn look(
+        &self,
+        _: &mut Memo,
+        _: &World<Cluster>,
+        events: &[Event<Node>],
+        see: &mut dyn FnMut(usize),
+    ) {
         events.iter().filter_map(coverage::of).for_each(|goal| see(goal as usize));
     }
 
-    fn look_before(&self, world: &World<Cluster>, see: &mut dyn FnMut(usize)) {
+    fn look_before(&self, world: &World<Cluster>, _: &Choice<Node>, see: &mut dyn FnMut(usize)) {
         if let Some(goal) = coverage::before(world) {
             see(goal as usize);
         }

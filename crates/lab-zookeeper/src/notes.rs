@@ -49,11 +49,10 @@ pub(crate) fn of(note: &Note) -> NoteData {
     NoteData { code, fields, more }
 }
 
-/// Adds the reporting node, the content of a transaction that is still in the log, and the kind of
+/// Adds the content of a transaction that is still in the log, and the kind of
 /// recipe that a client runs.
 #[expect(clippy::wildcard_enum_match_arm, reason = "few notes need more than they hold")]
 pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, more: &mut Data) {
-    more.push(("self", node.into()));
     match note {
         Note::Zab(ZabNote::Proposed { zxid } | ZabNote::Committed { zxid, .. }) => {
             let found = server(world, node).and_then(|it| crate::history::at(it, *zxid));

@@ -107,7 +107,7 @@ pub(crate) const SPEC: Spec = Spec {
     kinds: Message::KINDS,
     role_words: &[],
     script_facts: &[],
-    sentences: Sentences { lines: include_str!("notes.txt"), of_flaws: flaws::SHOW },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: flaws::SHOW },
 };
 
 impl Protocol for ZooKeeper {
@@ -253,7 +253,7 @@ impl Presentation for ZooKeeper {
         messages::view(message.get())
     }
 
-    fn message_data(&self, message: &kit::Message) -> Data {
+    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
         messages::data(message.get())
     }
 

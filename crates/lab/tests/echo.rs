@@ -83,7 +83,7 @@ const SPEC: Spec = Spec {
     kinds: &["none"],
     role_words: &[RoleWord { word: "holder", find: |_| Some(NodeId(2)) }],
     script_facts: &[],
-    sentences: Sentences { lines: "done\troutine\tis done.\t", of_flaws: &[] },
+    sentences: Sentences { files: &["done\troutine\tis done.\t"], of_flaws: &[] },
 };
 
 impl Named for Echo {
@@ -152,7 +152,7 @@ impl Presentation for Echo {
         unreachable!("it sends no messages")
     }
 
-    fn message_data(&self, _: &Message) -> Data {
+    fn message_data(&self, _: NodeId, _: &Message) -> Data {
         Data::new()
     }
 

@@ -37,7 +37,11 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("lab", &["protocol", "sim", "verify", "scene"]),
     // How clients of the store are told of, for each system that replicates it.
     ("lab-store", &["store", "verify"]),
-    ("lab-raft", &["protocol", "raft", "kv", "sim", "verify", "scene", "lab", "lab-store"]),
+    ("raft-view", &["protocol", "raft", "sim", "verify", "scene", "lab"]),
+    (
+        "lab-raft",
+        &["protocol", "raft", "raft-view", "kv", "sim", "verify", "scene", "lab", "lab-store"],
+    ),
     ("lab-zookeeper", &["protocol", "zab", "zookeeper", "sim", "verify", "scene", "lab"]),
     ("lab-paxos", &["protocol", "paxos", "sim", "verify", "scene", "lab"]),
     (

@@ -14,7 +14,7 @@ use verify::{ActionError, ChangeSet, Monitor, Subject};
 use super::value::Encoded;
 use super::{
     CommandLine, Condition, Disk, Memo, Message, Node, Note, Roster, RoundEvent, Rounds, Settings,
-    SystemRef, Timer, listed, script, terms,
+    SystemRef, Timer, script, terms,
 };
 use crate::contract::{
     Fact, FactGroup, MarkKind, MenuGroup, Narration, SettingForm, TreeLook, TreeView,
@@ -114,7 +114,7 @@ impl Subject for Cluster {
     type ObservedState = Seen;
 
     fn read(which: SystemRef, run: &SavedRun) -> Result<Config, String> {
-        let mut settings = Settings::read(which.spec().settings, &run.config)?;
+        let mut settings = which.read_settings(&run.config)?;
         let (roster, nodes) = which.build_nodes(&mut settings)?;
         Ok(Config { settings, roster, nodes, which })
     }
@@ -136,14 +136,9 @@ impl Subject for Cluster {
     }
 
     fn broken_assumption(world: &World<Self>) -> Option<String> {
-        let spec = world.config().which.spec();
-        let is_assumed = spec.texts.assumptions.contains(&Texts::STABLE_STORAGE);
-        let (returned, _) = world.hosts().find(|(_, host)| is_assumed && host.returned)?;
-        let (name, title, why) = (world.name(returned), spec.title, spec.lost_disk);
-        Some(format!("{name} rejoined with an empty disk, which {title} does not tolerate. {why}."))
+        world.config().which.broken_assumption(world)
     }
 
-    /// Any event can concern a monitor, so each step with events changes everything.
     fn changes(seen: &mut Seen, world: &World<Self>, events: &[Event<Node>]) -> ChangeSet {
         world.config().which.watch(&mut seen.own, world, events);
         for event in events {
@@ -152,7 +147,7 @@ impl Subject for Cluster {
                 seen.rounds.keep(RoundEvent { node: *node, ..round_event });
             }
         }
-        if events.is_empty() { ChangeSet::NONE } else { ChangeSet::ALL }
+        world.config().which.changes(&mut seen.own, world, events)
     }
 }
 
@@ -243,7 +238,7 @@ impl SystemView for Cluster {
     }
 
     fn metrics_prefix(config: &Config) -> &'static str {
-        config.which.spec().name
+        config.which.metrics_prefix()
     }
 
     fn request(output: &Message) -> Option<(u64, RequestEvent)> {
@@ -266,6 +261,7 @@ impl SystemView for Cluster {
         let config = world.config();
         let mut data = note.of.note(config, note);
         note.of.add_context(world, node, note, &mut data.more);
+        data.more.push(("self", node.into()));
         let sentences = note.of.spec().sentences;
         sentences.say(&data, Self::flaw(config), &|node| config.roster.name(node))
     }
@@ -293,13 +289,8 @@ impl SystemView for Cluster {
         config.which.sends(config, node, kind)
     }
 
-    fn message_facts(world: &World<Self>, _: NodeId, message: &Message) -> Vec<Fact> {
-        let mut data = message.of.message_data(message);
-        for (key, text) in message.of.message_words(message) {
-            let field = data.iter_mut().find(|(name, _)| *name == key);
-            field.expect("a message has this field").1 = text.into();
-        }
-        listed(&data, &|node| world.name(node))
+    fn message_facts(world: &World<Self>, from: NodeId, message: &Message) -> Vec<Fact> {
+        message.of.message_facts(world.config(), from, message)
     }
 
     fn offers(world: &World<Self>, node: NodeId) -> Vec<MenuGroup> {
@@ -310,8 +301,8 @@ impl SystemView for Cluster {
 impl HasHistory for Cluster {
     const MODEL: Model = Model::Kv;
 
-    fn guarantees_linearizability(_: &Config) -> bool {
-        false
+    fn guarantees_linearizability(config: &Config) -> bool {
+        config.which.guarantees_linearizability(config)
     }
 
     fn clients(config: &Config) -> u64 {

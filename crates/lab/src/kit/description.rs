@@ -3,14 +3,15 @@
 use std::fmt::Debug;
 
 use protocol::{Micros, NodeId, NodeSet, majority};
+use sim::saved::Setting;
 use sim::{Event, Link, World};
 use verify::linear::Heard;
-use verify::{ActionError, Monitor};
+use verify::{ActionError, ChangeSet, Monitor};
 
 use super::adapter::Adapter;
 use super::{
-    Cluster, Config, Fields, Fuzzing, Message, ModelChecking, Node, Note, Presentation, RoleWord,
-    Seen, Sentences, SettingSpec, Test,
+    Cluster, Config, Fields, Fuzzing, Memo, Message, ModelChecking, Node, Note, Presentation,
+    RoleWord, Seen, Sentences, SettingSpec, Settings, Test,
 };
 use crate::metrics::{Counter, RequestEvent};
 use crate::status::Status;
@@ -50,8 +51,25 @@ pub struct Spec {
 pub trait Description: Adapter + Presentation + Debug {
     /// Its constants.
     fn spec(&self) -> &'static Spec;
+    /// Reads the settings of a saved run.
+    fn read_settings(&self, saved: &[Setting]) -> Result<Settings, String> {
+        Settings::read(self.spec().settings, saved)
+    }
     /// One monitor for each invariant, in the order of the page: see [`monitors`](super::monitors).
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>>;
+    /// The parts of the state that a step changed, so that other monitors can be skipped. By default
+    /// a step with events changes everything. `own` is [`Seen::own`].
+    fn changes(&self, _own: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
+        if events.is_empty() { ChangeSet::NONE } else { ChangeSet::ALL }
+    }
+    /// Says which of [`Texts::assumptions`] the run has broken, in a sentence with its source.
+    fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
+        let spec = self.spec();
+        let is_assumed = spec.texts.assumptions.contains(&Texts::STABLE_STORAGE);
+        let (returned, _) = world.hosts().find(|(_, host)| is_assumed && host.returned)?;
+        let (name, title, why) = (world.name(returned), spec.title, spec.lost_disk);
+        Some(format!("{name} rejoined with an empty disk, which {title} does not tolerate. {why}."))
+    }
     /// The status of a node, running or not.
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status;
     /// Every set of nodes whose quorum may be needed for progress, with the size of that quorum.
@@ -103,6 +121,14 @@ pub trait Description: Adapter + Presentation + Debug {
     /// See [`SystemView::counters`](crate::SystemView::counters).
     fn counters(&self, _: &Config) -> &'static [Counter] {
         self.spec().texts.counters
+    }
+    /// Whether fuzz runs with these settings must have linearizable histories.
+    fn guarantees_linearizability(&self, _: &Config) -> bool {
+        false
+    }
+    /// What the names of its metrics begin with.
+    fn metrics_prefix(&self) -> &'static str {
+        self.spec().name
     }
     /// See [`SystemView::count`](crate::SystemView::count).
     fn count(&self, _: &World<Cluster>, _: &Seen, _: &[Event<Node>], _totals: &mut [u64]) {}
@@ -159,6 +185,19 @@ pub trait CommandLine {
     -> Result<Box<Message>, ActionError>;
     /// The text of a command; [`Self::parse`] reads it back.
     fn print(&self, config: &Config, command: &Message) -> String;
+    /// Parses an action that does not begin with the name of a node, such as `transfer s2`: the node
+    /// that gets it, and the command. None if it is no such action.
+    fn action(
+        &self,
+        _: &World<Cluster>,
+        _words: &str,
+    ) -> Option<Result<(NodeId, Box<Message>), ActionError>> {
+        None
+    }
+    /// A command to a node as an action of a script.
+    fn words(&self, config: &Config, node: NodeId, command: &Message) -> String {
+        format!("{} {}", config.roster.name(node), self.print(config, command))
+    }
     /// See [`SystemView::command_effect`](crate::SystemView::command_effect).
     fn effect(&self, _command: &Message) -> Option<String> {
         None

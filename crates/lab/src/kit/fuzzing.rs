@@ -27,8 +27,8 @@ pub struct FuzzSpec {
     pub faults: &'static [&'static str],
     /// See [`Fuzzed::faults_max`].
     pub faults_max: usize,
-    /// See [`Fuzzed::varies`]: for all properties or for none.
-    pub varies: bool,
+    /// See [`Fuzzed::varies`].
+    pub varies: fn(invariant: &str) -> bool,
 }
 
 impl FuzzSpec {
@@ -41,7 +41,7 @@ impl FuzzSpec {
         requests: &[],
         faults: &[],
         faults_max: 400,
-        varies: false,
+        varies: |_| false,
     };
 }
 
@@ -66,11 +66,32 @@ pub trait Fuzzing {
     }
     /// See [`Fuzzed::draw_more`].
     fn draw_more(&self, _: &mut Rng, _: &mut SavedRun) {}
+    /// See [`Fuzzed::kinds`].
+    fn fuzzed_kinds(&self, config: &Config) -> &'static [&'static str] {
+        config.which.spec().kinds
+    }
+    /// See [`Fuzzed::deciding`]: by default the sets that contain each of the system's quorums.
+    fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
+        let sets = world.config().which.quorums(world);
+        let has_quorum = move |nodes| {
+            sets.iter().all(|(set, needed)| *needed <= set.intersection(nodes).count())
+        };
+        Box::new(has_quorum)
+    }
 
     /// The command that makes this server try to lead.
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String;
     /// See [`Fuzzed::order`].
     fn order(&self, _: &World<Cluster>, _: &mut Rng, _: Option<NodeId>) -> Option<String> {
+        None
+    }
+    /// See [`Fuzzed::rival_orders`].
+    fn rival_orders(
+        &self,
+        _: &World<Cluster>,
+        _: &mut Rng,
+        _: [NodeId; 2],
+    ) -> Option<(NodeId, [String; 2])> {
         None
     }
     /// The command for a client request, to this server if one is named.
@@ -95,7 +116,13 @@ pub trait Fuzzing {
     }
 
     /// Calls `see` with the index of each of [`FuzzSpec::goals`] that a step has reached.
-    fn look(&self, world: &World<Cluster>, events: &[Event<Node>], see: &mut dyn FnMut(usize)) {
+    fn look(
+        &self,
+        _tracker: &mut Memo,
+        world: &World<Cluster>,
+        events: &[Event<Node>],
+        see: &mut dyn FnMut(usize),
+    ) {
         for event in events {
             let Event::Note { note, .. } = event else { continue };
             let code = note.of.note(world.config(), note).code;
@@ -105,7 +132,7 @@ pub trait Fuzzing {
         }
     }
     /// The same for the state before a step.
-    fn look_before(&self, _: &World<Cluster>, _: &mut dyn FnMut(usize)) {}
+    fn look_before(&self, _: &World<Cluster>, _: &Choice<Node>, _: &mut dyn FnMut(usize)) {}
 
     /// Whether this step completed work that began after `work` did.
     fn works(&self, _work: &mut Memo, events: &[Event<Node>]) -> bool {
@@ -127,7 +154,7 @@ fn part(which: SystemRef) -> &'static dyn Fuzzing {
 impl Fuzzed for Cluster {
     /// The entry of a system with such commands sets [`Fuzzer::orders`](verify::fuzz::Fuzzer::orders).
     const ORDERS: bool = false;
-    type CoverageTracker = ();
+    type CoverageTracker = Memo;
     type Work = Memo;
     type ProgressTracker = Memo;
 
@@ -135,8 +162,8 @@ impl Fuzzed for Cluster {
         part(config.which).fuzz_spec().faults_max
     }
 
-    fn varies(which: SystemRef, _: &str) -> bool {
-        part(which).fuzz_spec().varies
+    fn varies(which: SystemRef, invariant: &str) -> bool {
+        (part(which).fuzz_spec().varies)(invariant)
     }
 
     fn lab(which: SystemRef) -> &'static str {
@@ -160,7 +187,7 @@ impl Fuzzed for Cluster {
     }
 
     fn kinds(config: &Config) -> &'static [&'static str] {
-        config.which.spec().kinds
+        part(config.which).fuzzed_kinds(config)
     }
 
     fn servers(config: &Config) -> u8 {
@@ -180,11 +207,15 @@ impl Fuzzed for Cluster {
     }
 
     fn deciding(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool> {
-        let sets = world.config().which.quorums(world);
-        let has_quorum = move |nodes| {
-            sets.iter().all(|(set, needed)| *needed <= set.intersection(nodes).count())
-        };
-        Box::new(has_quorum)
+        part(world.config().which).deciding(world)
+    }
+
+    fn rival_orders(
+        world: &World<Self>,
+        rng: &mut Rng,
+        servers: [NodeId; 2],
+    ) -> Option<(NodeId, [String; 2])> {
+        part(world.config().which).rival_orders(world, rng, servers)
     }
 
     fn order(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
@@ -211,12 +242,17 @@ impl Fuzzed for Cluster {
         if let Event::Note { note, .. } = event { part(note.of).is_decisive(note) } else { false }
     }
 
-    fn look((): &mut (), world: &World<Self>, events: &[Event<Node>], see: &mut dyn FnMut(usize)) {
-        part(world.config().which).look(world, events, see);
+    fn look(
+        tracker: &mut Memo,
+        world: &World<Self>,
+        events: &[Event<Node>],
+        see: &mut dyn FnMut(usize),
+    ) {
+        part(world.config().which).look(tracker, world, events, see);
     }
 
-    fn look_before(world: &World<Self>, _: &Choice<Node>, see: &mut dyn FnMut(usize)) {
-        part(world.config().which).look_before(world, see);
+    fn look_before(world: &World<Self>, choice: &Choice<Node>, see: &mut dyn FnMut(usize)) {
+        part(world.config().which).look_before(world, choice, see);
     }
 
     fn works(world: &World<Self>, work: &mut Memo, events: &[Event<Node>]) -> bool {

@@ -6,9 +6,9 @@ use sim::{Event, World};
 
 use super::{
     Cluster, Config, Data, Fields, Memo, Message, Node, Note, NoteData, RoundEvent, Seen, Term,
-    script,
+    listed, script,
 };
-use crate::contract::{FactGroup, MarkKind, MenuGroup, Narration};
+use crate::contract::{Fact, FactGroup, MarkKind, MenuGroup, Narration};
 use crate::status::{Epoch, Role};
 use crate::system_view::{MessageView, NodeView};
 
@@ -17,15 +17,25 @@ pub trait Presentation {
     /// How a message looks.
     fn message_view(&self, message: &Message) -> MessageView;
     /// The content of a message.
-    fn message_data(&self, message: &Message) -> Data;
+    fn message_data(&self, from: NodeId, message: &Message) -> Data;
     /// Those of its fields that the inspector words differently from a trace.
     fn message_words(&self, _: &Message) -> Fields {
         Fields::new()
     }
+    /// The inspector of a message: by default its fields.
+    fn message_facts(&self, config: &Config, from: NodeId, message: &Message) -> Vec<Fact> {
+        let mut data = self.message_data(from, message);
+        for (key, text) in self.message_words(message) {
+            let field = data.iter_mut().find(|(name, _)| *name == key);
+            field.expect("a message has this field").1 = text.into();
+        }
+        listed(&data, &|node| config.roster.name(node))
+    }
 
     /// A note as data. Its code has a sentence in [`Spec::sentences`](super::Spec::sentences).
     fn note(&self, config: &Config, note: &Note) -> NoteData;
-    /// Adds fields that only the sentence of a note needs, and only the world knows.
+    /// Adds fields that only the sentence of a note needs, and only the world knows. The field `self`
+    /// is always the node itself.
     fn add_context(&self, _: &World<Cluster>, _: NodeId, _: &Note, _more: &mut Data) {}
     /// The mark of a note on the timeline, if any. A change of role or epoch needs
     /// [`MarkKind::Role`], so that the timeline and the metrics read the status again.

@@ -168,6 +168,9 @@ pub(super) fn choice(world: &World<Cluster>, words: &str) -> Result<Choice<Node>
     if let Some(choice) = command(name, text) {
         return choice;
     }
+    if let Some(action) = part.and_then(|part| part.action(world, &words)) {
+        return action.map(|(node, command)| Choice::Command(node, command));
+    }
     let servers: Vec<NodeId> = config.which.members(config).iter().collect();
     plain_choice(&words, &config.roster, &timers(config), &servers)
 }
@@ -190,7 +193,7 @@ pub fn unknown_command(part: &dyn CommandLine, config: &Config, node: NodeId) ->
 pub(super) fn words(config: &Config, choice: &Choice<Node>) -> String {
     choice_words(choice, &config.roster, &timers(config), &|node, command| {
         let part = config.which.command_line().expect("it has parsed this command");
-        format!("{} {}", config.roster.name(node), part.print(config, command))
+        part.words(config, node, command)
     })
 }
 

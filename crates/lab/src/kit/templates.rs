@@ -23,13 +23,14 @@ pub struct NoteData {
 /// The sentences of a system's notes.
 #[derive(Clone, Copy, Debug)]
 pub struct Sentences {
-    /// A line for each, with tabs between four parts:
+    /// Text files. An earlier one can replace a sentence of a later one. They have a line for each
+    /// sentence, with tabs between four parts:
     /// - the code of the note, and conditions on its data: `refused why=old_term`, or `refused why`
     ///   if there is a reason at all. The first line that fits counts;
     /// - its weight: `silent`, `routine` or `meaningful`;
     /// - the rest of a sentence that begins with the name of the node;
     /// - the reason, with its source.
-    pub lines: &'static str,
+    pub files: &'static [&'static str],
     /// The notes that show an injected bug at work, by the name of the flaw, as a line begins. Then
     /// what happens instead takes the place of their reason.
     pub of_flaws: &'static [(&'static str, &'static [&'static str])],
@@ -38,27 +39,17 @@ pub struct Sentences {
 impl Sentences {
     /// The codes and conditions of all lines, in order.
     pub fn notes(self) -> impl Iterator<Item = &'static str> {
-        self.lines.lines().map(|line| line.split('\t').next().unwrap_or_default())
+        self.lines().map(pattern)
+    }
+
+    fn lines(self) -> impl Iterator<Item = &'static str> {
+        self.files.iter().flat_map(|file| file.lines())
     }
 
     /// Every mistake in the table of a system with these flaws, as far as it shows without notes.
     pub fn mistakes(self, flaws: &[Flaw]) -> Vec<String> {
-        let mut mistakes = Vec::new();
-        for (index, line) in self.lines.lines().enumerate() {
-            let mistake = match line.split('\t').collect::<Vec<_>>()[..] {
-                [_, weight, _, _] if parse_weight(weight).is_none() => "unknown weight",
-                [_, _, "", _] => "empty sentence",
-                [note, _, _, _] if self.notes().take(index).any(|it| covers(it, note)) => {
-                    "an earlier line always matches first"
-                }
-                [note, _, text, rule] if [note, text, rule].into_iter().all(is_template) => {
-                    continue;
-                }
-                [_, _, _, _] => "malformed placeholder",
-                _ => "expected four tab-separated parts",
-            };
-            mistakes.push(format!("line {}: {mistake}", index + 1));
-        }
+        let mut mistakes: Vec<String> =
+            self.files.iter().flat_map(|file| mistakes_in(file)).collect();
         for (name, notes) in self.of_flaws {
             if flaws.iter().all(|flaw| flaw.name != *name) {
                 mistakes.push(format!("unknown bug {name}"));
@@ -74,11 +65,10 @@ impl Sentences {
     /// # Panics
     /// If it has none, or its line has another form.
     pub fn say(self, note: &NoteData, flaw: Option<&Flaw>, names: Names<'_>) -> NoteText {
-        let parts =
-            self.lines.lines().filter(|line| line.starts_with(note.code)).find_map(|line| {
-                let parts: Vec<&str> = line.split('\t').collect();
-                note.is(parts[0], names).then_some(parts)
-            });
+        let parts = self.lines().filter(|line| line.starts_with(note.code)).find_map(|line| {
+            let parts: Vec<&str> = line.split('\t').collect();
+            note.is(parts[0], names).then_some(parts)
+        });
         let parts = parts.unwrap_or_else(|| panic!("{} has no sentence", note.code));
         let [_, weight, text, rule] = parts[..] else { panic!("four parts, not {parts:?}") };
         let instead = flaw.filter(|flaw| {
@@ -89,6 +79,31 @@ impl Sentences {
         let rule = instead.map_or_else(|| note.fill(rule, names), |flaw| flaw.instead.to_owned());
         NoteText { text: note.fill(text, names), rule, weight }
     }
+}
+
+fn mistakes_in(file: &str) -> Vec<String> {
+    let mut mistakes = Vec::new();
+    for (index, line) in file.lines().enumerate() {
+        let mistake = match line.split('\t').collect::<Vec<_>>()[..] {
+            [_, weight, _, _] if parse_weight(weight).is_none() => "unknown weight",
+            [_, _, "", _] => "empty sentence",
+            [note, _, _, _] if file.lines().map(pattern).take(index).any(|it| covers(it, note)) => {
+                "an earlier line always matches first"
+            }
+            [note, _, text, rule] if [note, text, rule].into_iter().all(is_template) => {
+                continue;
+            }
+            [_, _, _, _] => "malformed placeholder",
+            _ => "expected four tab-separated parts",
+        };
+        mistakes.push(format!("line {}: {mistake}", index + 1));
+    }
+    mistakes
+}
+
+/// The code and the conditions of a line.
+fn pattern(line: &str) -> &str {
+    line.split('\t').next().unwrap_or_default()
 }
 
 fn parse_weight(text: &str) -> Option<Weight> {
@@ -237,7 +252,7 @@ mod tests {
             ("won\tsilent\twins.\t{have|vote}", "line 1: malformed placeholder"),
             ("a\tsilent\tx\t\na b\tsilent\ty\t", "line 2: an earlier line always matches first"),
         ] {
-            assert_eq!(Sentences { lines, of_flaws: &[] }.mistakes(&[]), [mistake]);
+            assert_eq!(mistakes_in(lines), [mistake]);
         }
         let table = Sentences { of_flaws: &[("half", &["won by", "lost"])], ..ALL };
         assert_eq!(table.mistakes(&[]), ["unknown bug half", "half: unknown note lost"]);

@@ -34,8 +34,8 @@ impl<T: Named<Subject = Cluster>> Named for AsFacts<T> {
 impl<T: Named<Subject = Cluster>> Traced for AsFacts<T> {
     type LastTraced = BTreeMap<NodeId, Groups>;
 
-    fn message(world: &World<Cluster>, _: NodeId, message: &Message) -> Json {
-        let fields = named(world, message.of.message_data(message));
+    fn message(world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
+        let fields = named(world, message.of.message_data(from, message));
         json(&MessageLine { kind: message.of.kind(message), fields })
     }
 

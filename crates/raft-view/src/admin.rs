@@ -1,0 +1,116 @@
+//! Admin commands: membership changes and leadership transfers. A `to s1` at the end names the
+//! server that gets the command; without it, the leader gets it. `force-new-cluster` goes to any
+//! server.
+
+use lab::kit::{Cluster, Config};
+use protocol::{NodeId, NodeSet};
+use raft::{BadChange, Change};
+use sim::World;
+use verify::ActionError;
+
+use crate::has_raft::{HasRaft, leader};
+
+const USAGE: &str = "Enter a command such as member add s4, member learn s4, member promote s4, member remove s1, member joint s1,s2,s4 or transfer s2, optionally followed by “to s1”; or force-new-cluster s1";
+
+/// A command of an operator to a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Admin {
+    /// Changes the membership (Raft §6).
+    Change(Change),
+    /// Transfers leadership to this server (Raft thesis §3.10).
+    Transfer(NodeId),
+    /// Makes the server a cluster of its own (etcd, `--force-new-cluster`).
+    ForceNewCluster,
+}
+
+impl Admin {
+    /// Parses an action: the server that gets it, and the command. None if the first word is not
+    /// that of an admin command.
+    pub fn parse<T: HasRaft>(
+        world: &World<Cluster>,
+        words: &str,
+    ) -> Option<Result<(NodeId, Self), ActionError>> {
+        let words: Vec<&str> = words.split_whitespace().collect();
+        matches!(words[..], ["member" | "transfer" | "force-new-cluster", ..])
+            .then(|| parse::<T>(world, &words))
+    }
+
+    /// The words for this command to a server; [`Self::parse`] reads them back.
+    pub fn words(self, config: &Config, server: NodeId) -> String {
+        let name = config.roster.name(server);
+        match self {
+            Self::Change(change) => format!("{} to {name}", change_words(config, change)),
+            Self::Transfer(to) => format!("transfer {} to {name}", config.roster.name(to)),
+            Self::ForceNewCluster => format!("force-new-cluster {name}"),
+        }
+    }
+}
+
+fn parse<T: HasRaft>(
+    world: &World<Cluster>,
+    words: &[&str],
+) -> Result<(NodeId, Admin), ActionError> {
+    let server = |name: &str| server_named::<T>(world.config(), name);
+    let replace = |voters: &str, learners: &str| {
+        let set = |list: &str| -> Result<NodeSet, ActionError> {
+            list.split(',').filter(|name| !name.is_empty()).map(server).collect()
+        };
+        Ok::<_, ActionError>(Change::Replace { voters: set(voters)?, learners: set(learners)? })
+    };
+    if let ["force-new-cluster", name] = words {
+        return Ok((server(name)?, Admin::ForceNewCluster));
+    }
+    let (words, to) = match words {
+        [order @ .., "to", name] => (order, server(name)?),
+        order => {
+            let leads = leader::<T>(world).map(|(node, _)| node);
+            (order, leads.ok_or_else(|| ActionError::Waits("waits for a leader".to_owned()))?)
+        }
+    };
+    let command = match words {
+        ["member", "add", name] => Admin::Change(Change::Add(server(name)?)),
+        ["member", "learn", name] => Admin::Change(Change::AddLearner(server(name)?)),
+        ["member", "promote", name] => Admin::Change(Change::Promote(server(name)?)),
+        ["member", "remove", name] => Admin::Change(Change::Remove(server(name)?)),
+        ["member", "joint", voters] => Admin::Change(replace(voters, "")?),
+        ["member", "joint", voters, learners] => Admin::Change(replace(voters, learners)?),
+        ["transfer", name] => Admin::Transfer(server(name)?),
+        _ => return Err(ActionError::Never(USAGE.to_owned())),
+    };
+    Ok((to, command))
+}
+
+/// The Raft server of this name.
+pub fn server_named<T: HasRaft>(config: &Config, name: &str) -> Result<NodeId, ActionError> {
+    let known = config.roster.node(name).filter(|node| T::servers(config).contains(*node));
+    known.ok_or_else(|| ActionError::Absent(format!("Unknown server “{name}”")))
+}
+
+/// A change in words that a script reads too.
+pub(crate) fn change_words(config: &Config, change: Change) -> String {
+    let list = |set: NodeSet| {
+        set.iter().map(|node| config.roster.name(node)).collect::<Vec<_>>().join(",")
+    };
+    match change {
+        Change::Add(node) => format!("member add {}", config.roster.name(node)),
+        Change::AddLearner(node) => format!("member learn {}", config.roster.name(node)),
+        Change::Promote(node) => format!("member promote {}", config.roster.name(node)),
+        Change::Remove(node) => format!("member remove {}", config.roster.name(node)),
+        Change::Replace { voters, learners } if learners.is_empty() => {
+            format!("member joint {}", list(voters))
+        }
+        Change::Replace { voters, learners } => {
+            format!("member joint {} {}", list(voters), list(learners))
+        }
+    }
+}
+
+/// The reason why a change is invalid.
+pub(crate) const fn bad_change(why: BadChange) -> &'static str {
+    match why {
+        BadChange::Joint => "a joint configuration is still in effect",
+        BadChange::Already => "the configuration would not change",
+        BadChange::NoMember => "that server is not a member",
+        BadChange::NoVoters => "no voter would remain",
+    }
+}

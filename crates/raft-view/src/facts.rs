@@ -1,0 +1,158 @@
+//! All details of a server or a message, under the names of the paper (Raft Figure 2).
+
+use lab::kit::{Cluster, Config, listed};
+use lab::{Fact, FactGroup, data};
+use protocol::{Log, NodeId};
+use raft::{Entry, Flow, Message, Position, Raft, Role};
+use sim::World;
+
+use crate::depict::entry_text;
+use crate::has_raft::{HasRaft, disk, may_change, server};
+use crate::messages::{message_data, message_name};
+
+#[expect(
+    clippy::needless_pass_by_value,
+    reason = "callers pass numbers and strings without borrowing"
+)]
+fn fact(label: &str, value: impl ToString) -> Fact {
+    Fact { label: label.to_owned(), value: value.to_string(), changed: false }
+}
+
+fn group(title: &str, facts: Vec<Fact>) -> FactGroup {
+    FactGroup { title: title.to_owned(), facts }
+}
+
+fn someone(config: &Config, node: Option<NodeId>) -> String {
+    node.map_or("none".to_owned(), |node| config.roster.name(node))
+}
+
+fn place(at: Position) -> String {
+    format!("{} of term {}", at.index.0, at.term.0)
+}
+
+/// A subtitle and groups of facts about a server. If it runs, the last group is its volatile state.
+pub fn facts<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
+    match server::<T>(world, node) {
+        Some(raft) => {
+            let (subtitle, memory) = of_memory::<T>(world, raft);
+            (subtitle, vec![of_disk::<T>(world, node), memory])
+        }
+        None if world.host(node).is_some_and(|host| host.lost.is_some()) => {
+            ("Down: its disk is lost".to_owned(), Vec::new())
+        }
+        None => ("Down: its volatile state is lost".to_owned(), vec![of_disk::<T>(world, node)]),
+    }
+}
+
+fn of_log<O: Clone + Eq>(log: &Log<Entry<O>>) -> String {
+    match log.len() {
+        0 => "empty".to_owned(),
+        1 => format!("1 entry, {}", place(raft::log::last(log))),
+        length => format!("{length} entries, last {}", place(raft::log::last(log))),
+    }
+}
+
+fn of_disk<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> FactGroup {
+    let disk = disk::<T>(world, node);
+    let facts = vec![
+        fact("currentTerm", disk.term.0),
+        fact("votedFor", someone(world.config(), disk.voted_for)),
+        fact("log", of_log(&disk.log)),
+    ];
+    group("Persistent state (on disk)", facts)
+}
+
+fn of_memory<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String, FactGroup) {
+    let config = world.config();
+    let mut facts = vec![
+        fact("currentTerm", raft.term().0),
+        fact("votedFor", someone(config, raft.voted_for())),
+        fact("log", of_log(raft.log())),
+        fact("Last index on disk", raft.durable().0),
+        fact("commitIndex", raft.commit().0),
+        fact("lastApplied", raft.commit().0),
+        fact("Known leader", someone(config, raft.leader())),
+    ];
+    if may_change::<T>(config) || raft.is_forced() {
+        let members = raft.configuration();
+        let names = |set: protocol::NodeSet| {
+            set.iter().map(|node| config.roster.name(node)).collect::<Vec<_>>().join(", ")
+        };
+        facts.push(fact("Voters", names(members.voters())));
+        if members.is_joint() {
+            facts.push(fact("Old voters", names(members.outgoing())));
+        }
+        if !members.learners().is_empty() {
+            facts.push(fact("Learners", names(members.learners())));
+        }
+    }
+    if let Some(snapshot) = raft.snapshot() {
+        facts.push(fact("Snapshot up to", place(snapshot.last)));
+        facts.push(fact("Log compacted up to", raft.log().start()));
+    }
+    let role = match raft.role() {
+        Role::Follower => "Follower",
+        Role::Candidate { tally, .. } | Role::PreCandidate { tally } => {
+            let names = |set: protocol::NodeSet| {
+                let list: Vec<String> = set.iter().map(|node| config.roster.name(node)).collect();
+                if list.is_empty() { "none".to_owned() } else { list.join(", ") }
+            };
+            let (_, need) = raft.voters_and_need();
+            facts.push(fact("Votes granted", names(tally.granted())));
+            facts.push(fact("Votes denied", names(tally.refused())));
+            facts.push(fact("Votes needed", need));
+            match raft.role() {
+                Role::PreCandidate { .. } => "Pre-candidate",
+                Role::Candidate { .. } | Role::Follower | Role::Leader { .. } => "Candidate",
+            }
+        }
+        Role::Leader { progress, .. } => {
+            for (peer, known) in progress.iter() {
+                let value = format!(
+                    "next {}, match {}{}",
+                    known.next().0,
+                    known.matched().0,
+                    flow(known.flow())
+                );
+                facts.push(fact(
+                    &format!("{} nextIndex, matchIndex", config.roster.name(peer)),
+                    value,
+                ));
+            }
+            "Leader"
+        }
+    };
+    let title = "Volatile state (in memory)";
+    (format!("{role} in term {}", raft.term().0), group(title, facts))
+}
+
+/// Describes the flow control for a follower; empty if it gets one message at a time.
+fn flow(flow: &Flow) -> String {
+    match flow {
+        Flow::OneByOne => String::new(),
+        Flow::Probe => ", probing".to_owned(),
+        Flow::Replicate { in_flight } => format!(", {} in flight", in_flight.len()),
+        Flow::Snapshot { last } => format!(", installing the snapshot up to {}", last.0),
+    }
+}
+
+/// Every field of a message from this server.
+pub fn message_facts<T: HasRaft>(
+    config: &Config,
+    from: NodeId,
+    message: &Message<T::Op>,
+) -> Vec<Fact> {
+    let fields = [data! { type: message_name(message) }, message_data::<T>(from, message)].concat();
+    let mut facts = listed(&fields, &|node| config.roster.name(node));
+    if let Message::Append(append) = message {
+        let entry = |entry: Entry<T::Op>| format!("{} ({})", entry_text::<T>(&entry), entry.term.0);
+        let entries: Vec<String> = append.entries.iter().map(entry).collect();
+        let entries = if entries.is_empty() { "none".to_owned() } else { entries.join(", ") };
+        let place = fields.iter().position(|(key, _)| *key == "entries");
+        facts[place.expect("it has this field")] = fact("entries (term)", entries);
+    }
+    if matches!(message, Message::RequestVote(it) | Message::PreVote(it) if !it.counts) {
+        facts.push(fact("vote counts", "no, the receiver is a learner"));
+    }
+    facts
+}

@@ -1,0 +1,41 @@
+//! Raft's sentences, pictures, commands and invariants, for any system of the kit that contains
+//! Raft.
+//!
+//! A system implements [`HasRaft`], and calls these functions from its description for the nodes,
+//! messages and notes that are Raft's: `raft_view::status::<Etcd>(world, node)`.
+
+mod admin;
+mod assumptions;
+mod conditions;
+mod depict;
+mod facts;
+mod fuzzing;
+mod has_raft;
+mod kinds;
+mod log_panel;
+mod message_view;
+mod messages;
+mod monitors;
+mod narration;
+mod notes;
+mod offers;
+mod quorum;
+mod status;
+
+pub use admin::{Admin, server_named};
+pub use assumptions::{ASSUMPTIONS, LOST_DISK, broken_assumption};
+pub use conditions::condition;
+pub use depict::{entry_cell, entry_text, node_view};
+pub use facts::{facts, message_facts};
+pub use fuzzing::{decides, deciding, in_force, is_decisive, order, rival_orders};
+pub use has_raft::{HasRaft, disk, leader, log_of, may_change, server, servers};
+pub use kinds::{KINDS, kind, sends};
+pub use log_panel::log_panel;
+pub use message_view::message_view;
+pub use messages::{entry_data, message_data, message_name};
+pub use monitors::{Changes, LEADERSHIP, LOG, OUTPUT, ServerLog, monitors, touched_server};
+pub use narration::narrate;
+pub use notes::{SENTENCES, mark, note};
+pub use offers::admin_offers;
+pub use quorum::{quorum_panel, quorums};
+pub use status::{candidate, epoch, status};

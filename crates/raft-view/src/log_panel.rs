@@ -1,0 +1,57 @@
+//! The logs of all servers, side by side.
+
+use lab::kit::Cluster;
+use protocol::NodeId;
+use raft::{Entry, Index, Raft, Role};
+use scene::{Cell, LogPanel, LogRow, Progress};
+use sim::World;
+
+use crate::depict::entry_cell;
+use crate::has_raft::{HasRaft, leader, log_of, server};
+
+/// The log panel. `first` is its first column; none for the newest columns.
+pub fn log_panel<T: HasRaft>(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
+    let numbers = || T::servers(world.config()).iter();
+    let last = numbers().map(|node| log_of::<T>(world, node).len()).max().unwrap_or(0);
+    let first = LogPanel::first(first, last);
+    let rows = numbers().map(|node| row::<T>(world, node, first)).collect();
+    LogPanel { title: "Logs".to_owned(), first, last, wide: false, heads: Vec::new(), rows }
+}
+
+fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
+    let log = log_of::<T>(world, node);
+    let server = server::<T>(world, node);
+    let commit = server.map_or(Index(0), Raft::commit);
+    let here = first.max(log.start() + 1);
+    let cells = (here..).zip(log.range(here, first + LogPanel::COLUMNS_MAX - 1));
+    let cell = |(index, entry): (u64, Entry<T::Op>)| Cell {
+        index,
+        term: entry.term.0,
+        term_name: entry.term.0.to_string(),
+        name: index.to_string(),
+        text: entry_cell::<T>(&entry),
+        committed: index <= commit.0,
+    };
+    // A server applies an entry in the step in which it learns of its commitment.
+    let applied = commit.0;
+    LogRow {
+        actor: node.0,
+        cells: cells.map(cell).collect(),
+        compacted: log.start(),
+        length: log.len(),
+        commit: commit.0,
+        applied,
+        applied_name: applied.to_string(),
+        durable: server.map_or(log.len(), |raft| raft.durable().0),
+        progress: progress::<T>(world, node),
+    }
+}
+
+fn progress<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Progress> {
+    // For a lost disk, the leader's progress is outdated.
+    world.host(node).filter(|host| host.lost.is_none())?;
+    let (_, leader) = leader::<T>(world)?;
+    let Role::Leader { progress, .. } = leader.role() else { return None };
+    let follower = progress.get(node)?;
+    Some(Progress { matched: follower.matched().0, next: Some(follower.next().0) })
+}

@@ -1,0 +1,87 @@
+//! The parts of a server's state that a step changed. Most monitors run only if a part that they
+//! check has changed.
+
+use lab::kit::{Cluster, Node};
+use protocol::NodeId;
+use raft::{Index, Term};
+use sim::{Event, World, touched};
+use verify::ChangeSet;
+
+use super::ServerLog;
+use crate::has_raft::{HasRaft, server};
+
+/// The state of each server after its last step; none for one that is down.
+#[derive(Clone, Debug, Default)]
+pub struct Changes<T: HasRaft> {
+    servers: Vec<Option<NodeState<T>>>,
+}
+
+#[derive(Clone, Debug)]
+struct NodeState<T: HasRaft> {
+    log: ServerLog<T>,
+    commit: Index,
+    term: Term,
+    leads: bool,
+}
+
+/// The log of a server.
+pub const LOG: ChangeSet = ChangeSet::flag(0);
+/// The commit index of a server.
+pub(super) const COMMIT: ChangeSet = ChangeSet::flag(1);
+/// The term of a server, and whether it leads.
+pub const LEADERSHIP: ChangeSet = ChangeSet::flag(2);
+/// The outputs of a node.
+pub const OUTPUT: ChangeSet = ChangeSet::flag(3);
+
+impl<T: HasRaft> Changes<T> {
+    /// The parts of the state that this step changed; all parts if it started or stopped a node.
+    /// See [`Description::changes`](lab::kit::Description::changes).
+    pub fn of_step(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
+        let Some(node) = touched(events) else { return ChangeSet::NONE };
+        let mut changed = self.differs(world, node);
+        for event in events {
+            match event {
+                Event::Started(_) | Event::Stopped(_) => changed = ChangeSet::ALL,
+                Event::Output { .. } => changed = changed.and(OUTPUT),
+                Event::Sent(_)
+                | Event::Wrote { .. }
+                | Event::Synced { .. }
+                | Event::Lost { .. }
+                | Event::TimerSet { .. }
+                | Event::TimerCancelled { .. }
+                | Event::Note { .. } => {}
+            }
+        }
+        changed
+    }
+
+    fn differs(&mut self, world: &World<Cluster>, node: NodeId) -> ChangeSet {
+        let at = usize::from(node.0);
+        if self.servers.len() <= at {
+            self.servers.resize(at + 1, None);
+        }
+        let seen = &mut self.servers[at];
+        let Some(raft) = server::<T>(world, node) else {
+            return if seen.take().is_some() { ChangeSet::ALL } else { ChangeSet::NONE };
+        };
+        let leadership = (raft.term(), raft.leads());
+        let changed = seen.as_ref().map_or(ChangeSet::ALL, |seen| {
+            let mut changed = ChangeSet::NONE;
+            if !seen.log.is_same(raft.log()) {
+                changed = changed.and(LOG);
+            }
+            if seen.commit != raft.commit() {
+                changed = changed.and(COMMIT);
+            }
+            if (seen.term, seen.leads) != leadership {
+                changed = changed.and(LEADERSHIP);
+            }
+            changed
+        });
+        if changed != ChangeSet::NONE {
+            let (log, commit, (term, leads)) = (raft.log().clone(), raft.commit(), leadership);
+            *seen = Some(NodeState { log, commit, term, leads });
+        }
+        changed
+    }
+}

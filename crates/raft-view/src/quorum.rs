@@ -1,0 +1,195 @@
+//! The quorum and the servers that agree: the votes for a candidate, or the replicas of a leader's
+//! next entry. A joint configuration needs two majorities (Raft §6).
+
+use lab::kit::{Cluster, Config};
+use protocol::{NodeId, NodeSet};
+use raft::{Configuration, Counting, Raft, Role};
+use scene::{QuorumPanel, QuorumPart, Tally, VoteMark};
+use sim::World;
+
+use crate::has_raft::{HasRaft, leader, may_change, server, servers};
+
+/// The server whose view counts: the leader, or else the latest candidate, or else the server with
+/// the latest term.
+pub(crate) fn reference_server<T: HasRaft>(
+    world: &World<Cluster>,
+) -> Option<(NodeId, &Raft<T::Op>)> {
+    let latest = |asks: bool| {
+        let all = servers::<T>(world)
+            .filter(|(_, raft)| !(asks && matches!(raft.role(), Role::Follower)));
+        all.max_by_key(|(_, raft)| raft.term())
+    };
+    leader::<T>(world).or_else(|| latest(true)).or_else(|| latest(false))
+}
+
+/// The sets of voters, each with its majority: see
+/// [`Description::quorums`](lab::kit::Description::quorums).
+pub fn quorums<T: HasRaft>(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
+    let first = || Configuration::of(T::raft_config(world.config()).members.iter().copied());
+    let now = reference_server::<T>(world).map_or_else(first, |(_, raft)| *raft.configuration());
+    now.parts(Counting::Majorities).collect()
+}
+
+/// Says how many servers run if they are too few for a quorum.
+pub(crate) fn too_few<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
+    let up: NodeSet = servers::<T>(world).map(|(node, _)| node).collect();
+    let raft = T::raft_config(world.config());
+    let (members, counting) = if let Some((_, raft)) = reference_server::<T>(world) {
+        (*raft.configuration(), raft.counting())
+    } else {
+        let half = raft.breaks(raft::Flaw::HalfQuorum);
+        let counting = if half { Counting::Halves } else { Counting::Majorities };
+        (Configuration::of(raft.members.iter().copied()), counting)
+    };
+    let (voters, need) =
+        members.parts(counting).find(|(part, need)| part.intersection(up).count() < *need)?;
+    let which = match (members.is_joint(), voters == members.outgoing()) {
+        (false, _) => "",
+        (true, true) => "old ",
+        (true, false) => "new ",
+    };
+    let (up, all) = (voters.intersection(up).count(), voters.count());
+    let is_majority = need == protocol::majority(all);
+    let quorum = if is_majority { "a majority" } else { "the faulty quorum" };
+    let is = if up == 1 { "is" } else { "are" };
+    Some(format!("No quorum: {up} of {all} {which}servers {is} up, and {quorum} is {need}."))
+}
+
+/// The quorum that a server is collecting: a candidate's votes, or the replicas of a leader's oldest
+/// uncommitted entry. In a joint configuration, it is the majority that lacks more.
+pub(crate) fn tally<T: HasRaft>(raft: &Raft<T::Op>) -> Option<Tally> {
+    let (configuration, counting) = (raft.configuration(), raft.counting());
+    let (label, (have, need)) = match raft.role() {
+        Role::Candidate { tally, .. } => ("votes", tally.support(configuration, counting)),
+        Role::PreCandidate { tally } => ("pre-votes", tally.support(configuration, counting)),
+        Role::Leader { .. } if raft.commit().0 < raft.log().len() => (
+            "replicas",
+            configuration.support(counting, replicas::<T>(raft, raft.commit().next().0)),
+        ),
+        Role::Leader { .. } | Role::Follower => return None,
+    };
+    let (have, need) = (usize::try_from(have.min(need)).ok()?, usize::try_from(need).ok()?);
+    Some(Tally { label, have, need })
+}
+
+/// The voters that a leader knows to have this entry on disk.
+fn replicas<T: HasRaft>(raft: &Raft<T::Op>, index: u64) -> NodeSet {
+    let Role::Leader { progress, .. } = raft.role() else { return NodeSet::default() };
+    let has = |voter: &NodeId| {
+        if *voter == raft.id() {
+            raft.durable().0 >= index
+        } else {
+            progress.get(*voter).is_some_and(|known| known.matched().0 >= index)
+        }
+    };
+    raft.configuration().all_voters().iter().filter(has).collect()
+}
+
+/// The quorum panel, as the leader sees it, or else the latest candidate.
+pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
+    let title = "Quorum".to_owned();
+    let Some((node, raft)) = reference_server::<T>(world) else {
+        let about = "All servers are down.".to_owned();
+        return QuorumPanel { title, about, parts: Vec::new(), others: Vec::new() };
+    };
+    let name = world.name(node);
+    let (about, agree, refuse) = match raft.role() {
+        Role::Leader { .. } => {
+            let (commit, last) = (raft.commit().0, raft.log().len());
+            let index = (commit + 1).min(last);
+            let about = match index {
+                0 => format!("{name} is leader and has no entry to commit."),
+                _ if commit < last => commits::<T>(world, index, raft.term()),
+                _ => format!("Entry {index} is committed. {name} tracks its replicas."),
+            };
+            (about, replicas::<T>(raft, index), NodeSet::default())
+        }
+        Role::Candidate { tally, .. } => {
+            let about = format!("{name} wins term {} once a quorum votes for it.", raft.term().0);
+            (about, tally.granted(), tally.refused())
+        }
+        Role::PreCandidate { tally } => {
+            let about = format!(
+                "{name} starts term {} once a quorum grants its PreVote.",
+                raft.term().0 + 1
+            );
+            (about, tally.granted(), tally.refused())
+        }
+        Role::Follower => {
+            let about = "There is no leader and no candidate.".to_owned();
+            (about, NodeSet::default(), NodeSet::default())
+        }
+    };
+    let configuration = raft.configuration();
+    let mut parts: Vec<QuorumPart> = configuration
+        .parts(raft.counting())
+        .map(|(members, need)| QuorumPart {
+            name: "Voters".to_owned(),
+            need,
+            have: members.intersection(agree).count(),
+            members: members.iter().map(|node| (node.0, mark(node, agree, refuse))).collect(),
+        })
+        .collect();
+    if let [new, old] = &mut parts[..] {
+        "New voters".clone_into(&mut new.name);
+        "Old voters".clone_into(&mut old.name);
+        parts.reverse();
+    }
+    QuorumPanel { title, about, parts, others: others::<T>(world.config(), configuration) }
+}
+
+/// Entries of earlier terms are not committed by counting replicas (Raft §5.4.2).
+fn commits<T: HasRaft>(world: &World<Cluster>, index: u64, term: raft::Term) -> String {
+    let entry = leader::<T>(world).and_then(|(_, raft)| raft.log().get(index));
+    match entry {
+        Some(entry) if entry.term < term && T::raft_config(world.config()).flaw.is_none() => {
+            format!(
+                "Entry {index} is from an earlier term: it is committed once a quorum stores an entry of the current term.",
+            )
+        }
+        _ => format!("Entry {index} is committed once a quorum has it on disk."),
+    }
+}
+
+/// The mark of one voter.
+pub(crate) const fn mark(node: NodeId, agree: NodeSet, refuse: NodeSet) -> VoteMark {
+    if agree.contains(node) {
+        VoteMark::Has
+    } else if refuse.contains(node) {
+        VoteMark::Refused
+    } else {
+        VoteMark::Asked
+    }
+}
+
+fn others<T: HasRaft>(config: &Config, members: &Configuration) -> Vec<(String, Vec<u8>)> {
+    let all = T::servers(config).iter();
+    let outside = all.filter(|node| !members.members().contains(*node));
+    let learners = members.learners().iter().map(|node| node.0).collect();
+    let others = [
+        ("Learners (non-voting)", learners),
+        ("Non-members", outside.map(|node| node.0).collect::<Vec<u8>>()),
+    ];
+    let named = others.into_iter().filter(|(_, who)| !who.is_empty());
+    named.map(|(what, who)| (what.to_owned(), who)).collect()
+}
+
+/// The status of a server in the configuration, as the leader sees it; none if the membership cannot
+/// change. In a joint configuration, it says whether the old or the new voters include it.
+pub(crate) fn membership<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<&'static str> {
+    let is_forced = servers::<T>(world).any(|(_, raft)| raft.is_forced());
+    if !may_change::<T>(world.config()) && !is_forced {
+        return None;
+    }
+    let raft = leader::<T>(world).map(|(_, raft)| raft).or_else(|| server::<T>(world, node))?;
+    let members = raft.configuration();
+    let (new, old) = (members.voters().contains(node), members.outgoing().contains(node));
+    Some(match (members.is_joint(), new, old) {
+        (true, true, true) => "old and new config",
+        (true, true, false) => "new config",
+        (true, false, true) => "old config",
+        _ if members.learners().contains(node) => "learner",
+        (false, true, _) => "voter",
+        _ => "not a member",
+    })
+}

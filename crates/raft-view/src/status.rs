@@ -1,0 +1,51 @@
+//! The typed status of a server.
+
+use lab::kit::{Cluster, RoleWord};
+use lab::{Epoch, Role, Status};
+use protocol::NodeId;
+use raft::Term;
+use sim::World;
+
+use crate::has_raft::{HasRaft, disk, server, servers};
+
+/// The role word `candidate`: the first server that requests votes. A pre-candidate does not count.
+pub const fn candidate<T: HasRaft>() -> RoleWord {
+    RoleWord {
+        word: "candidate",
+        find: |world| {
+            let mut all = servers::<T>(world);
+            let found = all.find(|(_, raft)| matches!(raft.role(), raft::Role::Candidate { .. }));
+            found.map(|(node, _)| node)
+        },
+    }
+}
+
+/// The highest term of any running server.
+pub fn epoch<T: HasRaft>(world: &World<Cluster>) -> Option<Epoch> {
+    of_term(servers::<T>(world).map(|(_, raft)| raft.term()).max()?)
+}
+
+/// The status of a server. One that is down has the term on its disk.
+pub fn status<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Status {
+    let Some(raft) = server::<T>(world, node) else {
+        let epoch = of_term(disk::<T>(world, node).term);
+        return Status { epoch, ..Status::new(Role::Down) };
+    };
+    let role = match raft.role() {
+        raft::Role::Leader { .. } => Role::Leader,
+        raft::Role::Candidate { .. } | raft::Role::PreCandidate { .. } => Role::Candidate,
+        raft::Role::Follower => Role::Follower,
+    };
+    let mut sets = raft.configuration().parts(raft.counting()).map(|(voters, _)| voters);
+    Status {
+        epoch: of_term(raft.term()),
+        voters: sets.next().unwrap_or_default(),
+        joint_voters: sets.next().unwrap_or_default(),
+        ..Status::new(role)
+    }
+}
+
+/// Term 0 precedes the first election, and is no epoch.
+fn of_term(term: Term) -> Option<Epoch> {
+    (term.0 > 0).then(|| Epoch::new(term.0))
+}
