@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, SortedMap, Span};
 
-use crate::config::{Config, Flaw, Service};
+use crate::config::{Config, Discovery, Flaw, Service};
 use crate::deadlines::Deadlines;
 use crate::listing::{Endpoint, Listing};
 use crate::message::Message;
@@ -55,7 +55,11 @@ pub struct Caller {
     attempts: Deadlines<Attempt>,
     /// The instance that round robin chose last.
     last_choice: Option<NodeId>,
-    /// The consecutive failures of each instance.
+    /// Whether its last request found no instance.
+    lacks_instance: bool,
+    /// The instances whose last attempt failed.
+    failing: NodeSet,
+    /// The consecutive failures of each instance since its last ejection.
     failures: SortedMap<NodeId, u64>,
     ejected: Deadlines<NodeId>,
 }
@@ -82,6 +86,8 @@ impl Caller {
             serial: u64::from(boots) << 32,
             attempts: Deadlines::new(Timer::RequestTimeout),
             last_choice: None,
+            lacks_instance: false,
+            failing: NodeSet::default(),
             failures: SortedMap::default(),
             ejected: Deadlines::new(Timer::Ejection),
             config,
@@ -117,6 +123,11 @@ impl Caller {
         self.resolver.server()
     }
 
+    /// How it keeps its list up to date.
+    pub const fn discovery(&self) -> Discovery {
+        self.resolver.discovery()
+    }
+
     pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
         let time = now.monotonic;
         match input {
@@ -128,6 +139,7 @@ impl Caller {
                     Span { min: Micros(timeout / 4), max: Micros(timeout / 2) },
                 );
             }
+            Input::Command(Command::Watch) => self.resolver.watch(out),
             Input::Command(Command::Request) => self.request(time, out),
             Input::Command(Command::Discover(service)) => {
                 self.lookup = Some((service, Lookup::Pending));

@@ -47,7 +47,10 @@ impl Canonical for Message {
             Self::NotReady(query) => digest.variant(7, query),
             Self::Check(round) => digest.variant(8, round),
             Self::Checked(round, status) => digest.variant(9, &(round, *status as u64)),
-            Self::Request(number, service) => digest.variant(10, &(number, u64::from(service.0))),
+            Self::Request(number, service) => {
+                digest.variant(10, number);
+                digest.text(service);
+            }
             Self::Response(number, status) => digest.variant(11, &(number, *status as u64)),
         }
     }
@@ -68,6 +71,7 @@ impl Canonical for Command {
             Self::Discover(service) => digest.variant(6, &u64::from(service.0)),
             Self::Evict(instance) => digest.variant(7, instance),
             Self::SelfPreservation(is_enabled) => digest.variant(8, &u64::from(*is_enabled)),
+            Self::Watch => digest.word(9),
         }
     }
 }

@@ -198,7 +198,7 @@ impl Config {
     }
 
     /// The name of a service.
-    pub fn service_name(&self, service: Service) -> &str {
+    pub fn service_name(&self, service: Service) -> &Rc<str> {
         &self.services[usize::from(service.0)]
     }
 
@@ -220,6 +220,13 @@ impl Config {
     /// The period over which a peer counts heartbeats: a minute with Eureka's defaults.
     pub fn renewal_window(&self) -> Micros {
         self.eviction_interval.max(Micros(2 * self.expected_heartbeat.0))
+    }
+
+    /// With self-preservation and this many instances, a peer evicts only if it counts more
+    /// heartbeats than this in a window.
+    pub fn renewal_threshold(&self, registered: u64) -> u64 {
+        registered * self.renewal_window().0 * self.renewal_percent
+            / (100 * self.expected_heartbeat.0)
     }
 
     /// How many of this many instances a peer may evict in one scan.

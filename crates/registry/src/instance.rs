@@ -154,6 +154,7 @@ impl Instance {
             | Command::Heartbeat
             | Command::Request
             | Command::Discover(_)
+            | Command::Watch
             | Command::Evict(_)
             | Command::SelfPreservation(_) => {}
         }

@@ -71,8 +71,8 @@ pub enum Message {
     Check(u64),
     /// Instance to server.
     Checked(u64, Status),
-    /// Caller to instance: the attempt with this number.
-    Request(u64, Service),
+    /// Caller to instance: the attempt with this number, to the service with this name.
+    Request(u64, Rc<str>),
     /// Instance to caller.
     Response(u64, Status),
 }

@@ -79,6 +79,8 @@ pub enum Command {
     Request,
     /// Caller: look up a service for the console. Its cached list stays as it is.
     Discover(Service),
+    /// Caller: watch instead of polling, until the next restart.
+    Watch,
     /// [`Server`]: remove this instance. If it is alive, it registers again.
     Evict(NodeId),
     /// Eureka-style peer: switch self-preservation on or off, until the next restart.

@@ -173,9 +173,14 @@ pub enum CallerNote {
         why: Failure,
         /// The instance that it tries next. None: the request has failed.
         next: Option<NodeId>,
+        /// Whether this is the first failure at this instance since its last success.
+        is_first: bool,
     },
     /// A request failed, because the list has no passing instance.
-    NoInstance,
+    NoInstance {
+        /// Whether the request before it still had an instance to try.
+        is_first: bool,
+    },
     /// It ejected this instance.
     Ejected(NodeId),
     /// The ejection of this instance ended.

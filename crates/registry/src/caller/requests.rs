@@ -1,5 +1,7 @@
 //! A caller's requests: load balancing, timeouts, retries and outlier ejection.
 
+use std::rc::Rc;
+
 use protocol::{Canonical, Digest, Effects, Micros, NodeId, NodeSet};
 
 use super::Caller;
@@ -45,10 +47,12 @@ impl Caller {
         self.serial += 1;
         let (request, failed) = (self.serial, NodeSet::default());
         out.output(Output::Requested(request));
-        if let Some(to) = self.choose(now, failed) {
+        let choice = self.choose(now, failed);
+        let is_first = !std::mem::replace(&mut self.lacks_instance, choice.is_none());
+        if let Some(to) = choice {
             self.send(now, Attempt { request, number: request, to, failed }, out);
         } else {
-            out.note(CallerNote::NoInstance.into());
+            out.note(CallerNote::NoInstance { is_first }.into());
             out.output(Output::Failed(request));
         }
     }
@@ -63,6 +67,7 @@ impl Caller {
         let Some(attempt) = self.attempts.take(now, |it| it.number == number, out) else { return };
         if status == Status::Ok {
             self.failures.remove(attempt.to);
+            self.failing.remove(attempt.to);
             out.note(
                 CallerNote::Succeeded { at: attempt.to, retry: attempt.failed.count() }.into(),
             );
@@ -86,7 +91,8 @@ impl Caller {
 
     fn send(&mut self, now: Micros, attempt: Attempt, out: &mut impl Effects<Node>) {
         out.note(CallerNote::Sent { to: attempt.to, retry: attempt.failed.count() }.into());
-        out.send(attempt.to, Message::Request(attempt.number, self.config.service_of(self.id)));
+        let service = self.config.service_name(self.config.service_of(self.id));
+        out.send(attempt.to, Message::Request(attempt.number, Rc::clone(service)));
         self.attempts.push(now, self.config.request_timeout, attempt, out);
     }
 
@@ -95,7 +101,7 @@ impl Caller {
         failed.insert(at);
         let next =
             if failed.count() <= self.config.retries { self.choose(now, failed) } else { None };
-        out.note(CallerNote::Failed { at, why, next }.into());
+        out.note(CallerNote::Failed { at, why, next, is_first: self.failing.insert(at) }.into());
         self.count_failure(now, at, out);
         if let Some(to) = next {
             self.serial += 1;

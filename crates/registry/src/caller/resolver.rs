@@ -17,6 +17,7 @@ use crate::note::CallerNote;
 pub(super) struct Resolver {
     config: Rc<Config>,
     service: Service,
+    discovery: Discovery,
     endpoints: Endpoints,
     /// The number of the last query.
     serial: u64,
@@ -31,6 +32,7 @@ impl Resolver {
         Self {
             config: Rc::clone(config),
             service: config.service_of(caller),
+            discovery: config.discovery,
             endpoints: Endpoints::of(config, caller),
             serial: u64::from(boots) << 32,
             pending: None,
@@ -40,6 +42,15 @@ impl Resolver {
 
     pub(super) const fn server(&self) -> NodeId {
         self.endpoints.current
+    }
+
+    pub(super) const fn discovery(&self) -> Discovery {
+        self.discovery
+    }
+
+    pub(super) fn watch(&mut self, out: &mut impl Effects<Node>) {
+        self.discovery = Discovery::Watch;
+        self.refresh(out);
     }
 
     /// Asks for the list, unless a query or a watch is in progress.
@@ -90,7 +101,7 @@ impl Resolver {
         out.cancel_timer(Timer::RegistryTimeout);
         if let Some(listing) = listing {
             self.endpoints.succeeded();
-            if self.config.discovery == Discovery::Watch {
+            if self.discovery == Discovery::Watch {
                 self.query(Some(listing.index), out);
             }
         } else {

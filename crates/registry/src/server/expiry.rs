@@ -39,12 +39,11 @@ impl Preservation {
 impl Server {
     /// The heartbeats of the last window. None until the first has ended, and on the single server.
     pub fn renewals(&self) -> Option<Renewals> {
-        let Config { expected_heartbeat, renewal_percent, .. } = *self.config;
-        let time = self.entries.len() as u64 * self.config.renewal_window().0;
+        let (config, registered) = (&self.config, self.entries.len() as u64);
         Some(Renewals {
             received: self.preservation.last_count?,
-            expected: time / expected_heartbeat.0,
-            threshold: time * renewal_percent / (100 * expected_heartbeat.0),
+            expected: registered * config.renewal_window().0 / config.expected_heartbeat.0,
+            threshold: config.renewal_threshold(registered),
         })
     }
 
