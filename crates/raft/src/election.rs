@@ -27,6 +27,9 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
 
     /// Restarts the election timer with a new random timeout (5.2).
     pub(crate) fn wait_for_leader(&self, out: &mut impl Effects<Self>) {
+        if let Some(timeout) = self.timeout_of_term() {
+            return self.set_timer(Timer::Election, timeout, out);
+        }
         let fixed = Span::exactly(self.config.election.min);
         let after = if self.breaks(Flaw::FixedTimeout) { fixed } else { self.config.election };
         out.set_timer(Timer::Election, after);
@@ -82,7 +85,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         heard.insert(self.id);
         let (have, need) = self.configuration().support(self.counting(), heard);
         if have >= need || self.breaks(Flaw::NoCheckQuorum) {
-            out.set_timer(Timer::Quorum, Span::exactly(self.config.election.min));
+            self.set_timer(Timer::Quorum, self.config.election.min, out);
             return;
         }
         out.note(Note::LostQuorum { term: self.term, have, need });
@@ -265,7 +268,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.leader = Some(self.id);
         out.cancel_timer(Timer::Election);
         if self.config.step_down {
-            out.set_timer(Timer::Quorum, Span::exactly(self.config.election.min));
+            self.set_timer(Timer::Quorum, self.config.election.min, out);
         }
         if self.config.noop || left_at.is_some() {
             self.append_own(None, out);

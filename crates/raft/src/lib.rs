@@ -41,6 +41,7 @@ mod replication;
 mod server;
 mod snapshot;
 mod tally;
+mod ticks;
 mod transfer;
 
 pub use config::Config;

@@ -18,9 +18,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// True if it leads, or has heard its leader within the shortest election timeout. With leases,
     /// the leader of an earlier term counts too, because it may still have a lease (thesis 6.4.1).
     pub(crate) fn hears_leader(&self, now: Now) -> bool {
-        let silence = now.monotonic.0.saturating_sub(self.heard.0);
         let counts = self.leader.is_some() || (self.takes_leases() && self.heard > Micros(0));
-        self.leads() || (counts && silence < self.config.election.min.0)
+        self.leads() || (counts && !self.has_timed_out(self.heard, now))
     }
 
     pub(crate) fn takes_leases(&self) -> bool {

@@ -3,13 +3,14 @@
 use std::fmt::Debug;
 use std::hash::Hash;
 
-use protocol::{Canonical, Effects, NodeId, NodeSet, Now, Span};
+use protocol::{Canonical, Effects, NodeId, NodeSet, Now};
 
 use crate::flaw::Flaw;
 use crate::log;
 use crate::message::{Append, AppendReply, AppendResult, Message};
 use crate::note::{AppendRefusal, Note, ReplyIgnored};
 use crate::numbers::{Index, Position};
+use crate::progress::Flow;
 use crate::server::{Entry, Raft, Role, Timer};
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
@@ -29,7 +30,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     pub(crate) fn heartbeat(&mut self, out: &mut impl Effects<Self>) {
         assert!(self.leads(), "only a leader has a heartbeat timer");
         out.note(Note::Heartbeat { term: self.term });
-        out.set_timer(Timer::Heartbeat, Span::exactly(self.config.heartbeat));
+        self.set_timer(Timer::Heartbeat, self.config.heartbeat, out);
         for peer in self.peers() {
             match self.config.inflight {
                 None => self.send_append(peer, self.config.batch, out),
@@ -40,6 +41,17 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
                         self.send_append(peer, 0, out);
                     }
                 }
+            }
+        }
+    }
+
+    /// Tells the followers that keep up the commit index at once, as etcd's leader does. Otherwise
+    /// they learn it with the next entry or heartbeat.
+    pub fn announce_commit(&mut self, out: &mut impl Effects<Self>) {
+        for peer in self.peers() {
+            let Role::Leader { progress, .. } = &self.role else { return };
+            if progress.get(peer).is_some_and(|it| matches!(it.flow(), Flow::Replicate { .. })) {
+                self.send_append(peer, 0, out);
             }
         }
     }

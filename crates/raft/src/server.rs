@@ -20,6 +20,7 @@ use crate::progress::Progress;
 use crate::reads::{ReadId, Reads};
 use crate::snapshot::{self, Snapshot};
 use crate::tally::Tally;
+use crate::ticks::Ticks;
 use crate::transfer::Transfer;
 
 /// An entry of the log. A no-op has no operation.
@@ -211,6 +212,8 @@ pub struct Raft<O: Clone + Eq + Hash> {
     pub(crate) snapshot: Option<Rc<Snapshot<O>>>,
     pub(crate) membership: Membership,
     pub(crate) forced: bool,
+    /// None unless it counts its timeouts in ticks.
+    pub(crate) ticks: Option<Ticks>,
 }
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
@@ -240,6 +243,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             snapshot: disk.snapshot.clone(),
             membership,
             forced: disk.forced,
+            ticks: None,
         }
     }
 
@@ -447,6 +451,9 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Process for Raft<O> {
 
     fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
         let committed = self.commit;
+        if let Some(ticks) = &mut self.ticks {
+            ticks.now = now.monotonic;
+        }
         match input {
             Input::Start => self.start(now, out),
             Input::Message { from, message } => self.receive(now, from, message, out),
