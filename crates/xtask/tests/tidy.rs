@@ -25,6 +25,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("multipaxos", &["protocol", "paxos", "store", "rpds"]),
     // Its protocol is about digests and signatures.
     ("pbft", &["protocol", "sha2", "hmac"]),
+    ("etcdctl", &["mvcc", "shlex", "data-encoding"]),
     // Its snapshots are bytes.
     ("mvcc", &["protocol", "rpds", "serde", "postcard"]),
     ("storage", &["protocol"]),
@@ -84,6 +85,7 @@ const CORES: &[&str] = &[
     "paxos",
     "multipaxos",
     "pbft",
+    "etcdctl",
     "mvcc",
     "storage",
     "redis",

@@ -1,0 +1,15 @@
+//! The command line of `etcdctl` 3.4: text to [`Invocation`], and [`Reply`] to text.
+//!
+//! It sends nothing. Flags, output and errors are those of the real program, which recordings check
+//! (`docs/recording.md`). What is not simulated is refused by name.
+
+mod command;
+mod go;
+mod parse;
+mod print;
+mod reply;
+
+pub use command::{Command, Format, Invocation, ParseError, Style};
+pub use parse::quote;
+pub use print::Printed;
+pub use reply::{Header, Health, Member, Reply, Status, TimeToLive};

@@ -1,0 +1,171 @@
+//! Separates flags from operands by the rules, and with the errors, of Go's `pflag`.
+
+use mvcc::Bytes;
+
+use super::table::Spec;
+use super::{unsupported, usage};
+use crate::{ParseError, go};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// It is on when named, and takes a value only after `=`.
+    Switch,
+    Number,
+    Text,
+    /// The real program has it; the simulation does not.
+    Unsupported,
+}
+
+pub(super) struct Flag {
+    pub(super) name: &'static str,
+    pub(super) short: Option<char>,
+    pub(super) kind: Kind,
+}
+
+impl Flag {
+    pub(super) fn is_spelled(&self, word: &str) -> bool {
+        word.strip_prefix("--") == Some(self.name)
+            || self.short.is_some_and(|short| word == format!("-{short}"))
+    }
+
+    pub(super) fn require_support(&self) -> Result<(), ParseError> {
+        match self.kind {
+            Kind::Unsupported => {
+                unsupported(format!("The flag --{} is not simulated. Remove it", self.name))
+            }
+            Kind::Switch | Kind::Number | Kind::Text => Ok(()),
+        }
+    }
+}
+
+/// The words after the name of a command.
+#[derive(Default)]
+pub(super) struct Arguments {
+    /// The operands.
+    pub(super) words: Vec<Bytes>,
+    /// Whether `--` ended the flags.
+    pub(super) has_separator: bool,
+    /// The flags, in order, with values that are valid for their kind.
+    flags: Vec<(&'static str, String)>,
+}
+
+impl Arguments {
+    pub(super) fn parse(spec: &Spec, global: &[Flag], words: &[Bytes]) -> Result<Self, ParseError> {
+        let known: Vec<&Flag> = spec.flags.iter().chain(global).collect();
+        let mut args = Self::default();
+        let mut words = words.iter();
+        while let Some(word) = words.next() {
+            let text = String::from_utf8_lossy(word);
+            let mut next = || words.next().map(|word| String::from_utf8_lossy(word).into_owned());
+            if args.has_separator || text.len() < 2 || !text.starts_with('-') {
+                args.words.push(word.clone());
+            } else if text == "--" {
+                args.has_separator = true;
+            } else if let Some(flag) = text.strip_prefix("--") {
+                args.long(&known, flag, next)?;
+            } else {
+                args.shorts(&known, &text[1..], &mut next)?;
+            }
+        }
+        if args.is_on("help") {
+            let flags = known.iter().filter(|flag| flag.kind != Kind::Unsupported);
+            let flags: Vec<_> = flags.map(|flag| format!("--{}", flag.name)).collect();
+            let Spec { path, operands, .. } = spec;
+            return unsupported(format!("Usage: {path}{operands}. Flags: {}", flags.join(" ")));
+        }
+        Ok(args)
+    }
+
+    fn long(
+        &mut self,
+        known: &[&Flag],
+        text: &str,
+        next: impl FnOnce() -> Option<String>,
+    ) -> Result<(), ParseError> {
+        if text.starts_with(['-', '=']) {
+            return usage(format!("bad flag syntax: --{text}"));
+        }
+        let (name, value) = text.split_once('=').map_or((text, None), |(n, v)| (n, Some(v)));
+        let Some(flag) = known.iter().find(|flag| flag.name == name) else {
+            return usage(format!("unknown flag: --{name}"));
+        };
+        flag.require_support()?;
+        let value = value.or((flag.kind == Kind::Switch).then_some("true"));
+        match value.map(str::to_owned).or_else(next) {
+            Some(value) => self.set(flag, value),
+            None => usage(format!("flag needs an argument: --{name}")),
+        }
+    }
+
+    /// Several switches may share one dash, and a value may follow its letter directly.
+    fn shorts(
+        &mut self,
+        known: &[&Flag],
+        letters: &str,
+        next: &mut impl FnMut() -> Option<String>,
+    ) -> Result<(), ParseError> {
+        let mut rest = letters.chars();
+        let Some(letter) = rest.next() else { return Ok(()) };
+        let Some(flag) = known.iter().find(|flag| flag.short == Some(letter)) else {
+            return usage(format!("unknown shorthand flag: '{letter}' in -{letters}"));
+        };
+        flag.require_support()?;
+        let rest = rest.as_str();
+        let value = match rest.strip_prefix('=').filter(|value| !value.is_empty()) {
+            Some(value) => Some(value.to_owned()),
+            None if flag.kind == Kind::Switch => {
+                self.set(flag, "true".to_owned())?;
+                return self.shorts(known, rest, next);
+            }
+            None if rest.is_empty() => next(),
+            None => Some(rest.to_owned()),
+        };
+        match value {
+            Some(value) => self.set(flag, value),
+            None => usage(format!("flag needs an argument: '{letter}' in -{letters}")),
+        }
+    }
+
+    fn set(&mut self, flag: &Flag, value: String) -> Result<(), ParseError> {
+        let error = match flag.kind {
+            Kind::Switch => go::parse_bool(&value).err(),
+            Kind::Number => go::parse_literal(&value).err(),
+            Kind::Text | Kind::Unsupported => None,
+        };
+        if let Some(error) = error {
+            let short = flag.short.map(|short| format!("-{short}, ")).unwrap_or_default();
+            let (value, name) = (go::quote(value), flag.name);
+            return usage(format!(
+                "invalid argument {value} for \"{short}--{name}\" flag: {error}"
+            ));
+        }
+        self.flags.push((flag.name, value));
+        Ok(())
+    }
+
+    /// Every value of a flag that may be repeated.
+    pub(super) fn all(&self, name: &'static str) -> impl Iterator<Item = &str> {
+        self.flags.iter().filter(move |(flag, _)| *flag == name).map(|(_, value)| value.as_str())
+    }
+
+    /// The last value of a flag.
+    pub(super) fn text(&self, name: &'static str) -> Option<&str> {
+        self.all(name).last()
+    }
+
+    pub(super) fn number(&self, name: &'static str) -> Option<i64> {
+        go::parse_literal(self.text(name)?).ok()
+    }
+
+    pub(super) fn is_on(&self, name: &'static str) -> bool {
+        self.text(name).is_some_and(|value| go::parse_bool(value) == Ok(true))
+    }
+
+    /// The only operand, or the error `otherwise`.
+    pub(super) fn only(&self, otherwise: &str) -> Result<String, ParseError> {
+        match &self.words[..] {
+            [word] => Ok(String::from_utf8_lossy(word).into_owned()),
+            _ => usage(otherwise),
+        }
+    }
+}

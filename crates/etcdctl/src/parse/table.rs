@@ -1,0 +1,191 @@
+//! The commands and flags of `etcdctl`, and how the words of a line select a command.
+
+use mvcc::Bytes;
+
+use super::flags::Flag;
+use super::flags::Kind::{self, Number, Switch, Text, Unsupported};
+use super::{unsupported, usage};
+use crate::{ParseError, go};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Name {
+    Put,
+    Get,
+    Del,
+    Txn,
+    Compaction,
+    Watch,
+    LeaseGrant,
+    LeaseRevoke,
+    LeaseTimeToLive,
+    LeaseList,
+    LeaseKeepAlive,
+    Lock,
+    Elect,
+    MemberList,
+    MemberAdd,
+    MemberRemove,
+    MemberPromote,
+    EndpointStatus,
+    EndpointHealth,
+    MoveLeader,
+}
+
+/// A simulated command.
+pub(super) struct Spec {
+    pub(super) name: Name,
+    /// One or two words.
+    pub(super) path: &'static str,
+    pub(super) operands: &'static str,
+    pub(super) flags: &'static [Flag],
+}
+
+const fn spec(
+    name: Name,
+    path: &'static str,
+    operands: &'static str,
+    flags: &'static [Flag],
+) -> Spec {
+    Spec { name, path, operands, flags }
+}
+
+const fn long(name: &'static str, kind: Kind) -> Flag {
+    Flag { name, short: None, kind }
+}
+
+const fn short(short: char, name: &'static str, kind: Kind) -> Flag {
+    Flag { name, short: Some(short), kind }
+}
+
+const PREFIX: Flag = long("prefix", Switch);
+const FROM_KEY: Flag = long("from-key", Switch);
+const PREV_KV: Flag = long("prev-kv", Switch);
+const REV: Flag = long("rev", Number);
+const INTERACTIVE: Flag = short('i', "interactive", Switch);
+const CLUSTER: Flag = long("cluster", Switch);
+
+const PUT: &[Flag] =
+    &[long("lease", Text), PREV_KV, long("ignore-value", Switch), long("ignore-lease", Switch)];
+const GET: &[Flag] = &[
+    PREFIX,
+    FROM_KEY,
+    REV,
+    long("limit", Number),
+    long("sort-by", Text),
+    long("order", Text),
+    long("consistency", Text),
+    long("keys-only", Switch),
+    long("print-value-only", Switch),
+];
+const MEMBER_ADD: &[Flag] = &[long("peer-urls", Text), long("learner", Switch)];
+
+pub(super) const COMMANDS: &[Spec] = &[
+    spec(Name::Put, "put", " KEY VALUE", PUT),
+    spec(Name::Get, "get", " KEY [RANGE_END]", GET),
+    spec(Name::Del, "del", " KEY [RANGE_END]", &[PREFIX, FROM_KEY, PREV_KV]),
+    spec(Name::Txn, "txn", " if COMPARE and … then REQUEST; … else REQUEST; …", &[INTERACTIVE]),
+    spec(Name::Compaction, "compaction", " REVISION", &[long("physical", Switch)]),
+    spec(Name::Watch, "watch", " KEY [RANGE_END]", &[PREFIX, REV, PREV_KV, INTERACTIVE]),
+    spec(Name::LeaseGrant, "lease grant", " TTL", &[]),
+    spec(Name::LeaseRevoke, "lease revoke", " ID", &[]),
+    spec(Name::LeaseTimeToLive, "lease timetolive", " ID", &[long("keys", Switch)]),
+    spec(Name::LeaseList, "lease list", "", &[]),
+    spec(Name::LeaseKeepAlive, "lease keep-alive", " ID", &[long("once", Switch)]),
+    spec(Name::Lock, "lock", " NAME", &[long("ttl", Number)]),
+    spec(Name::Elect, "elect", " NAME [PROPOSAL]", &[short('l', "listen", Switch)]),
+    spec(Name::MemberList, "member list", "", &[]),
+    spec(Name::MemberAdd, "member add", " NAME", MEMBER_ADD),
+    spec(Name::MemberRemove, "member remove", " ID", &[]),
+    spec(Name::MemberPromote, "member promote", " ID", &[]),
+    spec(Name::EndpointStatus, "endpoint status", "", &[CLUSTER]),
+    spec(Name::EndpointHealth, "endpoint health", "", &[CLUSTER]),
+    spec(Name::MoveLeader, "move-leader", " ID", &[]),
+];
+
+/// The other commands of the real program.
+const NOT_SIMULATED: &[&str] = &[
+    "alarm",
+    "auth",
+    "check",
+    "completion",
+    "defrag",
+    "make-mirror",
+    "migrate",
+    "role",
+    "snapshot",
+    "user",
+    "version",
+];
+
+pub(super) const GLOBAL: &[Flag] = &[
+    long("endpoints", Text),
+    short('w', "write-out", Text),
+    long("hex", Switch),
+    short('h', "help", Switch),
+    long("cacert", Unsupported),
+    long("cert", Unsupported),
+    long("command-timeout", Unsupported),
+    long("debug", Unsupported),
+    long("dial-timeout", Unsupported),
+    short('d', "discovery-srv", Unsupported),
+    long("discovery-srv-name", Unsupported),
+    long("insecure-discovery", Unsupported),
+    long("insecure-skip-tls-verify", Unsupported),
+    long("insecure-transport", Unsupported),
+    long("keepalive-time", Unsupported),
+    long("keepalive-timeout", Unsupported),
+    long("key", Unsupported),
+    long("password", Unsupported),
+    long("user", Unsupported),
+];
+
+/// Finds the command, and returns it with the other words. Flags may stand before its name.
+pub(super) fn find(words: &[Bytes]) -> Result<(&'static Spec, Vec<Bytes>), ParseError> {
+    let (mut path, mut rest) = (Vec::new(), Vec::new());
+    let mut words = words.iter();
+    while let Some(word) = words.next() {
+        let text = word.to_string();
+        if text.starts_with('-') {
+            let global = GLOBAL.iter().find(|flag| flag.is_spelled(&text));
+            global.map_or(Ok(()), Flag::require_support)?;
+            let is_switch = global.is_some_and(|flag| flag.kind == Switch);
+            let is_bare = !text.contains('=') && (text.starts_with("--") || text.len() == 2);
+            rest.push(word.clone());
+            rest.extend((is_bare && !is_switch).then(|| words.next().cloned()).flatten());
+            continue;
+        }
+        path.push(text);
+        let typed = path.join(" ");
+        if let Some(spec) = COMMANDS.iter().find(|spec| spec.path == typed) {
+            rest.extend(words.cloned());
+            return Ok((spec, rest));
+        }
+        if subcommands(&typed).is_empty() {
+            break;
+        }
+    }
+    no_command(&path)
+}
+
+fn subcommands(group: &str) -> Vec<&'static str> {
+    COMMANDS.iter().filter_map(|spec| spec.path.strip_prefix(group)?.strip_prefix(' ')).collect()
+}
+
+fn no_command<T>(path: &[String]) -> Result<T, ParseError> {
+    let mut all: Vec<_> = COMMANDS.iter().filter_map(|spec| spec.path.split(' ').next()).collect();
+    all.dedup();
+    let all = all.join(", ");
+    let Some(first) = path.first().filter(|first| *first != "help") else {
+        return unsupported(format!("Enter one of {all}. Add --help to see its flags"));
+    };
+    let choices = subcommands(first).join(", ");
+    if let Some(second) = path.get(1) {
+        unsupported(format!("{first} {second} is not simulated. After {first}, enter {choices}"))
+    } else if !choices.is_empty() {
+        unsupported(format!("After {first}, enter one of {choices}"))
+    } else if NOT_SIMULATED.contains(&first.as_str()) {
+        unsupported(format!("{first} is not simulated. Enter one of {all}"))
+    } else {
+        usage(format!("unknown command {} for \"etcdctl\"", go::quote(first)))
+    }
+}

@@ -1,0 +1,178 @@
+//! The input of `txn`: comparisons, requests for success and requests for failure, one per line.
+//!
+//! An empty line ends each part. The console has a single line, so the same can be written as
+//! `if COMPARE and … then REQUEST; … else REQUEST; …`.
+
+use mvcc::{Bytes, Compare, KeyRange, Op, Relation, Target, Txn};
+
+use super::flags::Arguments;
+use super::table::COMMANDS;
+use super::{kv, shell, unsupported, usage};
+use crate::print::TXN_PROMPTS;
+use crate::{ParseError, go};
+
+/// The first three begin the parts of the one-line form.
+pub(super) const KEYWORDS: [&str; 4] = ["if", "then", "else", "and"];
+
+/// The keywords that stand unquoted in `text`, as positions and indices into [`KEYWORDS`].
+pub(super) fn keywords(text: &str) -> impl Iterator<Item = (usize, usize)> {
+    let is_gap = |c: char| c.is_whitespace() || c == ';';
+    shell::unquoted(text).filter_map(move |(at, _)| {
+        text[..at].chars().next_back().is_none_or(is_gap).then_some(())?;
+        let word = text[at..].split(is_gap).next()?;
+        Some((at, KEYWORDS.iter().position(|keyword| *keyword == word)?))
+    })
+}
+
+/// Turns the one-line form into standard input.
+pub(super) fn from_one_line(text: &str) -> Result<String, ParseError> {
+    let mut parts = [String::new(), String::new(), String::new()];
+    let mut found = keywords(text).peekable();
+    let mut part = None;
+    while let Some((at, keyword)) = found.next() {
+        let current = match (KEYWORDS[keyword], part) {
+            ("and", Some(0)) => 0,
+            ("if" | "then" | "else", _) if part < Some(keyword) => keyword,
+            (word, _) => {
+                return unsupported(format!(
+                    "Unexpected {word}. Enter txn if COMPARE and … then REQUEST; … else REQUEST; …"
+                ));
+            }
+        };
+        part = Some(current);
+        let end = found.peek().map_or(text.len(), |(next, _)| *next);
+        let items = &text[at + KEYWORDS[keyword].len()..end];
+        let ends = shell::unquoted(items).filter(|(_, c)| *c == ';').map(|(at, _)| at);
+        let mut start = 0;
+        for end in ends.chain([items.len()]) {
+            let item = items[start..end].trim();
+            parts[current].extend([item, if item.is_empty() { "" } else { "\n" }]);
+            start = end + 1;
+        }
+    }
+    Ok(parts.join("\n") + "\n")
+}
+
+/// Turns pasted lines into standard input. They may have prompts, and lack the last empty lines.
+pub(super) fn from_pasted<'a>(lines: impl Iterator<Item = &'a str>) -> String {
+    let lines = lines.filter(|line| !TXN_PROMPTS.contains(&line.trim()));
+    lines.chain(["", "", ""]).flat_map(|line| [line, "\n"]).collect()
+}
+
+/// Reads standard input, and appends its one-line form to `line`.
+pub(super) fn read(stdin: &str, line: &mut String) -> Result<Txn, ParseError> {
+    let mut lines = stdin.split_inclusive('\n');
+    let compare = part(&mut lines, compare, [" if ", " and "], line)?;
+    let success = part(&mut lines, request, [" then ", "; "], line)?;
+    let failure = part(&mut lines, request, [" else ", "; "], line)?;
+    let txn = Txn { compare, success, failure };
+    if txn == Txn::default() {
+        line.push_str(" then");
+    }
+    Ok(txn)
+}
+
+/// Reads items up to an empty line. `parse` also gives the text of an item for the one-line form.
+fn part<'a, T>(
+    lines: &mut impl Iterator<Item = &'a str>,
+    parse: fn(&str) -> Result<(T, String), ParseError>,
+    [keyword, separator]: [&str; 2],
+    one_line: &mut String,
+) -> Result<Vec<T>, ParseError> {
+    let mut items = Vec::new();
+    loop {
+        let Some(line) = lines.next().filter(|line| line.ends_with('\n')) else {
+            return usage("EOF");
+        };
+        if line.trim().is_empty() {
+            return Ok(items);
+        }
+        let (item, text) = parse(line.trim())?;
+        one_line.extend([if items.is_empty() { keyword } else { separator }, &text]);
+        items.push(item);
+    }
+}
+
+/// `TARGET("KEY") RELATION "OPERAND"`
+fn compare(line: &str) -> Result<(Compare, String), ParseError> {
+    let Some((field, rest)) = line.split_once('(') else {
+        return usage(format!("malformed comparison: {line}"));
+    };
+    let (key, rest) = go::unquote(rest.trim_start()).unwrap_or_default();
+    let rest = rest.strip_prefix(") ").unwrap_or_default().trim_start();
+    let (sign, rest) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
+    let text =
+        |operand: &[u8]| format!("{field}({}) {sign} {}", go::quote(&key), go::quote(operand));
+    let Some((operand, _)) = go::unquote(rest.trim_start()) else {
+        return usage(format!("malformed comparison: {line}; got {}", text(&[])));
+    };
+    let number = |radix| {
+        go::parse_int(&String::from_utf8_lossy(&operand), radix)
+            .or_else(|_| usage(format!("invalid txn compare request: {line}")))
+    };
+    let target = match field {
+        "ver" | "version" => Target::Version(number(10)?),
+        "c" | "create" => Target::Create(number(10)?),
+        "m" | "mod" => Target::Mod(number(10)?),
+        "val" | "value" => Target::Value(operand.as_slice().into()),
+        "lease" => Target::Lease(number(16)?),
+        _ => return usage(format!("malformed comparison: {line} (unknown target {field})")),
+    };
+    let relation = match sign {
+        "=" => Relation::Equal,
+        "!=" => Relation::NotEqual,
+        "<" => Relation::Less,
+        ">" => Relation::Greater,
+        _ => return unsupported(format!("etcd has no comparison {sign}. Use =, !=, < or >")),
+    };
+    Ok((Compare { keys: KeyRange::key(key.as_slice()), relation, target }, text(&operand)))
+}
+
+fn request(line: &str) -> Result<(Op, String), ParseError> {
+    let words = words(line)?;
+    let [name, rest @ ..] = &words[..] else { return invalid("compare request", line) };
+    if rest.is_empty() {
+        return invalid("compare request", line);
+    }
+    let name = name.to_string();
+    let parse = match name.as_str() {
+        "put" => kv::put,
+        "get" => kv::get,
+        "del" => kv::del,
+        _ => return invalid("request", line),
+    };
+    let spec = COMMANDS.iter().find(|spec| spec.path == name);
+    let Some(Ok(args)) = spec.map(|spec| Arguments::parse(spec, &[], rest)) else {
+        return invalid("request", line);
+    };
+    Ok((parse(&args)?, words.iter().map(quote).collect::<Vec<_>>().join(" ")))
+}
+
+fn invalid<T>(what: &str, line: &str) -> Result<T, ParseError> {
+    usage(format!("invalid txn {what}: {line}"))
+}
+
+/// Splits a request at spaces. A word in double quotes has Go's escapes, so it may be binary.
+fn words(line: &str) -> Result<Vec<Bytes>, ParseError> {
+    let (mut words, mut rest) = (Vec::new(), line);
+    while !rest.is_empty() {
+        let plain = |(word, after): (&str, _)| (word.as_bytes().to_vec(), after);
+        let word = match rest.strip_prefix('\'') {
+            Some(quoted) => quoted.split_once('\'').map(plain),
+            None if rest.starts_with('"') => go::unquote(rest),
+            None => Some(plain(rest.split_once([' ', '\t']).unwrap_or((rest, "")))),
+        };
+        let Some((word, after)) = word else {
+            return unsupported(format!("Check the quotes and escapes in {line}"));
+        };
+        words.push(word.into());
+        rest = after.trim_start_matches([' ', '\t']);
+    }
+    Ok(words)
+}
+
+/// A word of a request, as the one-line form must have it.
+fn quote(word: &Bytes) -> String {
+    let text = word.to_string();
+    if shell::quote(&text) == text { text } else { go::quote(&**word) }
+}

@@ -1,0 +1,79 @@
+//! The rules that can be switched off, and what `etcdctl` cannot ask for.
+
+use protocol::{Canonical, Digest};
+use synod_mvcc::{
+    Compare, DeleteRange, Error, KeyRange, LeaseId, Op, Put, Range, Request, Rules, Store, Txn,
+    minimum_ttl,
+};
+
+fn after(rules: Rules, requests: impl IntoIterator<Item = Request>) -> Store {
+    let mut store = Store::new(rules);
+    requests.into_iter().for_each(|request| drop(store.apply(&request).unwrap()));
+    store
+}
+
+fn put(key: &str) -> Request {
+    Request::Put(Put::new(key, "v"))
+}
+
+fn grant(id: u64) -> Request {
+    Request::LeaseGrant { id: LeaseId(id), ttl: 60 }
+}
+
+#[test]
+fn a_failed_transaction_adds_a_revision_only_without_the_rule() {
+    let failed = || [Request::Txn(Txn { compare: vec![Compare::created_at("a", 7)], ..Txn::default() })];
+    assert_eq!(after(Rules::default(), failed()).revision(), 1);
+    let rules = Rules { failed_txn_keeps_revision: false, ..Rules::default() };
+    assert_eq!(after(rules, failed()).revision(), 2);
+}
+
+#[test]
+fn a_delete_at_the_compacted_revision_is_lost_only_without_the_rule() {
+    let events = |rules| {
+        let delete = Request::DeleteRange(DeleteRange::new(KeyRange::key("a")));
+        let store = after(rules, [put("a"), delete, Request::Compact(3)]);
+        store.events(&KeyRange::all(), 3).unwrap().count()
+    };
+    assert_eq!(events(Rules::default()), 1);
+    assert_eq!(events(Rules { compaction_keeps_tombstone: false, ..Rules::default() }), 0);
+}
+
+#[test]
+fn a_waiter_finds_its_immediate_predecessor() {
+    let store = after(Rules::default(), ["q/c", "q/a", "q/d", "q/b"].map(put));
+    let found = store.range(&Range::last_created(KeyRange::prefix("q/"), 3)).unwrap();
+    assert_eq!((&*found.kvs[0].key, found.kvs.len(), found.count), (&b"q/a"[..], 1, 4));
+}
+
+#[test]
+fn a_checkpoint_shortens_what_a_new_leader_counts_down_until_it_is_cleared() {
+    let remaining = |seconds: &[u64]| {
+        let checkpoints = seconds.iter().map(|it| Request::LeaseCheckpoint(vec![(LeaseId(1), *it)]));
+        let store = after(Rules::default(), [grant(1)].into_iter().chain(checkpoints));
+        store.lease(LeaseId(1)).unwrap().remaining_ttl()
+    };
+    assert_eq!([remaining(&[]), remaining(&[20]), remaining(&[20, 0])], [60, 20, 60]);
+}
+
+#[test]
+fn the_digest_depends_on_the_state_and_not_on_the_way_to_it() {
+    let digest = |requests: Vec<Request>| {
+        let mut digest = Digest::default();
+        after(Rules::default(), requests).canonical(&mut digest);
+        digest
+    };
+    let revoke = Request::LeaseRevoke(LeaseId(3));
+    assert_eq!(digest(vec![grant(1), grant(2)]), digest(vec![grant(3), grant(2), revoke, grant(1)]));
+    assert_ne!(digest(vec![put("a"), put("b")]), digest(vec![put("b"), put("a")]));
+}
+
+#[test]
+fn limits_are_those_of_etcd() {
+    let reads = |count| {
+        let success = vec![Op::Range(Range::new(KeyRange::all())); count];
+        Request::Txn(Txn { success, ..Txn::default() }).validate()
+    };
+    assert_eq!([reads(128), reads(129)], [Ok(()), Err(Error::TooManyOps)]);
+    assert_eq!([minimum_ttl(500), minimum_ttl(1000), minimum_ttl(5000)], [1, 2, 8]);
+}
