@@ -30,6 +30,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("mvcc", &["protocol", "rpds", "serde", "postcard"]),
     ("storage", &["protocol"]),
     // The error of a script names its SHA-1.
+    ("etcd", &["protocol", "raft", "kv", "mvcc", "storage"]),
     ("redis", &["protocol", "storage", "sha1"]),
     ("registry", &["protocol"]),
     ("sim", &["protocol"]),
@@ -87,6 +88,7 @@ const CORES: &[&str] = &[
     "pbft",
     "etcdctl",
     "mvcc",
+    "etcd",
     "storage",
     "redis",
     "registry",

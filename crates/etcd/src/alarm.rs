@@ -1,0 +1,38 @@
+//! One timer for many deadlines.
+
+use protocol::{Effects, Micros, Process, Span};
+
+/// The deadline that a timer is set for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(crate) struct Alarm(Option<Micros>);
+
+impl Alarm {
+    /// Sets the timer for the earliest of these deadlines, or cancels it if there is none.
+    pub(crate) fn set<P: Process>(
+        &mut self,
+        timer: P::Timer,
+        now: Micros,
+        deadlines: impl Iterator<Item = Micros>,
+        out: &mut impl Effects<P>,
+    ) {
+        let earliest = deadlines.min();
+        if std::mem::replace(&mut self.0, earliest) == earliest {
+            return;
+        }
+        match earliest {
+            Some(at) => out.set_timer(timer, Span::exactly(Micros(at.0.saturating_sub(now.0)))),
+            None => out.cancel_timer(timer),
+        }
+    }
+
+    /// The timer has expired. Returns the time up to which deadlines have passed. That includes the
+    /// timer's own, even where time stands still, as in a model check.
+    pub(crate) fn ring(&mut self, now: Micros) -> Micros {
+        self.0.take().map_or(now, |at| at.max(now))
+    }
+}
+
+/// The time at which this many seconds have passed.
+pub(crate) const fn seconds_after(now: Micros, seconds: u64) -> Micros {
+    Micros(now.0.saturating_add(seconds.saturating_mul(1_000_000)))
+}

@@ -1,0 +1,231 @@
+//! A client, like etcd's `clientv3`: calls, watches and lease keep-alives over one connection,
+//! which fails over between the endpoints.
+//!
+//! Its owner gives it [`ClientCommand`]s and reads [`ClientOutput`]s. Any number of calls and
+//! watches may be open at once.
+
+mod calls;
+mod connection;
+mod keep_alive;
+mod watches;
+mod workload;
+
+use std::rc::Rc;
+
+use mvcc::{KeyRange, LeaseId, Revision};
+use protocol::{Effects, Input, Micros, NodeId, Now, Process};
+
+use crate::alarm::Alarm;
+use crate::api::{Failure, Reply, Request, Watch, WatchResponse};
+use crate::config::ClientConfig;
+use crate::message::{Message, Serial};
+use crate::node::Record;
+use calls::OpenCall;
+use connection::Connection;
+use keep_alive::KeptLease;
+pub use watches::OpenWatch;
+pub use workload::{Mix, Workload};
+
+/// The owner's name for a call or a watch. Outputs repeat it; open watches need distinct ones.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct CallId(pub u64);
+
+impl CallId {
+    /// The calls and the watch of the workload.
+    pub const WORKLOAD: Self = Self(u64::MAX);
+    /// The renewals of [`ClientCommand::KeepAlive`].
+    pub const KEEP_ALIVE: Self = Self(u64::MAX - 1);
+}
+
+/// A call, as it began.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Call {
+    /// The owner's name for it.
+    pub id: CallId,
+    /// Its number in messages and in the log.
+    pub serial: Serial,
+    /// The request.
+    pub request: Rc<Request>,
+}
+
+/// A command to a client.
+#[expect(missing_docs, reason = "each variant documents its fields")]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum ClientCommand {
+    /// Makes a call. With `to`, it makes one attempt, at that member.
+    Call { id: CallId, request: Request, to: Option<NodeId> },
+    /// Opens a watch. With `to`, its first stream goes to that member.
+    Watch { id: CallId, watch: Watch, to: Option<NodeId> },
+    /// Closes a watch.
+    CancelWatch(CallId),
+    /// Renews a lease after each third of its TTL, which is in seconds.
+    KeepAlive { lease: LeaseId, ttl: u64 },
+    /// Stops renewing a lease.
+    StopKeepAlive(LeaseId),
+    /// Connects to this member for the calls and watches that follow.
+    Connect(NodeId),
+}
+
+/// What a client reports to its owner.
+#[expect(missing_docs, reason = "each variant documents its fields")]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum ClientOutput {
+    /// A call began.
+    Invoked(Call),
+    /// A call ended.
+    Completed { call: Call, result: Result<Rc<Reply>, Failure> },
+    /// A watch began.
+    Watching { id: CallId, watch: Watch },
+    /// A watch has news. `Created` comes once, and `Compacted` ends the watch. `Cancelled` never
+    /// comes, because the client resumes the watch.
+    Watched { id: CallId, response: WatchResponse },
+    /// A lease is no longer kept alive: it is gone, or no renewal succeeded for a whole TTL.
+    LeaseLost(LeaseId),
+}
+
+/// Something that a client did.
+#[expect(missing_docs, reason = "each variant documents its fields")]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ClientNote {
+    /// It sent a request to a member, for the first time or again.
+    Sent { call: Call, member: NodeId, is_retry: bool },
+    /// A call ended.
+    Completed { call: Call, result: Result<Rc<Reply>, Failure> },
+    /// It left one endpoint for the next.
+    FailedOver { from: NodeId, to: NodeId, why: Failure },
+    /// It asked a member for a watch stream from this revision on; 0 is "from now".
+    Watching { keys: KeyRange, start: Revision, member: NodeId, is_resumed: bool },
+    /// It received a message on a watch stream.
+    Watched { keys: KeyRange, response: WatchResponse },
+    /// It stopped renewing a lease: the leader said that it is gone, or a TTL passed in silence.
+    LeaseLost { lease: LeaseId, is_confirmed: bool },
+}
+
+/// A timer of a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum ClientTimer {
+    /// The backoff ends, or a connection attempt times out.
+    Connect,
+    /// The next call, or an attempt of it, times out.
+    Call,
+    /// The next lease must be renewed.
+    KeepAlive,
+    /// The next lease has gone a whole TTL without a renewal.
+    Session,
+    /// The workload makes its next request.
+    Think,
+}
+
+/// A client.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Client {
+    config: Rc<ClientConfig>,
+    id: NodeId,
+    /// The last serial that it used.
+    serial: Serial,
+    connection: Connection,
+    calls: Vec<OpenCall>,
+    timeout: Alarm,
+    watches: Vec<OpenWatch>,
+    leases: Vec<KeptLease>,
+    renewal: Alarm,
+    session: Alarm,
+    memory: workload::Memory,
+}
+
+impl Client {
+    /// Boots a client that tries `endpoint` first; `incarnation` counts its boots from 0.
+    pub fn boot(config: Rc<ClientConfig>, id: NodeId, endpoint: NodeId, incarnation: u32) -> Self {
+        Self {
+            config,
+            id,
+            serial: Serial { incarnation, number: 0 },
+            connection: Connection::to(endpoint),
+            calls: Vec::new(),
+            timeout: Alarm::default(),
+            watches: Vec::new(),
+            leases: Vec::new(),
+            renewal: Alarm::default(),
+            session: Alarm::default(),
+            memory: workload::Memory::default(),
+        }
+    }
+
+    fn next_serial(&mut self) -> Serial {
+        self.serial.number += 1;
+        self.serial
+    }
+
+    fn obey(&mut self, now: Micros, command: ClientCommand, out: &mut impl Effects<Self>) {
+        match command {
+            ClientCommand::Call { id, request, to } => self.call(now, id, request, to, out),
+            ClientCommand::Watch { id, watch, to } => self.watch(id, watch, to, out),
+            ClientCommand::CancelWatch(id) => self.cancel_watch(id, out),
+            ClientCommand::KeepAlive { lease, ttl } => self.keep_alive(now, lease, ttl),
+            ClientCommand::StopKeepAlive(lease) => self.leases.retain(|kept| kept.id != lease),
+            ClientCommand::Connect(member) => {
+                self.connection = Connection::to(member);
+                self.dial(out);
+            }
+        }
+    }
+
+    fn receive(&mut self, now: Micros, from: NodeId, it: Message, out: &mut impl Effects<Self>) {
+        if it == Message::Connected {
+            self.connected(from, out);
+        } else if let Message::Reply(serial, result) = it {
+            self.take_reply(now, from, serial, result, out);
+        } else if let Message::Watched(serial, response) = it {
+            self.take_watched(serial, response, out);
+        }
+    }
+
+    /// Sends what waits for a connection, and sets the timers.
+    fn settle(&mut self, now: Micros, out: &mut impl Effects<Self>) {
+        if (self.has_unsent_call() || self.has_unbound_watch())
+            && let Some(member) = self.ready_endpoint(out)
+        {
+            self.send_calls(now, member, out);
+            self.bind_watches(member, out);
+        }
+        self.set_call_timer(now, out);
+        self.set_lease_timers(now, out);
+    }
+}
+
+impl Process for Client {
+    type Message = Message;
+    type Timer = ClientTimer;
+    type Command = ClientCommand;
+    /// It writes nothing. The type is that of [`Node`](crate::Node), which nests it.
+    type Record = Record;
+    type Disk = ();
+    type Output = ClientOutput;
+    type Note = ClientNote;
+
+    fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
+        let now = now.monotonic;
+        match input {
+            Input::Start => {
+                self.dial(out);
+                self.think(out);
+            }
+            Input::Message { from, message } => self.receive(now, from, message, out),
+            Input::Timer(ClientTimer::Connect) => self.connect_timer(out),
+            Input::Timer(ClientTimer::Call) => self.time_out_calls(now, out),
+            Input::Timer(ClientTimer::KeepAlive) => self.renew_leases(now, out),
+            Input::Timer(ClientTimer::Session) => self.give_up_leases(now, out),
+            Input::Timer(ClientTimer::Think) => self.work(now, out),
+            Input::Command(command) => self.obey(now, command, out),
+            Input::Closed { peer } => {
+                self.fail_over(peer, Failure::Unavailable, out);
+                self.lose_calls(now, peer, out);
+                self.lose_watches(peer);
+            }
+            Input::Synced(_) => {}
+        }
+        self.settle(now, out);
+    }
+
+    fn write((): &mut (), _: Record) {}
+}

@@ -1,0 +1,118 @@
+//! Watches. When a stream ends, the watch resumes at the next endpoint, after the last revision
+//! that it has received. A stream that merely stays silent is not moved.
+
+use protocol::{Effects, NodeId};
+
+use super::{CallId, Client, ClientNote, ClientOutput};
+use crate::api::{Failure, Watch, WatchResponse};
+use crate::config::Flaw;
+use crate::message::{Message, Serial};
+
+/// A watch of a client.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct OpenWatch {
+    /// The owner's name for it.
+    pub id: CallId,
+    /// The request. Its start moves on with each response.
+    pub watch: Watch,
+    /// The member and the number of its stream; none while it waits for a connection.
+    pub stream: Option<(NodeId, Serial)>,
+    /// Whether a member has ever confirmed it.
+    pub is_created: bool,
+}
+
+impl Client {
+    /// Its watches, oldest first.
+    pub fn watches(&self) -> &[OpenWatch] {
+        &self.watches
+    }
+
+    pub(super) fn watch(
+        &mut self,
+        id: CallId,
+        watch: Watch,
+        to: Option<NodeId>,
+        out: &mut impl Effects<Self>,
+    ) {
+        self.cancel_watch(id, out);
+        out.output(ClientOutput::Watching { id, watch: watch.clone() });
+        self.watches.push(OpenWatch { id, watch, stream: None, is_created: false });
+        if let Some(member) = to {
+            self.bind(self.watches.len() - 1, member, out);
+        }
+    }
+
+    pub(super) fn cancel_watch(&mut self, id: CallId, out: &mut impl Effects<Self>) {
+        for open in self.watches.extract_if(.., |open| open.id == id) {
+            if let Some((member, serial)) = open.stream {
+                out.send_at_once(member, Message::CancelWatch(serial));
+            }
+        }
+    }
+
+    pub(super) fn has_unbound_watch(&self) -> bool {
+        self.watches.iter().any(|open| open.stream.is_none())
+    }
+
+    pub(super) fn bind_watches(&mut self, member: NodeId, out: &mut impl Effects<Self>) {
+        while let Some(place) = self.watches.iter().position(|open| open.stream.is_none()) {
+            self.bind(place, member, out);
+        }
+    }
+
+    fn bind(&mut self, place: usize, member: NodeId, out: &mut impl Effects<Self>) {
+        let serial = self.next_serial();
+        let open = &mut self.watches[place];
+        open.stream = Some((member, serial));
+        let (mut watch, is_resumed) = (open.watch.clone(), open.is_created);
+        if is_resumed && self.config.has(Flaw::ResumeFromNow) {
+            watch.start = 0;
+        }
+        let (keys, start) = (watch.keys.clone(), watch.start);
+        out.note(ClientNote::Watching { keys, start, member, is_resumed });
+        out.send_at_once(member, Message::Watch(serial, watch));
+    }
+
+    /// Handles a broken connection.
+    pub(super) fn lose_watches(&mut self, peer: NodeId) {
+        for open in &mut self.watches {
+            open.stream.take_if(|(member, _)| *member == peer);
+        }
+    }
+
+    pub(super) fn take_watched(
+        &mut self,
+        serial: Serial,
+        response: WatchResponse,
+        out: &mut impl Effects<Self>,
+    ) {
+        let is_current = |open: &OpenWatch| open.stream.is_some_and(|(_, it)| it == serial);
+        let Some(place) = self.watches.iter().position(is_current) else { return };
+        let open = &mut self.watches[place];
+        let id = open.id;
+        out.note(ClientNote::Watched { keys: open.watch.keys.clone(), response: response.clone() });
+        match &response {
+            WatchResponse::Created(revision) => {
+                self.connection.succeeded();
+                if std::mem::replace(&mut open.is_created, true) {
+                    return;
+                }
+                if open.watch.start == 0 {
+                    open.watch.start = revision + 1;
+                }
+            }
+            WatchResponse::Events(events) => {
+                open.watch.start = events.last().map_or(open.watch.start, |it| it.revision() + 1);
+            }
+            WatchResponse::Progress(revision) => open.watch.start = revision + 1,
+            WatchResponse::Compacted(_) => drop(self.watches.remove(place)),
+            WatchResponse::Cancelled(error) => {
+                if let Some((member, _)) = open.stream.take() {
+                    self.fail_over(member, Failure::Etcd(*error), out);
+                }
+                return;
+            }
+        }
+        out.output(ClientOutput::Watched { id, response });
+    }
+}

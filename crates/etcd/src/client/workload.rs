@@ -1,0 +1,132 @@
+//! Background requests, one at a time. Each is chosen by a hash of the time, which is random
+//! because the think time is.
+
+use mvcc::{
+    Bytes, Compare, DeleteRange, KeyRange, LeaseId, Op, Put, Range, Relation, Revision, Target, Txn,
+};
+use protocol::{Canonical, Digest, Effects, Micros, Span};
+
+use super::{CallId, Client, ClientTimer};
+use crate::api::{Reply, Request, Response, Watch};
+
+/// The keys of the plain requests. Nothing else in the workload writes them.
+const KEYS: [&str; 3] = ["app/a", "app/b", "app/c"];
+/// The keys that are written under leases, and deleted together.
+const LEASED_KEYS: [&str; 2] = ["app/tmp/a", "app/tmp/b"];
+
+/// The requests that a client makes by itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Workload {
+    /// The mean time between a reply and the next request.
+    pub think: Micros,
+    /// The kinds of requests.
+    pub mix: Mix,
+}
+
+/// The kinds of requests in a workload.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Mix {
+    /// Puts.
+    Writes,
+    /// Puts, gets, deletes and compare-and-swap transactions on single keys.
+    KeyValue,
+    /// Also ranges, past revisions, leases, compactions and a watch.
+    Everything,
+}
+
+/// What the workload has learned from its replies.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Memory {
+    revision: Revision,
+    lease: Option<LeaseId>,
+    /// The last plain put.
+    written: Option<Put>,
+}
+
+impl Memory {
+    pub(super) fn learn(&mut self, request: &Request, reply: Option<&Reply>) {
+        let Some(Reply { header, response }) = reply else { return };
+        self.revision = header.revision;
+        if let Response::Store(mvcc::Response::LeaseGrant { id, .. }) = response {
+            self.lease = Some(*id);
+        } else if let Request::Store(mvcc::Request::Put(put @ Put { lease: None, .. })) = request {
+            self.written = Some(put.clone());
+        }
+    }
+
+    /// One of six requests on a single key.
+    fn plain(&self, kind: u64, put: Put) -> mvcc::Request {
+        let keys = KeyRange::key(put.key.clone());
+        match (kind, &self.written) {
+            (0 | 1, _) | (2, None) => mvcc::Request::Put(put),
+            (2, Some(Put { key, value, .. })) => {
+                let (keys, target) = (KeyRange::key(key.clone()), Target::Value(value.clone()));
+                mvcc::Request::Txn(Txn {
+                    compare: vec![Compare { keys, relation: Relation::Equal, target }],
+                    success: vec![Op::Put(Put { key: key.clone(), ..put })],
+                    failure: Vec::new(),
+                })
+            }
+            (3, _) => mvcc::Request::DeleteRange(DeleteRange::new(keys)),
+            _ => mvcc::Request::Range(Range::new(keys)),
+        }
+    }
+
+    /// One of eight other requests. `past` is a recent revision.
+    fn other(&self, kind: u64, put: Put, past: Revision) -> Request {
+        let all = Range::new(KeyRange::prefix("app/"));
+        Request::Store(match (kind, self.lease) {
+            (0, _) => mvcc::Request::Range(Range { revision: past, ..all }),
+            (1, _) => mvcc::Request::Range(Range { serializable: true, ..all }),
+            (2, _) => mvcc::Request::Compact(past),
+            (3, _) => mvcc::Request::DeleteRange(DeleteRange::new(KeyRange::prefix("app/tmp/"))),
+            (4 | 5, Some(lease)) => mvcc::Request::Put(put.with_lease(lease)),
+            (6, Some(lease)) => return Request::LeaseKeepAlive(lease),
+            _ => return Request::grant(1),
+        })
+    }
+}
+
+impl Client {
+    pub(super) fn think(&self, out: &mut impl Effects<Self>) {
+        if let Some(Workload { think: Micros(mean), .. }) = self.config.workload {
+            let think = Span { min: Micros(mean / 2), max: Micros(mean + mean / 2) };
+            out.set_timer(ClientTimer::Think, think);
+        }
+    }
+
+    pub(super) fn work(&mut self, now: Micros, out: &mut impl Effects<Self>) {
+        let Some(Workload { mix, .. }) = self.config.workload else { return };
+        let mut random = Digest::default();
+        (self.id, self.serial, now).canonical(&mut random);
+        let mut below = |count: u64| {
+            random.word(count);
+            random.value() % count
+        };
+        let kind = below(match mix {
+            Mix::Writes => 1,
+            Mix::KeyValue => 6,
+            Mix::Everything => 15,
+        });
+        let (place, past) = (below(6), self.memory.revision.saturating_sub(below(4)));
+        // Values are unique within one start of a client.
+        let value = Bytes::from(format!("{}.{}", self.id.0, self.serial.number + 1));
+        let put = |keys: &[&str]| {
+            let key = (0..).zip(keys).find(|(nth, _)| *nth == place % keys.len() as u64);
+            Put::new(*key.expect("there are some").1, value.clone())
+        };
+        let request = match kind {
+            0..6 => self.memory.plain(kind, put(&KEYS)).into(),
+            6..14 => self.memory.other(kind - 6, put(&LEASED_KEYS), past),
+            _ => {
+                let (prev_kv, require_leader, progress_notify) =
+                    (below(2) == 0, below(2) == 0, below(2) == 0);
+                let keys = KeyRange::prefix(if place < 4 { "app/" } else { "app/tmp/" });
+                let watch = Watch { keys, start: past, prev_kv, require_leader, progress_notify };
+                self.watch(CallId::WORKLOAD, watch, None, out);
+                return self.think(out);
+            }
+        };
+        self.call(now, CallId::WORKLOAD, request, None, out);
+    }
+}

@@ -1,0 +1,182 @@
+//! The settings of members and clients, the injected bugs, and the numbers of the nodes.
+
+use std::rc::Rc;
+
+use protocol::{Micros, NodeId, NodeSet, Span};
+use storage::Fencing;
+
+use crate::client::Workload;
+
+/// An injected bug.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Flaw {
+    /// A deposed leader forwards the revocations of the leases that it saw expire.
+    DeposedLeaderRevokes,
+    /// A member serves linearizable reads without the read index.
+    LocalRead,
+    /// A transaction whose comparison fails adds a revision.
+    FailedTxnAddsRevision,
+    /// Compaction drops a delete at the compacted revision.
+    TombstoneCompacted,
+    /// A client renews a lease only once.
+    KeepAliveOnce,
+    /// A client resumes a watch at the member's current revision.
+    ResumeFromNow,
+    /// A waiter does not check its own key again after the wait.
+    NoRecheck,
+    /// A waiter watches from now, and not from the revision that it has read.
+    WatchFromNow,
+    /// All waiters watch the holder's key.
+    Herd,
+}
+
+/// The settings of the members. They have the lowest node numbers.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct MemberConfig {
+    /// The settings of Raft: see [`Self::raft`].
+    pub raft: Rc<raft::Config>,
+    /// The number of nodes that can be added as members. They follow the first members.
+    pub spare: u8,
+    /// How often the leader writes the remaining TTL of a lease to the log. None: never.
+    pub checkpoint_interval: Option<Micros>,
+    /// `auto-compaction-retention`, in revisions. The leader compacts when it has twice as many.
+    pub retention: Option<u64>,
+    /// The time between progress notifications, for watches that ask for them.
+    pub progress_interval: Micros,
+    /// The injected bug.
+    pub flaw: Option<Flaw>,
+}
+
+impl MemberConfig {
+    /// Raft as etcd configures it, from `heartbeat-interval` and `election-timeout`. The latter is
+    /// rounded down to whole ticks. `pre_vote` and `snapshot_count` have the defaults of etcd 3.5.
+    pub fn raft(members: u8, heartbeat: Micros, election: Micros) -> raft::Config {
+        let min = Micros(election.0 / heartbeat.0 * heartbeat.0);
+        raft::Config {
+            election: Span { min, max: Micros(2 * min.0) },
+            heartbeat,
+            batch: 64,
+            pre_vote: true,
+            ignore_candidates: true,
+            step_down: true,
+            inflight: Some(512),
+            snapshot_count: Some(100_000),
+            effective: raft::Effective::Applied,
+            ..raft::Config::paper((0..members).map(NodeId).collect())
+        }
+    }
+
+    /// Members without spares, lease checkpoints, automatic compaction or an injected bug.
+    pub fn new(raft: raft::Config) -> Self {
+        Self {
+            raft: Rc::new(raft),
+            spare: 0,
+            checkpoint_interval: None,
+            retention: None,
+            progress_interval: Micros::from_millis(5_000),
+            flaw: None,
+        }
+    }
+
+    /// The first members and the spares.
+    pub fn ids(&self) -> NodeSet {
+        (0..self.count()).map(NodeId).collect()
+    }
+
+    /// The number of first members and spares.
+    pub fn count(&self) -> u8 {
+        u8::try_from(self.raft.members.len()).expect("nodes have small numbers") + self.spare
+    }
+
+    /// `election-timeout`.
+    pub fn election_timeout(&self) -> Micros {
+        self.raft.election.min
+    }
+
+    /// How long a member works on a request: 5 s, and two election timeouts.
+    pub fn request_timeout(&self) -> Micros {
+        Micros(5_000_000 + 2 * self.election_timeout().0)
+    }
+
+    /// The shortest TTL that a member grants, in seconds.
+    pub fn minimum_ttl(&self) -> u64 {
+        mvcc::minimum_ttl(self.election_timeout().0.div_ceil(1_000))
+    }
+
+    pub(crate) fn has(&self, flaw: Flaw) -> bool {
+        self.flaw == Some(flaw)
+    }
+}
+
+/// The settings of a client.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct ClientConfig {
+    /// The members that it may connect to, in the order in which it tries them. At least one.
+    pub endpoints: Vec<NodeId>,
+    /// How long a call may take, with all its attempts (`--command-timeout`).
+    pub timeout: Micros,
+    /// How long it waits for a connection, or for the reply to a request that is safe to repeat,
+    /// before it tries the next endpoint.
+    pub failover_after: Micros,
+    /// The requests that it makes by itself.
+    pub workload: Option<Workload>,
+    /// The injected bug.
+    pub flaw: Option<Flaw>,
+}
+
+impl ClientConfig {
+    /// A client without a workload, with the timeout of `etcdctl`.
+    pub fn new(endpoints: NodeSet) -> Self {
+        Self {
+            endpoints: endpoints.iter().collect(),
+            timeout: Micros::from_millis(5_000),
+            failover_after: Micros::from_millis(1_000),
+            workload: None,
+            flaw: None,
+        }
+    }
+
+    pub(crate) fn has(&self, flaw: Flaw) -> bool {
+        self.flaw == Some(flaw)
+    }
+}
+
+/// The settings of all nodes. They are numbered: members, spares, storage, clients.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Config {
+    /// The settings of the members.
+    pub member: Rc<MemberConfig>,
+    /// The settings of the clients.
+    pub client: Rc<ClientConfig>,
+    /// The number of clients.
+    pub clients: u8,
+    /// The storage node that a lock protects, if there is one.
+    pub storage: Option<Fencing>,
+}
+
+impl Config {
+    /// The storage node.
+    pub fn storage_id(&self) -> Option<NodeId> {
+        self.storage.map(|_| NodeId(self.member.count()))
+    }
+
+    /// The clients.
+    pub fn client_ids(&self) -> NodeSet {
+        (0..self.clients).map(|place| NodeId(self.first_client() + place)).collect()
+    }
+
+    /// The place of a client among the clients, from 0.
+    pub fn client_place(&self, client: NodeId) -> u8 {
+        client.0 - self.first_client()
+    }
+
+    /// The member that a client tries first: `c1` tries `s1`, `c2` tries `s2`, and so on.
+    pub fn first_endpoint(&self, client: NodeId) -> NodeId {
+        let members = &self.member.raft.members;
+        members[usize::from(self.client_place(client)) % members.len()]
+    }
+
+    fn first_client(&self) -> u8 {
+        self.member.count() + u8::from(self.storage.is_some())
+    }
+}

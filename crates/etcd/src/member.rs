@@ -1,0 +1,322 @@
+//! A member: Raft with the store, and the services around them.
+//!
+//! Every input is followed by [`Member::settle`], which applies what is committed and moves each
+//! waiting request on as far as it can.
+
+mod cluster;
+mod leases;
+mod machine;
+mod note;
+mod requests;
+mod wal;
+mod watches;
+
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+use kv::{Driver, Event, Owner};
+use mvcc::{Revision, Store};
+use protocol::{Effects, Input, Micros, NodeId, Now, Process, SortedMap, Span};
+use raft::{Entry, Index, Raft};
+
+use crate::alarm::Alarm;
+use crate::config::MemberConfig;
+use crate::message::{Caller, Message, Op, Origin, Proposal};
+use leases::Lessor;
+pub use machine::Machine;
+pub use note::MemberNote;
+use requests::Pending;
+use wal::Wal;
+pub use watches::Watcher;
+
+/// A timer of a member.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum MemberTimer {
+    /// One of Raft's.
+    Raft(raft::Timer),
+    /// The first tick after a start. Its random time puts the members' ticks out of phase.
+    FirstTick,
+    /// The next lease expires.
+    Lease,
+    /// The next lease checkpoint is due.
+    Checkpoint,
+    /// The next request times out.
+    Request,
+    /// There has been no leader for three election timeouts.
+    NoLeader,
+    /// Progress notifications are due.
+    Progress,
+}
+
+impl From<raft::Timer> for MemberTimer {
+    fn from(timer: raft::Timer) -> Self {
+        Self::Raft(timer)
+    }
+}
+
+/// The report that a member has applied an entry.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Applied {
+    /// The index of the entry.
+    pub index: Index,
+    /// The entry.
+    pub entry: Entry<Op>,
+    /// The revision of the store afterwards.
+    pub revision: Revision,
+}
+
+/// A member of the cluster, or a spare that waits to be added.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Member {
+    config: Rc<MemberConfig>,
+    driver: Driver<Machine, Caller>,
+    wal: Wal,
+    /// The requests that wait for a reply, oldest first.
+    pending: Vec<Pending>,
+    timeout: Alarm,
+    lessor: Lessor,
+    watchers: Vec<Watcher>,
+    /// When each peer was last heard, for the check before a membership change.
+    heard: SortedMap<NodeId, Micros>,
+    /// The revision of the last automatic compaction that it proposed.
+    compacting: Revision,
+}
+
+impl Owner<Op> for Member {}
+
+impl Member {
+    /// Boots a member from its disk.
+    pub fn boot(config: Rc<MemberConfig>, id: NodeId, disk: &raft::Disk<Op>) -> Self {
+        Self {
+            driver: Driver::boot(Rc::clone(&config.raft), id, disk, Machine::new(config.flaw)),
+            config,
+            wal: Wal::default(),
+            pending: Vec::new(),
+            timeout: Alarm::default(),
+            lessor: Lessor::default(),
+            watchers: Vec::new(),
+            heard: SortedMap::default(),
+            compacting: 0,
+        }
+    }
+
+    /// Its Raft server.
+    pub const fn raft(&self) -> &Raft<Op> {
+        self.driver.raft()
+    }
+
+    /// Its store.
+    pub const fn store(&self) -> &Store {
+        self.driver.machine().store()
+    }
+
+    /// The index of its last applied entry.
+    pub const fn applied(&self) -> Index {
+        self.driver.applied()
+    }
+
+    /// Hashes the state that a model check compares: all but the numbers and times of writes, and
+    /// the times of messages.
+    pub fn view(&self, hasher: &mut impl Hasher) {
+        self.driver.view(hasher);
+        (&self.pending, &self.lessor, &self.watchers, self.compacting).hash(hasher);
+        self.wal.backlog().hash(hasher);
+        self.heard.keys().for_each(|peer| peer.hash(hasher));
+    }
+
+    fn id(&self) -> NodeId {
+        self.raft().id()
+    }
+
+    fn start(&mut self, now: Now, out: &mut impl Effects<Self>) {
+        self.wal.synced(out.last_write());
+        let phase = Span { min: Micros(1), max: self.config.raft.heartbeat };
+        out.set_timer(MemberTimer::FirstTick, phase);
+        self.driver.step(now, Input::Start, out);
+    }
+
+    fn receive(&mut self, now: Now, from: NodeId, message: Message, out: &mut impl Effects<Self>) {
+        match message {
+            Message::Raft(_) | Message::Propose(_) if self.wal.is_blocked() => {
+                self.wal.defer(from, message);
+            }
+            Message::Raft(message) => {
+                self.heard.insert(from, now.monotonic);
+                self.driver.step(now, Input::Message { from, message }, out);
+            }
+            Message::Propose(op) => {
+                if !self.submit(&op, out) {
+                    out.note(MemberNote::Dropped(op));
+                }
+            }
+            Message::Connect => out.send_at_once(from, Message::Connected),
+            Message::Request(serial, request) => {
+                self.accept(now, Caller { client: from, serial }, None, request, out);
+            }
+            Message::Forward(caller, request) => self.accept(now, caller, Some(from), request, out),
+            Message::Forwarded(caller, result) => {
+                self.finish(caller, result.map(Rc::unwrap_or_clone), out);
+            }
+            Message::Watch(serial, watch) => {
+                self.open_watch(Caller { client: from, serial }, watch, out);
+            }
+            Message::CancelWatch(serial) => {
+                self.watchers.retain(|watcher| watcher.caller != Caller { client: from, serial });
+            }
+            Message::Connected
+            | Message::Reply(..)
+            | Message::Watched(..)
+            | Message::Write(_)
+            | Message::Written(..) => {}
+        }
+    }
+
+    fn expire(&mut self, now: Now, timer: MemberTimer, out: &mut impl Effects<Self>) {
+        match timer {
+            MemberTimer::Raft(_) if self.wal.is_blocked() => {
+                out.set_timer(timer, Span::exactly(self.config.raft.heartbeat));
+            }
+            MemberTimer::Raft(timer) => self.driver.step(now, Input::Timer(timer), out),
+            MemberTimer::FirstTick => {
+                self.driver.call(out, |raft, out| raft.start_ticking(now, out));
+            }
+            MemberTimer::Lease => self.expire_leases(now.monotonic, out),
+            MemberTimer::Checkpoint => self.checkpoint_leases(now.monotonic, out),
+            MemberTimer::Request => self.time_out_requests(now.monotonic, out),
+            MemberTimer::NoLeader => self.cancel_leaderless_watches(out),
+            MemberTimer::Progress => self.notify_progress(out),
+        }
+    }
+
+    /// Whether Raft would append a proposal now.
+    fn can_append(&self) -> bool {
+        !self.wal.is_blocked() && self.raft().next_position().is_ok()
+    }
+
+    /// The leader that it can forward to.
+    fn other_leader(&self) -> Option<NodeId> {
+        self.raft().leader().filter(|leader| *leader != self.id() && !self.wal.is_blocked())
+    }
+
+    /// Appends a proposal as leader, or forwards it to the leader. Returns false if it cannot.
+    fn submit(&mut self, op: &Op, out: &mut impl Effects<Self>) -> bool {
+        let op = Rc::clone(op);
+        if let Some(leader) = self.other_leader() {
+            out.note(MemberNote::ForwardedProposal { op: Rc::clone(&op), leader });
+            out.send_at_once(leader, Message::Propose(op));
+        } else if self.can_append() {
+            let index = Index(self.raft().log().len()).next();
+            out.note(MemberNote::Proposed { op: Rc::clone(&op), index });
+            return self.driver.call(out, |raft, out| raft.propose(op, out)).is_ok();
+        } else {
+            return false;
+        }
+        true
+    }
+
+    /// The same for a request of the member itself.
+    fn submit_own(&mut self, request: mvcc::Request, out: &mut impl Effects<Self>) -> bool {
+        self.submit(&Rc::new(Proposal { origin: Origin::Leader(self.id()), request }), out)
+    }
+
+    /// Does everything that the last input has made possible.
+    fn settle(&mut self, now: Now, out: &mut impl Effects<Self>) {
+        self.handle_events(now.monotonic, out);
+        self.revoke_expired(out);
+        self.compact_automatically(out);
+        self.advance_requests(now, out);
+        // A cluster of one confirms a read at once.
+        self.handle_events(now.monotonic, out);
+        self.set_request_timer(now.monotonic, out);
+        self.wal.wrote(out.last_write(), now.monotonic);
+    }
+
+    fn handle_events(&mut self, now: Micros, out: &mut impl Effects<Self>) {
+        let before = self.applied();
+        while let Some(event) = self.driver.next_event(out) {
+            match event {
+                Event::LeaderChanged { leader } => {
+                    self.redirect_requests(leader, out);
+                    self.monitor_leader(leader, out);
+                }
+                Event::Deposed { term: _ } => self.demote(now, out),
+                Event::Applied { index, entry, result } => {
+                    self.after_apply(now, index, entry, result, out);
+                }
+                Event::Restored => self.notify_watchers(out),
+                Event::ReadReady(caller) => self.serve_read(caller, out),
+                Event::ReadRefused(caller) => self.finish(caller, Err(mvcc::Error::NoLeader), out),
+            }
+        }
+        if before < self.applied() && self.raft().leads() {
+            self.driver.call(out, |raft, out| raft.announce_commit(out));
+        }
+    }
+
+    fn after_apply(
+        &mut self,
+        now: Micros,
+        index: Index,
+        entry: Entry<Op>,
+        result: Option<Result<mvcc::Response, mvcc::Error>>,
+        out: &mut impl Effects<Self>,
+    ) {
+        if let (Some(op), Some(result)) = (&entry.op, result) {
+            out.note(MemberNote::Applied { index, op: Rc::clone(op), result: result.clone() });
+            self.track_lease(now, &op.request, &result, out);
+            self.notify_watchers(out);
+            if let Origin::Client(caller) = op.origin {
+                self.finish(caller, result.map(crate::Response::Store), out);
+            }
+        } else if let Some(configuration) = &entry.configuration {
+            let at = raft::Position { term: entry.term, index };
+            self.finish_change(at, **configuration, out);
+        }
+        if self.raft().leads() && entry.term == self.raft().term() && !self.is_primary() {
+            self.promote(now, out);
+        }
+        out.output(Applied { index, entry, revision: self.store().revision() });
+    }
+
+    fn compact_automatically(&mut self, out: &mut impl Effects<Self>) {
+        let Some(retention) = self.config.retention else { return };
+        let (revision, compacted) = (self.store().revision(), self.store().compacted());
+        if compacted.max(self.compacting) + 2 * retention <= revision && self.can_append() {
+            self.compacting = revision - retention;
+            self.submit_own(mvcc::Request::Compact(self.compacting), out);
+        }
+    }
+}
+
+impl Process for Member {
+    type Message = Message;
+    type Timer = MemberTimer;
+    /// It takes none: operators use a client.
+    type Command = ();
+    type Record = raft::Record<Op>;
+    type Disk = raft::Disk<Op>;
+    type Output = Applied;
+    type Note = MemberNote;
+
+    fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
+        if !matches!(input, Input::Synced(_)) {
+            self.block_if_stalled(now.monotonic, out);
+        }
+        match input {
+            Input::Start => self.start(now, out),
+            Input::Message { from, message } => self.receive(now, from, message, out),
+            Input::Timer(timer) => self.expire(now, timer, out),
+            Input::Synced(write) => self.synced(now, write, out),
+            Input::Closed { peer } => {
+                self.watchers.retain(|watcher| watcher.caller.client != peer);
+                self.abandon_requests(peer);
+            }
+            Input::Command(()) => {}
+        }
+        self.settle(now, out);
+    }
+
+    fn write(disk: &mut Self::Disk, record: Self::Record) {
+        Raft::write(disk, record);
+    }
+}

@@ -1,0 +1,53 @@
+//! The store as Raft's state machine.
+
+use std::rc::Rc;
+
+use kv::StateMachine;
+use mvcc::{Error, LeaseId, Request, Response, Rules, Store};
+use raft::Index;
+
+use crate::config::Flaw;
+use crate::message::Op;
+
+/// The replicated state of a member.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Machine {
+    store: Store,
+    rules: Rules,
+}
+
+impl Machine {
+    pub(crate) fn new(flaw: Option<Flaw>) -> Self {
+        let rules = Rules {
+            failed_txn_keeps_revision: flaw != Some(Flaw::FailedTxnAddsRevision),
+            compaction_keeps_tombstone: flaw != Some(Flaw::TombstoneCompacted),
+        };
+        Self { store: Store::new(rules), rules }
+    }
+
+    /// The store.
+    pub const fn store(&self) -> &Store {
+        &self.store
+    }
+}
+
+impl StateMachine for Machine {
+    type Op = Op;
+    type Result = Result<Response, Error>;
+
+    /// A lease without an id gets the index of its entry, which is unique and short.
+    fn apply(&mut self, index: Index, op: &Op) -> Self::Result {
+        if let Request::LeaseGrant { id: crate::Request::ANY_LEASE, ttl } = op.request {
+            return self.store.apply(&Request::LeaseGrant { id: LeaseId(index.0), ttl });
+        }
+        self.store.apply(&op.request)
+    }
+
+    fn save(&self) -> Rc<[u8]> {
+        self.store.snapshot().into()
+    }
+
+    fn restore(&mut self, state: &[u8]) {
+        self.store = Store::restore(state, self.rules).expect("a member wrote this snapshot");
+    }
+}

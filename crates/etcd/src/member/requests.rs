@@ -1,0 +1,270 @@
+//! The life of a request: accepted, moved on when the leader allows it, and answered or timed out.
+
+use std::rc::Rc;
+
+use mvcc::Error;
+use protocol::{Effects, Micros, NodeId, Now};
+use raft::{Position, ReadId, Term};
+
+use super::{Member, MemberNote, MemberTimer};
+use crate::api::{Header, Reply, Request, Response};
+use crate::config::Flaw;
+use crate::message::{Caller, Message, Origin, Proposal};
+
+/// A request that waits for its reply.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Pending {
+    pub(super) caller: Caller,
+    /// The follower that forwarded it.
+    via: Option<NodeId>,
+    request: Rc<Request>,
+    pub(super) stage: Stage,
+    /// The member's term when the request came.
+    term: Term,
+    deadline: Micros,
+}
+
+/// What a request waits for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Stage {
+    /// For its turn: it is tried again after every input.
+    Queued,
+    /// For its entry to be applied.
+    Proposed,
+    /// For the read index.
+    Reading,
+    /// For the leader's reply.
+    Forwarded,
+    /// For this configuration to be applied.
+    Changing(Position),
+    /// For this member to lead.
+    Transferring(NodeId),
+}
+
+/// The outcome of an attempt to serve a request.
+pub(super) enum Progress {
+    Done(Result<Response, Error>),
+    Waits(Stage),
+}
+
+/// Clients restart far fewer than 2²⁴ times.
+fn read_id(Caller { client, serial }: Caller) -> ReadId {
+    let (incarnation, number) = (u64::from(serial.incarnation), u64::from(serial.number));
+    ReadId(u64::from(client.0) << 56 | incarnation << 32 | number)
+}
+
+impl Member {
+    /// The requests that wait for a reply, oldest first.
+    pub fn pending(&self) -> impl Iterator<Item = (Caller, &Request)> {
+        self.pending.iter().map(|pending| (pending.caller, &*pending.request))
+    }
+
+    /// Why it serves no clients: it is a learner, or no member.
+    pub(super) fn unavailable(&self) -> Option<Error> {
+        let configuration = self.raft().configuration();
+        if configuration.learners().contains(self.id()) {
+            Some(Error::NotSupportedForLearner)
+        } else {
+            (!configuration.is_voter(self.id())).then_some(Error::NoLeader)
+        }
+    }
+
+    pub(super) fn accept(
+        &mut self,
+        now: Now,
+        caller: Caller,
+        via: Option<NodeId>,
+        request: Rc<Request>,
+        out: &mut impl Effects<Self>,
+    ) {
+        let refusal = self.refusal(&request);
+        let is_local = self.serve_locally(&request).is_some();
+        if refusal.is_none() && !is_local && via.is_none() && self.raft().leader().is_none() {
+            let (client, request) = (caller.client, Rc::clone(&request));
+            out.note(MemberNote::AwaitsLeader { client, request });
+        }
+        // It may be a retry.
+        self.take_pending(caller);
+        let deadline = Micros(now.monotonic.0 + self.config.request_timeout().0);
+        let (stage, term) = (Stage::Queued, self.raft().term());
+        self.pending.push(Pending { caller, via, request, stage, term, deadline });
+        if let Some(error) = refusal {
+            self.finish(caller, Err(error), out);
+        }
+    }
+
+    fn refusal(&self, request: &Request) -> Option<Error> {
+        let Request::Store(request) = request else {
+            return self.unavailable().filter(|_| *request != Request::Status);
+        };
+        let learner_serves =
+            |error: &Error| *error == Error::NotSupportedForLearner && request.is_serializable();
+        self.unavailable().filter(|error| !learner_serves(error)).or(request.validate().err())
+    }
+
+    pub(super) fn advance_requests(&mut self, now: Now, out: &mut impl Effects<Self>) {
+        let mut place = 0;
+        while let Some(pending) = self.pending.get(place) {
+            if pending.stage != Stage::Queued {
+                place += 1;
+                continue;
+            }
+            let pending = pending.clone();
+            match self.serve(now, &pending, out) {
+                Progress::Done(result) => self.finish(pending.caller, result, out),
+                Progress::Waits(stage) => {
+                    self.pending[place].stage = stage;
+                    place += 1;
+                }
+            }
+        }
+    }
+
+    /// The result of a request that needs no other member.
+    fn serve_locally(&self, request: &Request) -> Option<Result<Response, Error>> {
+        Some(Ok(match request {
+            Request::Store(request) => {
+                let skips_leader = request.is_read_only() && self.config.has(Flaw::LocalRead);
+                let is_local = request.is_serializable() || skips_leader;
+                return is_local.then(|| self.store().read(request).map(Response::Store));
+            }
+            Request::LeaseLeases => {
+                Response::LeaseLeases(self.store().leases().map(|(id, _)| id).collect())
+            }
+            Request::MemberList => Response::Members(*self.raft().configuration()),
+            Request::Status => Response::Status(self.status()),
+            Request::MoveLeader(_) if !self.raft().leads() => return Some(Err(Error::NotLeader)),
+            Request::MoveLeader(_)
+            | Request::LeaseKeepAlive(_)
+            | Request::LeaseTimeToLive(_)
+            | Request::MemberAdd(_)
+            | Request::MemberAddLearner(_)
+            | Request::MemberPromote(_)
+            | Request::MemberRemove(_) => return None,
+        }))
+    }
+
+    fn serve(&mut self, now: Now, pending: &Pending, out: &mut impl Effects<Self>) -> Progress {
+        let Pending { caller, via, ref request, .. } = *pending;
+        if let Some(result) = self.serve_locally(request) {
+            return Progress::Done(result);
+        }
+        if self.is_blocked() || self.raft().leader().is_none() {
+            return Progress::Waits(Stage::Queued);
+        }
+        if let Request::Store(request) = &**request {
+            return Progress::Waits(self.replicate(now, caller, request, out));
+        }
+        match self.other_leader() {
+            None => self.serve_as_leader(now.monotonic, request, out),
+            Some(_) if via.is_some() => Progress::Done(Err(Error::NoLeader)),
+            Some(leader) => {
+                let (client, forwarded) = (caller.client, Rc::clone(request));
+                out.note(MemberNote::ForwardedRequest { client, request: forwarded, leader });
+                out.send_at_once(leader, Message::Forward(caller, Rc::clone(request)));
+                Progress::Waits(Stage::Forwarded)
+            }
+        }
+    }
+
+    /// Begins a linearizable read, or proposes a write.
+    fn replicate(
+        &mut self,
+        now: Now,
+        caller: Caller,
+        request: &mvcc::Request,
+        out: &mut impl Effects<Self>,
+    ) -> Stage {
+        if request.is_read_only() {
+            self.driver.read(now, read_id(caller), caller, out);
+            return Stage::Reading;
+        }
+        let mut request = request.clone();
+        if let mvcc::Request::LeaseGrant { ttl, .. } = &mut request {
+            *ttl = self.config.minimum_ttl().max(*ttl);
+        }
+        let op = Rc::new(Proposal { origin: Origin::Client(caller), request });
+        if self.submit(&op, out) { Stage::Proposed } else { Stage::Queued }
+    }
+
+    pub(super) fn serve_read(&mut self, caller: Caller, out: &mut impl Effects<Self>) {
+        let pending = self.pending.iter().find(|pending| pending.caller == caller);
+        if let Some(Request::Store(request)) = pending.map(|pending| &*pending.request) {
+            self.finish(caller, self.store().read(request).map(Response::Store), out);
+        }
+    }
+
+    /// Handles a new leader. A proposal that was sent to the old one can only wait.
+    pub(super) fn redirect_requests(
+        &mut self,
+        leader: Option<NodeId>,
+        out: &mut impl Effects<Self>,
+    ) {
+        let Some(leader) = leader else { return };
+        let mut done = Vec::new();
+        for pending in &mut self.pending {
+            match pending.stage {
+                Stage::Reading => done.push((pending.caller, Err(Error::LeaderChanged))),
+                Stage::Transferring(target) if target == leader => {
+                    done.push((pending.caller, Ok(Response::MoveLeader)));
+                }
+                Stage::Forwarded if pending.request.is_repeatable() => {
+                    pending.stage = Stage::Queued;
+                }
+                Stage::Queued
+                | Stage::Proposed
+                | Stage::Forwarded
+                | Stage::Changing(_)
+                | Stage::Transferring(_) => {}
+            }
+        }
+        done.into_iter().for_each(|(caller, result)| self.finish(caller, result, out));
+    }
+
+    pub(super) fn set_request_timer(&mut self, now: Micros, out: &mut impl Effects<Self>) {
+        let oldest = self.pending.first().map(|pending| pending.deadline);
+        self.timeout.set(MemberTimer::Request, now, oldest.into_iter(), out);
+    }
+
+    pub(super) fn time_out_requests(&mut self, now: Micros, out: &mut impl Effects<Self>) {
+        let due = self.timeout.ring(now);
+        while let Some(oldest) = self.pending.first().filter(|pending| pending.deadline <= due) {
+            let saw_election = oldest.term < self.raft().term() && self.raft().leader().is_some();
+            let error = if saw_election { Error::TimeoutLeaderFailure } else { Error::Timeout };
+            self.finish(oldest.caller, Err(error), out);
+        }
+    }
+
+    /// Forgets the requests that came over a broken connection.
+    pub(super) fn abandon_requests(&mut self, peer: NodeId) {
+        let came_from = |pending: &&Pending| pending.via.unwrap_or(pending.caller.client) == peer;
+        while let Some(caller) = self.pending.iter().find(came_from).map(|it| it.caller) {
+            self.take_pending(caller);
+        }
+    }
+
+    fn take_pending(&mut self, caller: Caller) -> Option<Pending> {
+        let place = self.pending.iter().position(|pending| pending.caller == caller)?;
+        self.driver.cancel_read(read_id(caller));
+        Some(self.pending.remove(place))
+    }
+
+    /// Replies to a request, if it waits here. A reply reports only what is committed, so it need
+    /// not wait for this member's disk.
+    pub(super) fn finish(
+        &mut self,
+        caller: Caller,
+        result: Result<Response, Error>,
+        out: &mut impl Effects<Self>,
+    ) {
+        let Some(Pending { via, request, .. }) = self.take_pending(caller) else { return };
+        if let Some(follower) = via {
+            return out.send_at_once(follower, Message::Forwarded(caller, result.map(Rc::new)));
+        }
+        let (client, revision) = (caller.client, self.store().revision());
+        out.note(MemberNote::Replied { client, request, result: result.clone(), revision });
+        let header = Header { member: self.id(), revision, term: self.raft().term() };
+        let reply = result.map(|response| Rc::new(Reply { header, response }));
+        out.send_at_once(client, Message::Reply(caller.serial, reply));
+    }
+}

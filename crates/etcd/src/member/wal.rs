@@ -1,0 +1,79 @@
+//! A slow write-ahead log blocks Raft.
+//!
+//! etcd's Raft loop waits for each fsync, and sends nothing meanwhile, not even heartbeats. Its
+//! lease timers and client connections run on. Here Raft is blocked once a write has taken longer
+//! than a tick; a faster disk works in parallel, as in thesis §10.2.1.
+
+use protocol::{Effects, Input, Micros, NodeId, Now, WriteId};
+
+use super::{Member, MemberNote};
+use crate::message::Message;
+
+/// The most messages that wait for a blocked Raft server. Later ones are dropped.
+const BACKLOG_MAX: usize = 64;
+
+/// The progress of a member's writes.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Wal {
+    synced: WriteId,
+    /// The write that it waits for, and since when.
+    writing: Option<(WriteId, Micros)>,
+    /// While Raft is blocked, the messages that wait for it.
+    backlog: Option<Vec<(NodeId, Message)>>,
+}
+
+impl Wal {
+    pub(super) const fn is_blocked(&self) -> bool {
+        self.backlog.is_some()
+    }
+
+    pub(super) fn backlog(&self) -> Option<&[(NodeId, Message)]> {
+        self.backlog.as_deref()
+    }
+
+    pub(super) fn defer(&mut self, from: NodeId, message: Message) {
+        if let Some(backlog) = self.backlog.as_mut().filter(|it| it.len() < BACKLOG_MAX) {
+            backlog.push((from, message));
+        }
+    }
+
+    pub(super) fn wrote(&mut self, last: WriteId, now: Micros) {
+        if self.synced < last {
+            self.writing.get_or_insert((last, now));
+        }
+    }
+
+    pub(super) fn synced(&mut self, write: WriteId) {
+        self.synced = write;
+        self.writing.take_if(|(awaited, _)| *awaited <= write);
+    }
+}
+
+impl Member {
+    /// Whether its Raft server waits for a slow disk.
+    pub const fn is_blocked(&self) -> bool {
+        self.wal.is_blocked()
+    }
+
+    pub(super) fn block_if_stalled(&mut self, now: Micros, out: &mut impl Effects<Self>) {
+        let tick = self.config.raft.heartbeat;
+        if !self.is_blocked() && self.wal.writing.is_some_and(|(_, since)| since.0 + tick.0 < now.0)
+        {
+            self.wal.backlog = Some(Vec::new());
+            out.note(MemberNote::Blocked);
+        }
+    }
+
+    pub(super) fn synced(&mut self, now: Now, write: WriteId, out: &mut impl Effects<Self>) {
+        self.wal.synced(write);
+        let backlog = if self.wal.writing.is_none() { self.wal.backlog.take() } else { None };
+        if backlog.is_some() {
+            out.note(MemberNote::Unblocked);
+        }
+        self.driver.step(now, Input::Synced(write), out);
+        for (from, message) in backlog.into_iter().flatten() {
+            self.handle_events(now.monotonic, out);
+            self.receive(now, from, message, out);
+        }
+    }
+}

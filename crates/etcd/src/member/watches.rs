@@ -1,0 +1,117 @@
+//! Watch streams. Each is bound to one member and follows that member's store, however far behind
+//! it is.
+
+use mvcc::{Error, Event, Revision, Store};
+use protocol::{Effects, Micros, NodeId, Span};
+
+use super::{Member, MemberNote, MemberTimer};
+use crate::api::{Watch, WatchResponse};
+use crate::message::{Caller, Message};
+
+/// A watch stream on a member.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Watcher {
+    /// The client, and its number for the stream.
+    pub caller: Caller,
+    /// What it watches.
+    pub watch: Watch,
+    /// The first revision that it has not been told of.
+    pub next: Revision,
+}
+
+impl Watcher {
+    fn send(&self, response: WatchResponse, out: &mut impl Effects<Member>) {
+        let (Caller { client, serial }, keys) = (self.caller, self.watch.keys.clone());
+        out.note(MemberNote::Notified { client, keys, response: response.clone() });
+        out.send_at_once(client, Message::Watched(serial, response));
+    }
+
+    /// Sends the events that it lacks. Returns false if they are compacted, which ends the stream.
+    fn catch_up(&mut self, store: &Store, out: &mut impl Effects<Member>) -> bool {
+        if store.revision() < self.next {
+            return true;
+        }
+        let Ok(events) = store.events(&self.watch.keys, self.next) else {
+            self.send(WatchResponse::Compacted(store.compacted()), out);
+            return false;
+        };
+        let as_asked = |event: &Event| Event {
+            prev_kv: event.prev_kv.clone().filter(|_| self.watch.prev_kv),
+            ..event.clone()
+        };
+        let events: Vec<Event> = events.map(as_asked).collect();
+        if !events.is_empty() {
+            self.send(WatchResponse::Events(events), out);
+        }
+        self.next = store.revision() + 1;
+        true
+    }
+}
+
+impl Member {
+    /// Its watch streams, oldest first.
+    pub fn watchers(&self) -> &[Watcher] {
+        &self.watchers
+    }
+
+    pub(super) fn open_watch(
+        &mut self,
+        caller: Caller,
+        watch: Watch,
+        out: &mut impl Effects<Self>,
+    ) {
+        let revision = self.store().revision();
+        let next = if watch.start == 0 { revision + 1 } else { watch.start };
+        let lacks_leader = watch.require_leader && self.raft().leader().is_none();
+        let mut watcher = Watcher { caller, watch, next };
+        if let Some(error) = self.unavailable().or(lacks_leader.then_some(Error::NoLeader)) {
+            return watcher.send(WatchResponse::Cancelled(error), out);
+        }
+        let (client, keys) = (caller.client, watcher.watch.keys.clone());
+        out.note(MemberNote::WatchOpened { client, keys, start: next });
+        out.send_at_once(client, Message::Watched(caller.serial, WatchResponse::Created(revision)));
+        if watcher.watch.progress_notify && !self.has_watch(|watch| watch.progress_notify) {
+            out.set_timer(MemberTimer::Progress, Span::exactly(self.config.progress_interval));
+        }
+        if watcher.catch_up(self.store(), out) {
+            self.watchers.push(watcher);
+        }
+    }
+
+    fn has_watch(&self, option: fn(&Watch) -> bool) -> bool {
+        self.watchers.iter().any(|watcher| option(&watcher.watch))
+    }
+
+    pub(super) fn notify_watchers(&mut self, out: &mut impl Effects<Self>) {
+        let store = self.driver.machine().store();
+        self.watchers.retain_mut(|watcher| watcher.catch_up(store, out));
+    }
+
+    /// A stream that starts in the member's future gets no notification.
+    pub(super) fn notify_progress(&self, out: &mut impl Effects<Self>) {
+        let revision = self.store().revision();
+        for watcher in &self.watchers {
+            if watcher.watch.progress_notify && watcher.next == revision + 1 {
+                watcher.send(WatchResponse::Progress(revision), out);
+            }
+        }
+        if self.has_watch(|watch| watch.progress_notify) {
+            out.set_timer(MemberTimer::Progress, Span::exactly(self.config.progress_interval));
+        }
+    }
+
+    pub(super) fn monitor_leader(&self, leader: Option<NodeId>, out: &mut impl Effects<Self>) {
+        if leader.is_some() {
+            out.cancel_timer(MemberTimer::NoLeader);
+        } else if self.has_watch(|watch| watch.require_leader) {
+            let limit = Micros(3 * self.config.election_timeout().0);
+            out.set_timer(MemberTimer::NoLeader, Span::exactly(limit));
+        }
+    }
+
+    pub(super) fn cancel_leaderless_watches(&mut self, out: &mut impl Effects<Self>) {
+        for watcher in self.watchers.extract_if(.., |watcher| watcher.watch.require_leader) {
+            watcher.send(WatchResponse::Cancelled(Error::NoLeader), out);
+        }
+    }
+}
