@@ -24,6 +24,7 @@ pub static SYSTEMS: &[SystemEntry] = &[
     listed(lab_multipaxos::ENTRY),
     listed(lab_pbft::ENTRY),
     listed(lab_redis::ENTRY),
+    listed(lab_registry::ENTRY),
 ];
 
 /// Removes the functions that only the command line uses, unless the feature `tools` is on. This

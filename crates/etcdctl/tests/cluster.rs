@@ -29,7 +29,8 @@ fn members_are_listed_and_added() {
 "
     );
     assert_eq!(
-        print("member add s1 --peer-urls=http://127.0.0.1:43801", &Reply::MemberAdded(id, members)).out,
+        print("member add s1 --peer-urls=http://127.0.0.1:43801", &Reply::MemberAdded(id, members))
+            .out,
         r#"Member 4cbe697a30dfbe95 added to cluster cc351eb851f33287
 
 ETCD_NAME="s1"

@@ -19,15 +19,18 @@ fn a_line_from_a_terminal_loses_only_its_decoration() {
     ] {
         assert_eq!(printed(text), "put a 'x y' --lease=1f");
     }
-    for line in ["put é ''", "put 'if' '$a|b'", "put a \"it's\"", "-w json get a --endpoints s1,s2"] {
+    for line in ["put é ''", "put 'if' '$a|b'", "put a \"it's\"", "-w json get a --endpoints s1,s2"]
+    {
         assert_eq!(printed(line), line);
     }
 }
 
 #[test]
 fn every_form_of_a_transaction_gives_the_same_line() {
-    let line = r#"txn if mod("a") > "0" and value("b") = "x; then" then put a "else"; del b else get a"#;
-    let [compares, success] = ["mod(\"a\") > \"0\"\nvalue(\"b\") = \"x; then\"", "put a else\ndel b"];
+    let line =
+        r#"txn if mod("a") > "0" and value("b") = "x; then" then put a "else"; del b else get a"#;
+    let [compares, success] =
+        ["mod(\"a\") > \"0\"\nvalue(\"b\") = \"x; then\"", "put a else\ndel b"];
     let input = format!("{compares}\n\n{success}\n\nget a");
     for text in [
         line.to_owned(),
@@ -69,6 +72,9 @@ fn what_is_not_simulated_is_named() {
         ("", "Enter one of put, get"),
     ] {
         let error = Invocation::parse(text).unwrap_err();
-        assert!(matches!(&error, ParseError::Unsupported(it) if it.contains(name)), "{text}: {error}");
+        assert!(
+            matches!(&error, ParseError::Unsupported(it) if it.contains(name)),
+            "{text}: {error}"
+        );
     }
 }

@@ -35,6 +35,10 @@ pub trait SystemView: Subject {
     fn commands(_: &Self::Config) -> &'static [(&'static str, &'static str)] {
         &[]
     }
+    /// The same for one node. Empty if it has no command line.
+    fn commands_of(config: &Self::Config, node: NodeId) -> &'static [(&'static str, &'static str)] {
+        if Self::roster(config).is_client(node) { Self::commands(config) } else { &[] }
+    }
     /// The command for a choice that is not a fault, as a person types it.
     fn words(world: &World<Self>, choice: &Choice<Self::Node>) -> String;
     /// What a command does, as a sentence without its subject, if quoting it would not say that.

@@ -24,12 +24,10 @@ fn op() -> impl Strategy<Value = Op> {
         key().prop_map(KeyRange::from_key),
         (key(), key()).prop_map(|(key, end)| KeyRange { key, end }),
     ];
-    let put = (key(), key(), prop::option::weighted(0.3, lease()), prop::bool::weighted(0.1))
-        .prop_map(|(key, value, lease, ignore_lease)| Put {
-            lease,
-            ignore_lease,
-            ..Put::new(key, value)
-        });
+    let put =
+        (key(), key(), prop::option::weighted(0.3, lease()), prop::bool::weighted(0.1)).prop_map(
+            |(key, value, lease, ignore_lease)| Put { lease, ignore_lease, ..Put::new(key, value) },
+        );
     prop_oneof![
         3 => put.prop_map(Op::Put),
         1 => keys.prop_map(|keys| Op::DeleteRange(DeleteRange::new(keys))),

@@ -22,7 +22,8 @@ fn grant(id: u64) -> Request {
 
 #[test]
 fn a_failed_transaction_adds_a_revision_only_without_the_rule() {
-    let failed = || [Request::Txn(Txn { compare: vec![Compare::created_at("a", 7)], ..Txn::default() })];
+    let failed =
+        || [Request::Txn(Txn { compare: vec![Compare::created_at("a", 7)], ..Txn::default() })];
     assert_eq!(after(Rules::default(), failed()).revision(), 1);
     let rules = Rules { failed_txn_keeps_revision: false, ..Rules::default() };
     assert_eq!(after(rules, failed()).revision(), 2);
@@ -49,7 +50,8 @@ fn a_waiter_finds_its_immediate_predecessor() {
 #[test]
 fn a_checkpoint_shortens_what_a_new_leader_counts_down_until_it_is_cleared() {
     let remaining = |seconds: &[u64]| {
-        let checkpoints = seconds.iter().map(|it| Request::LeaseCheckpoint(vec![(LeaseId(1), *it)]));
+        let checkpoints =
+            seconds.iter().map(|it| Request::LeaseCheckpoint(vec![(LeaseId(1), *it)]));
         let store = after(Rules::default(), [grant(1)].into_iter().chain(checkpoints));
         store.lease(LeaseId(1)).unwrap().remaining_ttl()
     };
@@ -64,7 +66,10 @@ fn the_digest_depends_on_the_state_and_not_on_the_way_to_it() {
         digest
     };
     let revoke = Request::LeaseRevoke(LeaseId(3));
-    assert_eq!(digest(vec![grant(1), grant(2)]), digest(vec![grant(3), grant(2), revoke, grant(1)]));
+    assert_eq!(
+        digest(vec![grant(1), grant(2)]),
+        digest(vec![grant(3), grant(2), revoke, grant(1)])
+    );
     assert_ne!(digest(vec![put("a"), put("b")]), digest(vec![put("b"), put("a")]));
 }
 

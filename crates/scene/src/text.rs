@@ -67,6 +67,7 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
     parts.extend(actor.in_quorum.then(|| Actor::IN_QUORUM.to_owned()));
     match actor.life {
         Life::Up => {}
+        Life::Crashed if scene.is_directory() => parts.push("crashed".to_owned()),
         Life::Crashed => parts.push("crashed, disk intact".to_owned()),
         Life::Gone => parts.push("disk lost".to_owned()),
         Life::Paused => parts.push("paused".to_owned()),

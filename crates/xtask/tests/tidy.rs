@@ -51,6 +51,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         &["protocol", "paxos", "multipaxos", "store", "sim", "verify", "scene", "lab", "lab-store"],
     ),
     ("lab-pbft", &["protocol", "pbft", "store", "sim", "verify", "scene", "lab", "lab-store"]),
+    ("lab-registry", &["protocol", "registry", "sim", "verify", "scene", "lab"]),
     ("lab-redis", &["protocol", "redis", "storage", "sim", "verify", "scene", "lab"]),
     (
         "catalog",
@@ -61,6 +62,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "lab-pbft",
             "lab-raft",
             "lab-redis",
+            "lab-registry",
             "lab-zookeeper",
             "sim",
         ],

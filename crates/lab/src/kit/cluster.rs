@@ -180,6 +180,10 @@ impl SystemView for Cluster {
         config.which.command_line().map(CommandLine::examples).unwrap_or_default()
     }
 
+    fn commands_of(config: &Config, node: NodeId) -> &'static [(&'static str, &'static str)] {
+        config.which.command_line().map(|part| part.examples_of(config, node)).unwrap_or_default()
+    }
+
     fn words(world: &World<Self>, choice: &Choice<Node>) -> String {
         script::words(world.config(), choice)
     }

@@ -171,6 +171,14 @@ pub trait ReplicatedLog {
 pub trait CommandLine {
     /// See [`SystemView::commands`](crate::SystemView::commands).
     fn examples(&self) -> &'static [(&'static str, &'static str)];
+    /// See [`SystemView::commands_of`](crate::SystemView::commands_of).
+    fn examples_of(
+        &self,
+        config: &Config,
+        node: NodeId,
+    ) -> &'static [(&'static str, &'static str)] {
+        if config.roster.is_client(node) { self.examples() } else { &[] }
+    }
     /// The commands that have a button on each node that accepts them: text, label and help.
     fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
         &[]

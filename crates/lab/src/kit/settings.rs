@@ -36,6 +36,8 @@ pub enum Values {
     Duration(u64, u64),
     /// The same, or this word: `off`.
     DurationOr(&'static str, u64, u64),
+    /// One line of text, of at most this many characters.
+    Text(usize),
     /// The name of one of these rules, or `none`.
     Flaw(&'static [Flaw]),
 }
@@ -169,6 +171,10 @@ impl Values {
             }
             Self::Duration(min, max) => duration(min, max),
             Self::DurationOr(other, min, max) => word(other).or_else(|| duration(min, max)),
+            Self::Text(max) => {
+                let is_line = !value.contains(char::is_control);
+                (is_line && value.chars().count() <= max).then(|| value.trim().to_owned())
+            }
             Self::Flaw(flaws) => {
                 word("none").or_else(|| flaws.iter().find_map(|flaw| word(flaw.name)))
             }
@@ -187,6 +193,7 @@ impl Values {
             }
             Self::Duration(min, max) => duration(min, max),
             Self::DurationOr(other, min, max) => format!("{other}, or {}", duration(min, max)),
+            Self::Text(max) => format!("one line of at most {max} characters"),
             Self::Flaw(flaws) => {
                 let names: Vec<&str> = flaws.iter().map(|flaw| flaw.name).collect();
                 format!("none or one of {}", names.join(", "))
@@ -201,7 +208,9 @@ impl Values {
             Self::Choice(choices) => {
                 SettingKind::Choice(choices.iter().copied().map(owned).collect())
             }
-            Self::NumberOrOff(..) | Self::Duration(..) | Self::DurationOr(..) => SettingKind::Words,
+            Self::NumberOrOff(..) | Self::Duration(..) | Self::DurationOr(..) | Self::Text(_) => {
+                SettingKind::Words
+            }
             Self::Flaw(flaws) => {
                 let flaws = flaws.iter().map(|flaw| (flaw.name, flaw.label));
                 SettingKind::Choice(

@@ -35,13 +35,13 @@ impl<S: SystemView> RunController<S> {
             mark_changes(&mut groups, &old);
         }
         let is_client = S::roster(world.config()).is_client(node);
-        let asks = is_client.then(|| match S::commands(world.config()) {
-            [] => {
+        let asks = match S::commands_of(world.config(), node) {
+            [] => is_client.then(|| {
                 let servers = self.fault_context().servers().into_iter();
                 Asks::Store(servers.map(|node| world.name(node)).collect())
-            }
-            commands => Asks::Line(commands),
-        });
+            }),
+            commands => Some(Asks::Line(commands)),
+        };
         let (title, offers) = (world.name(node), Vec::new());
         Inspection { title, subtitle, groups, offers, asks }
     }

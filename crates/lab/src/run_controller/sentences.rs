@@ -56,9 +56,11 @@ impl dyn FaultContext {
         let name = |node: &NodeId| self.name(*node);
         let packet = |id: &sim::PacketId| self.packet_name(*id);
         match fault {
-            Fault::Crash(node) if self.is_client(*node) => format!("{} crashes.", name(node)),
+            Fault::Crash(node) if !self.roster().has_disk(*node) => {
+                format!("{} crashes.", name(node))
+            }
             Fault::Crash(node) => format!("{} crashes; its disk survives.", name(node)),
-            Fault::PowerLoss(node) if self.is_client(*node) => {
+            Fault::PowerLoss(node) if !self.roster().has_disk(*node) => {
                 format!("{} loses power.", name(node))
             }
             Fault::PowerLoss(node) => {
@@ -249,10 +251,6 @@ impl dyn FaultContext {
             permille => format!("{} of", percent(permille)),
         };
         format!("{share} “{}” messages{}", loss.kind, self.ends(loss))
-    }
-
-    fn is_client(&self, node: NodeId) -> bool {
-        self.roster().is_client(node)
     }
 
     /// ` from s1 to s4`, without an end that is not set.

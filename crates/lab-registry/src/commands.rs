@@ -1,0 +1,249 @@
+//! The command lines of instances, callers and registry nodes.
+
+use lab::kit::{self, Cluster, CommandLine, Config};
+use protocol::NodeId;
+use registry::{Backend, Behaviour, Command, Discovery, Phase};
+use sim::World;
+use verify::ActionError;
+
+use crate::nodes::{self, Nodes};
+use crate::settings::METADATA_MAX;
+use crate::system::Registry;
+
+type Examples = &'static [(&'static str, &'static str)];
+
+const OF_CALLER: Examples = &[
+    ("discover", "Asks the registry for the instances of its service, or of the one you name"),
+    ("watch", "Watches its service instead of polling, and prints each change"),
+    ("request", "Sends one request through the load balancer"),
+];
+
+const OF_INSTANCE: Examples = &[
+    ("register version=2", "Starts a stopped instance, which registers with this metadata"),
+    ("deregister", "Deregisters, keeps serving for the drain time, and stops"),
+    ("heartbeat", "Sends a heartbeat now"),
+    ("fail", "Answers every request with 500"),
+    ("hang", "Answers no request"),
+    ("slow", "Answers every request late"),
+    ("recover", "Answers normally again"),
+];
+
+const OF_PEER: Examples = &[
+    ("evict i1", "Removes an instance from this node; a live one registers again"),
+    ("self-preservation off", "Lets this peer evict however few heartbeats arrive"),
+    ("self-preservation on", "Stops evictions while too few heartbeats arrive"),
+];
+
+/// The commands of a node. The members of an etcd cluster have none.
+fn examples(config: &registry::Config, node: NodeId) -> Examples {
+    match config.backend {
+        _ if config.caller_ids().contains(node) => OF_CALLER,
+        _ if config.instance_ids().contains(node) => OF_INSTANCE,
+        Backend::Single => &OF_PEER[..1],
+        Backend::Available => OF_PEER,
+        Backend::Consistent => &[],
+    }
+}
+
+impl CommandLine for Registry {
+    fn examples(&self) -> Examples {
+        OF_CALLER
+    }
+
+    fn examples_of(&self, config: &Config, node: NodeId) -> Examples {
+        examples(nodes::config(config), node)
+    }
+
+    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
+        &[
+            ("register", "Start", "Starts the stopped instance, which then registers"),
+            (
+                "deregister",
+                "Drain and stop",
+                "Deregisters, keeps serving for the drain time, and stops",
+            ),
+            (
+                "fail",
+                "Fail requests",
+                "Answers every request with 500, but keeps sending heartbeats",
+            ),
+            ("hang", "Hang", "Answers no request, but keeps sending heartbeats"),
+            ("slow", "Respond slowly", "Answers every request late"),
+            ("recover", "Recover", "Answers requests normally again"),
+            ("request", "Send a request", "Sends one request through the load balancer"),
+            ("watch", "Watch", "Watches the registry for changes instead of polling it"),
+            (
+                "self-preservation off",
+                "Disable self-preservation",
+                "Evicts however few heartbeats arrive",
+            ),
+            (
+                "self-preservation on",
+                "Enable self-preservation",
+                "Stops evictions while too few heartbeats arrive",
+            ),
+        ]
+    }
+
+    fn is_verbatim(&self) -> bool {
+        true
+    }
+
+    fn parse(
+        &self,
+        config: &Config,
+        node: NodeId,
+        text: &str,
+    ) -> Result<Box<kit::Message>, ActionError> {
+        let (verb, argument) = text.trim().split_once(' ').unwrap_or((text.trim(), ""));
+        let verb = verb.to_ascii_lowercase();
+        let verb = match verb.as_str() {
+            "start" => "register",
+            "stop" => "deregister",
+            other => other,
+        };
+        let known = examples(nodes::config(config), node).iter();
+        let mut verbs: Vec<&str> = known.filter_map(|(text, _)| text.split(' ').next()).collect();
+        if verbs.contains(&verb) {
+            return Ok(config.command(command(config, node, verb, argument.trim())?));
+        }
+        verbs.dedup();
+        let name = config.roster.name(node);
+        Err(ActionError::Never(match verbs.join(", ").as_str() {
+            "" => format!("{name} takes no commands; enter one for an instance or a caller"),
+            all => format!("Unknown command for {name} (choose from {all})"),
+        }))
+    }
+
+    fn print(&self, config: &Config, command: &kit::Message) -> String {
+        line(config, command.get())
+    }
+
+    fn effect(&self, command: &kit::Message) -> Option<String> {
+        let effect = match command.get() {
+            Command::Start(_) => "is started",
+            Command::Stop => "is asked to stop",
+            Command::Request => "sends a request",
+            Command::Watch => "switches from polling to a watch",
+            Command::Heartbeat => "sends a heartbeat",
+            Command::Behave(_)
+            | Command::Discover(_)
+            | Command::Evict(_)
+            | Command::SelfPreservation(_) => return None,
+        };
+        Some(effect.to_owned())
+    }
+
+    fn refusal(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        command: &kit::Message,
+    ) -> Option<String> {
+        let why = refusal(world, node, command.get())?;
+        Some(format!("{} {why}", world.name(node)))
+    }
+}
+
+fn command(
+    config: &Config,
+    node: NodeId,
+    verb: &str,
+    argument: &str,
+) -> Result<Command, ActionError> {
+    let never = |why: String| ActionError::Never(why);
+    let registry = nodes::config(config);
+    Ok(match (verb, argument) {
+        ("register", "") => Command::Start(None),
+        ("register", metadata) if metadata.chars().count() <= METADATA_MAX => {
+            Command::Start(Some(metadata.into()))
+        }
+        ("register", _) => {
+            return Err(never(format!("Enter metadata of at most {METADATA_MAX} characters")));
+        }
+        ("discover", "") => Command::Discover(registry.service_of(node)),
+        ("discover", name) => {
+            let service = registry.service_ids().find(|it| **registry.service_name(*it) == *name);
+            let all = registry.services.join(", ");
+            let unknown = || never(format!("Unknown service “{name}” (choose from {all})"));
+            Command::Discover(service.ok_or_else(unknown)?)
+        }
+        ("evict", name) => {
+            let named = config.roster.node(&name.to_ascii_lowercase());
+            let instance = named.filter(|it| registry.instance_ids().contains(*it));
+            Command::Evict(
+                instance.ok_or_else(|| never("Enter an instance, as in evict i1".into()))?,
+            )
+        }
+        ("self-preservation", state) => match state.to_ascii_lowercase().as_str() {
+            "on" => Command::SelfPreservation(true),
+            "off" => Command::SelfPreservation(false),
+            _ => return Err(never("Enter self-preservation on, or self-preservation off".into())),
+        },
+        ("deregister", "") => Command::Stop,
+        ("heartbeat", "") => Command::Heartbeat,
+        ("fail", "") => Command::Behave(Behaviour::Failing),
+        ("hang", "") => Command::Behave(Behaviour::Hanging),
+        ("slow", "") => Command::Behave(Behaviour::Slow),
+        ("recover", "") => Command::Behave(Behaviour::Healthy),
+        ("request", "") => Command::Request,
+        ("watch", "") => Command::Watch,
+        _ => return Err(never(format!("{verb} takes no arguments"))),
+    })
+}
+
+/// A command as it is typed.
+pub(crate) fn line(config: &Config, command: &Command) -> String {
+    let word = match command {
+        Command::Start(Some(metadata)) => return format!("register {metadata}"),
+        Command::Discover(it) => {
+            return format!("discover {}", nodes::config(config).service_name(*it));
+        }
+        Command::Evict(instance) => return format!("evict {}", config.roster.name(*instance)),
+        Command::Start(None) => "register",
+        Command::Stop => "deregister",
+        Command::Heartbeat => "heartbeat",
+        Command::Behave(Behaviour::Failing) => "fail",
+        Command::Behave(Behaviour::Hanging) => "hang",
+        Command::Behave(Behaviour::Slow) => "slow",
+        Command::Behave(Behaviour::Healthy) => "recover",
+        Command::Request => "request",
+        Command::Watch => "watch",
+        Command::SelfPreservation(true) => "self-preservation on",
+        Command::SelfPreservation(false) => "self-preservation off",
+    };
+    word.to_owned()
+}
+
+/// Why the command would change nothing now, as a sentence without its subject.
+fn refusal(world: &World<Cluster>, node: NodeId, command: &Command) -> Option<&'static str> {
+    let instance = || world.instance(node);
+    match command {
+        Command::Start(_) => {
+            (instance()?.phase() != Phase::Stopped).then_some("is already running")
+        }
+        Command::Stop | Command::Heartbeat | Command::Behave(_)
+            if instance()?.phase() == Phase::Stopped =>
+        {
+            Some("is stopped")
+        }
+        Command::Stop | Command::Heartbeat => {
+            (instance()?.phase() == Phase::Draining).then_some("is draining")
+        }
+        Command::Behave(wanted) => {
+            (instance()?.behaviour() == *wanted).then_some("already answers in this way")
+        }
+        Command::Watch => {
+            (world.caller(node)?.discovery() == Discovery::Watch).then_some("is already watching")
+        }
+        Command::Evict(id) => {
+            let rows = world.node(node)?.rows();
+            let is_listed = rows.iter().any(|row| row.endpoint.registration.instance == *id);
+            (!is_listed).then_some("does not list this instance")
+        }
+        Command::SelfPreservation(wanted) => (world.server(node)?.has_self_preservation()
+            == *wanted)
+            .then_some("already has this setting"),
+        Command::Request | Command::Discover(_) => None,
+    }
+}

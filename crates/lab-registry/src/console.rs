@@ -1,0 +1,169 @@
+//! The transcripts of the consoles: each command, with the output that the notes of its node give.
+
+use std::rc::Rc;
+
+use lab::kit::{self, Cluster};
+use protocol::{NodeId, SortedMap};
+use registry::{CallerNote, Command, Endpoint, InstanceNote, Listing, Lookup, Note, Output};
+use scene::ConsolePanel;
+use sim::{Event, World};
+
+use crate::commands;
+use crate::message::{failure, health};
+use crate::nodes::Nodes;
+
+/// The most commands in a transcript, and the most lines in the output of a watch.
+const KEPT: usize = 8;
+
+/// The last commands of each node. Checkpoints share them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Consoles(SortedMap<NodeId, Rc<Vec<Exchange>>>);
+
+#[derive(Clone, Debug)]
+struct Exchange {
+    command: Command,
+    /// The number of the request that the command began.
+    request: Option<u64>,
+    output: Vec<String>,
+}
+
+impl Consoles {
+    /// Takes in a step.
+    pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+        for event in events {
+            if let Event::Stopped(node) = event {
+                self.0.remove(*node);
+            }
+        }
+        for (node, note) in kit::notes(events) {
+            let Note::Command(command) = note else { continue };
+            let begun = kit::outputs(events).find_map(|(_, output)| {
+                if let Output::Requested(number) = *output { Some(number) } else { None }
+            });
+            let exchanges = Rc::make_mut(self.0.entry(node));
+            exchanges.drain(..exchanges.len().saturating_sub(KEPT - 1));
+            exchanges.push(Exchange {
+                command: command.clone(),
+                request: begun,
+                output: Vec::new(),
+            });
+        }
+        let nodes: Vec<NodeId> = self.0.iter().map(|(node, _)| node).collect();
+        for node in nodes {
+            let exchanges = self.0.entry(node);
+            for index in 0..exchanges.len() {
+                if let Some(line) = exchanges[index].next_line(world, node, events) {
+                    let output = &mut Rc::make_mut(exchanges)[index].output;
+                    output.drain(..output.len().saturating_sub(KEPT - 1));
+                    output.push(line);
+                }
+            }
+        }
+    }
+
+    /// The transcript of a node.
+    pub(crate) fn panel(&self, world: &World<Cluster>, node: NodeId) -> ConsolePanel {
+        let exchange = |it: &Exchange| {
+            let output = (!it.output.is_empty()).then(|| it.output.join("\n"));
+            (commands::line(world.config(), &it.command), output)
+        };
+        ConsolePanel {
+            actor: node.0,
+            prompt: format!("{}>", world.name(node)),
+            exchanges: self
+                .0
+                .get(node)
+                .into_iter()
+                .flat_map(|it| it.iter())
+                .map(exchange)
+                .collect(),
+        }
+    }
+}
+
+impl Exchange {
+    /// What this step adds to the output. Only a watch prints more than once.
+    fn next_line(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        events: &[Event<kit::Node>],
+    ) -> Option<String> {
+        let mut notes = kit::notes::<Note>(events).filter(|(of, _)| *of == node).map(|(_, it)| it);
+        let server = || world.instance(node).map(|instance| world.name(instance.server()));
+        match self.command {
+            Command::Watch if self.output.is_empty() => Some("Watching for changes".to_owned()),
+            Command::Watch => notes.find_map(|note| change(world, note)),
+            _ if !self.output.is_empty() => None,
+            Command::Start(_) | Command::Stop => notes.find_map(|note| registration(world, note)),
+            Command::Heartbeat => Some(format!("Sent to {}", server()?)),
+            Command::Discover(service) => match world.caller(node)?.lookup()? {
+                (asked, _) if *asked != service => Some("Cancelled by a later lookup".to_owned()),
+                (_, Lookup::Pending) => None,
+                (_, Lookup::Failed) => Some("Error: the registry is unavailable".to_owned()),
+                (_, Lookup::Found(listing)) => Some(table(world, listing)),
+            },
+            Command::Request => {
+                let ends =
+                    [Output::Succeeded, Output::Failed].map(|end| (node, self.request.map(end)));
+                kit::outputs::<Output>(events)
+                    .find(|(of, it)| ends.contains(&(*of, Some(**it))))?;
+                notes.find_map(|note| response(world, note))
+            }
+            Command::Behave(_) | Command::Evict(_) | Command::SelfPreservation(_) => {
+                Some("OK".to_owned())
+            }
+        }
+    }
+}
+
+fn registration(world: &World<Cluster>, note: &Note) -> Option<String> {
+    let Note::Instance(note) = note else { return None };
+    if let InstanceNote::RegistryTimeout(server) = note {
+        return Some(format!("No reply from {}; it will retry", world.name(*server)));
+    }
+    let outputs = [
+        (InstanceNote::Registered, "Registered"),
+        (InstanceNote::Deregistered, "Deregistered"),
+        (InstanceNote::Stopped, "Stopped"),
+    ];
+    outputs.iter().find(|(known, _)| known == note).map(|(_, text)| (*text).to_owned())
+}
+
+fn response(world: &World<Cluster>, note: &Note) -> Option<String> {
+    if let Note::Caller(CallerNote::Succeeded { at, .. }) = note {
+        Some(format!("{}: 200 OK", world.name(*at)))
+    } else if let Note::Caller(CallerNote::Failed { at, why, .. }) = note {
+        Some(format!("{}: {}", world.name(*at), failure(*why)))
+    } else {
+        let is_empty = matches!(note, Note::Caller(CallerNote::NoInstance { .. }));
+        is_empty.then(|| "Error: no passing instance".to_owned())
+    }
+}
+
+/// `index 7: +i4 -i3`.
+fn change(world: &World<Cluster>, note: &Note) -> Option<String> {
+    let Note::Caller(CallerNote::Listed { index, added, removed, .. }) = note else { return None };
+    let signed = added.iter().map(|id| ('+', id)).chain(removed.iter().map(|id| ('-', id)));
+    let changes: Vec<String> =
+        signed.map(|(sign, id)| format!("{sign}{}", world.name(id))).collect();
+    (!changes.is_empty()).then(|| format!("index {index}: {}", changes.join(" ")))
+}
+
+/// `i1 10.0.0.1:8080 passing version=1`.
+pub(crate) fn endpoint(world: &World<Cluster>, endpoint: &Endpoint) -> String {
+    let it = &endpoint.registration;
+    let name = world.name(it.instance);
+    format!("{name} {} {} {}", it.address, health(endpoint.health), it.metadata)
+        .trim_end()
+        .to_owned()
+}
+
+fn table(world: &World<Cluster>, listing: &Listing) -> String {
+    let mut lines: Vec<String> = listing.endpoints.iter().map(|it| endpoint(world, it)).collect();
+    if lines.is_empty() {
+        lines.push("No instances".to_owned());
+    }
+    lines.push(format!("index {}", listing.index));
+    lines.join("\n")
+}

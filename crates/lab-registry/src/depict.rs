@@ -1,0 +1,184 @@
+//! How nodes look. An instance shows the truth; registry nodes and callers show their beliefs, with
+//! the stale entries marked.
+
+use lab::kit::Cluster;
+use lab::{Narration, NodeView};
+use protocol::{NodeId, NodeSet};
+use registry::{
+    Backend, Behaviour, Caller, Discovery, Health, Instance, Node, Phase, Row, Server, Timer,
+};
+use scene::measure::clip;
+use scene::{Entry, Gauge, Shape, StateLine, Tone, Usage};
+use sim::World;
+
+use crate::message::health;
+use crate::nodes::Nodes;
+use crate::note::behaviour;
+use crate::truth;
+
+/// The most characters of a service name, and of metadata, beside an instance.
+const NAME_MAX: usize = 12;
+
+pub(crate) fn node_view(world: &World<Cluster>, id: NodeId) -> NodeView {
+    let config = world.registry();
+    let view = match world.node(id) {
+        Some(Node::Server(server)) => of_server(world, id, server),
+        Some(Node::Instance(instance)) => of_instance(world, id, instance),
+        Some(Node::Caller(caller)) => of_caller(world, id, caller),
+        None => NodeView::plain(if world.machine(id).boots == 0 { "Starting" } else { "Down" }),
+    };
+    if config.server_ids().contains(id) {
+        NodeView { shape: Some(Shape::Box), list: table(world, id), ..view }
+    } else if config.caller_ids().contains(id) {
+        NodeView { shape: Some(Shape::Circle), list: cached_list(world, id), ..view }
+    } else {
+        view
+    }
+}
+
+/// Whole seconds, rounded down.
+fn age(us: u64) -> String {
+    format!("{} s old", us / 1_000_000)
+}
+
+/// The table of a registry node, with a slot for every instance.
+fn table(world: &World<Cluster>, id: NodeId) -> Vec<Option<Entry>> {
+    let (config, rows) = (world.registry(), world.rows(id));
+    let entry = |instance| {
+        let Row { endpoint, expires } =
+            rows.iter().find(|row| row.endpoint.registration.instance == instance)?;
+        let is_passing = endpoint.health == Health::Passing;
+        let gauge = expires.map(|expires| Gauge {
+            label: "",
+            full_us: config.lease().0,
+            due_us: (world.now().0 + expires.0).saturating_sub(world.clock(id).0),
+            tone: if is_passing { Tone::Good } else { Tone::Plain },
+        });
+        Some(Entry {
+            name: world.name(instance),
+            word: health(endpoint.health),
+            tone: if is_passing { Tone::Good } else { Tone::Bad },
+            is_stale: is_passing && truth::defect(world, instance).is_some(),
+            gauge,
+        })
+    };
+    config.instance_ids().iter().map(entry).collect()
+}
+
+fn of_server(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView {
+    let config = world.registry();
+    let doubt = |text: &str| StateLine::strong(text, Tone::Doubt);
+    let line = if !server.is_ready() {
+        doubt("refuses queries")
+    } else if server.is_preserving() {
+        doubt("self-preservation")
+    } else if let Some(refreshed) = world.armed(id, Timer::ResponseCache) {
+        let lags =
+            config.service_ids().any(|it| server.served(it).index != server.listing(it).index);
+        let text = format!("cache {}", age(world.now().0 - refreshed.0));
+        StateLine { tone: if lags { Tone::Doubt } else { Tone::Plain }, ..StateLine::plain(text) }
+    } else {
+        let passing = config.service_ids().map(|it| server.listing(it).passing().count());
+        StateLine::plain(format!("{} passing", passing.sum::<u64>()))
+    };
+    let role = if config.backend == Backend::Available { "Peer" } else { "Registry" };
+    NodeView { state: vec![line], uses: peers(world, id), ..NodeView::plain(role) }
+}
+
+fn peers(world: &World<Cluster>, id: NodeId) -> Vec<(u8, Usage)> {
+    let others = world.registry().server_ids().iter().filter(|peer| *peer != id);
+    others.map(|peer| (peer.0, Usage::Control)).collect()
+}
+
+fn of_instance(world: &World<Cluster>, id: NodeId, instance: &Instance) -> NodeView {
+    let (config, registration) = (world.registry(), instance.registration());
+    let service = clip(config.service_name(registration.service).to_string(), NAME_MAX);
+    let (state, tone) = match (instance.phase(), instance.behaviour()) {
+        (Phase::Stopped, _) if registration.incarnation.start == 0 => ("spare", Tone::Plain),
+        (Phase::Stopped, _) => ("stopped", Tone::Plain),
+        (Phase::Starting, _) => ("starting", Tone::Doubt),
+        (_, it @ (Behaviour::Failing | Behaviour::Hanging)) => (behaviour(it), Tone::Bad),
+        (Phase::Draining, _) => ("draining", Tone::Doubt),
+        (Phase::Serving, Behaviour::Slow) => ("slow", Tone::Doubt),
+        (Phase::Serving, Behaviour::Healthy) if world.machine(id).paused => ("", Tone::Plain),
+        (Phase::Serving, Behaviour::Healthy) => ("", Tone::Good),
+    };
+    let runs = instance.phase() != Phase::Stopped;
+    let metadata = clip(registration.metadata.to_string(), NAME_MAX);
+    NodeView {
+        tone: Some(tone),
+        state: (runs && !metadata.is_empty())
+            .then(|| StateLine::plain(metadata))
+            .into_iter()
+            .collect(),
+        uses: runs.then_some((instance.server().0, Usage::Control)).into_iter().collect(),
+        ..NodeView::plain(if state.is_empty() { &service } else { state })
+    }
+}
+
+/// The instances that get the requests of a caller. It ignores ejections if all are ejected.
+fn receivers(caller: &Caller) -> NodeSet {
+    let admitted = caller.targets().without(caller.ejected());
+    if admitted.is_empty() { caller.targets() } else { admitted }
+}
+
+/// The list of a caller, with a slot for every instance of its service.
+fn cached_list(world: &World<Cluster>, id: NodeId) -> Vec<Option<Entry>> {
+    let (config, caller) = (world.registry(), world.caller(id));
+    let receivers = caller.map(receivers).unwrap_or_default();
+    let cached = caller.and_then(|it| Some(it.cached()?.listing.passing().union(it.targets())));
+    let entry = |instance| {
+        let is_used = receivers.contains(instance);
+        cached?.contains(instance).then(|| Entry {
+            name: world.name(instance),
+            word: if is_used { "" } else { "unused" },
+            tone: if is_used { Tone::Good } else { Tone::Doubt },
+            is_stale: is_used && truth::obstacle(world, id, instance).is_some(),
+            gauge: None,
+        })
+    };
+    let own = |instance: &NodeId| config.service_of(*instance) == config.service_of(id);
+    config.instance_ids().iter().filter(own).map(entry).collect()
+}
+
+fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView {
+    let config = world.registry();
+    let mut state = vec![match caller.cached() {
+        None => StateLine::plain("no list yet"),
+        Some(list) if list.listing.passing().is_empty() => {
+            StateLine::strong("empty list", Tone::Bad)
+        }
+        Some(list) => {
+            let source = if caller.discovery() == Discovery::Watch { "watch" } else { "list" };
+            StateLine::plain(format!("{source} {}", age(world.age_us(id, list.received))))
+        }
+    }];
+    if let Some(list) = caller.balanced().filter(|_| config.balancer_cache.is_some()) {
+        state.push(StateLine::plain(format!("balancer {}", age(world.age_us(id, list.received)))));
+    }
+    let usage = |to: NodeId| {
+        let fails = truth::obstacle(world, id, to).is_some();
+        (to.0, if fails { Usage::Failures } else { Usage::Requests })
+    };
+    let uses = receivers(caller).iter().map(usage).chain([(caller.server().0, Usage::Control)]);
+    NodeView { state, uses: uses.collect(), ..NodeView::plain("Caller") }
+}
+
+/// The narration when only the current state is known: the first stale entry of any caller.
+pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
+    let callers =
+        || world.registry().caller_ids().iter().filter_map(|id| Some((id, world.caller(id)?)));
+    let stale = callers().find_map(|(id, caller)| {
+        let (instance, why) =
+            receivers(caller).iter().find_map(|it| Some((it, truth::obstacle(world, id, it)?)))?;
+        let (instance, caller) = (world.name(instance), world.name(id));
+        Some(format!("{instance} is {why}, but {caller} still has it in its cached list."))
+    });
+    let empty = || {
+        let (id, _) = callers().find(|(_, caller)| caller.targets().is_empty())?;
+        Some(format!("{} knows no instance of its service.", world.name(id)))
+    };
+    let headline =
+        stale.or_else(empty).unwrap_or_else(|| "No caller uses a stale entry.".to_owned());
+    Narration { headline, ..Narration::default() }
+}

@@ -1,0 +1,108 @@
+//! What the chart and the metrics need of the past: outcomes of requests, and outages.
+
+use std::collections::VecDeque;
+
+use lab::kit::{self, Cluster};
+use protocol::{Micros, NodeId, SortedMap};
+use registry::{CallerNote, Health, Note, Output, Removal, ServerNote};
+use scene::{ChartPanel, Outcomes};
+use sim::{Event, World};
+
+use crate::console::Consoles;
+use crate::nodes::Nodes;
+use crate::truth;
+
+/// The number of bars in the chart.
+const SLOTS: u64 = 100;
+/// The longest interval of a bar, in seconds. After that, the chart scrolls.
+const INTERVAL_S_MAX: u64 = 4;
+
+/// The past of a run. Its size is bounded.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct History {
+    /// The seconds in which requests ended, as far as the chart can show them.
+    seconds: VecDeque<(u64, Outcomes)>,
+    total: Outcomes,
+    /// The instances that cannot serve.
+    outages: SortedMap<NodeId, Outage>,
+    /// The latest detection time, in microseconds.
+    pub(crate) detection_us: u64,
+    /// The latest window of failures, in microseconds.
+    pub(crate) window_us: u64,
+    pub(crate) consoles: Consoles,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Outage {
+    since: Micros,
+    is_detected: bool,
+}
+
+impl History {
+    /// Takes in a step.
+    pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+        let now = world.now();
+        for id in world.registry().instance_ids().iter() {
+            if truth::defect(world, id).is_none() {
+                self.outages.remove(id);
+            } else if !self.outages.contains(id) {
+                self.outages.insert(id, Outage { since: now, is_detected: false });
+            }
+        }
+        for (_, note) in kit::notes(events) {
+            self.measure(now, note);
+        }
+        for (_, output) in kit::outputs(events) {
+            if let Output::Succeeded(_) = output {
+                self.record(now, Outcomes { succeeded: 1, failed: 0 });
+            } else if let Output::Failed(_) = output {
+                self.record(now, Outcomes { succeeded: 0, failed: 1 });
+            }
+        }
+        self.consoles.take_in(world, events);
+    }
+
+    fn measure(&mut self, now: Micros, note: &Note) {
+        if let Note::Caller(CallerNote::Sent { to, .. }) = note
+            && let Some(outage) = self.outages.get(*to)
+        {
+            self.window_us = now.0 - outage.since.0;
+        } else if let Note::Server(
+            ServerNote::HealthChanged(id, Health::Critical, _)
+            | ServerNote::Removed(id, _, Removal::Expired),
+        ) = note
+            && let Some(outage) = self.outages.get_mut(*id).filter(|it| !it.is_detected)
+        {
+            outage.is_detected = true;
+            self.detection_us = now.0 - outage.since.0;
+        }
+    }
+
+    fn record(&mut self, now: Micros, outcome: Outcomes) {
+        let second = now.0 / 1_000_000;
+        self.total = self.total + outcome;
+        match self.seconds.back_mut().filter(|(last, _)| *last == second) {
+            Some((_, outcomes)) => *outcomes = *outcomes + outcome,
+            None => self.seconds.push_back((second, outcome)),
+        }
+        while self.seconds.front().is_some_and(|(it, _)| it + SLOTS * INTERVAL_S_MAX <= second) {
+            self.seconds.pop_front();
+        }
+    }
+
+    /// The chart of requests up to this time. Its bars get wider until the whole run fits.
+    pub(crate) fn chart(&self, now: Micros) -> ChartPanel {
+        let second = now.0 / 1_000_000;
+        let interval_s = (second / SLOTS + 1).next_power_of_two().min(INTERVAL_S_MAX);
+        let from_s = (second / interval_s + 1).saturating_sub(SLOTS) * interval_s;
+        let slot = |second: u64| usize::try_from(second.checked_sub(from_s)? / interval_s).ok();
+        let mut bars = vec![Outcomes::default(); slot(second).map_or(0, |last| last + 1)];
+        for (second, outcomes) in &self.seconds {
+            if let Some(bar) = slot(*second).and_then(|slot| bars.get_mut(slot)) {
+                *bar = *bar + *outcomes;
+            }
+        }
+        let slots = usize::try_from(SLOTS).expect("the chart has few bars");
+        ChartPanel { subject: "Requests", from_s, interval_s, slots, bars, total: self.total }
+    }
+}

@@ -1,0 +1,20 @@
+//! The service registry lab: settings, console, captions, picture, invariants and scenarios,
+//! described with [`lab::kit`]. Start at `system.rs`; `truth.rs` has what no node can know.
+
+mod commands;
+mod console;
+mod depict;
+mod facts;
+mod history;
+mod message;
+mod metrics;
+mod nodes;
+mod note;
+mod scenarios;
+mod settings;
+mod status;
+mod system;
+mod truth;
+
+pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use system::Registry;

@@ -1,0 +1,184 @@
+//! The kind, the look and the fields of each message.
+
+use lab::kit::Data;
+use lab::{MessageView, data};
+use protocol::NodeSet;
+use registry::{
+    Backend, Config, Failure, Health, Message, Operation, Outcome, Registration, Status,
+};
+use scene::PacketKind::{Granted, Refused, Request};
+use scene::Tone;
+use scene::measure::clip;
+
+/// The longest text on a message.
+const TAG_MAX: usize = 24;
+
+/// The kinds of messages, as a person types them: `lose heartbeat 1000`.
+pub(crate) const KINDS: &[&str] = &[
+    "register",
+    "heartbeat",
+    "deregister",
+    "update-reply",
+    "replicate",
+    "sync",
+    "sync-reply",
+    "discover",
+    "discover-reply",
+    "check",
+    "check-reply",
+    "request",
+    "response",
+];
+
+pub(crate) const fn operation(operation: Operation) -> &'static str {
+    match operation {
+        Operation::Register => "register",
+        Operation::Heartbeat => "heartbeat",
+        Operation::Deregister => "deregister",
+    }
+}
+
+pub(crate) const fn outcome(outcome: Outcome) -> &'static str {
+    match outcome {
+        Outcome::Accepted => "accepted",
+        Outcome::Unknown => "unknown",
+        Outcome::Outdated => "outdated",
+    }
+}
+
+pub(crate) const fn health(health: Health) -> &'static str {
+    match health {
+        Health::Passing => "passing",
+        Health::Critical => "critical",
+    }
+}
+
+pub(crate) const fn status(status: Status) -> &'static str {
+    match status {
+        Status::Ok => "200 OK",
+        Status::Error => "500 error",
+        Status::Starting => "503 unavailable",
+        Status::Refused => "connection refused",
+    }
+}
+
+pub(crate) const fn failure(failure: Failure) -> &'static str {
+    match failure {
+        Failure::Timeout => "timeout",
+        Failure::Status(it) => status(it),
+    }
+}
+
+pub(crate) const fn kind(message: &Message) -> &'static str {
+    match message {
+        Message::Update(it, _) => operation(*it),
+        Message::Updated(..) => "update-reply",
+        Message::Replicate(..) => "replicate",
+        Message::Sync => "sync",
+        Message::Synced(_) => "sync-reply",
+        Message::Discover { .. } => "discover",
+        Message::Instances(..) | Message::NotReady(_) => "discover-reply",
+        Message::Check(_) => "check",
+        Message::Checked(..) => "check-reply",
+        Message::Request(..) => "request",
+        Message::Response(..) => "response",
+    }
+}
+
+/// The nodes that send messages of this kind.
+pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
+    let has_peers = config.backend == Backend::Available && 1 < config.servers;
+    match kind {
+        "request" => config.caller_ids(),
+        "response" => config.instance_ids(),
+        _ if config.backend == Backend::Consistent => NodeSet::default(),
+        "discover" => config.caller_ids(),
+        "register" | "heartbeat" | "deregister" => config.instance_ids(),
+        "update-reply" | "discover-reply" => config.server_ids(),
+        "replicate" | "sync" | "sync-reply" if has_peers => config.server_ids(),
+        "check" if config.checks.is_some() => config.server_ids(),
+        "check-reply" if config.checks.is_some() => config.instance_ids(),
+        _ => NodeSet::default(),
+    }
+}
+
+/// Requests to a service are green; the registry's own traffic is plain, and faint if routine.
+pub(crate) fn view(message: &Message) -> MessageView {
+    let instances = |count: usize| format!("{count} instance{}", if count == 1 { "" } else { "s" });
+    let (label, kind) = match message {
+        Message::Update(Operation::Register, it) => (format!("Register {}", it.address), Request),
+        Message::Update(Operation::Heartbeat, _) => ("Heartbeat".to_owned(), Request),
+        Message::Update(Operation::Deregister, _) => ("Deregister".to_owned(), Request),
+        Message::Updated(.., Outcome::Accepted) => ("OK".to_owned(), Granted),
+        Message::Updated(.., Outcome::Unknown) => ("404 not registered".to_owned(), Refused),
+        Message::Updated(.., Outcome::Outdated) => ("409 outdated".to_owned(), Refused),
+        Message::Replicate(it, _) => (format!("Replicate {}", operation(*it)), Request),
+        Message::Sync => ("Copy registry".to_owned(), Request),
+        Message::Synced(all) => (instances(all.len()), Granted),
+        Message::Discover { index: None, .. } => ("Discover".to_owned(), Request),
+        Message::Discover { index: Some(index), .. } => (format!("Watch, index {index}"), Request),
+        Message::Instances(_, it) => (format!("List: {} passing", it.passing().count()), Granted),
+        Message::NotReady(_) => ("503 not ready".to_owned(), Refused),
+        Message::Check(_) => ("GET /health".to_owned(), Request),
+        Message::Request(_, service) => (format!("GET /{service}"), Request),
+        Message::Checked(_, it) | Message::Response(_, it) => {
+            (status(*it).to_owned(), if *it == Status::Ok { Granted } else { Refused })
+        }
+    };
+    let is_routine = matches!(
+        message,
+        Message::Replicate(Operation::Heartbeat, _)
+            | Message::Updated(Operation::Heartbeat, _, Outcome::Accepted)
+            | Message::Update(Operation::Heartbeat, _)
+    );
+    let tone = match kind {
+        Refused => Tone::Bad,
+        _ if matches!(message, Message::Request(..) | Message::Response(..)) => Tone::Good,
+        Request | Granted => Tone::Plain,
+    };
+    let tag = match message {
+        _ if is_routine => String::new(),
+        _ if matches!(message, Message::Update(Operation::Register, _)) => "Register".to_owned(),
+        _ => clip(label.clone(), TAG_MAX),
+    };
+    MessageView { letter: label.chars().next().unwrap_or('?'), kind, tone, label, tag }
+}
+
+fn registration(it: &Registration) -> Data {
+    data! {
+        instance: it.instance,
+        incarnation: it.incarnation.to_string(),
+        address: it.address.clone(),
+        metadata: &*it.metadata,
+    }
+}
+
+pub(crate) fn data(message: &Message) -> Data {
+    match message {
+        Message::Update(_, it) => registration(it),
+        Message::Updated(what, _, how) => {
+            data! { operation: operation(*what), outcome: outcome(*how) }
+        }
+        Message::Replicate(what, it) => {
+            [data! { operation: operation(*what) }, registration(it)].concat()
+        }
+        Message::Sync => Data::new(),
+        Message::Synced(all) => {
+            data! { instances: all.iter().map(|it| it.instance).collect::<NodeSet>() }
+        }
+        Message::Discover { query, service, index } => {
+            data! { query: *query, service_number: u32::from(service.0) + 1, index: *index }
+        }
+        Message::Instances(query, it) => data! {
+            query: *query,
+            index: it.index,
+            passing: it.passing(),
+            critical: it.instances().without(it.passing()),
+        },
+        Message::NotReady(query) => data! { query: *query, status: "503 not ready" },
+        Message::Check(round) => data! { round: *round },
+        Message::Checked(round, it) => data! { round: *round, status: status(*it) },
+        Message::Request(attempt, service) => data! { attempt: *attempt, service: &**service },
+        Message::Response(attempt, it) => data! { attempt: *attempt, status: status(*it) },
+    }
+}

@@ -1,0 +1,82 @@
+//! The metrics of service discovery. The common request metrics count the callers' requests.
+
+use lab::Counter;
+use lab::kit::{self, Cluster};
+use registry::{CallerNote, Config, Note, Output};
+use sim::{Event, World};
+
+use crate::history::History;
+use crate::nodes::Nodes;
+use crate::settings::INSTANCES_MAX;
+use crate::truth;
+
+/// The counters that every run has, followed by the load of each of these instances.
+macro_rules! counters {
+    ($($instance:literal)*) => {
+        &[
+            Counter::total(
+                "failed_requests",
+                "Failed service requests",
+                "Requests that failed after all retries, or found no instance",
+            ),
+            Counter::total("retries", "Retries", "Attempts at another instance after a failure"),
+            Counter::total(
+                "dead_instance_requests",
+                "Requests to dead instances",
+                "Attempts that were sent to a crashed or stopped instance",
+            ),
+            Counter::duration(
+                "detection_time",
+                "Detection time",
+                "From the failure of an instance until a registry node marked it critical or evicted it; the latest case",
+            ),
+            Counter::duration(
+                "failure_window",
+                "Window of failures",
+                "From the failure of an instance until the last request that was sent to it; the latest case",
+            ),
+            Counter::duration(
+                "cache_age",
+                "Cache age",
+                "The age of the oldest list that a caller's load balancer uses",
+            ),
+            $(Counter::total(
+                concat!($instance, "_requests"),
+                concat!("Load of ", $instance),
+                concat!("Attempts that were sent to ", $instance),
+            )),*
+        ]
+    };
+}
+
+pub(crate) const ALL: &[Counter] =
+    counters!("i1" "i2" "i3" "i4" "i5" "i6" "i7" "i8" "i9" "i10" "i11" "i12");
+
+/// The counters of a run with these instances.
+pub(crate) fn of(config: &Config) -> &'static [Counter] {
+    &ALL[..ALL.len() - usize::from(INSTANCES_MAX - config.instances - config.spares)]
+}
+
+pub(crate) fn count(
+    world: &World<Cluster>,
+    history: &History,
+    events: &[Event<kit::Node>],
+    values: &mut [u64],
+) {
+    let [failed, retries, to_dead, detection, window, age, loads @ ..] = values else {
+        unreachable!("there is one value for each counter");
+    };
+    let config = world.registry();
+    for (_, note) in kit::notes(events) {
+        if let Note::Caller(CallerNote::Sent { to, retry }) = *note {
+            *retries += u64::from(0 < retry);
+            *to_dead += u64::from(truth::is_dead(world, to));
+            loads[usize::from(to.0 - config.servers)] += 1;
+        }
+    }
+    let failures = kit::outputs(events).filter(|(_, output)| matches!(output, Output::Failed(_)));
+    *failed += failures.count() as u64;
+    (*detection, *window) = (history.detection_us, history.window_us);
+    let age_of = |id| Some(world.age_us(id, world.caller(id)?.balanced()?.received));
+    *age = config.caller_ids().iter().filter_map(age_of).max().unwrap_or(0);
+}

@@ -1,0 +1,69 @@
+//! Typed access to the nodes of a world.
+
+use std::rc::Rc;
+
+use lab::kit::{self, Cluster};
+use protocol::{Micros, NodeId};
+use registry::{Caller, Config, Instance, Node, Row, Server, Timer};
+use sim::{Host, World};
+
+use crate::system::Registry;
+
+/// The configuration that the nodes boot with.
+pub(crate) fn config(config: &kit::Config) -> &Config {
+    config.nodes::<Rc<Config>>()
+}
+
+/// A world of this system. A node that is down has no process.
+pub(crate) trait Nodes {
+    fn registry(&self) -> &Config;
+    fn machine(&self, id: NodeId) -> &Host<kit::Node>;
+    /// The monotonic clock of a node.
+    fn clock(&self, id: NodeId) -> Micros;
+
+    fn node(&self, id: NodeId) -> Option<&Node> {
+        self.machine(id).process.as_deref().map(kit::Value::get)
+    }
+
+    fn server(&self, id: NodeId) -> Option<&Server> {
+        if let Node::Server(server) = self.node(id)? { Some(server) } else { None }
+    }
+
+    fn instance(&self, id: NodeId) -> Option<&Instance> {
+        if let Node::Instance(instance) = self.node(id)? { Some(instance) } else { None }
+    }
+
+    fn caller(&self, id: NodeId) -> Option<&Caller> {
+        if let Node::Caller(caller) = self.node(id)? { Some(caller) } else { None }
+    }
+
+    /// The table of a registry node.
+    fn rows(&self, id: NodeId) -> Vec<Row> {
+        self.node(id).map(Node::rows).unwrap_or_default()
+    }
+
+    /// How long ago the clock of a node showed this time, in microseconds.
+    fn age_us(&self, id: NodeId, then: Micros) -> u64 {
+        self.clock(id).0.saturating_sub(then.0)
+    }
+
+    /// When this timer of a node was set.
+    fn armed(&self, id: NodeId, timer: Timer) -> Option<Micros> {
+        let mut timers = self.machine(id).timers.iter();
+        timers.find(|it| it.timer.get::<Registry>() == timer).map(|it| it.armed)
+    }
+}
+
+impl Nodes for World<Cluster> {
+    fn registry(&self) -> &Config {
+        config(self.config())
+    }
+
+    fn machine(&self, id: NodeId) -> &Host<kit::Node> {
+        self.host(id).expect("every node has a machine")
+    }
+
+    fn clock(&self, id: NodeId) -> Micros {
+        self.machine(id).clocks.at(self.now()).monotonic
+    }
+}

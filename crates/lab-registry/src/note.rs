@@ -1,0 +1,143 @@
+//! The codes and fields of notes. Their sentences are in `notes.txt`.
+
+use lab::kit::{Config, Data, Datum, NoteData};
+use lab::{MarkKind, data, spaced};
+use protocol::NodeSet;
+use registry::{Behaviour, CallerNote, Cause, InstanceNote, Note, Removal, ServerNote};
+
+use crate::commands;
+use crate::message::{failure, health, operation, outcome, status};
+use crate::nodes;
+
+pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
+    let registry = nodes::config(config);
+    let (code, fields) = match note {
+        Note::Server(note) => of_server(registry, *note),
+        Note::Instance(note) => of_instance(*note),
+        Note::Caller(note) => of_caller(registry, *note),
+        Note::Command(command) => ("command", data! { command: commands::line(config, command) }),
+    };
+    let more = data! {
+        backend: config.settings.text("backend"),
+        ttl: spaced(registry.lease().0),
+        drain: spaced(registry.drain.0),
+    };
+    NoteData { code, fields, more }
+}
+
+pub(crate) const fn behaviour(behaviour: Behaviour) -> &'static str {
+    match behaviour {
+        Behaviour::Healthy => "healthy",
+        Behaviour::Slow => "slow",
+        Behaviour::Failing => "failing",
+        Behaviour::Hanging => "hanging",
+    }
+}
+
+/// Absent if it is empty, so that a sentence can depend on it.
+fn nonempty(nodes: NodeSet) -> Datum {
+    if nodes.is_empty() { Datum::Absent } else { nodes.into() }
+}
+
+fn of_server(config: &registry::Config, note: ServerNote) -> (&'static str, Data) {
+    match note {
+        ServerNote::Registered { instance, incarnation, health: initial, via } => {
+            let service = &**config.service_name(config.service_of(instance));
+            let (incarnation, health) = (incarnation.to_string(), health(initial));
+            (
+                "added",
+                data! { instance: instance, service: service, incarnation: incarnation, health: health, via: via },
+            )
+        }
+        ServerNote::Renewed(instance) => ("renewed", data! { instance: instance }),
+        ServerNote::Rejected(instance, what, why) => (
+            "rejected",
+            data! { instance: instance, operation: operation(what), why: outcome(why) },
+        ),
+        ServerNote::Checked(instance, it) => {
+            ("checked", data! { instance: instance, status: it.map(status) })
+        }
+        ServerNote::HealthChanged(instance, it, cause) => {
+            let cause = if cause == Cause::Ttl { "ttl" } else { "check" };
+            ("health", data! { instance: instance, health: health(it), cause: cause })
+        }
+        ServerNote::Removed(instance, _, why) => {
+            let why = match why {
+                Removal::Deregistered => "deregistered",
+                Removal::Expired => "expired",
+                Removal::Critical => "critical",
+                Removal::Operator => "operator",
+            };
+            ("removed", data! { instance: instance, why: why })
+        }
+        ServerNote::Preserved(instances, it) => (
+            "preserved",
+            data! { instances: instances, received: it.received, expected: it.expected },
+        ),
+        ServerNote::EvictionLimited(instances) => {
+            ("eviction-limited", data! { instances: instances })
+        }
+        ServerNote::SelfPreservationSet(is_on) => ("self-preservation", data! { enabled: is_on }),
+        ServerNote::CacheRefreshed(service, index) => {
+            ("cache-refreshed", data! { service: &**config.service_name(service), index: index })
+        }
+        ServerNote::Notified(caller, index) => ("notified", data! { caller: caller, index: index }),
+        ServerNote::Restarted => ("restarted", Data::new()),
+        ServerNote::ReadRefused(caller) => ("read-refused", data! { caller: caller }),
+        ServerNote::Synced(peer, count) => ("synced", data! { peer: peer, count: count }),
+        ServerNote::Ready => ("serves-reads", Data::new()),
+    }
+}
+
+fn of_instance(note: InstanceNote) -> (&'static str, Data) {
+    match note {
+        InstanceNote::Started(it) => ("started", data! { incarnation: it.to_string() }),
+        InstanceNote::Ready => ("ready", Data::new()),
+        InstanceNote::Registered => ("registered", Data::new()),
+        InstanceNote::Forgotten => ("forgotten", Data::new()),
+        InstanceNote::RegistryTimeout(server) => ("registry-timeout", data! { server: server }),
+        InstanceNote::Draining(time) => ("draining", data! { duration_us: time.0 }),
+        InstanceNote::Deregistered => ("deregistered", Data::new()),
+        InstanceNote::Stopped => ("stopped", Data::new()),
+        InstanceNote::Behaves(it) => ("behaves", data! { behaviour: behaviour(it) }),
+    }
+}
+
+fn of_caller(config: &registry::Config, note: CallerNote) -> (&'static str, Data) {
+    let changes = |added, removed| data! { added: nonempty(added), removed: nonempty(removed) };
+    match note {
+        CallerNote::Listed { from, index, added, removed, passing } => {
+            let list = data! { server: from, index: index, passing: passing };
+            ("listed", [list, changes(added, removed)].concat())
+        }
+        CallerNote::IndexWentBack { from, to } => ("index-went-back", data! { from: from, to: to }),
+        CallerNote::BalancerRefreshed { added, removed } => ("balanced", changes(added, removed)),
+        CallerNote::RegistryUnavailable(server) => {
+            ("registry-unavailable", data! { server: server })
+        }
+        CallerNote::LookedUp(service, passing) => (
+            "looked-up",
+            data! { service: &**config.service_name(service), passing: nonempty(passing) },
+        ),
+        CallerNote::Sent { to, retry } => ("sent", data! { instance: to, retry: retry }),
+        CallerNote::Succeeded { at, retry } => ("succeeded", data! { instance: at, retry: retry }),
+        CallerNote::Failed { at, why, next, is_first } => {
+            ("failed", data! { instance: at, why: failure(why), next: next, first: is_first })
+        }
+        CallerNote::NoInstance { is_first } => ("no-instance", data! { first: is_first }),
+        CallerNote::Ejected(instance) => ("ejected", data! { instance: instance }),
+        CallerNote::Readmitted(instance) => ("readmitted", data! { instance: instance }),
+    }
+}
+
+/// The timeline marks each change in the health or the membership of a service.
+pub(crate) fn mark(note: &Note) -> Option<MarkKind> {
+    let Note::Server(note) = note else { return None };
+    let is_change = matches!(
+        note,
+        ServerNote::Registered { via: None, .. }
+            | ServerNote::HealthChanged(..)
+            | ServerNote::Removed(..)
+    );
+    is_change.then_some(MarkKind::Role)
+}

@@ -1,0 +1,145 @@
+//! The configuration and the nodes that follow from the settings.
+
+mod table;
+
+use std::rc::Rc;
+
+use lab::kit::{NodeGroup, Roster, Settings, Zone};
+use protocol::Micros;
+use registry::{Backend, Balancing, Checks, Config, Discovery, Ejection};
+pub(crate) use table::SETTINGS;
+
+/// The most instances, including the spares.
+pub(crate) const INSTANCES_MAX: u8 = 12;
+/// The most characters of metadata.
+pub(crate) const METADATA_MAX: usize = 60;
+const SERVICES_MAX: usize = 4;
+const NAME_MAX: usize = 24;
+
+/// The configuration of the nodes. An error names a setting that conflicts with the others.
+pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
+    let backend = match settings.text("backend") {
+        "consistent" => Backend::Consistent,
+        "available" => Backend::Available,
+        _ => Backend::Single,
+    };
+    let (has_peers, servers) =
+        (backend == Backend::Available, if backend == Backend::Single { 1 } else { 3 });
+    let small = |number| u8::try_from(number).expect("its limit is lower");
+    let optional = |key| settings.us(key).map(Micros);
+    let duration = |key| optional(key).unwrap_or(Micros(0));
+    let config = Config {
+        backend,
+        servers: settings.count("servers").map_or(servers, small),
+        instances: small(settings.number("instances")),
+        spares: small(settings.number("spares")),
+        callers: small(settings.number("callers")),
+        services: settings.text("services").split(',').map(|name| Rc::from(name.trim())).collect(),
+        metadata: Some(settings.text("metadata")).filter(|it| *it != "none").unwrap_or("").into(),
+        heartbeat: duration("heartbeat"),
+        startup: duration("startup"),
+        register_delay: duration("register-delay"),
+        drain: duration("drain"),
+        slow_latency: duration("slow-latency"),
+        registry_timeout: duration("registry-timeout"),
+        ttl: duration("ttl"),
+        eviction_interval: duration("eviction-interval"),
+        deregister_after: duration("deregister-after"),
+        checks: optional("check-interval").map(|interval| Checks {
+            interval,
+            timeout: duration("check-timeout"),
+            failures: settings.number("check-failures"),
+            successes: settings.number("check-successes"),
+        }),
+        read_guard: settings.is_on("read-guard"),
+        response_cache: optional("response-cache").filter(|_| has_peers),
+        self_preservation: has_peers && settings.is_on("self-preservation"),
+        renewal_percent: settings.number("renewal-percent"),
+        expected_heartbeat: optional("expected-heartbeat").unwrap_or(duration("heartbeat")),
+        doubled_lease: settings.is_on("doubled-lease"),
+        stale_reads: settings.is_on("stale-reads"),
+        election_timeout: duration("election-timeout"),
+        discovery: if settings.text("discovery") == "watch" {
+            Discovery::Watch
+        } else {
+            Discovery::Poll
+        },
+        poll_interval: duration("poll-interval"),
+        balancer_cache: optional("balancer-cache"),
+        balancing: match settings.text("balancing") {
+            "random" => Balancing::Random,
+            "two-choices" => Balancing::TwoChoices,
+            _ => Balancing::RoundRobin,
+        },
+        request_interval: optional("request-interval"),
+        request_timeout: duration("request-timeout"),
+        retries: settings.number("retries"),
+        ejection: settings
+            .count("eject-after")
+            .map(|failures| Ejection { failures, duration: duration("ejection-time") }),
+        flaw: None,
+    };
+    let conflict = conflict_of_nodes(&config).or_else(|| conflict_of_backend(&config));
+    conflict.map_or(Ok(config), |(key, why)| Err(format!("Setting “{key}”: {why}")))
+}
+
+fn conflict_of_nodes(config: &Config) -> Option<(&'static str, String)> {
+    let (names, instances) = (&config.services, config.instances + config.spares);
+    let is_bad = |(index, name): (usize, &Rc<str>)| {
+        !(1..=NAME_MAX).contains(&name.chars().count()) || names[..index].contains(name)
+    };
+    Some(if INSTANCES_MAX < instances {
+        ("spares", format!("enter at most {INSTANCES_MAX} instances and spares together"))
+    } else if SERVICES_MAX < names.len() || names.iter().enumerate().any(is_bad) {
+        let names = format!("1 to {SERVICES_MAX} different names of 1 to {NAME_MAX} characters");
+        ("services", format!("enter {names}, separated by commas"))
+    } else if usize::from(instances) < names.len() {
+        ("instances", "enter at least one instance or spare for each service".to_owned())
+    } else if config.ttl <= config.heartbeat {
+        ("ttl", "enter a TTL that is longer than the heartbeat interval".to_owned())
+    } else {
+        return None;
+    })
+}
+
+fn conflict_of_backend(config: &Config) -> Option<(&'static str, String)> {
+    let (key, why) = match config.backend {
+        Backend::Single if 1 < config.servers => {
+            ("servers", "for more than one registry node, set backend to consistent or available")
+        }
+        Backend::Consistent | Backend::Available if config.checks.is_some() => {
+            ("check-interval", "health checks need the backend single; enter off")
+        }
+        Backend::Single | Backend::Consistent if config.doubled_lease => {
+            ("doubled-lease", "it needs the backend available; enter off")
+        }
+        Backend::Single | Backend::Available if config.stale_reads => {
+            ("stale-reads", "it needs the backend consistent; enter off")
+        }
+        Backend::Consistent if !config.ttl.0.is_multiple_of(1_000_000) => {
+            ("ttl", "etcd leases last whole seconds; enter a TTL such as 30s")
+        }
+        _ if config.checks.is_some_and(|checks| checks.interval <= checks.timeout) => {
+            ("check-timeout", "enter a timeout that is shorter than the health check interval")
+        }
+        Backend::Single | Backend::Consistent | Backend::Available => return None,
+    };
+    Some((key, why.to_owned()))
+}
+
+/// The groups in the order of their numbers. On the stage, the registry stands in the middle.
+pub(crate) fn roster(config: &Config) -> Roster {
+    let tier = |column, prefix, title, count| NodeGroup {
+        prefix,
+        title,
+        zone: Zone::Column(column),
+        is_client: false,
+        ..NodeGroup::clients(count)
+    };
+    let has_disk = config.backend == Backend::Consistent;
+    Roster::new(vec![
+        NodeGroup { has_disk, votes: true, ..tier(1, "r", "Registry", config.servers) },
+        tier(2, "i", "Instances", config.instances + config.spares),
+        NodeGroup { is_client: true, ..tier(0, "c", "Callers", config.callers) },
+    ])
+}

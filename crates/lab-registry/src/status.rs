@@ -1,0 +1,103 @@
+//! The typed status of each node, the role words, and the facts that scripts wait for.
+
+use lab::kit::{Cluster, Fields, RoleWord};
+use lab::{Role, Status};
+use protocol::{NodeId, NodeSet};
+use registry::{Caller, Health, Node, Phase, Server};
+use sim::World;
+
+use crate::facts::phase;
+use crate::message::health;
+use crate::nodes::Nodes;
+
+pub(crate) const ROLE_WORDS: &[RoleWord] = &[
+    RoleWord { word: "instance", find: |world| in_phase(world, Phase::Serving) },
+    RoleWord { word: "spare", find: spare },
+];
+
+/// An example of each fact of [`script_facts`].
+pub(crate) const SCRIPT_FACTS: &[&str] = &[
+    "passing i1",
+    "critical i1",
+    "lacks i1",
+    "serves i1",
+    "ready",
+    "preserves",
+    "stopped",
+    "starting",
+    "serving",
+    "draining",
+    "registered",
+    "lists i1",
+    "uses i1",
+    "avoids i1",
+    "ejects i1",
+    "calls i1",
+];
+
+pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Status {
+    Status::new(match world.node(id) {
+        _ if world.registry().caller_ids().contains(id) => Role::Client,
+        None => Role::Down,
+        Some(_) => Role::Other,
+    })
+}
+
+fn in_phase(world: &World<Cluster>, wanted: Phase) -> Option<NodeId> {
+    let is_it = |id: &NodeId| world.instance(*id).is_some_and(|it| it.phase() == wanted);
+    world.registry().instance_ids().iter().find(is_it)
+}
+
+/// The first instance that can be started.
+pub(crate) fn spare(world: &World<Cluster>) -> Option<NodeId> {
+    in_phase(world, Phase::Stopped)
+}
+
+pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
+    match world.node(id) {
+        None => Fields::new(),
+        Some(Node::Server(server)) => [of_table(world, id), of_server(world, server)].concat(),
+        Some(Node::Instance(it)) => {
+            flags([(phase(it.phase()), true), ("registered", it.is_registered())])
+        }
+        Some(Node::Caller(caller)) => of_caller(world, caller),
+    }
+}
+
+fn flags<const N: usize>(all: [(&'static str, bool); N]) -> Fields {
+    all.into_iter().filter(|(_, holds)| *holds).map(|(key, _)| (key, String::new())).collect()
+}
+
+/// A fact for each instance of each set.
+fn each<const N: usize>(world: &World<Cluster>, sets: [(&'static str, NodeSet); N]) -> Fields {
+    let facts = |(key, set): (_, NodeSet)| set.iter().map(move |id| (key, world.name(id)));
+    sets.into_iter().flat_map(facts).collect()
+}
+
+fn of_table(world: &World<Cluster>, id: NodeId) -> Fields {
+    let rows = world.rows(id);
+    let [passing, critical] = [Health::Passing, Health::Critical].map(|wanted| {
+        let rows = rows.iter().filter(|row| row.endpoint.health == wanted);
+        (health(wanted), rows.map(|row| row.endpoint.registration.instance).collect::<NodeSet>())
+    });
+    let absent = world.registry().instance_ids().without(passing.1).without(critical.1);
+    each(world, [passing, critical, ("lacks", absent)])
+}
+
+fn of_server(world: &World<Cluster>, server: &Server) -> Fields {
+    let served = world.registry().service_ids().flat_map(|it| server.served(it).passing().iter());
+    let state = flags([("ready", server.is_ready()), ("preserves", server.is_preserving())]);
+    [each(world, [("serves", served.collect())]), state].concat()
+}
+
+fn of_caller(world: &World<Cluster>, caller: &Caller) -> Fields {
+    let listed = caller.cached().map(|list| list.listing.passing()).unwrap_or_default();
+    let sets = [
+        ("lists", listed),
+        ("uses", caller.targets()),
+        ("avoids", world.registry().instance_ids().without(caller.targets())),
+        ("ejects", caller.ejected()),
+        ("calls", caller.attempts().map(|attempt| attempt.to).collect()),
+    ];
+    each(world, sets)
+}

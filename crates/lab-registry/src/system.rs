@@ -1,0 +1,204 @@
+//! The service registry in the traits of the kit.
+
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+use lab::kit::{
+    self, Cluster, CommandLine, Config, Data, Description, Fields, Memo, NoteData, Presentation,
+    Protocol, Roster, Seen, Sentences, Settings, Spec, SystemRef, TimerSpec,
+};
+use lab::{
+    Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts,
+};
+use protocol::NodeId;
+use registry::{Disk, Node, Output, Timer};
+use scene::{Panel, Shape, Window};
+use sim::{Event, World};
+use verify::{Monitor, Named};
+
+use crate::history::History;
+use crate::nodes::{self, Nodes};
+use crate::{depict, facts, message, metrics, note, settings, status};
+
+/// Instances that register, a registry that tracks them, and callers that look them up.
+#[derive(Debug)]
+pub struct Registry;
+
+impl Named for Registry {
+    type Subject = Cluster;
+    const WHICH: SystemRef = &Self;
+}
+
+pub(crate) const SPEC: Spec = Spec {
+    name: "registry",
+    title: "Service registry",
+    texts: Texts {
+        epoch_name: "term",
+        roles: &[
+            (Shape::Box, "Registry node, with its table"),
+            (Shape::Circle, "Caller or instance"),
+        ],
+        depends_on_wall_clock: false,
+        wall_clock: "Leases and caches use monotonic time here, so the wall clock has no effect \
+            unless that bug is injected (Eureka's Lease reads the wall clock)",
+        slow_disk: "Requests to instances do not wait for the registry's disks (etcd documentation, tuning)",
+        assumptions: &[],
+        counters: metrics::ALL,
+    },
+    lost_disk: "An etcd member that returns without its disk has forgotten its votes and entries \
+        (Raft thesis §3.8)",
+    settings: settings::SETTINGS,
+    kinds: message::KINDS,
+    role_words: status::ROLE_WORDS,
+    script_facts: status::SCRIPT_FACTS,
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: &[] },
+};
+
+impl Protocol for Registry {
+    type Node = Node;
+    type Config = Rc<registry::Config>;
+
+    const TIMERS: &'static [TimerSpec<Timer>] = &[
+        TimerSpec::hidden("renewal-window", Timer::RenewalWindow),
+        TimerSpec::hidden("eviction", Timer::Eviction),
+        TimerSpec::hidden("response-cache", Timer::ResponseCache),
+        TimerSpec::hidden("check", Timer::Check),
+        TimerSpec::hidden("check-timeout", Timer::CheckTimeout),
+        TimerSpec::hidden("watch-wait", Timer::WatchWait),
+        TimerSpec::hidden("read-guard", Timer::ReadGuard),
+        TimerSpec::dial("startup", Timer::Startup),
+        TimerSpec::hidden("renew", Timer::Heartbeat),
+        TimerSpec::hidden("respond", Timer::Respond),
+        TimerSpec::dial("drain", Timer::Drain),
+        TimerSpec::hidden("registry-timeout", Timer::RegistryTimeout),
+        TimerSpec::dial("poll", Timer::Poll),
+        TimerSpec::hidden("lookup-timeout", Timer::LookupTimeout),
+        TimerSpec::hidden("balancer-cache", Timer::BalancerCache),
+        TimerSpec::hidden("request", Timer::Request),
+        TimerSpec::hidden("request-timeout", Timer::RequestTimeout),
+        TimerSpec::hidden("ejection", Timer::Ejection),
+    ];
+
+    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String> {
+        let config = settings::read(settings)?;
+        Ok((settings::roster(&config), Rc::new(config)))
+    }
+
+    fn boot(config: &Self::Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
+        Node::boot(config, node, disk, incarnation)
+    }
+
+    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+        node.hash(&mut hasher);
+    }
+}
+
+impl Description for Registry {
+    fn spec(&self) -> &'static Spec {
+        &SPEC
+    }
+
+    fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+        Vec::new()
+    }
+
+    fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
+        status::of(world, node)
+    }
+
+    fn kind(&self, message: &kit::Message) -> &'static str {
+        message::kind(message.get())
+    }
+
+    fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool {
+        message::senders(nodes::config(config), kind).contains(node)
+    }
+
+    fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
+        let config = nodes::config(config);
+        config.server_ids().contains(low)
+            || config.instance_ids().contains(low)
+                && config.caller_ids().contains(high)
+                && config.service_of(low) == config.service_of(high)
+    }
+
+    fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
+        status::script_facts(world, node)
+    }
+
+    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+        Some(match *output.get() {
+            Output::Requested(request) => (request, RequestEvent::Asked),
+            Output::Succeeded(request) => (request, RequestEvent::Answered),
+            // An instance may have processed a request that timed out or ended with an error.
+            Output::Failed(request) => (request, RequestEvent::Unknown),
+        })
+    }
+
+    fn counters(&self, config: &Config) -> &'static [Counter] {
+        metrics::of(nodes::config(config))
+    }
+
+    fn count(
+        &self,
+        world: &World<Cluster>,
+        seen: &Seen,
+        events: &[Event<kit::Node>],
+        totals: &mut [u64],
+    ) {
+        metrics::count(world, seen.own.get().unwrap_or(&History::default()), events, totals);
+    }
+
+    fn command_line(&self) -> Option<&dyn CommandLine> {
+        Some(self)
+    }
+}
+
+impl Presentation for Registry {
+    fn message_view(&self, message: &kit::Message) -> MessageView {
+        message::view(message.get())
+    }
+
+    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
+        message::data(message.get())
+    }
+
+    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+        note::data(config, note.get())
+    }
+
+    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+        note::mark(note.get())
+    }
+
+    fn watch(&self, own: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+        own.change::<History>().take_in(world, events);
+    }
+
+    fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
+        depict::node_view(world, node)
+    }
+
+    fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+        facts::of_node(world, node)
+    }
+
+    fn panels(&self, world: &World<Cluster>, seen: &Seen, _: Window) -> Vec<Panel> {
+        let empty = History::default();
+        let history = seen.own.get().unwrap_or(&empty);
+        let consoles =
+            world.hosts().map(|(id, _)| Panel::Console(history.consoles.panel(world, id)));
+        let panels =
+            [Panel::Chart(history.chart(world.now())), Panel::Table(facts::instances(world))];
+        panels.into_iter().chain(consoles).collect()
+    }
+
+    fn narrate(&self, world: &World<Cluster>) -> Narration {
+        depict::narrate(world)
+    }
+
+    /// The last instance that runs from the start.
+    fn focus(&self, world: &World<Cluster>) -> NodeId {
+        NodeId(world.registry().servers + world.registry().instances - 1)
+    }
+}
