@@ -135,6 +135,9 @@ impl Process for Node {
     type Note = Note;
 
     fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
+        if let Input::Command(command) = &input {
+            out.note(Note::Command(command.clone()));
+        }
         match self {
             Self::Server(server) => server.step(now, input, out),
             Self::Instance(instance) => instance.step(now, input, out),

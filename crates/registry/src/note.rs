@@ -6,6 +6,7 @@ use crate::config::Service;
 use crate::instance::Behaviour;
 use crate::listing::{Health, Incarnation};
 use crate::message::{Operation, Outcome, Status};
+use crate::node::Command;
 use crate::server::Renewals;
 
 /// A note of any node.
@@ -17,6 +18,8 @@ pub enum Note {
     Instance(InstanceNote),
     /// Of a caller.
     Caller(CallerNote),
+    /// Of any node: it received this command.
+    Command(Command),
 }
 
 /// Why the health of an instance changed.
