@@ -1,17 +1,56 @@
 //! Job A in the simulator alone: no history, no monitors.
 
+use std::hash::Hasher;
+
 use kv::{ClientCommand, Operation, Word};
-use lab_raft::{Cluster, ClusterConfig};
+use lab_raft::ClusterConfig;
 use protocol::{Micros, NodeId};
 use raft::Timer;
-use sim::{Choice, Event, Setup, Step, World};
+use sim::{Choice, Event, Setup, Step, System, World};
 
 use crate::shipped::job_a;
 use crate::{FIRST_REQUEST, REQUEST_EVERY};
 
+/// The nodes of the store under their own types, as the `raft` crate runs too.
+#[derive(Clone, Debug)]
+struct Typed;
+
+impl System for Typed {
+    type Config = kv::Config;
+    type Node = kv::Node;
+
+    fn nodes(config: &kv::Config) -> u8 {
+        u8::try_from(config.raft.members.len()).expect("there are few servers") + config.clients
+    }
+
+    fn name(_: &kv::Config, node: NodeId) -> String {
+        format!("n{}", node.0)
+    }
+
+    fn boot(config: &kv::Config, node: NodeId, disk: &kv::Disk, incarnation: u32) -> kv::Node {
+        kv::Node::boot(config, node, disk, incarnation)
+    }
+
+    fn kinds(_: &kv::Config) -> &'static [&'static str] {
+        &["message"]
+    }
+
+    fn kind(_: &kv::Message) -> &'static str {
+        "message"
+    }
+
+    fn lost_disk(_: &kv::Config, _: NodeId) -> Option<&'static str> {
+        None
+    }
+
+    fn view(node: &kv::Node, hasher: &mut impl Hasher) {
+        node.view(hasher);
+    }
+}
+
 /// A world that does job A.
 pub struct Bare {
-    world: World<Cluster>,
+    world: World<Typed>,
     events: Vec<Event<kv::Node>>,
     client: NodeId,
     request_at: Micros,
@@ -44,7 +83,7 @@ impl Bare {
             .with_workload(|workload| workload.think = None);
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
         let mut bare = Self {
-            world: World::new(config, setup),
+            world: World::new(config.store, setup),
             events: Vec::new(),
             client: NodeId(servers),
             request_at: FIRST_REQUEST,

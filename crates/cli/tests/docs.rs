@@ -6,7 +6,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use lab_raft::{Cluster, ClusterConfig};
+use lab::kit::Cluster;
+use lab_raft::ClusterConfig;
 use protocol::Micros;
 use serde_json::{Value, json};
 use sim::saved::{SavedRun, alias, file, normalize};
@@ -58,7 +59,7 @@ fn explains(document: &str, word: &str) -> bool {
 fn world() -> World<Cluster> {
     let run = SavedRun::new("raft");
     let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
-    let mut world = World::new(ClusterConfig::new(5, 4), setup);
+    let mut world = World::new(ClusterConfig::new(5, 4).to_run(), setup);
     let mut events = Vec::new();
     while let Some(step) = world.next_due().filter(|step| step.at < Micros::from_millis(500)) {
         world.apply(&step, &mut events).unwrap();
@@ -85,7 +86,7 @@ fn every_condition_in_the_document_reads() {
     let blocks = blocks(&text("docs/scenario.md"), "conditions");
     assert_eq!(blocks.len(), 2);
     for words in blocks.iter().flat_map(|block| block.lines()) {
-        let read = Cluster::condition(&ClusterConfig::new(5, 4), words);
+        let read = Cluster::condition(&ClusterConfig::new(5, 4).to_run(), words);
         assert!(read.is_ok(), "{words}: {read:?}");
     }
 }
@@ -104,8 +105,10 @@ fn every_file_in_the_documents_opens() {
 }
 
 /// Words that are only explained together with others.
-const PARTS: [&str; 10] =
-    ["leader", "elected", "no", "logs", "agree", "in", "doubt", "true", "false", "network"];
+const PARTS: [&str; 15] = [
+    "add", "learn", "promote", "remove", "joint", "leader", "elected", "no", "logs", "agree", "in",
+    "doubt", "true", "false", "network",
+];
 
 #[test]
 fn every_word_that_is_read_is_explained() {
@@ -117,10 +120,14 @@ fn every_word_that_is_read_is_explained() {
     let roles = text("crates/lab/src/kit/roles.rs");
     let verbs = quoted(&faults, "pub fn parse(", "fn heal(");
     assert!(verbs.len() >= 19 && verbs.contains("fsync"), "{verbs:?}");
-    let conditions = quoted(&script, "fn condition(", "fn holds(");
-    assert!(conditions.len() >= 12 && conditions.contains("entries"), "{conditions:?}");
+    let mut conditions = quoted(&script, "fn client_condition(", "impl CommandLine");
+    let of_raft = text("crates/raft-view/src/conditions.rs");
+    conditions.extend(quoted(&of_raft, "fn condition<", "fn holds<"));
+    conditions.extend(quoted(&common, "fn read(", "fn holds("));
+    assert!(conditions.len() >= 11 && conditions.contains("entries"), "{conditions:?}");
     let mut actions = quoted(&common, "fn plain_choice<", "fn choice_words<");
-    actions.extend(quoted(&script, "fn choice(", "fn roles("));
+    let admin = text("crates/raft-view/src/admin.rs");
+    actions.extend(quoted(&admin, "let command = match words", "fn server_named<"));
     assert!(actions.contains("timeout") && actions.contains("transfer"), "{actions:?}");
     let roles = listed(&roles, "const ROLES");
     assert!(roles.len() >= 8 && roles.contains("halves"), "{roles:?}");

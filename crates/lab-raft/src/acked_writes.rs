@@ -2,15 +2,17 @@
 
 use std::rc::Rc;
 
-use kv::{Answer, Node, Note, Operation, Output, Request, Serial, ServerNote};
+use kv::{Answer, Note, Operation, Output, Request, Serial, ServerNote};
+use lab::kit::{Cluster, Node, outputs};
 use lab::{Fact, FactGroup};
 use protocol::{NodeId, SortedMap};
-use raft::{Index, Position, log};
+use raft::{Index, Position, Raft, log};
+use raft_view::{HasRaft, leader, log_of};
 use scene::TablePanel;
 use sim::{Event, World};
 
-use crate::config::name;
-use crate::system::{Cluster, leader, log_of};
+use crate::config::ClusterConfig;
+use crate::system::RaftKv;
 
 /// How many writes of each client are remembered.
 const WRITES_MAX: usize = 3;
@@ -35,10 +37,10 @@ impl AckedWrites {
     /// Records the events of a step of `server`, or of a client if there is none.
     pub(crate) fn observe(
         this: &mut Rc<Self>,
-        server: Option<&kv::Server>,
+        server: Option<&Raft<Request>>,
         events: &[Event<Node>],
     ) {
-        if let Some(log) = server.map(|server| server.raft().log()) {
+        if let Some(log) = server.map(Raft::log) {
             let Some((request, index)) = answer(events, log.len()) else { return };
             if matches!(request.operation, Operation::Register) {
                 return;
@@ -89,16 +91,16 @@ impl AckedWrites {
 /// The servers that have a write now.
 fn status(world: &World<Cluster>, write: &Write) -> String {
     let has = |node: NodeId| {
-        let (log, at) = (log_of(world, node), write.at);
+        let (log, at) = (log_of::<RaftKv>(world, node), write.at);
         // Compacted entries were committed.
-        at.index.0 <= log.start() || log::position(log, at.index) == Some(at)
+        at.index.0 <= log.start() || log::position(&log, at.index) == Some(at)
     };
-    let servers = world.config().servers;
+    let servers = ClusterConfig::of(world.config()).servers;
     let count = (0..servers).map(NodeId).filter(|node| has(*node)).count();
-    match leader(world) {
+    match leader::<RaftKv>(world) {
         _ if count == 0 => "lost: no server has it".to_owned(),
         Some((node, _)) if !has(node) => {
-            format!("lost: leader {} lacks it", name(world.config(), node))
+            format!("lost: leader {} lacks it", world.name(node))
         }
         _ => format!("on {count} of {servers} servers"),
     }
@@ -107,19 +109,15 @@ fn status(world: &World<Cluster>, write: &Write) -> String {
 /// The write that a server acknowledges in this step, and its index in the log, whose length is
 /// `len`.
 pub(crate) fn answer(events: &[Event<Node>], len: u64) -> Option<(Request, u64)> {
-    let mut answers = events.iter().filter_map(|event| {
-        let Event::Note { note: Note::Server(ServerNote::Answered { request, answer }), .. } =
-            event
-        else {
+    let request = events.iter().rev().find_map(|event| {
+        let Event::Note { note, .. } = event else { return None };
+        let Note::Server(ServerNote::Answered { request, answer }) = note.get() else {
             return None;
         };
         (!request.operation.only_reads() && *answer != Answer::NoSession).then_some(request)
-    });
-    let request = answers.next_back()?;
-    let applied = events.iter().find_map(|event| {
-        let Event::Output { output: Output::Applied { index, entry }, .. } = event else {
-            return None;
-        };
+    })?;
+    let applied = outputs(events).find_map(|(_, output)| {
+        let (index, entry) = RaftKv::applied(output)?;
         (entry.op.as_ref() == Some(request)).then_some(index.0)
     });
     // A server that answers before it applies has just appended the request.
@@ -128,10 +126,7 @@ pub(crate) fn answer(events: &[Event<Node>], len: u64) -> Option<(Request, u64)>
 
 /// The client that receives a reply in this step, and to which request.
 pub(crate) fn heard(events: &[Event<Node>]) -> Option<(NodeId, Serial)> {
-    events.iter().find_map(|event| {
-        let Event::Output { node, output: Output::Answered { serial, .. } } = event else {
-            return None;
-        };
-        Some((*node, *serial))
+    outputs(events).find_map(|(node, output)| {
+        if let Output::Answered { serial, .. } = output { Some((node, *serial)) } else { None }
     })
 }

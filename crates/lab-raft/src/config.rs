@@ -3,14 +3,15 @@
 use std::rc::Rc;
 
 use kv::How;
-use lab::Flaw;
-use lab::kit::{NodeGroup, Roster, Settings};
+use lab::kit::{Config, NodeGroup, Roster, Settings};
 use protocol::{Micros, NodeId, Span};
 use sim::saved::Setting;
 use sim::saved::duration::show_us;
+use verify::Named;
 
 use crate::flaws::{FLAWS, KINDS};
 use crate::settings::{SERVERS_MAX, SETTINGS};
+use crate::system::RaftKv;
 
 /// Configuration of a cluster and its clients.
 #[derive(Clone, Debug)]
@@ -21,46 +22,60 @@ pub struct ClusterConfig {
     pub clients: u8,
     /// Settings of the nodes.
     pub store: kv::Config,
-    /// The nodes and their names.
-    pub roster: Roster,
-    /// The settings as they were read.
-    pub settings: Settings,
 }
 
-/// The name of a node.
-pub(crate) fn name(config: &ClusterConfig, node: NodeId) -> String {
-    config.roster.name(node)
+/// Reads the settings of a saved run, in which `check-quorum` stands for two of them.
+pub(crate) fn read_settings(saved: &[Setting]) -> Result<Settings, String> {
+    // These two were one setting in earlier builds. It yields to each of them.
+    let (both, own): (Vec<_>, Vec<_>) =
+        saved.iter().cloned().partition(|setting| setting.key == "check-quorum");
+    let halves = both.into_iter().flat_map(|Setting { value, .. }| {
+        let half = |key: &str| Setting { key: key.to_owned(), value: value.clone() };
+        ["ignore-candidates", "step-down"].map(half)
+    });
+    let mut all: Vec<Setting> = halves.collect();
+    // A refusal names the setting that the user wrote.
+    Settings::read(SETTINGS, &all)
+        .map_err(|why| why.replace("ignore-candidates", "check-quorum"))?;
+    all.extend(own);
+    Settings::read(SETTINGS, &all)
 }
 
 impl ClusterConfig {
     /// A cluster with the defaults of this lab. For measurements it may be larger than a saved run.
     pub fn new(servers: u8, clients: u8) -> Self {
         assert!(servers > 0, "a cluster has a server");
-        let settings = Settings::read(SETTINGS, &[]).expect("the usual settings are good");
-        Self::build(settings, (servers, 0, clients))
+        let mut settings = Settings::read(SETTINGS, &[]).expect("the usual settings are good");
+        Self::build(&mut settings, (servers, 0, clients))
     }
 
     /// Reads the settings of a saved run.
     pub fn read(saved: &[Setting]) -> Result<Self, String> {
-        // These two were one setting in earlier builds. It yields to each of them.
-        let (both, own): (Vec<_>, Vec<_>) =
-            saved.iter().cloned().partition(|setting| setting.key == "check-quorum");
-        let halves = both.into_iter().flat_map(|Setting { value, .. }| {
-            let half = |key: &str| Setting { key: key.to_owned(), value: value.clone() };
-            ["ignore-candidates", "step-down"].map(half)
-        });
-        let mut all: Vec<Setting> = halves.collect();
-        // A refusal names the setting that the user wrote.
-        Settings::read(SETTINGS, &all)
-            .map_err(|why| why.replace("ignore-candidates", "check-quorum"))?;
-        all.extend(own);
-        let settings = Settings::read(SETTINGS, &all)?;
+        Self::from_settings(&mut read_settings(saved)?)
+    }
+
+    /// The configuration in a run of this system.
+    pub fn of(config: &Config) -> &Self {
+        config.nodes()
+    }
+
+    /// A run with this configuration. Its form shows the default settings.
+    pub fn to_run(&self) -> Config {
+        Config::of(RaftKv::WHICH, self.roster(), self.clone())
+    }
+
+    pub(crate) fn roster(&self) -> Roster {
+        Roster::new(vec![NodeGroup::servers(self.servers), NodeGroup::clients(self.clients)])
+    }
+
+    /// Refuses settings that conflict.
+    pub(crate) fn from_settings(settings: &mut Settings) -> Result<Self, String> {
         let [servers, spare, clients] =
             ["servers", "spare", "clients"].map(|key| settings.number(key));
         if servers + spare > SERVERS_MAX {
             return Err(format!("Setting “spare”: at most {SERVERS_MAX} servers in total"));
         }
-        let (election, heartbeat) = timers(&settings);
+        let (election, heartbeat) = timers(settings);
         if election.min <= heartbeat {
             return Err(format!(
                 "Setting “election-timeout”: {} is not longer than the heartbeat interval, {}. Enter a \
@@ -86,9 +101,9 @@ impl ClusterConfig {
         Ok(Self::build(settings, (byte(servers), byte(spare), byte(clients))))
     }
 
-    fn build(settings: Settings, (members, spare, clients): (u8, u8, u8)) -> Self {
+    fn build(settings: &mut Settings, (members, spare, clients): (u8, u8, u8)) -> Self {
         let servers = members + spare;
-        let (election, heartbeat) = timers(&settings);
+        let (election, heartbeat) = timers(settings);
         let reads = match settings.text("reads") {
             "read-index" => How::ReadIndex,
             "lease" => How::Lease,
@@ -132,23 +147,12 @@ impl ClusterConfig {
             workload: Rc::new(workload),
             clients,
         };
-        let groups = vec![NodeGroup::servers(servers), NodeGroup::clients(clients)];
-        Self { servers, clients, store, roster: Roster::new(groups), settings }
+        Self { servers, clients, store }
     }
 
     /// True if the membership can change. Only then is it shown.
     pub const fn may_change(&self) -> bool {
         self.store.spare > 0
-    }
-
-    /// The rule that is switched off, if one is.
-    pub fn flaw(&self) -> Option<&'static Flaw> {
-        let kind = match (self.store.raft.flaw, self.store.repeats) {
-            (None, kv::Repeats::Filtered) => return None,
-            (flaw, _) => flaw,
-        };
-        let at = KINDS.iter().position(|known| *known == kind)?;
-        FLAWS.get(at)
     }
 
     /// The same cluster with other Raft settings.
@@ -259,7 +263,7 @@ mod tests {
 
     #[test]
     fn the_form_shows_what_was_read() {
-        let read = |settings: &[Setting]| ClusterConfig::read(settings).unwrap().settings.form();
+        let read = |settings: &[Setting]| read_settings(settings).unwrap().form();
         let shown = read(&[
             setting("think", "off"),
             setting("batch", "1"),

@@ -4,11 +4,12 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
 
 use kv::{Answer, ClientNote, How, Note, Output, ServerNote};
+use lab::kit::{Cluster, Node};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
 use raft::{AppendRefusal, Note as Raft, ReplyIgnored, Term, VoteRefusal};
 use sim::{Choice, Event, Fault, Loss, World};
 
-use crate::system::{Cluster, server, servers};
+use crate::system::{RaftKv, server, servers};
 
 /// Declares the coverage goals with their names.
 macro_rules! goals {
@@ -82,7 +83,7 @@ impl CoverageGoal {
 }
 
 /// State that is needed to recognise goals that span several steps.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct CoverageTracker {
     candidates: SortedMap<Term, NodeSet>,
     won: SortedSet<Term>,
@@ -91,14 +92,14 @@ pub struct CoverageTracker {
 /// Reports the goals that can only be seen before this choice changes the world.
 pub fn look_before(
     world: &World<Cluster>,
-    choice: &Choice<kv::Node>,
+    choice: &Choice<Node>,
     see: &mut dyn FnMut(CoverageGoal),
 ) {
     let Choice::Fault(fault) = choice else { return };
     match &**fault {
         Fault::PowerLoss(node) => {
-            let Some(host) = world.host(*node) else { return };
-            if server(world, *node).is_some_and(|server| *server.raft().log() != host.disk.log) {
+            let on_disk = || raft_view::disk::<RaftKv>(world, *node);
+            if server(world, *node).is_some_and(|server| *server.raft().log() != on_disk().log) {
                 see(CoverageGoal::LostUnsynced);
             }
         }
@@ -110,42 +111,42 @@ pub fn look_before(
     }
 }
 
+/// The goal that a note of the store or of a client shows.
+const fn of_store(note: &Note) -> Option<CoverageGoal> {
+    Some(match note {
+        Note::Client(ClientNote::SentOn { .. }) => CoverageGoal::Redirected,
+        Note::Client(ClientNote::Registered { .. }) => CoverageGoal::Registered,
+        Note::Server(ServerNote::Filtered { answer, .. }) => match answer {
+            Answer::NoSession => CoverageGoal::SessionGone,
+            Answer::Superseded => return None,
+            _ => CoverageGoal::Filtered,
+        },
+        Note::Server(ServerNote::Read { how: How::ReadIndex, .. }) => CoverageGoal::ReadByIndex,
+        Note::Server(ServerNote::Read { how: How::Lease, .. }) => CoverageGoal::ReadByLease,
+        _ => return None,
+    })
+}
+
 impl CoverageTracker {
     /// Reports the goals that a step has reached.
     pub fn look(
         &mut self,
         world: &World<Cluster>,
-        events: &[Event<kv::Node>],
+        events: &[Event<Node>],
         see: &mut dyn FnMut(CoverageGoal),
     ) {
         for event in events {
             match event {
-                Event::Note { node, note: Note::Raft(note) } => {
-                    self.look_at(world, *node, *note, see);
-                }
-                Event::Note { note: Note::Client(ClientNote::SentOn { .. }), .. } => {
-                    see(CoverageGoal::Redirected);
-                }
-                Event::Note { note: Note::Client(ClientNote::Registered { .. }), .. } => {
-                    see(CoverageGoal::Registered);
-                }
-                Event::Note { note: Note::Server(ServerNote::Filtered { answer, .. }), .. } => {
-                    match answer {
-                        Answer::NoSession => see(CoverageGoal::SessionGone),
-                        Answer::Superseded => {}
-                        _ => see(CoverageGoal::Filtered),
-                    }
-                }
-                Event::Note { note: Note::Server(ServerNote::Read { how, .. }), .. } => match how {
-                    How::ReadIndex => see(CoverageGoal::ReadByIndex),
-                    How::Lease => see(CoverageGoal::ReadByLease),
-                    How::Log | How::Local => {}
+                Event::Note { node, note } => match note.get() {
+                    Note::Raft(note) => self.look_at(world, *node, *note, see),
+                    note => of_store(note).into_iter().for_each(&mut *see),
                 },
-                Event::Output { output: Output::Answered { .. }, .. } => {
-                    see(CoverageGoal::Answered);
-                }
-                Event::Output { output: Output::Unknown { .. }, .. } => see(CoverageGoal::InDoubt),
-                Event::Output { output: Output::Failed { .. }, .. } => see(CoverageGoal::Refused),
+                Event::Output { output, .. } => match output.get() {
+                    Output::Answered { .. } => see(CoverageGoal::Answered),
+                    Output::Unknown { .. } => see(CoverageGoal::InDoubt),
+                    Output::Failed { .. } => see(CoverageGoal::Refused),
+                    Output::Applied { .. } | Output::Invoked(_) => {}
+                },
                 Event::Started(node) if world.host(*node).is_some_and(|host| host.boots > 1) => {
                     see(CoverageGoal::Restarted);
                 }
@@ -199,7 +200,7 @@ impl CoverageTracker {
             Raft::IgnoredReply { why: ReplyIgnored::Stale, .. } => see(CoverageGoal::Overtaken),
             Raft::Committed { .. } => {
                 see(CoverageGoal::Committed);
-                if world.config().servers == 1 {
+                if world.config().roster.servers().count() == 1 {
                     see(CoverageGoal::CommittedAlone);
                 }
             }

@@ -1,53 +1,44 @@
 //! Raft for the fuzzer: random settings, client requests, decisive events and coverage goals.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many events matter here")]
+mod features;
 
-pub(crate) mod members;
-
-use kv::{How, Note};
+use kv::How;
+use lab::kit::{Cluster, Config, FuzzSpec, Fuzzing, Memo, Node, Note, notes};
 use protocol::{Micros, NodeId, NodeSet, SortedMap, Span};
-use raft::{Index, Note as Raft, Term};
+use raft::{Index, Term};
+use raft_view::HasRaft;
 use sim::saved::{SavedRun, Setting};
 use sim::{Choice, Event, World};
 use verify::Rng;
-use verify::fuzz::{self, Diagnosis, FaultProfile, Fuzzed, Fuzzer};
+use verify::fuzz::{self, Diagnosis, FaultProfile, Fuzzer};
 
 use crate::config::ClusterConfig;
 use crate::coverage::{self, CoverageTracker};
 use crate::kinds;
 use crate::stall::{self, ProgressTracker};
-use crate::system::{Cluster, servers};
+use crate::system::RaftKv;
+
+const FUZZ: FuzzSpec = FuzzSpec {
+    goals: coverage::NAMES,
+    stalls: stall::CARDS,
+    // Leases expire by the clock, and a stall is defined by its length. Nothing else needs time.
+    varies: |invariant| invariant == fuzz::PROGRESS || invariant == "Fresh reads",
+    ..FuzzSpec::DEFAULT
+};
 
 /// The fuzzer for this system.
-pub const FUZZER: Fuzzer = Fuzzer::of::<Cluster>(coverage::NAMES, stall::CARDS);
+pub const FUZZER: Fuzzer = Fuzzer { orders: true, ..Fuzzer::of::<RaftKv>(FUZZ.goals, FUZZ.stalls) };
 
 /// The first entry of each term that is not a no-op and was appended since this value was created.
-#[derive(Debug, Default)]
-pub struct Fresh(SortedMap<Term, Index>);
+#[derive(Clone, Debug, Default)]
+struct Fresh(SortedMap<Term, Index>);
 
-impl Fuzzed for Cluster {
-    type CoverageTracker = CoverageTracker;
-    type ProgressTracker = ProgressTracker;
-    type Work = Fresh;
-
-    /// Leases expire by the clock, and a stall is defined by its length. Nothing else needs time.
-    fn varies((): (), invariant: &str) -> bool {
-        invariant == fuzz::PROGRESS || invariant == "Fresh reads"
+impl Fuzzing for RaftKv {
+    fn fuzz_spec(&self) -> &'static FuzzSpec {
+        &FUZZ
     }
 
-    fn lab((): ()) -> &'static str {
-        "raft"
-    }
-
-    fn coverage_goals(_: &ClusterConfig) -> &'static [&'static str] {
-        coverage::NAMES
-    }
-
-    fn stall_causes(_: &ClusterConfig) -> &'static [fuzz::StallCause] {
-        stall::CARDS
-    }
-
-    fn draw((): (), rng: &mut Rng, profile: FaultProfile) -> Vec<Setting> {
+    fn draw(&self, rng: &mut Rng, profile: FaultProfile) -> Vec<Setting> {
         let mut settings = Vec::new();
         let mut set = |key: &str, value: &str| {
             settings.push(Setting { key: key.to_owned(), value: value.to_owned() });
@@ -96,55 +87,58 @@ impl Fuzzed for Cluster {
         settings
     }
 
-    fn draw_more((): (), rng: &mut Rng, run: &mut SavedRun) {
-        members::draw_more(rng, run);
+    fn draw_more(&self, rng: &mut Rng, run: &mut SavedRun) {
+        features::draw_more(rng, run);
     }
 
-    fn kinds(config: &ClusterConfig) -> &'static [&'static str] {
-        if members::has_more(config) { kinds::ALL } else { kinds::FUZZED }
+    fn fuzzed_kinds(&self, config: &Config) -> &'static [&'static str] {
+        if features::has_more(ClusterConfig::of(config)) { kinds::ALL } else { kinds::FUZZED }
     }
 
-    fn servers(config: &ClusterConfig) -> u8 {
-        config.servers
-    }
-
-    fn election(config: &ClusterConfig) -> Span {
-        config.store.raft.election
+    fn election_timeout(&self, config: &Config) -> Span {
+        Self::raft_config(config).election
     }
 
     /// Ten election timeouts (`ValuesNotStuck` of Vanlightly's specification, bounded), plus the
     /// time that a client may need to try every server without success, since some may be down permanently.
-    fn progress_bound(config: &ClusterConfig) -> Micros {
+    fn recovery_limit(&self, config: &Config) -> Micros {
+        let config = ClusterConfig::of(config);
         Micros(10 * config.store.raft.election.max.0 + stall::search(config).0)
     }
 
-    fn leaders(world: &World<Self>) -> NodeSet {
-        servers(world).filter(|(_, server)| server.raft().leads()).map(|(node, _)| node).collect()
+    fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
+        raft_view::deciding::<Self>(world)
     }
 
-    fn deciding(world: &World<Self>) -> Box<dyn Fn(NodeSet) -> bool> {
-        let all = members::in_force(world);
-        Box::new(move |servers| members::decides(&all, servers))
-    }
-
-    fn order(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
-        members::order(world, rng, server)
+    fn order(
+        &self,
+        world: &World<Cluster>,
+        rng: &mut Rng,
+        server: Option<NodeId>,
+    ) -> Option<String> {
+        raft_view::order::<Self>(world, rng, server)
     }
 
     fn rival_orders(
-        world: &World<Self>,
+        &self,
+        world: &World<Cluster>,
         rng: &mut Rng,
         servers: [NodeId; 2],
     ) -> Option<(NodeId, [String; 2])> {
-        members::rival_orders(world, rng, servers)
+        raft_view::rival_orders::<Self>(world, rng, servers)
     }
 
-    fn campaign(world: &World<Self>, server: NodeId) -> String {
+    fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String {
         format!("timeout {} election", world.name(server))
     }
 
-    fn request(world: &World<Self>, rng: &mut Rng, server: Option<NodeId>) -> Option<String> {
-        let config = world.config();
+    fn fuzz_request(
+        &self,
+        world: &World<Cluster>,
+        rng: &mut Rng,
+        server: Option<NodeId>,
+    ) -> Option<String> {
+        let config = ClusterConfig::of(world.config());
         let client = u8::try_from(rng.below(u64::from(config.clients.max(1)))).ok()?;
         let name = world.name(NodeId(config.servers + client));
         let number = rng.below(1_000);
@@ -163,66 +157,57 @@ impl Fuzzed for Cluster {
         Some(format!("{name} {operation}{to}"))
     }
 
-    fn is_decisive(event: &Event<Self::Node>) -> bool {
-        let Event::Note { note: Note::Raft(note), .. } = event else { return false };
-        matches!(
-            note,
-            Raft::Won { .. }
-                | Raft::Campaigned { .. }
-                | Raft::Granted { .. }
-                | Raft::SteppedDown { led: true, .. }
-                | Raft::Committed { .. }
-                | Raft::NotCommitted { .. }
-                | Raft::AppendedConfiguration { .. }
-                | Raft::InForce { .. }
-                | Raft::SentTimeoutNow { .. }
-                | Raft::Stored { dropped_from: Some(_), .. }
-        )
+    fn is_decisive(&self, note: &Note) -> bool {
+        Self::raft_note(note.get()).is_some_and(raft_view::is_decisive)
     }
 
     fn look(
-        tracker: &mut CoverageTracker,
-        world: &World<Self>,
-        events: &[Event<Self::Node>],
+        &self,
+        tracker: &mut Memo,
+        world: &World<Cluster>,
+        events: &[Event<Node>],
         see: &mut dyn FnMut(usize),
     ) {
-        tracker.look(world, events, &mut |goal| see(goal as usize));
+        tracker.change::<CoverageTracker>().look(world, events, &mut |goal| see(goal as usize));
     }
 
-    fn look_before(world: &World<Self>, choice: &Choice<Self::Node>, see: &mut dyn FnMut(usize)) {
+    fn look_before(
+        &self,
+        world: &World<Cluster>,
+        choice: &Choice<Node>,
+        see: &mut dyn FnMut(usize),
+    ) {
         coverage::look_before(world, choice, &mut |goal| see(goal as usize));
     }
 
-    fn works(_: &World<Self>, work: &mut Fresh, events: &[Event<Self::Node>]) -> bool {
-        events.iter().any(|event| {
-            let Event::Note { note: Note::Raft(note), .. } = event else { return false };
-            match note {
-                // No-ops do not count, because a new leader appends them by itself.
-                Raft::Appended { at, noop: false } => {
-                    if !work.0.contains(at.term) {
-                        work.0.insert(at.term, at.index);
-                    }
-                    false
-                }
-                Raft::Committed { at, .. } => {
-                    work.0.get(at.term).is_some_and(|first| *first <= at.index)
-                }
-                _ => false,
+    fn works(&self, work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
+        let Fresh(first) = work.change();
+        notes(events).filter_map(|(_, note)| Self::raft_note(note)).any(|note| {
+            // No-ops do not count, because a new leader appends them by itself.
+            if let raft::Note::Appended { at, noop: false } = note
+                && !first.contains(at.term)
+            {
+                first.insert(at.term, at.index);
             }
+            let raft::Note::Committed { at, .. } = note else { return false };
+            first.get(at.term).is_some_and(|first| *first <= at.index)
         })
     }
 
     fn attend(
-        progress: &mut ProgressTracker,
-        world: &World<Self>,
+        &self,
+        progress: &mut Memo,
+        world: &World<Cluster>,
         core: NodeSet,
-        events: &[Event<Self::Node>],
+        events: &[Event<Node>],
     ) {
-        progress.attend(world, core, events);
+        progress.change::<ProgressTracker>().attend(world, core, events);
     }
 
-    fn diagnose(progress: &ProgressTracker, world: &World<Self>, core: NodeSet) -> Diagnosis {
-        let stall = progress.facts(world, core).stall();
-        Diagnosis { stall: stall as usize, expected: stall.expected(world.config()) }
+    fn diagnose(&self, progress: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
+        let stall =
+            progress.get().unwrap_or(&ProgressTracker::default()).facts(world, core).stall();
+        let expected = stall.expected(ClusterConfig::of(world.config()));
+        Diagnosis { stall: stall as usize, expected }
     }
 }

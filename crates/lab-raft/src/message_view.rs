@@ -1,17 +1,17 @@
 //! Appearance of messages: the tag drawn on them, and their one-line description.
 
-use kv::{Answer, Outcome, Request};
+use kv::{Answer, Outcome};
 use lab::MessageView;
-use raft::{Append, AppendResult, Message};
 use scene::measure::clip;
 use scene::{PacketKind, Tone};
 
-use crate::depict::{entry_text, value_text};
+use crate::depict::value_text;
+use crate::system::RaftKv;
 
 /// The longest tag, in characters.
 const TAG_MAX: usize = 24;
 
-/// Appearance of a message. Messages between servers have the colour of their term.
+/// Appearance of a message.
 pub(crate) fn of(message: &kv::Message) -> MessageView {
     let client = |kind, label, tag| MessageView {
         letter: 'C',
@@ -21,12 +21,7 @@ pub(crate) fn of(message: &kv::Message) -> MessageView {
         tag: clip(tag, TAG_MAX),
     };
     match message {
-        kv::Message::Raft(message) => {
-            let (letter, kind, label) = describe(message);
-            let term = message.term().0;
-            let tone = if term == 0 { Tone::Plain } else { Tone::Term(term) };
-            MessageView { letter, kind, tone, label, tag: clip(tag(message), TAG_MAX) }
-        }
+        kv::Message::Raft(message) => raft_view::message_view::<RaftKv>(message),
         kv::Message::Request(request) => {
             let operation = request.operation.to_string();
             client(PacketKind::Request, format!("Request: {operation}"), operation)
@@ -64,77 +59,4 @@ fn reply_tag(outcome: Outcome) -> String {
         Outcome::Unknown => "Outcome unknown",
     };
     tag.to_owned()
-}
-
-/// Heartbeats have no tag, and neither do the replies that accept them.
-fn tag(message: &Message<Request>) -> String {
-    let term = message.term().0;
-    let verdict = |granted| if granted { "granted" } else { "denied" };
-    match message {
-        Message::RequestVote(_) => format!("RequestVote t{term}"),
-        Message::VoteReply(reply) => format!("Vote {}", verdict(reply.granted)),
-        Message::PreVote(_) => format!("PreVote t{term}"),
-        Message::PreVoteReply(reply) => format!("PreVote {}", verdict(reply.granted)),
-        Message::Append(append) => append_tag(append),
-        Message::AppendReply(reply) => match reply.result {
-            AppendResult::Matched(_) if reply.to_heartbeat => String::new(),
-            AppendResult::Matched(index) => format!("Ack entry {}", index.0),
-            AppendResult::Refused { .. } => format!("Reject t{term}"),
-        },
-        Message::Confirm(_) => "Confirm leader".to_owned(),
-        Message::Confirmed(_) => "Confirmed".to_owned(),
-        Message::ReadIndex(_) => "ReadIndex".to_owned(),
-        Message::ReadIndexReply(reply) => format!("ReadIndex = {}", reply.index.0),
-        Message::TimeoutNow(_) => "TimeoutNow".to_owned(),
-        Message::Snapshot(_) => "InstallSnapshot".to_owned(),
-    }
-}
-
-/// Names a single entry by its content, and several by their indexes.
-fn append_tag(append: &Append<Request>) -> String {
-    let previous = append.previous.index.0;
-    let entries = match append.entries.len() {
-        0 => return String::new(),
-        1 => append.entries.iter().map(|entry| entry_text(&entry)).collect(),
-        count => format!("{}–{}", previous + 1, previous + count),
-    };
-    format!("AppendEntries({entries})")
-}
-
-fn describe(message: &Message<Request>) -> (char, PacketKind, String) {
-    use PacketKind::{Granted, Refused, Request};
-    let (letter, kind, what) = match message {
-        Message::RequestVote(_) => ('V', Request, "RequestVote".to_owned()),
-        Message::VoteReply(reply) if reply.granted => ('V', Granted, "Vote granted".to_owned()),
-        Message::VoteReply(_) => ('V', Refused, "Vote denied".to_owned()),
-        Message::PreVote(_) => ('P', Request, "PreVote".to_owned()),
-        Message::PreVoteReply(reply) if reply.granted => {
-            ('P', Granted, "PreVote granted".to_owned())
-        }
-        Message::PreVoteReply(_) => ('P', Refused, "PreVote denied".to_owned()),
-        Message::Append(append) => match append.entries.len() {
-            0 => ('H', Request, "AppendEntries as heartbeat".to_owned()),
-            1 => ('A', Request, "AppendEntries, 1 entry".to_owned()),
-            count => ('A', Request, format!("AppendEntries, {count} entries")),
-        },
-        Message::AppendReply(reply) => match reply.result {
-            AppendResult::Matched(index) => {
-                ('A', Granted, format!("Log matches up to {}", index.0))
-            }
-            AppendResult::Refused { probed, .. } => {
-                ('A', Refused, format!("AppendEntries rejected at {}", probed.0))
-            }
-        },
-        Message::Confirm(it) => ('R', Request, format!("Leadership check, round {}", it.round)),
-        Message::Confirmed(it) => {
-            ('R', Granted, format!("Leadership confirmed, round {}", it.round))
-        }
-        Message::ReadIndex(_) => ('R', Request, "ReadIndex request".to_owned()),
-        Message::ReadIndexReply(it) => ('R', Granted, format!("ReadIndex is {}", it.index.0)),
-        Message::TimeoutNow(_) => ('T', Request, "TimeoutNow".to_owned()),
-        Message::Snapshot(it) => {
-            ('S', Request, format!("InstallSnapshot up to {}", it.snapshot.last.index.0))
-        }
-    };
-    (letter, kind, format!("{what}, term {}", message.term().0))
 }

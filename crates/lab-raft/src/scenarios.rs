@@ -5,27 +5,24 @@ use sim::saved::SavedRun;
 
 use crate::flaws::FLAWS;
 use crate::fuzz::FUZZER;
-use crate::history::HISTORY;
-use crate::notes::SENTENCES;
 use crate::search::MODEL_CHECKER;
-use crate::system::Cluster;
-use crate::trace::TRACE;
+use crate::system::{RaftKv, SPEC};
 
 /// This lab in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
-    name: "raft",
-    title: "Raft",
-    open: lab::open::<Cluster>,
+    name: SPEC.name,
+    title: SPEC.title,
+    open: lab::open::<RaftKv>,
     first,
     scenarios: SCENARIOS,
     flaws: FLAWS,
-    sentences: SENTENCES,
+    sentences: SPEC.sentences,
     has_tree: false,
     has_leader: true,
     fuzz: Some(FUZZER),
     search: Some(MODEL_CHECKER),
-    trace: Some(TRACE),
-    history: Some(HISTORY),
+    trace: Some(lab::trace::write::<RaftKv>),
+    history: Some(lab::history::write::<RaftKv>),
     replay: None,
 };
 
@@ -77,7 +74,7 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
 /// The run that the page starts with: five servers, two clients, no script, and a seed that elects
 /// its first candidate.
 pub fn first() -> SavedRun {
-    let mut run = SavedRun::new("raft");
+    let mut run = SavedRun::new(SPEC.name);
     "A cluster of five".clone_into(&mut run.title);
     run.seed = 7;
     run

@@ -2,112 +2,101 @@
 //! smallest cluster and the fewest timeouts, crashes and duplicates that lead to a violation, if a
 //! search of reasonable size gets there.
 
-use sim::saved::Setting;
-use sim::{Choice, World};
-use verify::search::{Bounds, ModelChecker, Searched, Usual};
+use lab::kit::{Config, ModelChecking, Search};
+use verify::search::ModelChecker;
 
 use crate::config::ClusterConfig;
 use crate::flaws::FLAWS;
-use crate::script;
-use crate::system::Cluster;
+use crate::system::RaftKv;
 
 /// The model checker for this system.
-pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<Cluster>();
+pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<RaftKv>();
 
-impl Searched for Cluster {
-    fn said(world: &World<Self>, choice: &Choice<Self::Node>) -> String {
-        script::words(world, choice)
+impl ModelChecking for RaftKv {
+    fn searches(&self) -> &'static [Search] {
+        SEARCHES
     }
 
-    fn timer_name(timer: kv::Timer) -> &'static str {
-        lab::kit::timer_name(&script::TIMERS, timer)
+    fn more_settings(&self, flaw: &str) -> &'static [(&'static str, &'static str)] {
+        FLAWS.iter().find(|known| known.name == flaw).map_or(&[], |flaw| flaw.needs)
     }
 
-    fn timer_names(_: &ClusterConfig) -> Vec<&'static str> {
-        script::TIMERS.iter().map(|(name, _)| *name).collect()
-    }
-
-    fn needs_clock(config: &ClusterConfig) -> Option<&'static str> {
-        let by_lease = config.store.workload.reads == kv::How::Lease;
+    fn needs_clock(&self, config: &Config) -> Option<&'static str> {
+        let by_lease = ClusterConfig::of(config).store.workload.reads == kv::How::Lease;
         by_lease
             .then_some("Setting “reads”: leases need a running clock, but time does not advance in a model check")
     }
-
-    fn usual((): (), flaw: Option<&str>) -> (Vec<Setting>, Bounds) {
-        let known = USUAL.iter().find(|usual| Some(usual.flaw) == flaw);
-        let needs =
-            FLAWS.iter().find(|known| Some(known.name) == flaw).map_or(&[][..], |flaw| flaw.needs);
-        known.unwrap_or(&CORRECT).bounds(&[("think", "off")], flaw, needs)
-    }
 }
 
+const THREE: (&str, &str) = ("servers", "3");
+const ONE_CLIENT: (&str, &str) = ("clients", "1");
+const QUIET: (&str, &str) = ("think", "off");
+
 /// Default bounds without a flaw: one election, one entry, and no faults.
-const CORRECT: Usual = Usual {
-    flaw: "",
-    servers: "3",
-    settings: &[],
+const CORRECT: Search = Search {
+    settings: &[THREE, ONE_CLIENT, QUIET],
     timeouts: &[("election", 1)],
-    crashes: 0,
-    duplicates: 0,
     workload: &["c1 put x 1 to leader"],
+    ..Search::PLAIN
 };
 
 /// Default bounds for each flaw. Those without a line need more than a search of reasonable size.
-const USUAL: &[Usual] = &[
-    Usual {
+const SEARCHES: &[Search] = &[
+    CORRECT,
+    Search {
         flaw: "vote-not-durable",
         timeouts: &[("election", 2)],
         crashes: 1,
         workload: &[],
         ..CORRECT
     },
-    Usual {
+    Search {
         flaw: "commit-past-match",
-        settings: &[("max-inflight", "1")],
+        settings: &[THREE, ONE_CLIENT, QUIET, ("max-inflight", "1")],
         timeouts: &[("election", 2), ("heartbeat", 1)],
         workload: &[],
         ..CORRECT
     },
-    Usual {
+    Search {
         flaw: "truncate-always",
-        settings: &[("max-inflight", "1")],
+        settings: &[THREE, ONE_CLIENT, QUIET, ("max-inflight", "1")],
         timeouts: &[("election", 1), ("heartbeat", 1)],
         workload: &[],
         ..CORRECT
     },
-    Usual {
+    Search {
         flaw: "pre-vote-counted",
-        settings: &[("pre-vote", "on")],
+        settings: &[THREE, ONE_CLIENT, QUIET, ("pre-vote", "on")],
         timeouts: &[("election", 2)],
         workload: &[],
         ..CORRECT
     },
-    Usual { flaw: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..CORRECT },
-    Usual {
+    Search { flaw: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..CORRECT },
+    Search {
         flaw: "vote-cleared",
         // With both off, a server steps down sooner, and its log gets no longer than the others'.
-        settings: &[("pre-vote", "off"), ("noop", "off")],
+        settings: &[THREE, ONE_CLIENT, QUIET, ("pre-vote", "off"), ("noop", "off")],
         timeouts: &[("election", 2)],
         workload: &[],
         ..CORRECT
     },
-    Usual {
+    Search {
         flaw: "old-append-reply",
         timeouts: &[("election", 2)],
         crashes: 1,
         workload: &[],
         ..CORRECT
     },
-    Usual {
+    Search {
         flaw: "votes-counted-twice",
-        servers: "4",
+        settings: &[("servers", "4"), ONE_CLIENT, QUIET],
         timeouts: &[("election", 2)],
         duplicates: 2,
         workload: &[],
         ..CORRECT
     },
-    Usual { flaw: "ack-before-disk", workload: &[], ..CORRECT },
-    Usual { flaw: "answer-before-commit", timeouts: &[("election", 2)], ..CORRECT },
+    Search { flaw: "ack-before-disk", workload: &[], ..CORRECT },
+    Search { flaw: "answer-before-commit", timeouts: &[("election", 2)], ..CORRECT },
 ];
 
 #[cfg(test)]
@@ -117,9 +106,9 @@ mod tests {
     #[test]
     fn a_flaw_is_searched_with_what_it_needs_to_do_harm() {
         for flaw in FLAWS {
-            let has_bounds = USUAL.iter().any(|usual| usual.flaw == flaw.name);
+            let has_bounds = SEARCHES.iter().any(|usual| usual.flaw == flaw.name);
             assert_eq!(flaw.searched, has_bounds, "{}", flaw.name);
-            let (settings, _) = Cluster::usual((), Some(flaw.name));
+            let settings = (MODEL_CHECKER.usual)(Some(flaw.name)).0.config;
             for (key, value) in flaw.needs {
                 let set: Vec<&str> = settings
                     .iter()

@@ -1,124 +1,277 @@
-//! The cluster as the simulator and the verifier see it.
+//! Raft and its key-value store in the traits of the kit.
 
 use std::hash::Hasher;
 
-use protocol::{Log, NodeId};
-use raft::Entry;
-use sim::saved::SavedRun;
-use sim::{Choice, DiskOf, Event, System, World};
-use verify::{ActionError, ChangeSet, Monitor, Subject};
+use kv::{ClientTimer, Disk, How, Message, Node, Note, Output, Request, ServerNote, Timer};
+use lab::kit::{
+    self, Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection, Memo,
+    ModelChecking, Protocol, ReplicatedLog, Roster, Sentences, Settings, Spec, SystemRef, Test,
+    TimerSpec,
+};
+use lab::{RequestEvent, Role, Status, Texts};
+use protocol::{Micros, NodeId, NodeSet};
+use raft::{Entry, Index, Raft};
+use raft_view::HasRaft;
+use sim::saved::Setting;
+use sim::{Event, World};
+use verify::linear::{Ending, Heard};
+use verify::{ChangeSet, Monitor, Named};
 
-use crate::assumptions;
-use crate::config::ClusterConfig;
-use crate::kinds;
-use crate::monitors;
-use crate::script::{self, Condition};
+use crate::config::{self, ClusterConfig};
+use crate::monitors::{self, Observed};
+use crate::{depict, flaws, kinds, messages, script, settings};
 
 /// Raft servers with a key-value store on top, and clients.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cluster;
+#[derive(Clone, Debug, Default)]
+pub struct RaftKv;
 
-impl System for Cluster {
+impl Named for RaftKv {
+    type Subject = Cluster;
+    const WHICH: SystemRef = &Self;
+}
+
+pub(crate) const SPEC: Spec = Spec {
+    name: "raft",
+    title: "Raft",
+    texts: Texts {
+        epoch_name: "term",
+        roles: Texts::LEADER_ROLES,
+        depends_on_wall_clock: false,
+        wall_clock: "This has no effect: Raft never reads the wall clock, and its timers \
+         measure only elapsed time (Raft §5.2, §5.6)",
+        slow_disk: "Heartbeats do not wait for fsync, and a commit needs only the disks \
+         of a majority (Raft thesis §10.2.1)",
+        assumptions: raft_view::ASSUMPTIONS,
+        counters: &[],
+    },
+    lost_disk: raft_view::LOST_DISK,
+    settings: settings::SETTINGS,
+    kinds: kinds::ALL,
+    role_words: &[raft_view::candidate::<RaftKv>()],
+    script_facts: &[],
+    sentences: Sentences {
+        files: &[include_str!("notes.txt"), raft_view::SENTENCES],
+        of_flaws: flaws::SHOW,
+    },
+};
+
+impl Protocol for RaftKv {
+    type Node = Node;
     type Config = ClusterConfig;
-    type Node = kv::Node;
 
-    fn nodes(config: &ClusterConfig) -> u8 {
-        config.servers + config.clients
+    const TIMERS: &'static [TimerSpec<Timer>] = &[
+        TimerSpec::dial("election", Timer::Raft(raft::Timer::Election)).digested_as(&[1, 1]),
+        TimerSpec::hidden("heartbeat", Timer::Raft(raft::Timer::Heartbeat)).digested_as(&[1, 2]),
+        TimerSpec::dial("quorum", Timer::Raft(raft::Timer::Quorum)).digested_as(&[1, 3]),
+        TimerSpec::dial("transfer", Timer::Raft(raft::Timer::Transfer)).digested_as(&[1, 4]),
+        TimerSpec::hidden("think", Timer::Client(ClientTimer::Think)).digested_as(&[2, 1]),
+        TimerSpec::dial("answer", Timer::Client(ClientTimer::Timeout)).digested_as(&[2, 2]),
+        TimerSpec::hidden("retry", Timer::Client(ClientTimer::Backoff)).digested_as(&[2, 3]),
+    ];
+
+    fn build(settings: &mut Settings) -> Result<(Roster, ClusterConfig), String> {
+        let config = ClusterConfig::from_settings(settings)?;
+        Ok((config.roster(), config))
     }
 
-    fn name(config: &ClusterConfig, node: NodeId) -> String {
-        config.roster.name(node)
+    fn boot(config: &ClusterConfig, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
+        Node::boot(&config.store, node, disk, incarnation)
     }
 
-    fn kinds(_: &Self::Config) -> &'static [&'static str] {
-        kinds::ALL
-    }
-
-    fn kind(message: &kv::Message) -> &'static str {
-        kinds::of(message)
-    }
-
-    fn lost_disk(config: &ClusterConfig, node: NodeId) -> Option<&'static str> {
-        (node.0 < config.servers).then_some(
-            "A server that lost its disk must not rejoin under the same name: it may have forgotten \
-             a vote (Raft thesis §3.8)",
-        )
-    }
-
-    fn boot(
-        config: &ClusterConfig,
-        node: NodeId,
-        disk: &DiskOf<Self>,
-        incarnation: u32,
-    ) -> kv::Node {
-        kv::Node::boot(&config.store, node, disk, incarnation)
-    }
-
-    fn view(node: &kv::Node, hasher: &mut impl Hasher) {
-        node.view(hasher);
+    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+        node.view(&mut hasher);
     }
 }
 
-impl Subject for Cluster {
-    type SystemRef = ();
-    type Condition = Condition;
+impl HasRaft for RaftKv {
+    type Op = Request;
 
-    fn read((): (), run: &SavedRun) -> Result<ClusterConfig, String> {
-        ClusterConfig::read(&run.config)
+    fn servers(config: &Config) -> NodeSet {
+        (0..ClusterConfig::of(config).servers).map(NodeId).collect()
     }
 
-    fn condition(config: &ClusterConfig, words: &str) -> Result<Condition, String> {
-        script::condition(config, words)
+    fn raft_config(config: &Config) -> &raft::Config {
+        &ClusterConfig::of(config).store.raft
     }
 
-    fn holds(condition: &Condition, world: &World<Self>, events: &[Event<Self::Node>]) -> bool {
-        script::holds(*condition, world, events)
+    fn raft(node: &Node) -> Option<&Raft<Request>> {
+        node.server().map(kv::Server::raft)
     }
 
-    fn choice(world: &World<Self>, words: &str) -> Result<Choice<Self::Node>, ActionError> {
-        script::choice(world, words)
+    fn disk(disk: &Disk) -> Option<&Disk> {
+        Some(disk)
     }
 
-    fn monitors(config: &ClusterConfig) -> Vec<Box<dyn Monitor<Self>>> {
-        monitors::all(config)
+    fn raft_message(message: &Message) -> Option<&raft::Message<Request>> {
+        if let Message::Raft(message) = message { Some(message) } else { None }
     }
 
-    fn broken_assumption(world: &World<Self>) -> Option<String> {
-        assumptions::broken(world)
+    fn raft_note(note: &Note) -> Option<&raft::Note> {
+        if let Note::Raft(note) = note { Some(note) } else { None }
     }
 
-    type ObservedState = monitors::ObservedState;
+    fn applied(output: &Output) -> Option<(Index, &Entry<Request>)> {
+        if let Output::Applied { index, entry } = output { Some((*index, entry)) } else { None }
+    }
+
+    fn skipped(note: &Note) -> Option<Index> {
+        if let Note::Server(ServerNote::Filtered { index, .. }) = note {
+            Some(*index)
+        } else {
+            None
+        }
+    }
+
+    fn op_text(request: &Request) -> String {
+        request.operation.to_string()
+    }
+
+    fn op_cell(request: &Request) -> String {
+        depict::cell(request.operation)
+    }
+
+    fn op_data(request: &Request) -> Data {
+        messages::asked(request.client, request.serial, request.operation)
+    }
+}
+
+impl Description for RaftKv {
+    fn spec(&self) -> &'static Spec {
+        &SPEC
+    }
+
+    fn read_settings(&self, saved: &[Setting]) -> Result<Settings, String> {
+        config::read_settings(saved)
+    }
+
+    fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+        monitors::all(ClusterConfig::of(config))
+    }
 
     fn changes(
-        seen: &mut Self::ObservedState,
-        world: &World<Self>,
-        events: &[Event<Self::Node>],
+        &self,
+        own: &mut Memo,
+        world: &World<Cluster>,
+        events: &[Event<kit::Node>],
     ) -> ChangeSet {
-        seen.changes(world, events)
+        own.change::<Observed>().step(world, events)
+    }
+
+    fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
+        raft_view::broken_assumption::<Self>(world)
+    }
+
+    fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
+        if world.config().roster.is_client(node) {
+            Status::new(Role::Client)
+        } else {
+            raft_view::status::<Self>(world, node)
+        }
+    }
+
+    fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
+        raft_view::quorums::<Self>(world)
+    }
+
+    fn kind(&self, message: &kit::Message) -> &'static str {
+        kinds::of(message.get())
+    }
+
+    fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool {
+        kinds::is_sent(ClusterConfig::of(config), node, kind)
+    }
+
+    fn peer_timeout(&self, config: &Config) -> Option<Micros> {
+        Some(Self::raft_config(config).election.min)
+    }
+
+    fn condition(&self, config: &Config, words: &str) -> Option<Result<Test, String>> {
+        let of_servers = raft_view::condition::<Self>(config, words);
+        of_servers.or_else(|| script::client_condition(config, words)).map(Ok)
+    }
+
+    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+        let (serial, event) = match output.get() {
+            Output::Applied { .. } => return None,
+            Output::Invoked(request) => (request.serial, RequestEvent::Asked),
+            Output::Answered { serial, .. } => (*serial, RequestEvent::Answered),
+            Output::Failed { serial } => (*serial, RequestEvent::Refused),
+            Output::Unknown { serial } => (*serial, RequestEvent::Unknown),
+        };
+        Some((serial.0.into(), event))
+    }
+
+    fn history_event(&self, output: &kit::Message) -> Option<Heard> {
+        Some(match output.get() {
+            Output::Applied { .. } => return None,
+            Output::Invoked(request) => lab_store::began(&request.operation)?,
+            Output::Answered { answer, .. } => Heard::Ended(lab_store::ending(*answer)),
+            Output::Failed { .. } => Heard::Refused,
+            Output::Unknown { .. } => Heard::Ended(Ending::Info),
+        })
+    }
+
+    /// Without sessions, a request that the network duplicates is applied twice (Raft thesis §6.3).
+    /// Local reads may be stale.
+    fn guarantees_linearizability(&self, config: &Config) -> bool {
+        let workload = &ClusterConfig::of(config).store.workload;
+        workload.sessions && workload.reads != How::Local
+    }
+
+    /// etcd is the key-value store on Raft that most people operate.
+    fn metrics_prefix(&self) -> &'static str {
+        "etcd"
+    }
+
+    fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+        Some(self)
+    }
+
+    fn log(&self) -> Option<&dyn ReplicatedLog> {
+        Some(self)
+    }
+
+    fn command_line(&self) -> Option<&dyn CommandLine> {
+        Some(self)
+    }
+
+    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
+        Some(self)
+    }
+
+    fn model_checking(&self) -> Option<&dyn ModelChecking> {
+        Some(self)
     }
 }
 
-/// The server of this number, if it runs.
+impl LeaderElection for RaftKv {
+    fn elects_leader(&self, note: &kit::Note) -> bool {
+        matches!(note.get(), Note::Raft(raft::Note::Won { .. }))
+    }
+
+    fn may_start_with_leader(&self) -> bool {
+        false
+    }
+}
+
+impl ReplicatedLog for RaftKv {
+    fn committed(&self, node: &kit::Node) -> Option<u64> {
+        Some(Self::raft(node.get())?.commit().0)
+    }
+}
+
+/// The process of this node, if it runs.
+pub(crate) fn process(world: &World<Cluster>, node: NodeId) -> Option<&Node> {
+    Some(world.process(node)?.get())
+}
+
+/// The server on this node, if it runs.
 pub(crate) fn server(world: &World<Cluster>, node: NodeId) -> Option<&kv::Server> {
-    world.process(node)?.server()
+    process(world, node)?.server()
 }
 
-/// Every server that runs, with its number.
+/// Every server that runs, with its node.
 pub(crate) fn servers(world: &World<Cluster>) -> impl Iterator<Item = (NodeId, &kv::Server)> {
-    let numbers = (0..world.config().servers).map(NodeId);
-    numbers.filter_map(|node| Some((node, server(world, node)?)))
-}
-
-/// The leader: of all servers that run and lead, the one with the highest term.
-pub(crate) fn leader(world: &World<Cluster>) -> Option<(NodeId, &kv::Server)> {
-    let leading = servers(world).filter(|(_, server)| server.raft().leads());
-    leading.max_by_key(|(_, server)| server.raft().term())
-}
-
-/// A server's log; if the server is down, the log on its disk.
-pub(crate) fn log_of(world: &World<Cluster>, node: NodeId) -> &Log<Entry<kv::Request>> {
-    match server(world, node) {
-        Some(server) => server.raft().log(),
-        None => &world.host(node).expect("every node has a machine").disk.log,
-    }
+    let nodes = (0..ClusterConfig::of(world.config()).servers).map(NodeId);
+    nodes.filter_map(|node| Some((node, server(world, node)?)))
 }

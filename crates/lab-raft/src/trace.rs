@@ -4,47 +4,43 @@ use std::collections::BTreeMap;
 
 use kv::{Answer, Output, Request};
 use lab::data;
-use lab::kit::{Data, Datum, Names, Order, Written};
-use lab::trace::{Json, TraceFn, Traced, json};
+use lab::kit::{Cluster, Config, Data, Datum, Message, Names, Note, Order, Presentation, Written};
+use lab::trace::{Json, Traced, json};
 use protocol::{Log, NodeId};
 use raft::{Entry, Index, Role, Term};
 use sim::World;
 
-use crate::config::{ClusterConfig, name};
 use crate::messages;
-use crate::notes;
-use crate::system::{Cluster, server};
+use crate::system::{RaftKv, process, server};
 
-/// Writes the runs of this lab.
-pub const TRACE: TraceFn = lab::trace::write::<Cluster>;
-
-fn written(config: &ClusterConfig, data: &Data, order: Order) -> Json {
-    let names: Names<'_> = &|node| name(config, node);
+fn written(config: &Config, data: &Data, order: Order) -> Json {
+    let names: Names<'_> = &|node| config.roster.name(node);
     json(&Written { data, names, order })
 }
 
-impl Traced for Cluster {
+impl Traced for RaftKv {
     type LastTraced = BTreeMap<NodeId, LastTraced>;
 
-    fn message(world: &World<Self>, from: NodeId, message: &kv::Message) -> Json {
-        written(world.config(), &messages::fields(from, message), Order::Given)
+    fn message(world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
+        written(world.config(), &Self.message_data(from, message), Order::Given)
     }
 
-    fn note(world: &World<Self>, note: &kv::Note) -> (&'static str, Json) {
-        let note = notes::of(world.config(), note);
+    fn note(world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
+        let note = Presentation::note(&Self, world.config(), note);
         (note.code, written(world.config(), &note.fields, Order::ByName))
     }
 
-    fn state(world: &World<Self>, node: NodeId, seen: &mut Self::LastTraced) -> Option<Json> {
-        if node.0 >= world.config().servers {
+    fn state(world: &World<Cluster>, node: NodeId, seen: &mut Self::LastTraced) -> Option<Json> {
+        if world.config().roster.is_client(node) {
             return None;
         }
         let change = seen.entry(node).or_default().look(world, node);
         (!change.is_empty()).then(|| written(world.config(), &change, Order::Given))
     }
 
-    fn client(world: &World<Self>, node: NodeId, output: &Output) -> Option<Json> {
-        let last = || Some(world.process(node)?.client()?.last()?.0);
+    fn client(world: &World<Cluster>, node: NodeId, output: &Message) -> Option<Json> {
+        let output: &Output = output.get();
+        let last = || Some(process(world, node)?.client()?.last()?.0);
         let (serial, operation, phase) = match output {
             Output::Applied { .. } => return None,
             Output::Invoked(request) => (request.serial, request.operation, "invoke"),
@@ -120,7 +116,7 @@ impl LastTraced {
             change.extend(renew("commit", &mut self.commit, raft.commit(), index));
             change.extend(renew("applied", &mut self.applied, server.applied(), index));
         }
-        let disk = &world.host(node).expect("every node has a machine").disk;
+        let disk = raft_view::disk::<RaftKv>(world, node);
         let (term, voted_for, log) = (disk.term, disk.voted_for, disk.log.history());
         let durable = self.disk.renew(Kept { term, voted_for, log });
         change.extend((!durable.is_empty()).then(|| ("durable", durable.into())));
@@ -136,7 +132,7 @@ impl Kept {
         let keep = self.log.common(&new.log);
         if keep < self.log.len() || keep < new.log.len() {
             let append = new.log.range(keep + 1, new.log.len());
-            let append: Datum = append.iter().map(|entry| messages::entry(entry)).collect();
+            let append: Datum = append.iter().map(raft_view::entry_data::<RaftKv>).collect();
             change.extend(data! { log: data! { keep: keep, append: append } });
         }
         self.log = new.log;

@@ -1,15 +1,17 @@
 //! Tests of whole clusters: restarts, returning servers, redirects, and correct answers.
 
 use kv::{ClientCommand, ClientNote, Note, Operation, Output, ServerNote, Word};
+use lab::kit::Cluster;
 use lab::{RunController, Simulation, Stop, Travel, Window};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::{AppendResult, Index, Message, Raft, Role, Term};
 use sim::delay::Delay;
 use sim::saved::{Action, Network, SavedRun, Setting, Trigger};
 use sim::{Choice, Event, Fault, PacketId, Setup, World};
-use synod_lab_raft::{Cluster, ClusterConfig};
+use synod_lab_raft::{ClusterConfig, RaftKv};
+use verify::Named;
 
-use crate::common::Watched;
+use crate::common::{Watched, first_times_out};
 
 const S1: NodeId = NodeId(0);
 const SECOND: u64 = 1_000_000;
@@ -26,13 +28,11 @@ fn quiet(servers: u8) -> ClusterConfig {
 }
 
 fn raft(world: &World<Cluster>, node: NodeId) -> Option<&Raft<kv::Request>> {
-    Some(world.process(node)?.server()?.raft())
+    raft_view::server::<RaftKv>(world, node)
 }
 
 fn leader(world: &World<Cluster>) -> Option<NodeId> {
-    let servers = (0..world.config().servers).map(NodeId);
-    let leads = |node: &NodeId| raft(world, *node).is_some_and(Raft::leads);
-    servers.filter(leads).max_by_key(|node| raft(world, *node).map(Raft::term))
+    raft_view::leader::<RaftKv>(world).map(|(node, _)| node)
 }
 
 fn put(number: u32, server: Option<NodeId>) -> ClientCommand {
@@ -63,14 +63,11 @@ fn elect(w: &mut Watched) -> NodeId {
 
 /// Lets the client write this number, and waits for the answer.
 fn ask(w: &mut Watched, number: u32) {
-    let client = NodeId(w.run.world().config().servers);
+    let client = NodeId(ClusterConfig::of(w.run.world().config()).servers);
     let command = put(number, leader(w.run.world()));
-    w.force(w.now(), Choice::Command(client, Box::new(command.into())));
+    w.command(client, command);
     let answered = until(w, 5 * SECOND, |w| {
-        let answer = |event: &Event<kv::Node>| {
-            matches!(event, Event::Output { output: Output::Answered { .. }, .. })
-        };
-        w.events.iter().any(answer)
+        w.outputs().any(|output| matches!(output, Output::Answered { .. }))
     });
     assert!(answered, "the client hears");
 }
@@ -97,7 +94,8 @@ fn a_restarted_server_knows_of_no_commitment_and_catches_up() {
             apply_fault(&mut w, fault(node));
             apply_fault(&mut w, Fault::Restart(node));
             let world = w.run.world();
-            let server = world.process(node).and_then(|process| process.server()).unwrap();
+            let server =
+                world.process(node).and_then(|process| process.get::<kv::Node>().server()).unwrap();
             assert_eq!(server.raft().commit(), Index(0));
             assert_eq!((server.applied(), server.machine().contents().count()), (Index(0), 0));
             assert!(server.raft().log().len() >= 4, "its log is on disk");
@@ -131,7 +129,7 @@ fn played(script: &[(u64, &str)], until_us: u64) -> RunController<Cluster> {
     }
     let action = |(ms, words): &(u64, &str)| Action::new(Trigger::At(ms * 1_000), words, "");
     run.script = script.iter().map(action).collect();
-    let mut lab = RunController::open(&run).expect("the run is valid");
+    let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid");
     while matches!(lab.travel(Travel::To(until_us), 1_000).stop, Stop::Budget | Stop::Violation) {}
     lab
 }
@@ -202,20 +200,15 @@ fn a_heartbeat_due_before_the_election_alarm_keeps_a_follower_however_time_is_sl
     for slice in [100, 1_000, 5_999, 16_667, 33_333, 3 * SECOND] {
         let mut w = Watched::new(&config, Setup { network, fsync, seed: 1 });
         while w.step(Micros(0)) {}
-        let alarm = kv::Timer::Raft(raft::Timer::Election);
-        w.force(Micros(100), Choice::Expire(S1, alarm));
+        w.force(Micros(100), first_times_out(w.run.world()));
         let mut campaigns = 0;
         let mut end = 0;
         while end < 3 * SECOND {
             end = (end + slice).min(3 * SECOND);
             while w.step(Micros(end)) {
-                let campaign = |event: &&Event<kv::Node>| {
-                    matches!(
-                        event,
-                        Event::Note { note: Note::Raft(raft::Note::Campaigned { .. }), .. }
-                    )
-                };
-                campaigns += w.events.iter().filter(campaign).count();
+                let is_campaign =
+                    |note: &Note| matches!(note, Note::Raft(raft::Note::Campaigned { .. }));
+                campaigns += w.notes().filter(|(_, note)| is_campaign(note)).count();
             }
         }
         let world = w.run.world();
@@ -233,7 +226,7 @@ fn a_cluster_of_one_commits_only_what_is_on_its_disk() {
     let mut w = Watched::new(&quiet(1), Setup { fsync: slow, ..setup(1) });
     elect(&mut w);
     let before = raft(w.run.world(), S1).map(Raft::commit);
-    w.force(w.now(), Choice::Command(NodeId(1), Box::new(put(1, None).into())));
+    w.command(NodeId(1), put(1, None));
     let appended = |w: &Watched| {
         raft(w.run.world(), S1).is_some_and(|raft| Some(Index(raft.log().len())) > before)
     };
@@ -241,9 +234,9 @@ fn a_cluster_of_one_commits_only_what_is_on_its_disk() {
     let mut synced = false;
     let committed = until(&mut w, SECOND, |w| {
         synced |= w.events.iter().any(|event| matches!(event, Event::Synced { .. }));
-        let host = w.run.world().host(S1).unwrap();
+        let disk = raft_view::disk::<RaftKv>(w.run.world(), S1);
         let commit = raft(w.run.world(), S1).map(Raft::commit);
-        assert!(commit.unwrap().0 <= host.disk.log.len());
+        assert!(commit.unwrap().0 <= disk.log.len());
         assert!(synced || commit == before, "committed before it was durable");
         commit > before
     });
@@ -272,8 +265,8 @@ fn no_vote_and_no_stored_entry_is_answered_before_it_is_on_disk() {
 /// True for a vote or a match; asserts that the disk of its sender has what it says.
 fn is_kept(world: &World<Cluster>, id: PacketId) -> bool {
     let Some(packet) = world.packet(id) else { return false };
-    let disk = &world.host(id.from()).expect("a sender is a node").disk;
-    let kv::Message::Raft(message) = &packet.message else { return false };
+    let disk = raft_view::disk::<RaftKv>(world, id.from());
+    let kv::Message::Raft(message) = packet.message.get() else { return false };
     match message {
         Message::VoteReply(reply) if reply.granted => {
             assert_eq!((disk.term, disk.voted_for), (reply.term, Some(id.to())), "{id:?}");
@@ -305,30 +298,19 @@ fn a_follower_sends_a_client_on_to_the_leader() {
     let leader = elect(&mut w);
     let follower = NodeId((leader.0 + 1) % 3);
     let client = NodeId(3);
-    w.force(w.now(), Choice::Command(client, Box::new(put(1, Some(follower)).into())));
+    w.command(client, put(1, Some(follower)));
     let mut redirected = None;
     let mut sent_on = None;
     let answered = until(&mut w, SECOND, |w| {
-        w.events.iter().any(|event| match event {
-            Event::Note { note: Note::Server(ServerNote::Redirected { leader, .. }), .. } => {
+        for (_, note) in w.notes() {
+            if let Note::Server(ServerNote::Redirected { leader, .. }) = note {
                 redirected = *leader;
-                false
             }
-            Event::Note { note: Note::Client(ClientNote::SentOn { by, to }), .. } => {
+            if let Note::Client(ClientNote::SentOn { by, to }) = note {
                 sent_on = Some((*by, *to));
-                false
             }
-            Event::Output { output, .. } => matches!(output, Output::Answered { .. }),
-            Event::Note { .. }
-            | Event::Sent(_)
-            | Event::Lost { .. }
-            | Event::Wrote { .. }
-            | Event::Synced { .. }
-            | Event::TimerSet { .. }
-            | Event::TimerCancelled { .. }
-            | Event::Started(_)
-            | Event::Stopped(_) => false,
-        })
+        }
+        w.outputs().any(|output| matches!(output, Output::Answered { .. }))
     });
     assert!(answered);
     assert_eq!((redirected, sent_on), (Some(leader), Some((follower, leader))));
@@ -344,7 +326,7 @@ fn what_a_deposed_leader_had_appended_ends_as_unknown() {
     let client = NodeId(5);
     let minority: NodeSet = [old, client].into_iter().collect();
     apply_fault(&mut w, Fault::Partition(vec![minority]));
-    w.force(w.now(), Choice::Command(client, Box::new(put(1, Some(old)).into())));
+    w.command(client, put(1, Some(old)));
     let other = |w: &Watched| leader(w.run.world()).is_some_and(|node| node != old);
     assert!(until(&mut w, 5 * SECOND, other), "the others elect a leader");
     let stale = raft(w.run.world(), old).map(|raft| (raft.leads(), raft.term()));
@@ -352,11 +334,10 @@ fn what_a_deposed_leader_had_appended_ends_as_unknown() {
     apply_fault(&mut w, Fault::EndPartition);
     let mut gave_up = false;
     let unknown = until(&mut w, 5 * SECOND, |w| {
-        w.events.iter().any(|event| {
-            let note = |note| matches!(note, &Note::Server(ServerNote::GaveUp { .. }));
-            gave_up |=
-                matches!(event, Event::Note { node, note: said } if *node == old && note(said));
-            let Event::Output { output, .. } = event else { return false };
+        gave_up |= w.notes().any(|(node, note)| {
+            node == old && matches!(note, Note::Server(ServerNote::GaveUp { .. }))
+        });
+        w.outputs().any(|output| {
             assert!(!matches!(output, Output::Failed { .. } | Output::Answered { .. }));
             matches!(output, Output::Unknown { .. })
         })
@@ -372,12 +353,9 @@ fn a_request_refused_everywhere_has_failed_and_is_in_no_log() {
         .with_workload(|workload| workload.attempts = 3);
     let mut w = Watched::new(&config, setup(5));
     while w.step(Micros(0)) {}
-    w.force(w.now(), Choice::Command(NodeId(3), Box::new(put(1, None).into())));
+    w.command(NodeId(3), put(1, None));
     let failed = until(&mut w, SECOND, |w| {
-        let failure = |event: &Event<kv::Node>| {
-            matches!(event, Event::Output { output: Output::Failed { .. }, .. })
-        };
-        w.events.iter().any(failure)
+        w.outputs().any(|output| matches!(output, Output::Failed { .. }))
     });
     assert!(failed);
     let lengths = (0..3).map(|node| raft(w.run.world(), NodeId(node)).map(|raft| raft.log().len()));

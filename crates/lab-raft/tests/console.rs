@@ -1,17 +1,19 @@
 //! The fault menu: every offered fault can be applied in each strength, and ended again. A disabled
 //! one is refused for the reason that the menu gives.
 
+use lab::kit::Cluster;
 use lab::{
     Change, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, SystemView, Travel,
 };
 use sim::saved::{SavedRun, Setting};
 use sim::{Event, Setup, System, World};
-use synod_lab_raft::Cluster;
-use verify::{Plan, Run, Subject};
+use synod_lab_raft::RaftKv;
+use verify::{Named, Plan, Run, Subject};
 
 /// A run with default settings at a busy moment, and everything that can be selected then.
 fn busy() -> (RunController<Cluster>, Vec<Option<Selection>>) {
-    let mut lab = RunController::<Cluster>::open(&SavedRun::new("raft")).expect("the run is valid");
+    let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &SavedRun::new("raft"))
+        .expect("the run is valid");
     lab.travel(Travel::To(500_000), 100_000);
     while lab.frame(lab::Window::default()).scene.packets.is_empty() {
         lab.travel(Travel::Step, 1);
@@ -61,7 +63,7 @@ fn only_what_is_sent_can_be_lost_by_kind() {
             .iter()
             .map(|(key, value)| Setting { key: (*key).into(), value: (*value).into() })
             .collect();
-        RunController::<Cluster>::open(&run).expect("the run is valid")
+        RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid")
     };
     let plain = with(&[("pre-vote", "off"), ("reads", "log")]);
     assert_eq!(kinds_of(&plain, Some(5)), ["request"]);
@@ -84,7 +86,7 @@ fn nothing_is_sent_that_is_not_among_the_kinds() {
     let mut seen = std::collections::BTreeSet::new();
     for scenario in synod_lab_raft::SCENARIOS {
         let saved = sim::saved::file::read(scenario.toml).expect("the file is valid");
-        let config = Cluster::read((), &saved).expect("its settings are");
+        let config = Cluster::read(RaftKv::WHICH, &saved).expect("its settings are");
         let plan = Plan::<Cluster>::read(&saved, &config).expect("its script is known");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
         let mut run = Run::new(World::new(config.clone(), setup), &plan);
@@ -261,7 +263,8 @@ fn power_is_offered_to_what_has_a_disk() {
 
 #[test]
 fn what_has_come_to_a_paused_machine_is_not_held() {
-    let mut lab = RunController::<Cluster>::open(&SavedRun::new("raft")).expect("the run is valid");
+    let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &SavedRun::new("raft"))
+        .expect("the run is valid");
     let packet = |lab: &mut RunController<Cluster>, us: u64| {
         while lab.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
         lab.frame(lab::Window::default())
@@ -276,8 +279,8 @@ fn what_has_come_to_a_paused_machine_is_not_held() {
     let hold = format!("hold {}", it.id);
     // Nothing else need happen between its arrival and the playhead.
     for (us, can) in [(it.due_us - 1, true), (it.due_us, false), (it.due_us + 1, false)] {
-        let mut lab =
-            RunController::<Cluster>::open(&lab.saved(OpensAt::Start)).expect("it was saved");
+        let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &lab.saved(OpensAt::Start))
+            .expect("it was saved");
         while lab.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
         let offers = offers(&lab, Some(&Selection::Packet(it.id.clone())));
         let offer = offers.iter().find(|offer| offer.words == hold).expect("it is offered");

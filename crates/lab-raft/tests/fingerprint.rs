@@ -1,28 +1,31 @@
 //! Two hashes of a world: the digest is of its history, the fingerprint of its present state.
 
+use lab::kit::{Cluster, Node};
 use protocol::{Micros, NodeId};
 use sim::delay::Delay;
 use sim::saved::Network;
 use sim::{Choice, Fault, PacketId, Setup, Step, World};
-use synod_lab_raft::{Cluster, ClusterConfig};
+use synod_lab_raft::ClusterConfig;
+
+use crate::common::first_times_out;
 
 fn begun() -> World<Cluster> {
     let network = Network { delay: Delay::Constant { us: 10_000 }, loss_permille: 0 };
     let setup = Setup { network, fsync: Delay::Constant { us: 0 }, seed: 1 };
-    let mut world = World::new(ClusterConfig::new(3, 0), setup);
+    let mut world = World::new(ClusterConfig::new(3, 0).to_run(), setup);
     (0..3).for_each(|node| make(&mut world, Choice::Start(NodeId(node))));
-    let timer = kv::Timer::Raft(raft::Timer::Election);
-    make(&mut world, Choice::Expire(NodeId(0), timer));
+    let timeout = first_times_out(&world);
+    make(&mut world, timeout);
     make(&mut world, Choice::Sync(NodeId(0)));
     world
 }
 
-fn make(world: &mut World<Cluster>, choice: Choice<kv::Node>) {
+fn make(world: &mut World<Cluster>, choice: Choice<Node>) {
     let step = Step { at: Micros(world.now().0 + 1), choice };
     world.apply(&step, &mut Vec::new()).expect("the step can be made");
 }
 
-fn request(to: u8) -> Choice<kv::Node> {
+fn request(to: u8) -> Choice<Node> {
     let (from, to) = (NodeId(0), NodeId(to));
     Choice::Deliver(PacketId::new(from, to, 1))
 }
@@ -101,5 +104,5 @@ fn a_cached_fingerprint_equals_a_recomputed_one() {
 
 #[test]
 fn a_fingerprint_is_the_same_on_every_machine() {
-    assert_eq!(format!("{:016x}", begun().fingerprint()), "ea873fc6233058da");
+    assert_eq!(format!("{:016x}", begun().fingerprint()), "59c0cd5e1241bd28");
 }

@@ -1,11 +1,12 @@
 //! Monitors run only after steps that changed a part that they check. If they ran after every step
 //! of a run with random faults, they would find the same.
 
+use lab::kit::Cluster;
 use protocol::Micros;
 use sim::saved::link;
 use sim::{Setup, World};
-use synod_lab_raft::{Cluster, ClusterConfig};
-use verify::{Plan, Run, Subject};
+use synod_lab_raft::RaftKv;
+use verify::{Named, Plan, Run, Subject};
 
 /// Runs in which invariants break: flaw, invariant and link.
 const LONG_RUNS: &str = include_str!("../../cli/tests/long_runs.tsv");
@@ -18,7 +19,7 @@ fn monitors_that_are_asked_after_every_step_see_no_more() {
             panic!("{line} has other parts");
         };
         let saved = link::decode(text).expect("the link opens");
-        let config = ClusterConfig::read(&saved.config).expect("its settings are known");
+        let config = Cluster::read(RaftKv::WHICH, &saved).expect("its settings are known");
         let plan = Plan::read(&saved, &config).expect("its script is known");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
         let mut always = Cluster::monitors(&config);

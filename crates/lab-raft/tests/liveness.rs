@@ -1,12 +1,13 @@
 //! A healthy majority commits something new, unless the settings excuse a stall. A broken rule that
 //! prevents it is found, with the cause, and its run is shrunk.
 
+use lab::kit::Cluster;
 use protocol::Micros;
 use sim::saved::{Intervention, SavedRun, link};
 use sim::{Setup, World};
-use synod_lab_raft::{Cluster, ClusterConfig, FUZZER, stall};
+use synod_lab_raft::{FUZZER, RaftKv, stall};
 use verify::fuzz::{Fuzzed, Outcome, PROGRESS, Report};
-use verify::{Plan, Run};
+use verify::{Named, Plan, Run, Subject};
 
 const FLAW: &str = "truncate-always";
 
@@ -75,7 +76,7 @@ fn a_majority_that_is_kept_from_working_is_so_again_at_the_same_seeds() {
 
 /// Is something new committed in this run between these moments?
 fn works(saved: &SavedRun, from_us: u64, until_us: u64) -> bool {
-    let config = ClusterConfig::read(&saved.config).expect("its settings are valid");
+    let config = Cluster::read(RaftKv::WHICH, &saved).expect("its settings are valid");
     let plan = Plan::read(saved, &config).expect("nothing is planned");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::<Cluster>::new(World::new(config, setup), &plan);

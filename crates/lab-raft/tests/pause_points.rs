@@ -1,8 +1,10 @@
 //! Pause points: a run stops there for its reader, and the stop changes nothing.
 
+use lab::kit::Cluster;
 use lab::{Frame, NextPausePoint, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
 use sim::saved::{Expect, SavedRun, file};
-use synod_lab_raft::Cluster;
+use synod_lab_raft::RaftKv;
+use verify::Named;
 
 const LESSON: &str = r#"
 lab = "raft"
@@ -39,7 +41,7 @@ fn lesson() -> SavedRun {
 }
 
 fn open(run: &SavedRun) -> RunController<Cluster> {
-    RunController::open(run).expect("it is a run")
+    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("it is a run")
 }
 
 /// Plays until the run stops for another reason than its step budget.
@@ -233,7 +235,9 @@ fn taking_back_what_was_done_at_a_pause_point_leads_back_to_it() {
 fn only_an_invariant_that_is_watched_can_be_expected_to_break() {
     let breaks = |name: &str| {
         let expect = Some(Expect::Breaks(name.to_owned()));
-        RunController::<Cluster>::open(&SavedRun { expect, ..lesson() }).err().map(|why| why.words)
+        RunController::<Cluster>::open_as(RaftKv::WHICH, &SavedRun { expect, ..lesson() })
+            .err()
+            .map(|why| why.words)
     };
     assert_eq!(breaks("Election Safety"), None);
     let why = "Unknown invariant “Eternal Peace”";
@@ -244,7 +248,9 @@ fn only_an_invariant_that_is_watched_can_be_expected_to_break() {
 fn what_cannot_be_opened_says_which_part_of_the_run_is_wrong() {
     let place = |text: &str| {
         let run = file::read(&format!("lab = \"raft\"\n{text}")).expect("it is a file");
-        RunController::<Cluster>::open(&run).err().and_then(|why| Some(why.place?.to_string()))
+        RunController::<Cluster>::open_as(RaftKv::WHICH, &run)
+            .err()
+            .and_then(|why| Some(why.place?.to_string()))
     };
     let settings = "[config]\nservers = 3\nbatch = 900\nclients = 70";
     assert_eq!(place(settings).as_deref(), Some("value of setting 2"));

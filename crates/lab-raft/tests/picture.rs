@@ -1,9 +1,11 @@
 //! The picture shows the protocol without a caption: message tags, node state and tallies.
 
+use lab::kit::Cluster;
 use lab::{RunController, Simulation, Stop, Travel, Window};
 use scene::{Actor, Panel, Scene};
 use sim::saved::{SavedRun, file};
-use synod_lab_raft::{Cluster, SCENARIOS, first};
+use synod_lab_raft::{RaftKv, SCENARIOS, first};
+use verify::Named;
 
 fn scenario(slug: &str) -> SavedRun {
     let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("the scenario is listed");
@@ -11,7 +13,7 @@ fn scenario(slug: &str) -> SavedRun {
 }
 
 fn open(run: &SavedRun) -> RunController<Cluster> {
-    RunController::open(run).expect("the run is valid")
+    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("the run is valid")
 }
 
 fn scene_at(lab: &mut RunController<Cluster>, ms: u64) -> Scene {

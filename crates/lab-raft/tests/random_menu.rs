@@ -1,12 +1,14 @@
 //! Random use of the fault menu: no invariant breaks, every fault but a lost disk is repaired, and
 //! the saved run replays identically, however it is sliced.
 
+use lab::kit::Cluster;
 use lab::{
     Change, InvariantState, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, Travel,
 };
 use protocol::majority;
 use sim::saved::SavedRun;
-use synod_lab_raft::Cluster;
+use synod_lab_raft::RaftKv;
+use verify::Named;
 
 /// `SplitMix64`, Steele, Lea, Flood 2014.
 struct Rng(u64);
@@ -68,7 +70,8 @@ fn no_mischief_breaks_a_invariant_or_the_replay() {
     let mut verbs = std::collections::BTreeSet::new();
     for seed in 0..seeds {
         let run = SavedRun { seed, ..SavedRun::new("raft") };
-        let mut lab = RunController::<Cluster>::open(&run).expect("the run is valid");
+        let mut lab =
+            RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid");
         let mut rng = Rng(seed);
         let mut now = 0;
         for _ in 0..40 {
@@ -91,7 +94,8 @@ fn no_mischief_breaks_a_invariant_or_the_replay() {
             frame.violation
         );
         let mut again =
-            RunController::<Cluster>::open(&lab.saved(OpensAt::Start)).expect("it was saved");
+            RunController::<Cluster>::open_as(RaftKv::WHICH, &lab.saved(OpensAt::Start))
+                .expect("it was saved");
         for us in (0..now + 8_000_000).step_by(70_001).chain([now + 8_000_000]) {
             play_to(&mut again, us, 7);
         }

@@ -1,6 +1,7 @@
 //! Random schedules: messages and timers in any order, with losses, duplicates and crashes. Stale,
 //! reordered and repeated messages break no invariant.
 
+use lab::kit::Node;
 use protocol::{Micros, NodeId};
 use sim::delay::Delay;
 use sim::saved::Network;
@@ -89,11 +90,7 @@ fn walk(seed: u64) -> CoverageCounts {
     goals
 }
 
-fn pick(
-    watched: &Watched,
-    rng: &mut RandomFaults,
-    profile: &FaultProfile,
-) -> Option<Choice<kv::Node>> {
+fn pick(watched: &Watched, rng: &mut RandomFaults, profile: &FaultProfile) -> Option<Choice<Node>> {
     if rng.below(1_000) < profile.faults {
         let choice = Choice::Fault(Box::new(fault(watched, rng)?));
         return watched.run.world().check(&choice).is_ok().then_some(choice);
@@ -120,8 +117,10 @@ fn first_on_link(watched: &Watched, id: PacketId) -> PacketId {
 
 fn fault(watched: &Watched, rng: &mut RandomFaults) -> Option<Fault> {
     let world = watched.run.world();
-    let server =
-        NodeId(u8::try_from(rng.below(u64::from(world.config().servers))).expect("it is small"));
+    let server = NodeId(
+        u8::try_from(rng.below(u64::from(ClusterConfig::of(world.config()).servers)))
+            .expect("it is small"),
+    );
     let nth =
         usize::try_from(rng.below(world.packets().count().max(1) as u64)).expect("it is small");
     let packet = world.packets().nth(nth).map(|(id, _)| id);

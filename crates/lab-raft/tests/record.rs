@@ -1,13 +1,15 @@
 //! A scenario that is recorded from interventions replays identically, or says why not.
 
+use lab::kit::Cluster;
 use lab::{InvariantState, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
 use sim::saved::{Expect, SavedRun, Trigger, file, link};
-use synod_lab_raft::{Cluster, SCENARIOS};
+use synod_lab_raft::{RaftKv, SCENARIOS};
+use verify::Named;
 
 use crate::common::next_pause_point;
 
 fn open(run: &SavedRun) -> RunController<Cluster> {
-    RunController::open(run).expect("it is a run")
+    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("it is a run")
 }
 
 fn plain(seed: u64) -> SavedRun {

@@ -1,12 +1,14 @@
 //! The history of a run: speed does not matter, past states can be visited, a branch keeps the old
 //! future, and undo takes back exactly one intervention.
 
+use lab::kit::Cluster;
 use lab::{Change, Goal, OpensAt, RunController, Simulation, Stop, Travel};
 use sim::saved::{SavedRun, link};
-use synod_lab_raft::{Cluster, first};
+use synod_lab_raft::{RaftKv, first};
+use verify::Named;
 
 fn bench(run: &SavedRun) -> RunController<Cluster> {
-    RunController::open(run).expect("the run is valid")
+    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("the run is valid")
 }
 
 fn digest_at(lab: &mut dyn Simulation, at_us: u64) -> String {

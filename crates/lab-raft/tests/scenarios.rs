@@ -4,9 +4,11 @@
 use std::fmt::Write;
 use std::path::PathBuf;
 
+use lab::kit::Cluster;
 use lab::{InvariantState, PlanState, RunController, Scenario, Simulation, Stop, Travel};
 use sim::saved::{Action, Expect, duration::show_us, file, link};
-use synod_lab_raft::{Cluster, SCENARIOS};
+use synod_lab_raft::{RaftKv, SCENARIOS};
+use verify::Named;
 
 use crate::common::next_pause_point;
 
@@ -21,7 +23,7 @@ fn story_of(toml: &str) -> String {
     let run = file::read(toml).expect("the file is valid");
     assert_eq!(link::decode(&link::encode(&run)).as_ref(), Ok(&run), "a link holds it all");
     assert!(run.until_us > 0, "a scenario says how long it is");
-    let mut lab = RunController::<Cluster>::open(&run).expect("the run is valid");
+    let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid");
     while matches!(lab.travel(Travel::To(run.until_us), 1_000).stop, Stop::Budget | Stop::Violation)
     {
     }
@@ -84,7 +86,8 @@ fn every_scenario_pauses_at_its_pause_points_in_order() {
         let run = file::read(scenario.toml).expect("the file is valid");
         let planned: Vec<usize> =
             (0..run.script.len()).filter(|number| run.script[*number].is_pause_point()).collect();
-        let open = || RunController::<Cluster>::open(&run).expect("the run is valid");
+        let open =
+            || RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid");
         let (mut played, mut paged) = (open(), open());
         let mut reached = Vec::new();
         loop {
@@ -116,7 +119,8 @@ fn every_scenario_pauses_at_its_pause_points_in_order() {
 fn a_violation_names_the_assumption_that_the_run_did_not_keep() {
     for scenario in SCENARIOS {
         let run = file::read(scenario.toml).expect("the file is valid");
-        let mut lab = RunController::<Cluster>::open(&run).expect("the run is valid");
+        let mut lab =
+            RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid");
         while lab.travel(Travel::To(run.until_us), 1_000).stop != Stop::Reached {}
         let frame = lab.frame(lab::Window::default());
         let beyond = frame.violation.and_then(|violation| violation.broken_assumption);

@@ -6,13 +6,15 @@
 use std::hash::Hasher;
 
 use crate::by_hand::found::{BY_HAND, SLOW};
+use crate::common::first_times_out;
+use lab::kit::{Cluster, Node};
 use lab::{Stop, Travel};
 use protocol::{Micros, NodeId};
 use sim::saved::{Action, Network, SavedRun, Trigger, link};
 use sim::{Choice, Event, Fault, FixedHasher, PacketId, Setup, Step, World};
-use synod_lab_raft::{Cluster, ClusterConfig, ENTRY, MODEL_CHECKER};
+use synod_lab_raft::{ENTRY, MODEL_CHECKER, RaftKv};
 use verify::search::{Bounds, Counterexample, End, Progress, Timeouts, Walk};
-use verify::{Monitor, Subject};
+use verify::{Monitor, Named, Subject};
 
 /// Searches to the end, `slice` states at a time.
 fn search(run: &SavedRun, bounds: &Bounds, slice: u64) -> (Progress, Option<Counterexample>) {
@@ -266,7 +268,7 @@ struct Watched {
 impl Watched {
     fn begin() -> Self {
         let (run, _) = flawed("vote-not-durable");
-        let config = ClusterConfig::read(&run.config).unwrap();
+        let config = Cluster::read(RaftKv::WHICH, &run).unwrap();
         let monitors = Cluster::monitors(&config);
         let setup = Setup { network: run.network, fsync: run.fsync, seed: run.seed };
         let mut begun = Self { world: World::new(config, setup), monitors };
@@ -274,8 +276,8 @@ impl Watched {
         begun
     }
 
-    fn make(&mut self, choice: Choice<kv::Node>) {
-        let mut events: Vec<Event<kv::Node>> = Vec::new();
+    fn make(&mut self, choice: Choice<Node>) {
+        let mut events: Vec<Event<Node>> = Vec::new();
         self.world.apply(&Step { at: Micros(0), choice }, &mut events).unwrap();
         for monitor in &mut self.monitors {
             assert_eq!(monitor.observe(&self.world, &events), None);
@@ -294,9 +296,8 @@ impl Watched {
 fn two_ways_to_one_world_are_two_states_where_monitors_remember_differently() {
     let (mut voted, mut not) = (Watched::begin(), Watched::begin());
     let packet = |from, to| PacketId::new(NodeId(from), NodeId(to), 1);
-    let election = kv::Timer::Raft(raft::Timer::Election);
     for watched in [&mut voted, &mut not] {
-        watched.make(Choice::Expire(NodeId(0), election));
+        watched.make(first_times_out(&watched.world));
     }
     voted.make(Choice::Deliver(packet(0, 1)));
     voted.make(Choice::Fault(Box::new(Fault::Drop(packet(1, 0)))));

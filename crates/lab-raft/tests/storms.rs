@@ -4,11 +4,12 @@
 use std::collections::BTreeMap;
 
 use kv::Note;
+use lab::kit::Node;
 use protocol::{Micros, NodeId, Span};
 use raft::Position;
 use sim::delay::Delay;
 use sim::saved::Network;
-use sim::{Choice, Event, Fault, Setup};
+use sim::{Choice, Fault, Setup};
 use synod_lab_raft::ClusterConfig;
 use synod_lab_raft::coverage::CoverageGoal;
 use verify::RandomFaults;
@@ -160,12 +161,12 @@ fn network(rng: &mut RandomFaults, seed: u64) -> Setup {
 fn heal(watched: &mut Watched) {
     let at = watched.now();
     let usual = Delay::Uniform { min_us: 500, max_us: 5_000 };
-    let nodes = (0..watched.run.world().config().servers).map(NodeId);
+    let nodes = (0..ClusterConfig::of(watched.run.world().config()).servers).map(NodeId);
     let of_each = nodes.flat_map(|node| {
         [Fault::Resume(node), Fault::Restart(node), Fault::Normal(node), Fault::Fsync(node, None)]
     });
     for fault in of_each.chain([Fault::HealAll, Fault::Loss(0), Fault::Delay(None, usual)]) {
-        let choice = Choice::<kv::Node>::Fault(Box::new(fault));
+        let choice = Choice::<Node>::Fault(Box::new(fault));
         if watched.run.world().check(&choice).is_ok() {
             watched.force(at, choice);
         }
@@ -178,10 +179,10 @@ fn commits_something_new(watched: &mut Watched, until: Micros, goals: &mut Cover
     let mut fresh = BTreeMap::new();
     while watched.step(until) {
         goals.look(watched.run.world(), &watched.events);
-        for at in watched.events.iter().filter_map(appended) {
+        for at in watched.notes().filter_map(|(_, note)| appended(note)) {
             fresh.entry(at.term).or_insert(at.index);
         }
-        let mut commits = watched.events.iter().filter_map(committed);
+        let mut commits = watched.notes().filter_map(|(_, note)| committed(note));
         if commits.any(|at| fresh.get(&at.term).is_some_and(|first| *first <= at.index)) {
             return true;
         }
@@ -189,17 +190,17 @@ fn commits_something_new(watched: &mut Watched, until: Micros, goals: &mut Cover
     false
 }
 
-/// The entry that a leader appended in this event.
-fn appended(event: &Event<kv::Node>) -> Option<Position> {
-    let Event::Note { note: Note::Raft(raft::Note::Appended { at, .. }), .. } = event else {
+/// The entry that a leader appended by this note.
+fn appended(note: &Note) -> Option<Position> {
+    let Note::Raft(raft::Note::Appended { at, .. }) = note else {
         return None;
     };
     Some(*at)
 }
 
-/// The entry up to which a leader committed in this event.
-fn committed(event: &Event<kv::Node>) -> Option<Position> {
-    let Event::Note { note: Note::Raft(raft::Note::Committed { at, .. }), .. } = event else {
+/// The entry up to which a leader committed by this note.
+fn committed(note: &Note) -> Option<Position> {
+    let Note::Raft(raft::Note::Committed { at, .. }) = note else {
         return None;
     };
     Some(*at)

@@ -1,11 +1,12 @@
 //! Fuzz runs are reproducible, from their seed and from their link.
 
+use lab::kit::Cluster;
 use protocol::Micros;
 use sim::saved::{SavedRun, link};
 use sim::{Setup, World};
-use synod_lab_raft::{Cluster, ClusterConfig, FUZZER, coverage, stall};
+use synod_lab_raft::{ClusterConfig, FUZZER, RaftKv, coverage, stall};
 use verify::fuzz::Report;
-use verify::{Plan, Run};
+use verify::{Named, Plan, Run, Subject};
 
 const SEEDS: u64 = 60;
 
@@ -14,7 +15,7 @@ fn replay(saved: &SavedRun) -> Run<Cluster> {
     let text = link::encode(saved);
     assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
     let saved = link::decode(&format!("#{text}")).expect("what a sweep writes can be read");
-    let config = ClusterConfig::read(&saved.config).expect("its settings are valid");
+    let config = Cluster::read(RaftKv::WHICH, &saved).expect("its settings are valid");
     let plan = Plan::read(&saved, &config).expect("nothing is planned");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::new(World::new(config, setup), &plan);
@@ -93,7 +94,10 @@ fn fuzzing_injects_only_tolerated_faults_and_heals_them() {
         let again = replay(&(FUZZER.play)(seed, None).run);
         let (world, weather) = (again.world(), again.world().active_faults());
         let lost = world.hosts().filter(|(_, host)| host.lost.is_some()).count();
-        assert!(lost == 0 || 2 * lost < usize::from(world.config().servers), "seed {seed}");
+        assert!(
+            lost == 0 || 2 * lost < usize::from(ClusterConfig::of(world.config()).servers),
+            "seed {seed}"
+        );
         lost_disks += lost;
         for (node, host) in world.hosts() {
             assert_eq!(host.is_up(), host.lost.is_none(), "seed {seed}, {node:?}");

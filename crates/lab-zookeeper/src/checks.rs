@@ -246,7 +246,7 @@ impl Fuzzing for ZooKeeper {
     }
 
     /// `work` has the transactions that leaders created from client writes.
-    fn works(&self, work: &mut Memo, events: &[Event<Node>]) -> bool {
+    fn works(&self, work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
         notes(events).any(|(_, note)| match note {
             Note::Server(ServerNote::Prepared { zxid, txn }) => {
                 if stall::is_write(&txn.body) {

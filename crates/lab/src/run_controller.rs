@@ -93,13 +93,6 @@ pub fn open<N: Named<Subject: SystemView>>(
     Ok(Box::new(RunController::<N::Subject>::open_as(N::WHICH, saved)?))
 }
 
-impl<S: SystemView<SystemRef = ()>> RunController<S> {
-    /// Opens a saved run at its start.
-    pub fn open(saved: &SavedRun) -> Result<Self, OpenError> {
-        Self::open_as((), saved)
-    }
-}
-
 impl<S: SystemView> RunController<S> {
     const CHECKPOINT_EVERY: u64 = 512;
     const CHECKPOINTS_MAX: usize = 1_024;

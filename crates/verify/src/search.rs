@@ -40,7 +40,6 @@ mod step_cache;
 mod steps;
 mod tree;
 mod untimed;
-mod usual;
 mod visited;
 mod walk;
 mod way;
@@ -50,7 +49,6 @@ pub use bounds::{BadBounds, Bounds, Disks, Timeouts};
 pub use explore::begin;
 pub(crate) use roles::parts;
 pub use shrink::{Shrunk, shrink};
-pub use usual::Usual;
 pub use walk::{Walk, walk};
 
 /// A system that can be model checked.

@@ -9,14 +9,17 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use kv::{Request, Serial};
+use lab::kit::{Cluster, Node};
 use protocol::{NodeId, SortedMap};
 use raft::Term;
+use raft_view::{LEADERSHIP, LOG, OUTPUT, touched_server};
 use sim::{Event, World};
 use verify::{ChangeSet, Monitor, Property};
 
-use super::{LEADERSHIP, LOG, OUTPUT, ServerLog, touched_server};
 use crate::acked_writes;
-use crate::system::Cluster;
+use crate::system::RaftKv;
+
+type ServerLog = raft_view::ServerLog<RaftKv>;
 
 /// The writes that were acknowledged to clients, and the last leader.
 #[derive(Clone, Debug, Default)]
@@ -79,8 +82,8 @@ impl Monitor<Cluster> for AcknowledgedWrites {
         }
     }
 
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<kv::Node>]) -> Option<String> {
-        let lost = if let Some((node, raft)) = touched_server(world, events) {
+    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
+        let lost = if let Some((node, raft)) = touched_server::<RaftKv>(world, events) {
             if let Some((request, len)) = acked_writes::answer(events, raft.log().len()) {
                 let mut log = raft.log().history();
                 log.truncate(len);
@@ -114,8 +117,22 @@ impl Monitor<Cluster> for AcknowledgedWrites {
 
 #[cfg(test)]
 mod tests {
-    use super::super::tests::log;
+    use kv::{Command, Operation};
+    use raft::Entry;
+
     use super::*;
+
+    /// A log of these terms, whose entries have their index as their serial number.
+    fn log(terms: &[u64]) -> ServerLog {
+        let (mut log, operation) =
+            (ServerLog::default(), Operation::Get { key: "x".parse().unwrap() });
+        for (serial, term) in (1..).zip(terms) {
+            let command =
+                Command { client: NodeId(9), serial: Serial(serial), operation, session: None };
+            log.push(Entry { op: Some(command.into()), ..Entry::noop(Term(*term)) });
+        }
+        log
+    }
 
     /// The last entry of a log of these terms, answered in `term`.
     fn write(terms: &[u64], term: u64) -> Acknowledged {

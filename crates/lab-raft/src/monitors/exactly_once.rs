@@ -5,13 +5,14 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 use kv::{Command, Note, Serial, ServerNote};
+use lab::kit::{Cluster, Node, notes, outputs};
 use protocol::{NodeId, SortedMap};
 use raft::Index;
+use raft_view::{HasRaft, OUTPUT};
 use sim::{Event, World};
 use verify::{ChangeSet, Monitor, Property};
 
-use super::OUTPUT;
-use crate::system::Cluster;
+use crate::system::RaftKv;
 
 /// The index at which each request took effect. Copies share the map until the next one.
 #[derive(Clone, Debug, Default)]
@@ -35,11 +36,10 @@ impl ExactlyOnce {
 }
 
 /// True if the server applied the entry at this index, and did not only repeat an answer.
-fn is_done(events: &[Event<kv::Node>], at: Index) -> bool {
-    events.iter().any(|event| {
-        matches!(event, Event::Note { note: Note::Server(ServerNote::Applied { index, .. }), .. }
-            if *index == at)
-    })
+fn is_done(events: &[Event<Node>], at: Index) -> bool {
+    notes(events).any(
+        |(_, note)| matches!(note, Note::Server(ServerNote::Applied { index, .. }) if *index == at),
+    )
 }
 
 impl Monitor<Cluster> for ExactlyOnce {
@@ -51,14 +51,12 @@ impl Monitor<Cluster> for ExactlyOnce {
         }
     }
 
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<kv::Node>]) -> Option<String> {
-        events.iter().find_map(|event| {
-            let Event::Output { node, output: kv::Output::Applied { index, entry } } = event else {
-                return None;
-            };
-            let command = entry.op.as_ref().filter(|_| is_done(events, *index))?;
-            let first = self.done(*index, command)?;
-            let [name, client] = [*node, command.client].map(|node| world.name(node));
+    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
+        outputs(events).find_map(|(node, output)| {
+            let (index, entry) = RaftKv::applied(output)?;
+            let command = entry.op.as_ref().filter(|_| is_done(events, index))?;
+            let first = self.done(index, command)?;
+            let [name, client] = [node, command.client].map(|node| world.name(node));
             Some(format!(
                 "{name} applied “{}” from {client} at index {}, although it was already applied at index {}",
                 command.operation, index.0, first.0

@@ -6,13 +6,14 @@
 use std::hash::{Hash, Hasher};
 
 use kv::{How, Note, Output, Serial, ServerNote};
-use lab::kit::{BOUNDED_DRIFT, excess_drift};
+use lab::kit::{BOUNDED_DRIFT, Cluster, Node, excess_drift};
 use protocol::{NodeId, SortedMap};
 use raft::Index;
+use raft_view::HasRaft;
 use sim::{Event, World};
 use verify::{ChangeSet, Monitor, Property};
 
-use crate::system::Cluster;
+use crate::system::RaftKv;
 
 /// The writes that clients know of, and those that their reads must see.
 #[derive(Clone, Debug, Default)]
@@ -28,6 +29,19 @@ pub(super) struct FreshReads {
 }
 
 impl FreshReads {
+    fn output(&mut self, node: NodeId, output: &Output) {
+        match output {
+            Output::Applied { index, entry } => {
+                if let Some(command) = &entry.op {
+                    self.applied(command.client, command.serial, *index);
+                }
+            }
+            Output::Invoked(request) => self.invoked(node, request.serial),
+            Output::Answered { serial, .. } => self.answered(node, *serial),
+            Output::Failed { .. } | Output::Unknown { .. } => {}
+        }
+    }
+
     fn applied(&mut self, client: NodeId, serial: Serial, index: Index) {
         let last = self.applied.get(client).map(|(last, _)| *last);
         if last.is_none_or(|last| last < serial) {
@@ -69,26 +83,17 @@ impl Monitor<Cluster> for FreshReads {
         drift_now(world).or_else(|| self.excess_drift.clone())
     }
 
-    fn observe(&mut self, world: &World<Cluster>, events: &[Event<kv::Node>]) -> Option<String> {
+    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
         if self.excess_drift.is_none() {
             self.excess_drift = drift_now(world);
         }
         events.iter().find_map(|event| match event {
-            Event::Output { output: Output::Applied { index, entry }, .. } => {
-                let command = entry.op.as_ref()?;
-                self.applied(command.client, command.serial, *index);
+            Event::Output { node, output } => {
+                self.output(*node, output.get());
                 None
             }
-            Event::Output { node, output: Output::Invoked(request) } => {
-                self.invoked(*node, request.serial);
-                None
-            }
-            Event::Output { node, output: Output::Answered { serial, .. } } => {
-                self.answered(*node, *serial);
-                None
-            }
-            Event::Note { node, note: Note::Server(read) } => {
-                let ServerNote::Read { client, serial, key, how, index } = read else {
+            Event::Note { node, note } => {
+                let Note::Server(ServerNote::Read { client, serial, key, how, index }) = note.get() else {
                     return None;
                 };
                 let floor = self.read(*client, *serial, *index).filter(|_| *how != How::Local)?;
@@ -118,7 +123,11 @@ impl Monitor<Cluster> for FreshReads {
 
 /// Says so if leases are in use and clock drift exceeds their bound now.
 fn drift_now(world: &World<Cluster>) -> Option<String> {
-    excess_drift(world, world.config().store.raft.lease_drift_permille?, "Raft thesis §6.4.1")
+    excess_drift(
+        world,
+        RaftKv::raft_config(world.config()).lease_drift_permille?,
+        "Raft thesis §6.4.1",
+    )
 }
 
 #[cfg(test)]

@@ -3,18 +3,19 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
 
 use kv::Note;
+use lab::kit::{Cluster, Node, notes};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use raft::{Counting, Effective, Note as NoteText, Position, Role, Term, VoteRefusal};
-
-type Raft = raft::Raft<kv::Request>;
+use raft_view::{HasRaft, decides, in_force};
 use sim::{Event, World};
 
 use super::{Facts, Lead, StallCause};
-use crate::fuzz::members::{decides, in_force};
-use crate::system::{Cluster, server, servers};
+use crate::system::{RaftKv, server, servers};
+
+type Raft = raft::Raft<kv::Request>;
 
 /// The data from which [`Facts`] are derived.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct ProgressTracker {
     campaigns: u64,
     taken: u64,
@@ -41,12 +42,7 @@ pub struct ProgressTracker {
 
 impl ProgressTracker {
     /// Records a step during which these servers were healthy.
-    pub(crate) fn attend(
-        &mut self,
-        world: &World<Cluster>,
-        core: NodeSet,
-        events: &[Event<kv::Node>],
-    ) {
+    pub(crate) fn attend(&mut self, world: &World<Cluster>, core: NodeSet, events: &[Event<Node>]) {
         self.spent.go_on(world.now());
         let mut rule = Rule::Nobody;
         for (leader, leads) in servers(world) {
@@ -67,9 +63,9 @@ impl ProgressTracker {
                 }
             }
         }
-        for event in events {
-            let Event::Note { node, note: Note::Raft(note) } = event else { continue };
-            if !core.contains(*node) {
+        for (node, note) in notes(events) {
+            let Note::Raft(note) = note else { continue };
+            if !core.contains(node) {
                 continue;
             }
             match *note {
@@ -89,7 +85,7 @@ impl ProgressTracker {
                             self.disturbed.see(term, self.spent.alone_us);
                         }
                     }
-                    if decides_without(world, *node, from) {
+                    if decides_without(world, node, from) {
                         self.removed.see(term, self.spent.alone_us);
                     }
                 }
@@ -97,8 +93,7 @@ impl ProgressTracker {
                     match why {
                         VoteRefusal::VotedFor(other) => {
                             self.taken += 1;
-                            let overruled =
-                                other == *node && was_overruled(world, *node, candidate);
+                            let overruled = other == node && was_overruled(world, node, candidate);
                             self.overruled += u64::from(overruled);
                         }
                         VoteRefusal::LogBehind { .. } => self.behind += 1,
@@ -126,7 +121,7 @@ impl ProgressTracker {
         let disturbed = self.disturbed.count(alone_us, lasted_us);
         let removed = self.removed.count(alone_us, lasted_us);
         // One timeout each to miss the leader, to elect another one, and to get a request.
-        let most_us = 3 * world.config().store.raft.election.max.0;
+        let most_us = 3 * RaftKv::raft_config(world.config()).election.max.0;
         let followed = self.followed.filter(|(_, at)| world.now().0 < at.0 + most_us);
         let followed = followed.map(|(leader, at)| self.is_answered(world, leader, at));
         let best = core.iter().max_by_key(|node| last(world, *node));
@@ -164,7 +159,7 @@ impl ProgressTracker {
             servers(world).filter(|(node, server)| server.raft().leads() && follows(*node));
         let outside =
             |node| Lead::Outside { is_answered: self.is_answered(world, node, world.now()) };
-        let settled = world.config().store.raft.election.max;
+        let settled = RaftKv::raft_config(world.config()).election.max;
         let is_new = |at: Micros| world.now().0 < at.0 + settled.0;
         let Some((node, leader)) = leading.max_by_key(|(_, server)| server.raft().term()) else {
             return Lead::Nobody;
@@ -192,7 +187,7 @@ impl ProgressTracker {
     /// it counts the servers that it heard lately; without, all that it ever heard and that can
     /// exchange messages with it.
     fn is_answered(&self, world: &World<Cluster>, leader: NodeId, then: Micros) -> bool {
-        let raft = &world.config().store.raft;
+        let raft = RaftKv::raft_config(world.config());
         let open = |node: NodeId| {
             let blocks = |from, to| world.active_faults().blocks(from, to, world.now());
             !blocks(node, leader) && !blocks(leader, node) && server(world, node).is_some()
@@ -213,7 +208,7 @@ fn keepers(world: &World<Cluster>, core: NodeSet) -> Option<StallCause> {
     let of_core = || servers(world).filter(|(node, _)| core.contains(*node));
     let last = |server: &kv::Server| raft::log::last(server.raft().log());
     let committed = servers(world).map(|(_, server)| server.raft().commit()).max();
-    let effective = world.config().store.raft.effective;
+    let effective = RaftKv::raft_config(world.config()).effective;
     let asks = |(node, server): &(NodeId, &kv::Server)| match effective {
         Effective::Applied => server.raft().configuration().is_voter(*node),
         Effective::Appended => {
@@ -224,7 +219,7 @@ fn keepers(world: &World<Cluster>, core: NodeSet) -> Option<StallCause> {
     let best = of_core().filter(asks).map(|(_, server)| last(server)).max();
     let ahead = |(_, server): &(NodeId, &kv::Server)| best < Some(last(server));
     let keepers: NodeSet = of_core().filter(ahead).map(|(node, _)| node).collect();
-    if keepers.is_empty() || decides(&in_force(world), core.without(keepers)) {
+    if keepers.is_empty() || decides(&in_force::<RaftKv>(world), core.without(keepers)) {
         return None;
     }
     Some(match effective {
@@ -234,7 +229,7 @@ fn keepers(world: &World<Cluster>, core: NodeSet) -> Option<StallCause> {
 }
 
 /// Time with each kind of leader.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Spent {
     /// Start and end of the observed time, and the kind of leader since then.
     began: Option<Micros>,
@@ -305,7 +300,7 @@ fn waits_for_noop(raft: &Raft) -> bool {
 }
 
 /// The terms that disruptive servers began.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Disruptions {
     /// Their number.
     terms: u64,

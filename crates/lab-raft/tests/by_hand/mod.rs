@@ -15,10 +15,12 @@ mod stalls;
 use std::path::Path;
 
 use found::{BY_HAND, SLOW};
+use lab::kit::Cluster;
 use lab::{Stop, Travel};
 use scripts::SCRIPTS;
 use sim::saved::{ClockMode, Intervention, SavedRun, Setting, link};
-use synod_lab_raft::{Cluster, ClusterConfig, ENTRY, MODEL_CHECKER};
+use synod_lab_raft::{ENTRY, MODEL_CHECKER, RaftKv};
+use verify::{Named, Subject};
 
 /// Runs with random faults: flaw, invariant and link.
 const LONG_RUNS: &str = include_str!("../../../cli/tests/long_runs.tsv");
@@ -56,7 +58,7 @@ fn hands() -> Vec<Hand> {
 
 /// The run with these steps, after every node has started.
 fn said(run: SavedRun, steps: &[&str]) -> SavedRun {
-    let config = ClusterConfig::read(&run.config).unwrap();
+    let config = Cluster::read(RaftKv::WHICH, &run).unwrap();
     let nodes = u32::from(<Cluster as sim::System>::nodes(&config));
     let intervention =
         |(nth, words): (u32, &&str)| Intervention { at_us: 0, nth, words: (*words).to_owned() };

@@ -1,23 +1,26 @@
 //! Shared by the tests of whole clusters: a run with monitors, and steps chosen by hand.
 
+use kv::{ClientCommand, NodeCommand, Note, Output};
+use lab::kit::{self, Cluster, Node};
 use lab::{RunController, Simulation, Stop, Travel, Window};
-use protocol::Micros;
+use protocol::{Micros, NodeId};
 use sim::saved::SavedRun;
 use sim::{Choice, Event, Setup, Step, World};
-use synod_lab_raft::{Cluster, ClusterConfig};
-use verify::{Plan, Run};
+use synod_lab_raft::ClusterConfig;
+use verify::{Plan, Run, Subject};
 
 /// A run of this cluster with monitors and without a script.
 pub(crate) struct Watched {
     pub(crate) run: Run<Cluster>,
     pub(crate) plan: Plan<Cluster>,
-    pub(crate) events: Vec<Event<kv::Node>>,
+    pub(crate) events: Vec<Event<Node>>,
 }
 
 impl Watched {
     pub(crate) fn new(config: &ClusterConfig, setup: Setup) -> Self {
-        let plan = Plan::read(&SavedRun::new("raft"), config).expect("nothing is planned");
-        let run = Run::new(World::new(config.clone(), setup), &plan);
+        let config = config.to_run();
+        let plan = Plan::read(&SavedRun::new("raft"), &config).expect("nothing is planned");
+        let run = Run::new(World::new(config, setup), &plan);
         Self { run, plan, events: Vec::new() }
     }
 
@@ -33,16 +36,37 @@ impl Watched {
     }
 
     /// Makes this choice at this time.
-    pub(crate) fn force(&mut self, at: Micros, choice: Choice<kv::Node>) {
+    pub(crate) fn force(&mut self, at: Micros, choice: Choice<Node>) {
         let step = Step { at, choice };
         let made = self.run.force(&self.plan, step.clone(), &mut self.events);
         made.unwrap_or_else(|refused| panic!("{step:?}: {refused}"));
         self.check();
     }
 
+    /// Gives a client a command now.
+    pub(crate) fn command(&mut self, client: NodeId, command: ClientCommand) {
+        let command = self.run.world().config().command(NodeCommand::Client(command));
+        self.force(self.now(), Choice::Command(client, command));
+    }
+
+    /// The notes of the last step.
+    pub(crate) fn notes(&self) -> impl Iterator<Item = (NodeId, &Note)> {
+        kit::notes(&self.events)
+    }
+
+    /// The outputs of the last step.
+    pub(crate) fn outputs(&self) -> impl Iterator<Item = &Output> {
+        kit::outputs(&self.events).map(|(_, output)| output)
+    }
+
     fn check(&self) {
         assert!(self.run.violations().is_empty(), "{:?}", self.run.violations());
     }
+}
+
+/// The expiry of the election timer of s1.
+pub(crate) fn first_times_out(world: &World<Cluster>) -> Choice<Node> {
+    Cluster::choice(world, "timeout s1 election").expect("s1 has this timer")
 }
 
 /// Plays to the next pause point. False if it does not come.

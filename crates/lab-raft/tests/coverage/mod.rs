@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use lab::kit::{Cluster, Node};
 use sim::{Choice, Event, Fault, World};
-use synod_lab_raft::Cluster;
 use synod_lab_raft::coverage::{CoverageGoal, CoverageTracker, look_before};
 
 /// How often each coverage goal was reached, in one run or in several.
@@ -44,7 +44,7 @@ impl CoverageCounts {
     }
 
     /// Counts the goals that a step has reached.
-    pub(crate) fn look(&mut self, world: &World<Cluster>, events: &[Event<kv::Node>]) {
+    pub(crate) fn look(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
         let seen = &mut self.seen;
         self.tracker.look(world, events, &mut |goal| *seen.entry(goal.name()).or_default() += 1);
     }

@@ -1,10 +1,11 @@
 //! Membership changes, learners and leadership transfers under random faults.
 
 use kv::Note;
+use lab::kit::Cluster;
 use protocol::NodeId;
 use raft::{Effective, Flaw, Note as Raft};
 use sim::World;
-use synod_lab_raft::{Cluster, ClusterConfig};
+use synod_lab_raft::ClusterConfig;
 use verify::RandomFaults;
 
 use crate::extensions::random_faults::{RandomFaultRuns, busy};
@@ -30,7 +31,7 @@ fn pick(rng: &mut RandomFaults, below: u64) -> usize {
 
 /// Tells a random membership change now and then, valid or not.
 fn changes_their_mind(world: &World<Cluster>, rng: &mut RandomFaults) -> Option<String> {
-    let servers = world.config().servers;
+    let servers = ClusterConfig::of(world.config()).servers;
     let mut name = || {
         let node = u8::try_from(rng.below(u64::from(servers))).expect("it is small");
         world.name(NodeId(node))

@@ -1,11 +1,12 @@
 //! Random faults in a cluster, with orders by an operator now and then.
 
+use lab::kit::{Cluster, Node, notes};
 use protocol::{Micros, NodeId, Span};
 use raft::Note;
 use sim::delay::Delay;
 use sim::saved::{Network, SavedRun};
 use sim::{Choice, Event, Fault, Setup, Step, World};
-use synod_lab_raft::{Cluster, ClusterConfig};
+use synod_lab_raft::ClusterConfig;
 use verify::{Plan, RandomFaults, Run, Subject};
 
 /// The next order of an operator, if any.
@@ -60,8 +61,8 @@ impl RandomFaultRuns<'_> {
     fn fault_phase(&self, seed: u64, goals: &[(&str, CoverageGoal)]) -> Past {
         let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
         let config = (self.config)(&mut rng);
+        let (servers, config) = (config.servers, config.to_run());
         let plan = Plan::read(&SavedRun::new("raft"), &config).expect("nothing is planned");
-        let servers = config.servers;
         let world = World::new(config, network(&mut rng, seed));
         let (run, seen) = (Run::new(world, &plan), vec![0; goals.len()]);
         let mut sky = Sky { at: Micros(0), run, plan, goals, seen };
@@ -80,7 +81,7 @@ impl RandomFaultRuns<'_> {
         }
         // If a configuration is in force only when applied, a leader that leaves may be the only
         // one with the knowledge that the others need: see `raft::Effective::Applied`.
-        let raft = &sky.run.world().config().store.raft;
+        let raft = &ClusterConfig::of(sky.run.world().config()).store.raft;
         works |= raft.effective == raft::Effective::Applied;
         let broken =
             sky.run.violations().iter().map(|violation| violation.invariant.name.to_owned());
@@ -102,23 +103,23 @@ impl Sky<'_> {
         self.at = until;
     }
 
-    fn step(&mut self, until: Micros, events: &mut Vec<Event<kv::Node>>) -> bool {
+    fn step(&mut self, until: Micros, events: &mut Vec<Event<Node>>) -> bool {
         let open = self.run.violations().is_empty();
         let made = open && self.run.step(&self.plan, until, events).is_some();
         self.look(events);
         made
     }
 
-    fn look(&mut self, events: &[Event<kv::Node>]) {
+    fn look(&mut self, events: &[Event<Node>]) {
         for event in events {
             let Event::Note { note, .. } = event else { continue };
             for ((_, is), seen) in self.goals.iter().zip(&mut self.seen) {
-                *seen += u64::from(is(note));
+                *seen += u64::from(is(note.get()));
             }
         }
     }
 
-    fn force(&mut self, choice: Choice<kv::Node>) {
+    fn force(&mut self, choice: Choice<Node>) {
         let mut events = Vec::new();
         if self.run.violations().is_empty() && self.run.world().check(&choice).is_ok() {
             let step = Step { at: self.at, choice };
@@ -134,7 +135,7 @@ impl Sky<'_> {
     }
 
     fn heal(&mut self) {
-        let servers = (0..self.run.world().config().servers).map(NodeId);
+        let servers = (0..ClusterConfig::of(self.run.world().config()).servers).map(NodeId);
         let usual = Delay::Uniform { min_us: 500, max_us: 5_000 };
         let faults: Vec<Fault> = servers
             .flat_map(|node| {
@@ -152,14 +153,14 @@ impl Sky<'_> {
 
     /// Plays on until an entry is committed that was appended after this call.
     fn works(&mut self) -> bool {
-        let deadline = 20 * self.run.world().config().store.raft.election.max.0;
+        let deadline = 20 * ClusterConfig::of(self.run.world().config()).store.raft.election.max.0;
         let until = Micros(self.at.0 + deadline);
         let mut fresh = Vec::new();
         let mut events = Vec::new();
         while self.step(until, &mut events) {
             self.at = self.run.world().now();
-            for event in &events {
-                let Event::Note { note: kv::Note::Raft(note), .. } = event else { continue };
+            for (_, note) in notes(&events) {
+                let kv::Note::Raft(note) = note else { continue };
                 match note {
                     Note::Appended { at, .. } => fresh.push(*at),
                     Note::Committed { at, .. }

@@ -159,6 +159,10 @@ pub trait Description: Adapter + Presentation + Debug {
 pub trait LeaderElection {
     /// Whether this note made a node the leader.
     fn elects_leader(&self, note: &Note) -> bool;
+    /// Whether the first leader may lead without an election.
+    fn may_start_with_leader(&self) -> bool {
+        true
+    }
 }
 
 /// The part of a system with a replicated log.

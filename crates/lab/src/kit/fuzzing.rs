@@ -135,7 +135,7 @@ pub trait Fuzzing {
     fn look_before(&self, _: &World<Cluster>, _: &Choice<Node>, _: &mut dyn FnMut(usize)) {}
 
     /// Whether this step completed work that began after `work` did.
-    fn works(&self, _work: &mut Memo, events: &[Event<Node>]) -> bool {
+    fn works(&self, _work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
         let is_answer = |note: &Note| note.of.mark(note) == Some(MarkKind::Answer);
         events.iter().any(|event| matches!(event, Event::Note { note, .. } if is_answer(note)))
     }
@@ -256,7 +256,7 @@ impl Fuzzed for Cluster {
     }
 
     fn works(world: &World<Self>, work: &mut Memo, events: &[Event<Node>]) -> bool {
-        part(world.config().which).works(work, events)
+        part(world.config().which).works(work, world, events)
     }
 
     fn attend(progress: &mut Memo, world: &World<Self>, core: NodeSet, events: &[Event<Node>]) {

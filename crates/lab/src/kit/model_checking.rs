@@ -12,6 +12,10 @@ pub trait ModelChecking {
     /// The default model checks: first that of the correct system, then one for each injected bug
     /// that a model check finds.
     fn searches(&self) -> &'static [Search];
+    /// Settings to add for this injected bug, unless its model check has their keys.
+    fn more_settings(&self, _flaw: &str) -> &'static [(&'static str, &'static str)] {
+        &[]
+    }
     /// See [`Searched::needs_clock`].
     fn needs_clock(&self, _: &Config) -> Option<&'static str> {
         None
@@ -85,6 +89,9 @@ impl Searched for Cluster {
             ..Bounds::default()
         };
         let named = flaw.map(|flaw| ("flaw", flaw));
-        (search.settings.iter().copied().chain(named).map(setting).collect(), bounds)
+        let more = which.model_checking().zip(flaw).map(|(part, flaw)| part.more_settings(flaw));
+        let is_unset = |(key, _): &(&str, &str)| search.settings.iter().all(|(set, _)| set != key);
+        let more = more.unwrap_or_default().iter().copied().filter(is_unset);
+        (search.settings.iter().copied().chain(named).chain(more).map(setting).collect(), bounds)
     }
 }

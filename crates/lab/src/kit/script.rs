@@ -7,7 +7,7 @@ use protocol::{NodeId, Process};
 use sim::{Bridge, Choice, Event, Fault, World, fault_words};
 use verify::ActionError;
 
-use super::{Cluster, CommandLine, Config, Node, Roster, Timer, roles};
+use super::{Cluster, CommandLine, Config, LeaderElection, Node, Roster, Timer, roles};
 use crate::contract::MenuAction;
 use crate::system_view::SystemView;
 
@@ -78,7 +78,10 @@ fn begins_to_lead(world: &World<Cluster>, event: &Event<Node>) -> bool {
     let Event::Started(node) = event else { return false };
     let is_last = world.host(*node).is_some_and(|host| host.boots == 1)
         && world.hosts().all(|(_, host)| 0 < host.boots);
-    is_last && !roles::leaders(world).is_empty()
+    let election = world.config().which.leader(world.config());
+    is_last
+        && election.is_none_or(LeaderElection::may_start_with_leader)
+        && !roles::leaders(world).is_empty()
 }
 
 /// Reads an action that every system has: for timers, disks, connections and faults. `servers` are

@@ -1,0 +1,70 @@
+//! The optional features in fuzz runs: membership changes, snapshots and reads without the log.
+
+use sim::delay::Delay;
+use sim::saved::{SavedRun, Setting};
+use verify::Rng;
+
+use crate::config::ClusterConfig;
+
+/// Draws the features of later sections and of the dissertation, each in about half of these runs.
+pub(crate) fn draw_more(rng: &mut Rng, run: &mut SavedRun) {
+    let settings = &mut run.config;
+    let mut set = |key: &str, value: &str| {
+        settings.retain(|setting| setting.key != key);
+        settings.push(Setting { key: key.to_owned(), value: value.to_owned() });
+    };
+    if rng.permille(600) {
+        set("spare", rng.one(["1", "1", "2"]));
+        // With 4 voters, a majority after an addition and one after a removal can be disjoint.
+        if rng.permille(300) {
+            set("servers", "4");
+        }
+        set("membership", rng.one(["thesis", "thesis", "etcd"]));
+    }
+    if rng.permille(500) {
+        set("snapshot-count", &rng.doubled(1, 5).to_string());
+    } else if rng.permille(400) {
+        // Many writes, compaction right after commitment, and delays longer than a leader waits
+        // before it resends.
+        let us = rng.between(30_000, 90_000);
+        run.network.delay = Delay::Uniform { min_us: us, max_us: us + us / 4 };
+        for (key, value) in [
+            ("servers", "3"),
+            ("timers", rng.one(["paper", "etcd"])),
+            ("snapshot-count", rng.one(["1", "2", "3"])),
+            ("batch", rng.one(["2", "4", "8"])),
+            ("clients", "3"),
+            ("think", rng.one(["1ms", "2ms", "4ms"])),
+            ("timeout", "20ms"),
+        ] {
+            set(key, value);
+        }
+    }
+    let how = ["log", "log", "log", "read-index", "read-index", "lease", "lease", "local"];
+    let reads = rng.one(how);
+    set("reads", reads);
+    if matches!(reads, "read-index" | "lease") {
+        set("noop", "on");
+    }
+    if reads == "lease" {
+        set("check-quorum", "on");
+        // One clock runs a tenth too fast and another a tenth too slow.
+        set("clock-drift", "223");
+        // With long timeouts, clocks drift apart by more than elections and writes take.
+        if rng.permille(700) {
+            set("timers", "etcd");
+        }
+    }
+    // With more possible faults, the settings that stabilise a cluster are drawn more often.
+    for key in ["pre-vote", "check-quorum"] {
+        if rng.permille(400) {
+            set(key, "on");
+        }
+    }
+}
+
+/// True if a run uses features beyond the core of the paper.
+pub(crate) fn has_more(config: &ClusterConfig) -> bool {
+    let (raft, workload) = (&config.store.raft, &config.store.workload);
+    config.may_change() || raft.snapshot_count.is_some() || workload.reads != kv::How::Log
+}

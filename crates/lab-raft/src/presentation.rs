@@ -1,0 +1,90 @@
+//! The pictures and texts of servers, clients and messages.
+
+use kv::Node;
+use lab::kit::{self, Cluster, Config, Data, NoteData, Presentation, Seen};
+use lab::{Epoch, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView};
+use protocol::NodeId;
+use scene::{Panel, Window};
+use sim::World;
+
+use crate::monitors::Observed;
+use crate::system::{RaftKv, process};
+use crate::{depict, facts, message_view, messages, notes, panels};
+
+impl Presentation for RaftKv {
+    fn message_view(&self, message: &kit::Message) -> MessageView {
+        message_view::of(message.get())
+    }
+
+    fn message_data(&self, from: NodeId, message: &kit::Message) -> Data {
+        messages::fields(from, message.get())
+    }
+
+    fn message_facts(&self, config: &Config, from: NodeId, message: &kit::Message) -> Vec<Fact> {
+        facts::of_message(config, from, message.get())
+    }
+
+    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+        notes::of(config, note.get())
+    }
+
+    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+        notes::mark(note.get())
+    }
+
+    fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
+        if world.config().roster.is_client(node) {
+            depict::client(world, process(world, node).and_then(Node::client))
+        } else {
+            raft_view::node_view::<Self>(world, node)
+        }
+    }
+
+    fn facts(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+        let (subtitle, mut groups) = facts::of_node(world, node);
+        groups.extend(seen.own.get().and_then(|it: &Observed| it.acked_writes.facts(world, node)));
+        (subtitle, groups)
+    }
+
+    fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {
+        let mut panels = vec![
+            Panel::Log(raft_view::log_panel::<Self>(world, window.log_first)),
+            Panel::Quorum(raft_view::quorum_panel::<Self>(world)),
+            Panel::Table(panels::contents(world)),
+        ];
+        let writes = seen.own.get().and_then(|it: &Observed| it.acked_writes.panel(world));
+        panels.extend(writes.map(Panel::Table));
+        panels
+    }
+
+    fn narrate(&self, world: &World<Cluster>) -> Narration {
+        raft_view::narrate::<Self>(world)
+    }
+
+    fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {
+        raft_view::epoch::<Self>(world)
+    }
+
+    fn focus(&self, world: &World<Cluster>) -> NodeId {
+        raft_view::leader::<Self>(world).map_or(NodeId(0), |(node, _)| node)
+    }
+
+    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
+        if world.config().roster.is_client(node) {
+            return Vec::new();
+        }
+        vec![timers(world, node), raft_view::admin_offers::<Self>(world, node)]
+    }
+}
+
+/// The menu entry that expires the election timer of a server.
+fn timers(world: &World<Cluster>, node: NodeId) -> MenuGroup {
+    let name = world.name(node);
+    let (words, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
+    let mut offer =
+        kit::offer(world, "timeout", words, label, "Expires its election timeout immediately");
+    if raft_view::server::<RaftKv>(world, node).is_some_and(raft::Raft::leads) {
+        offer.disabled = Some("A leader has no election timer (Raft §5.2)".to_owned());
+    }
+    MenuGroup { title: "Timers".to_owned(), offers: vec![offer] }
+}
