@@ -51,8 +51,21 @@ addEventListener("error", (event) => {
   }
 });
 addEventListener("unhandledrejection", (event) => {
-  window.synodShell.fail(event.reason?.message ?? event.reason);
+  // A browser API that refuses leaves the page working.
+  if (!(event.reason instanceof DOMException)) {
+    window.synodShell.fail(event.reason?.message ?? event.reason);
+  }
 });
+
+// A sandboxed frame without `allow-forms` fires no submit event, although no form here sends anything.
+if (window.parent !== window) {
+  addEventListener("click", (event) => submit(event, event.target.closest?.("button[type=submit], button:not([type])")));
+  addEventListener("keydown", (event) => {
+    if (event.key === "Enter" && !event.isComposing && event.target instanceof HTMLInputElement) {
+      submit(event, event.target);
+    }
+  });
+}
 
 // The compiled program, and the script of the worker that runs it too. Both are kept, so that a model check needs
 // no network.
@@ -61,6 +74,7 @@ let [program, workerScript] = [];
 start();
 
 async function start() {
+  document.getElementById("shell-no-script").remove();
   if (typeof WebAssembly !== "object") {
     showFailure({
       title: "This browser cannot run Synod",
@@ -120,8 +134,8 @@ function startJob(request, onProgress) {
         return;
       }
       // From a blob, because only there the content policy of the page holds in the worker.
-      source = URL.createObjectURL(new Blob(scripts, { type: "text/javascript" }));
-      worker = new Worker(source, { type: "module" });
+      source = URL.createObjectURL(new Blob([classic(scripts.join("\n"))], { type: "text/javascript" }));
+      worker = new Worker(source);
       worker.onmessage = ({ data }) => onProgress(data);
       worker.onerror = (event) => onProgress(`\t\t\t\t\twrong\t${event.message ?? "The background worker failed"}`);
       worker.postMessage({ program, request });
@@ -132,6 +146,23 @@ function startJob(request, onProgress) {
     worker?.terminate();
     URL.revokeObjectURL(source);
   };
+}
+
+/** Turns a module without imports into a classic script: Chromium starts no module worker in a page from a disk. */
+function classic(module) {
+  const body = module.replace(/^export (\{.*|default .*)?/gm, "").replaceAll("import.meta.url", "location.href");
+  return `"use strict"; {\n${body}\n}`;
+}
+
+function submit(event, control) {
+  const form = control?.form;
+  if (!form || event.defaultPrevented) {
+    return;
+  }
+  event.preventDefault();
+  if (form.reportValidity()) {
+    form.dispatchEvent(new SubmitEvent("submit", { bubbles: true, cancelable: true }));
+  }
 }
 
 async function text(relative) {

@@ -80,6 +80,8 @@ pub(crate) enum Msg {
     WriteAddress,
     /// Whether copying the link worked.
     Copied(bool),
+    /// The browser refused to go to full screen.
+    FullScreenRefused,
     /// A file was chosen.
     FilePicked,
     /// A file was read.
@@ -282,6 +284,10 @@ impl Component for App {
             Msg::Sized(part, size) => self.resize(part, size),
             Msg::AddressChanged(link) => self.open_address(&link),
             Msg::WriteAddress => self.write_address(ctx),
+            Msg::FullScreenRefused => {
+                self.notice = Some(act::text_notice("The browser does not allow full screen here"));
+                true
+            }
             Msg::Copied(worked) => {
                 if self.dialog == Some(Dialog::Share) {
                     self.shared.copied = Some(worked);

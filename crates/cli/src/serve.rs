@@ -45,8 +45,17 @@ pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
     let server = PageServer::listen(asked.port).map_err(Failure::Run)?;
     writeln!(out, "Synod is at http://{}/{link} (Ctrl+C stops it).", server.address()?)?;
     out.flush()?;
-    server.serve(page);
+    server.serve(site(page));
     Ok(())
+}
+
+/// `index.html` needs the files beside it.
+fn site(page: &Path) -> &Path {
+    match page.parent().filter(|_| page.ends_with("index.html")) {
+        Some(folder) if folder.as_os_str().is_empty() => Path::new("."),
+        Some(folder) => folder,
+        None => page,
+    }
 }
 
 /// True if this is a built page, or a folder with one.

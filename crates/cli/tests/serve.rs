@@ -6,12 +6,13 @@ use std::process::{Command, Stdio};
 
 use crate::common::synod;
 
-#[test]
-fn a_page_is_served_with_its_run() {
-    let folder = std::env::temp_dir().join(format!("synod-serve-{}", std::process::id()));
+/// Serves a page of this name beside a script, with a run, and returns the response for a path.
+fn response(name: &str, path: &str) -> String {
+    let folder = std::env::temp_dir().join(format!("synod-serve-{name}-{}", std::process::id()));
     std::fs::create_dir_all(&folder).unwrap();
-    let page = folder.join("synod.html");
+    let page = folder.join(name);
     std::fs::write(&page, "<!DOCTYPE html><title>Synod</title>").unwrap();
+    std::fs::write(folder.join("boot.js"), "start();").unwrap();
     let run = folder.join("run.toml");
     std::fs::write(&run, "lab = \"raft\"\n").unwrap();
     let mut program = Command::new(env!("CARGO_BIN_EXE_synod"));
@@ -23,12 +24,23 @@ fn a_page_is_served_with_its_run() {
     let (host, link) = address.split_once('/').unwrap();
     assert!(link.starts_with("#s=1."), "{line}");
     let mut stream = TcpStream::connect(host).unwrap();
-    stream.write_all(b"GET / HTTP/1.1\r\n\r\n").unwrap();
+    stream.write_all(format!("GET {path} HTTP/1.1\r\n\r\n").as_bytes()).unwrap();
     let mut answer = String::new();
     stream.read_to_string(&mut answer).unwrap();
     program.kill().unwrap();
     program.wait().unwrap();
     std::fs::remove_dir_all(&folder).unwrap();
+    answer
+}
+
+#[test]
+fn index_html_is_served_with_the_files_beside_it() {
+    assert!(response("index.html", "/boot.js").ends_with("start();"));
+}
+
+#[test]
+fn a_page_is_served_with_its_run() {
+    let answer = response("synod.html", "/");
     assert!(
         answer.starts_with("HTTP/1.1 200 OK") && answer.ends_with("<title>Synod</title>"),
         "{answer}"

@@ -124,6 +124,7 @@ fn tools_for_page(_: &mut Context) -> Outcome {
     tools::npm_tools()?;
     tools::browser()?;
     tools::firefox();
+    tools::webkit();
     Ok(())
 }
 

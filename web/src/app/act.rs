@@ -390,10 +390,9 @@ impl App {
         document::set_title(&format!("{} · Synod", self.pane.run.title()));
     }
 
-    fn toggle_full_screen(&mut self) {
-        if !document::toggle_full_screen() {
-            self.notice = Some(text_notice("This browser does not support full screen"));
-        }
+    fn toggle_full_screen(&self) {
+        let refused = |worked: bool| (!worked).then_some(Msg::FullScreenRefused);
+        document::toggle_full_screen(&self.link.batch_callback(refused));
     }
 
     fn toggle_pause_points(&mut self) {

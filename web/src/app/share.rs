@@ -5,9 +5,8 @@ use scene::layout::arrange;
 use scene::svg::{Beneath, Theme as Colours, paint_with_words};
 use sim::saved::{SavedRun, file, pair};
 
-use super::act::text_notice;
 use super::trees::encode;
-use super::{App, Dialog, Shared};
+use super::{App, Dialog, Notice, Shared};
 use crate::look::seconds;
 use crate::ports::files::{self, Painting};
 use crate::ports::{address, media};
@@ -15,8 +14,8 @@ use crate::ports::{address, media};
 /// The size of an exported picture, in CSS pixels.
 const PICTURE: (f64, f64) = (960.0, 540.0);
 
-const SAVED: &str = "Saved to your downloads";
-const NOT_SAVED: &str = "The browser blocked the download";
+/// The longest file name, in characters. File systems allow 255 bytes.
+const NAME_MAX: usize = 60;
 
 impl App {
     /// Opens the share dialog.
@@ -24,54 +23,72 @@ impl App {
         self.pause();
         let SavedRun { title, about, .. } = SavedRun::clone(&self.pane.run.saved);
         self.shared = Shared { with_moment: true, ..Shared::default() };
-        self.share_as(title, about);
         self.dialog = Some(Dialog::Share);
+        self.share_as(title, about);
     }
 
     /// Makes links with this title and note.
     pub(super) fn share_as(&mut self, title: String, note: String) {
         let manner = self.manner().concat();
         let base = address::base();
-        let mut link_at = |opens_at| {
-            let (title, about) = (title.trim().to_owned(), note.trim().to_owned());
-            let (first, second) = self.saved(opens_at);
-            let first = SavedRun { title, about, ..first };
-            format!("{base}#{}{manner}", encode(&(first, second))).into()
-        };
-        let links = [OpensAt::Start, OpensAt::Moment].map(&mut link_at);
+        (self.shared.title, self.shared.note) = (title.into(), note.into());
+        let link_at = |at| format!("{base}#{}{manner}", encode(&self.titled(at))).into();
+        let links = [OpensAt::Start, OpensAt::Moment].map(link_at);
         [self.shared.start, self.shared.moment] = links;
         self.shared.copied = None;
-        (self.shared.title, self.shared.note) = (title.into(), note.into());
+    }
+
+    /// The saved runs, with the title and the note of the share dialog while that is open.
+    fn titled(&mut self, opens_at: OpensAt) -> (SavedRun, Option<SavedRun>) {
+        let (mut first, second) = self.saved(opens_at);
+        if self.dialog == Some(Dialog::Share) {
+            self.shared.title.trim().clone_into(&mut first.title);
+            self.shared.note.trim().clone_into(&mut first.about);
+        }
+        (first, second)
     }
 
     /// Saves the run as a readable file.
     pub(super) fn save_file(&mut self) {
-        let text = match self.saved(OpensAt::Moment) {
+        let text = match self.titled(OpensAt::Moment) {
             (first, Some(second)) => pair::write(&first, &second),
             (run, None) => file::write(&run),
         };
         let name = self.file_name("toml");
-        let was_saved = files::save(&name, "application/toml", &text);
-        self.notice = Some(text_notice(if was_saved { SAVED } else { NOT_SAVED }));
+        self.report_download(files::save(&name, "application/toml", &text).then_some(&name));
     }
 
     /// Saves the picture as SVG.
     pub(super) fn save_svg(&mut self) {
         let picture = self.picture();
         let name = self.file_name("svg");
-        let was_saved = files::save(&name, "image/svg+xml", &picture);
-        self.notice = Some(text_notice(if was_saved { SAVED } else { NOT_SAVED }));
+        self.report_download(files::save(&name, "image/svg+xml", &picture).then_some(&name));
     }
 
     /// Saves the picture as PNG.
     pub(super) fn save_png(&mut self) {
         let picture = self.picture();
-        self.painting = Painting::start(self.file_name("png"), &picture);
-        self.notice = Some(text_notice(if self.painting.is_some() { SAVED } else { NOT_SAVED }));
+        let name = self.file_name("png");
+        self.painting = Painting::start(name.clone(), &picture);
+        self.report_download(self.painting.is_some().then_some(&name));
+    }
+
+    /// A page cannot tell whether a download arrives, and a sandboxed frame drops it silently.
+    fn report_download(&mut self, requested: Option<&str>) {
+        let text = match requested {
+            None => "The browser blocked the download".to_owned(),
+            Some(name) if address::is_embedded() => {
+                format!("Requested {name}. If nothing arrives, the embedding page blocks downloads")
+            }
+            Some(name) => format!("Downloading {name}"),
+        };
+        self.notice = Some(Notice::Text(text.into()));
     }
 
     fn file_name(&self, ending: &str) -> String {
-        format!("{}.{ending}", slug(self.pane.run.title()))
+        let is_typed = self.dialog == Some(Dialog::Share);
+        let title = if is_typed { self.shared.title.as_str() } else { self.pane.run.title() };
+        format!("{}.{ending}", slug(title))
     }
 
     /// The current picture as an SVG document.
@@ -93,14 +110,14 @@ impl App {
 /// Turns a title into a file name.
 fn slug(title: &str) -> String {
     let mut slug = String::new();
-    for letter in title.chars().map(|letter| letter.to_ascii_lowercase()) {
-        if letter.is_ascii_alphanumeric() {
+    for letter in title.chars().flat_map(char::to_lowercase).take(NAME_MAX) {
+        if letter.is_alphanumeric() {
             slug.push(letter);
         } else if !slug.ends_with('-') {
             slug.push('-');
         }
     }
-    slug.trim_matches('-').to_owned()
+    Some(slug.trim_matches('-')).filter(|slug| !slug.is_empty()).unwrap_or("synod-run").to_owned()
 }
 
 #[cfg(test)]
@@ -110,5 +127,8 @@ mod tests {
     #[test]
     fn a_title_becomes_a_plain_file_name() {
         assert_eq!(slug("Log repair (Fig. 7)"), "log-repair-fig-7");
+        assert_eq!(slug("Выборы лидера"), "выборы-лидера");
+        assert_eq!(slug("../?"), "synod-run");
+        assert!(slug(&"𠀀".repeat(200)).len() < 250);
     }
 }

@@ -79,9 +79,13 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             <details class="embed">
                 <summary>{ "Embed code" }</summary>
                 <textarea class="field link-text" id="share-embed" readonly=true rows="3" aria-label="Embed code"
-                    value={format!("<iframe src=\"{}\" width=\"640\" height=\"400\" title=\"Synod\" allow=\"fullscreen\" loading=\"lazy\"></iframe>", escape(&link))} />
+                    value={format!("<iframe src=\"{}\" width=\"640\" height=\"400\" title=\"Synod\" allow=\"fullscreen; clipboard-write\" loading=\"lazy\"></iframe>", escape(&link))} />
             </details>
-            <p class="hint">{ "The link contains the whole run. Nothing is uploaded." }</p>
+            <p class="hint">{ if link.starts_with("file:") {
+                "This link points to a file, so it works on this machine only. To share the run, save it as a file."
+            } else {
+                "The link contains the whole run. Nothing is uploaded."
+            } }</p>
             <p class="hint build">{ "Build " }<code>{ BUILD.unwrap_or("development") }</code></p>
         </>
     }

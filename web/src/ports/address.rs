@@ -46,11 +46,10 @@ pub(crate) fn is_own() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol != "about:")
 }
 
-/// The address of this page without any run: its origin and path.
+/// The address of this page without any run. Not built from the origin: a file may have none.
 pub(crate) fn base() -> String {
-    let location = window().location();
-    let origin = location.origin().unwrap_or_default();
-    format!("{origin}{}", location.pathname().unwrap_or_default())
+    let address = window().location().href().unwrap_or_default();
+    address.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
 /// A state of a run: its version, its time, and its view options.

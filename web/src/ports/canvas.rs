@@ -8,7 +8,7 @@ use scene::{Packet, PacketKind, Point, Rect, Tone, within};
 use wasm_bindgen::{JsCast, intern};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
-use super::{page, window};
+use super::{bounds, page, window};
 
 /// The content of one frame.
 pub(crate) struct Painting<'a> {
@@ -106,8 +106,7 @@ impl Canvas {
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a screen's size")]
     fn fit(&mut self, size: (f64, f64)) {
         if self.size != size {
-            let shown = self.element.get_bounding_client_rect().width();
-            self.zoom = within(shown / size.0, 1.0, 3.0);
+            self.zoom = within(bounds::zoom(&self.element), 1.0, 3.0);
         }
         let ratio = within(window().device_pixel_ratio() * self.zoom, 1.0, 4.0);
         if self.size == size && (self.ratio - ratio).abs() < 0.01 {

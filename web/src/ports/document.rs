@@ -1,5 +1,6 @@
 //! Small requests to the document: focus, theme, title, full screen, scrolling, dialogs.
 
+use js_sys::Array;
 use scene::within;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -9,7 +10,7 @@ use yew::{Callback, KeyboardEvent};
 
 use super::listener::Listener;
 use super::media::Theme;
-use super::{page, window};
+use super::{bounds, page, promise, window};
 use crate::intent::Turn;
 use crate::look::whole;
 
@@ -47,13 +48,13 @@ pub(crate) fn set_title(title: &str) {
     page().set_title(title);
 }
 
-/// Goes to full screen or back; returns whether the browser supports it.
-pub(crate) fn toggle_full_screen() -> bool {
-    if page().fullscreen_element().is_some() {
-        page().exit_fullscreen();
-        return true;
-    }
-    page().document_element().is_some_and(|root| root.request_fullscreen().is_ok())
+/// Goes to full screen or back, and calls `done` with whether the browser allowed it.
+pub(crate) fn toggle_full_screen(done: &Callback<bool>) {
+    let (target, method): (JsValue, _) = match page().fullscreen_element() {
+        Some(_) => (page().into(), "exitFullscreen"),
+        None => (page().document_element().into(), "requestFullscreen"),
+    };
+    promise::call(&target, method, &Array::new(), done);
 }
 
 /// A list scrolled this far from its end, in CSS pixels, is being read: it is not moved.
@@ -125,22 +126,21 @@ impl OpenDialog {
 pub(crate) fn place_dialog((x, y): (f64, f64)) {
     let Ok(Some(element)) = page().query_selector("dialog[open]") else { return };
     let Some(dialog) = element.dyn_ref::<HtmlElement>() else { return };
-    let bounds = element.get_bounding_client_rect();
-    let zoom = bounds.width() / f64::from(dialog.offset_width().max(1));
+    let (bounds, zoom) = (bounds::of(&element), bounds::zoom(&element));
     let put = |name: &str, at: f64, room: Result<JsValue, JsValue>, size: f64| {
         let room = room.ok().and_then(|room| room.as_f64()).unwrap_or(0.0);
         let at = within(at + 4.0, 8.0, (room - size - 8.0).max(8.0)) / zoom;
         dialog.style().set_property(name, &format!("{}px", scene::shapes::number(at)))
     };
-    let placed = put("left", x, window().inner_width(), bounds.width())
-        .and_then(|()| put("top", y, window().inner_height(), bounds.height()));
+    let placed = put("left", x, window().inner_width(), bounds.width)
+        .and_then(|()| put("top", y, window().inner_height(), bounds.height));
     placed.expect("a length is a place");
 }
 
 /// The centre of the element of this id, in the window.
 pub(crate) fn middle_of(id: &str) -> Option<(f64, f64)> {
-    let bounds = page().get_element_by_id(id)?.get_bounding_client_rect();
-    Some((bounds.left() + bounds.width() / 2.0, bounds.top() + bounds.height() / 2.0))
+    let centre = bounds::of(&page().get_element_by_id(id)?).centre();
+    Some((centre.x, centre.y))
 }
 
 /// The buttons of the open dialog.
@@ -161,9 +161,9 @@ pub(crate) fn walk(event: &KeyboardEvent, buttons: &str) {
 pub(crate) fn bring_into(around_id: &str, id: &str) {
     let [around, element] = [around_id, id].map(|id| page().get_element_by_id(id));
     let (Some(around), Some(element)) = (around, element) else { return };
-    let (room, wanted) = (around.get_bounding_client_rect(), element.get_bounding_client_rect());
-    if wanted.top() < room.top() || room.bottom() < wanted.bottom() {
-        let way = f64::from(around.scroll_top()) + wanted.top() - room.top();
+    let (room, wanted) = (bounds::of(&around), bounds::of(&element));
+    if wanted.y < room.y || room.bottom() < wanted.bottom() {
+        let way = f64::from(around.scroll_top()) + (wanted.y - room.y) / bounds::zoom(&around);
         around.set_scroll_top(i32::try_from(whole(way)).unwrap_or(i32::MAX));
     }
 }

@@ -7,6 +7,8 @@ use web_sys::{
 };
 use yew::{Event, InputEvent, KeyboardEvent, MouseEvent, PointerEvent, SubmitEvent, TargetCast};
 
+use super::bounds;
+
 /// The text of a field after typing into it.
 pub(crate) fn typed(event: &InputEvent) -> String {
     text_of(event.target_dyn_into::<Element>())
@@ -48,10 +50,8 @@ fn around(event: &MouseEvent, selector: &str) -> Option<Element> {
 /// projector theme enlarges the page, so they are not the screen's.
 pub(crate) fn place(event: &MouseEvent) -> Option<(f64, f64)> {
     let element = around(event, ".cluster")?;
-    let bounds = element.get_bounding_client_rect();
-    let zoom = bounds.width() / f64::from(element.parent_element()?.client_width().max(1));
-    let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-    Some(((x - bounds.left()) / zoom, (y - bounds.top()) / zoom))
+    let (bounds, zoom, (x, y)) = (bounds::of(&element), bounds::zoom(&element), seen(event));
+    Some(((x - bounds.x) / zoom, (y - bounds.y) / zoom))
 }
 
 /// The position of a click in the window.
@@ -61,9 +61,13 @@ pub(crate) fn seen(event: &MouseEvent) -> (f64, f64) {
 
 /// The horizontal position of a click within its target, from 0 to 1.
 pub(crate) fn across_target(event: &MouseEvent) -> Option<f64> {
-    let bounds = event.target_dyn_into::<Element>()?.get_bounding_client_rect();
-    let across = (f64::from(event.client_x()) - bounds.left()) / bounds.width().max(1.0);
-    Some(within(across, 0.0, 1.0))
+    across(event, &event.target_dyn_into()?)
+}
+
+fn across(event: &MouseEvent, element: &Element) -> Option<f64> {
+    let bounds = bounds::of(element);
+    let share = (f64::from(event.client_x()) - bounds.x) / bounds.width;
+    (1.0 <= bounds.width).then(|| within(share, 0.0, 1.0))
 }
 
 /// Was the key pressed in a drop-down list, which uses the arrow keys itself?
@@ -109,9 +113,5 @@ pub(crate) fn along(event: &PointerEvent) -> Option<f64> {
     if !element.has_pointer_capture(event.pointer_id()) {
         element.set_pointer_capture(event.pointer_id()).ok()?;
     }
-    let bounds = element.get_bounding_client_rect();
-    if bounds.width() < 1.0 {
-        return None;
-    }
-    Some(within((f64::from(event.client_x()) - bounds.left()) / bounds.width(), 0.0, 1.0))
+    across(event, &element)
 }

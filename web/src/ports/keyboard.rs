@@ -53,7 +53,7 @@ pub(crate) fn listen(wanted: Callback<Press, bool>) -> Listener {
             return;
         }
         let press = Press {
-            key: event.key(),
+            key: latin(&event.key(), &event.code()).unwrap_or_else(|| event.key()),
             shift: event.shift_key(),
             control: event.ctrl_key() || event.meta_key(),
             alt: event.alt_key(),
@@ -102,6 +102,20 @@ pub(crate) fn release_after_choice() -> Listener {
             hit.blur().expect("an element can give up the focus");
         }
     })
+}
+
+/// The character at the same position of a US keyboard, if the key types one of another script.
+fn latin(key: &str, code: &str) -> Option<String> {
+    const LAST_LATIN: char = '\u{24f}';
+    key.parse::<char>().ok().filter(|typed| LAST_LATIN < *typed)?;
+    let name = match code {
+        "Comma" => ",",
+        "Period" => ".",
+        "BracketLeft" => "[",
+        "BracketRight" => "]",
+        _ => code.strip_prefix("Key")?,
+    };
+    Some(name.to_ascii_lowercase())
 }
 
 fn focus_of(element: &Element) -> Focus {

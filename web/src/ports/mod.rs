@@ -5,6 +5,7 @@
 
 pub(crate) mod address;
 pub(crate) mod api;
+mod bounds;
 pub(crate) mod canvas;
 pub(crate) mod clipboard;
 pub(crate) mod document;
@@ -18,6 +19,7 @@ pub(crate) mod keyboard;
 pub(crate) mod later;
 pub(crate) mod listener;
 pub(crate) mod media;
+mod promise;
 pub(crate) mod shell;
 pub(crate) mod size;
 pub(crate) mod storage;

@@ -1,4 +1,4 @@
-//! The browsers of the end-to-end tests: a Chromium, and a Firefox where there is one.
+//! The browsers of the end-to-end tests: a Chromium, and Firefox and `WebKit` where they exist.
 
 use std::sync::OnceLock;
 
@@ -43,20 +43,33 @@ pub(crate) fn firefox() -> Option<String> {
 }
 
 fn look_for_firefox() -> Option<String> {
-    let found = || FIREFOXES.iter().find(|name| starts(name)).map(|name| (*name).to_owned());
+    let find = || FIREFOXES.iter().find(|name| starts(name)).map(|name| (*name).to_owned());
+    optional("Firefox", &["firefox-esr"], find)
+}
+
+/// Installs the driver of `WebKit` where that is possible. Its tests find it on PATH, or are skipped.
+pub(crate) fn webkit() {
+    let on_path = |name: &str| ask(&mut command("which", &[name]));
+    let find = || on_path("xvfb-run").and_then(|_| on_path("WebKitWebDriver"));
+    optional("WebKit", &["webkit2gtk-driver", "xvfb", "xauth"], find);
+}
+
+/// Finds a browser that the tests can do without, after installing it on Debian if necessary.
+fn optional(name: &str, packages: &[&str], find: impl Fn() -> Option<String>) -> Option<String> {
     let debian = read(std::path::Path::new("/etc/os-release"))
         .is_ok_and(|system| system.lines().any(|line| line == "ID=debian"));
-    if found().is_none() && debian {
-        println!("Installing Firefox (a minute or two, once).");
-        if let Err(Failure(why)) = apt_install(&["firefox-esr"]) {
+    if find().is_none() && debian {
+        println!("Installing {name} (a minute or two, once).");
+        if let Err(Failure(why)) = apt_install(packages) {
             println!("{why}");
         }
     }
-    let found = found();
+    let found = find();
     if found.is_none() {
         println!(
-            "Firefox is not installed, so its tests are skipped. \
-             On Debian, install it with: apt-get install firefox-esr"
+            "{name} is not installed, so its tests are skipped. \
+             On Debian, install it with: apt-get install {}",
+            packages.join(" ")
         );
     }
     found

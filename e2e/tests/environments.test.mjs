@@ -1,0 +1,128 @@
+// The page outside a plain tab: from a disk, inside a frame of another origin, and with another keyboard layout.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { createServer } from "node:http";
+import { after, before, test } from "node:test";
+import { launchFirefox, withoutFirefox } from "../lib/firefox.mjs";
+import { api, isReady, start } from "../lib/synod.mjs";
+import { TIMEOUT_MS, eventually, settleAfterInput } from "../lib/wait.mjs";
+
+const onDisk = (name) => new URL(`../../dist/${name}`, import.meta.url).href;
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+async function visit(t, url) {
+  const context = await synod.browser.newContext({ viewport: { width: 1280, height: 800 } });
+  t.after(() => context.close());
+  const page = await context.newPage();
+  page.complaints = [];
+  settleAfterInput(page);
+  await page.goto(url);
+  return page;
+}
+
+/** A page of another origin that has only this markup, and its frame. */
+async function embed(t, markup) {
+  const host = createServer((_, response) => response.writeHead(200, { "Content-Type": "text/html" }).end(markup));
+  await new Promise((resolve) => host.listen(0, "127.0.0.1", resolve));
+  t.after(() => host.close());
+  const page = await visit(t, `http://127.0.0.1:${host.address().port}/`);
+  return { page, frame: Object.assign(page.frames()[1], { complaints: [] }) };
+}
+
+const iframe = (name, more = "") => `<iframe src="${synod.server.url}${name}" width="1200" height="700" ${more}></iframe>`;
+
+async function checksAModel(page, frame = page) {
+  await page.keyboard.press("v");
+  await frame.selectOption("#seek-flaw", "vote-not-durable");
+  await frame.getByRole("button", { name: "Check", exact: true }).click();
+  await frame.getByRole("button", { name: "Open the counterexample" }).waitFor({ timeout: TIMEOUT_MS });
+  await page.keyboard.press("Escape");
+}
+
+test("a model check runs in the page from a disk, and its links say that they are local", async (t) => {
+  const page = await visit(t, onDisk("synod.html"));
+  await isReady(page);
+  await checksAModel(page);
+  await page.click("#do-share");
+  assert.ok((await page.inputValue("#share-link")).startsWith(`${onDisk("synod.html")}#s=`));
+  await page.waitForSelector("text=works on this machine only");
+});
+
+test("Firefox builds the link of a page on a disk from its path", { skip: withoutFirefox() }, async (t) => {
+  const firefox = await launchFirefox();
+  t.after(firefox.close);
+  const page = await firefox.openPage(onDisk("synod.html"));
+  await isReady(page);
+  await page.evaluate(() => document.getElementById("do-share").click());
+  const link = () => page.evaluate(() => document.getElementById("share-link")?.value.split("#")[0]);
+  await eventually.equal(link, onDisk("synod.html"));
+});
+
+test("where the script cannot load, the first frame points to the page in one file", async (t) => {
+  const sandboxed = await embed(t, iframe("", 'sandbox="allow-scripts"'));
+  for (const page of [await visit(t, onDisk("index.html")), sandboxed.frame]) {
+    await page.click("#shell-no-script a");
+    await page.waitForURL(/synod\.html/);
+    await isReady(page);
+    assert.equal(await page.locator("#shell-no-script").count(), 0);
+  }
+});
+
+test("a sandboxed frame reports what the browser refuses, and goes on working", async (t) => {
+  const { page, frame } = await embed(t, iframe("synod.html", 'sandbox="allow-scripts"'));
+  await isReady(frame);
+  await frame.click("#do-play");
+  await page.keyboard.press("f");
+  await frame.waitForSelector("text=does not allow full screen");
+  await page.keyboard.press("Control+s");
+  await frame.waitForSelector("text=the embedding page blocks downloads");
+  await frame.click("#do-share");
+  await frame.click("dialog >> role=button[name='Copy link']");
+  await frame.waitForSelector("text=blocked copying");
+  await page.keyboard.press("Escape");
+  await frame.waitForSelector("dialog", { state: "detached" });
+  await checksAModel(page, frame);
+  await isReady(frame);
+});
+
+test("the embed code allows copying the link", async (t) => {
+  const sharer = await synod.openPage();
+  await sharer.click("#do-share");
+  const markup = (await sharer.inputValue("#share-embed")).replace('width="640" height="400"', 'width="1200" height="700"');
+  await sharer.done();
+  const { frame } = await embed(t, markup);
+  await frame.waitForURL(/#s=/);
+  await isReady(frame);
+  await frame.click("#do-share");
+  await frame.click("dialog >> role=button[name='Copy link']");
+  await frame.waitForSelector("text=✓ Copied");
+});
+
+test("letter keys work in a Russian keyboard layout, and a Latin layout keeps its letters", async () => {
+  const page = await synod.openPage();
+  const press = async (init) => {
+    await page.evaluate((init) => document.body.dispatchEvent(new KeyboardEvent("keydown", { ...init, bubbles: true })), init);
+    await api(page).state();
+  };
+  await press({ key: "ğ", code: "KeyG" });
+  assert.equal(await page.locator("#gallery-filter").count(), 0);
+  await press({ key: "п", code: "KeyG" });
+  await page.waitForSelector("#gallery-filter");
+  await page.done();
+});
+
+test("a saved file has the title that was typed, in any script", async () => {
+  const page = await synod.openPage();
+  await page.click("#do-share");
+  await page.fill("#share-title", "Выборы лидера");
+  const [file] = await Promise.all([page.waitForEvent("download"), page.click("dialog >> role=button[name=/^Save as/]")]);
+  await page.waitForSelector("text=Downloading выборы-лидера.toml");
+  assert.match(await readFile(await file.path(), "utf8"), /^title = "Выборы лидера"$/m);
+  await page.done();
+});

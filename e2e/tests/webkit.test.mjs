@@ -1,0 +1,94 @@
+// The page in WebKit: the same digests, a model check from a disk, and pointer positions under CSS zoom.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { arrive, recorded } from "../lib/scenarios.mjs";
+import { serve } from "../lib/server.mjs";
+import { api, isReady } from "../lib/synod.mjs";
+import { eventually } from "../lib/wait.mjs";
+import { launchWebKit, withoutWebKit } from "../lib/webkit.mjs";
+
+const skip = withoutWebKit();
+let server;
+let page;
+before(async () => {
+  if (!skip) {
+    server = await serve({ gzipLevel: 1 });
+    page = await launchWebKit();
+  }
+});
+after(async () => {
+  await page?.close();
+  await server?.close();
+});
+
+async function open(url = server.url) {
+  await page.goto(url);
+  await isReady(page);
+  await api(page).pause();
+}
+
+/** A point of an element in the window. The page fills the window, whichever way this WebKit reports zoomed boxes. */
+function point(selector, across = 0.5) {
+  const locate = ([selector, across]) => {
+    const scale = innerWidth / document.querySelector(".page").getBoundingClientRect().width;
+    const box = document.querySelector(selector).getBoundingClientRect();
+    return { x: (box.left + box.width * across) * scale, y: (box.top + box.height / 2) * scale };
+  };
+  return page.evaluate(locate, [selector, across]);
+}
+
+const zoom = () => page.evaluate(() => Number(getComputedStyle(document.querySelector(".page")).zoom));
+
+test("a scenario plays to the digest that it has without a browser", { skip }, async () => {
+  const { text, untilUs, digest } = recorded("joint-consensus.toml");
+  await open();
+  assert.deepEqual(await api(page).open(text), { ok: true, error: null });
+  await api(page).pause();
+  await arrive(api(page).seek, untilUs);
+  assert.equal(await api(page).digest(), digest);
+});
+
+test("in the lecture view a right click opens the menu of its server, inside the window", { skip }, async () => {
+  await open();
+  await api(page).seek(1_200_000);
+  await page.press("c");
+  await eventually.ok(async () => (await zoom()) > 1);
+  const pixels = () => page.evaluate(() => {
+    const canvas = document.querySelector(".picture canvas");
+    return Math.abs(canvas.width - canvas.clientWidth * getComputedStyle(document.querySelector(".page")).zoom);
+  });
+  await eventually.ok(async () => (await pixels()) < 3, "the canvas has a pixel for each of the screen");
+  await page.clickAt(await point('.handle[aria-label^="s2,"]'), 2);
+  await eventually.equal(() => page.evaluate(() => document.querySelector("dialog.menu h2")?.textContent), "s2");
+  const { x } = await point("dialog.menu", 1);
+  assert.ok(x <= (await page.evaluate(() => innerWidth)), `the menu ends at ${x}`);
+});
+
+test("a click on the timeline seeks to the same time with and without the projector theme", { skip }, async () => {
+  const times = [];
+  for (const theme of ["projector", "light"]) {
+    await open();
+    await page.evaluate((theme) => localStorage.setItem("synod.theme", theme), theme);
+    await open();
+    assert.equal((await zoom()) > 1, theme === "projector");
+    await api(page).seek(4_000_000);
+    await page.clickAt(await point(".track", 0.3));
+    const now = async () => (await api(page).state()).frame.position.at_us;
+    await eventually.notEqual(now, 4_000_000);
+    times.push(await now());
+  }
+  assert.ok(Math.abs(times[0] - times[1]) < 0.02 * times[1], `${times}`);
+});
+
+test("a model check runs in the page from a disk", { skip }, async () => {
+  await open(new URL("../../dist/synod.html", import.meta.url).href);
+  await page.press("v");
+  await page.waitForFunction(() => document.getElementById("seek-flaw") !== null);
+  await page.evaluate(() => {
+    const bug = Object.assign(document.getElementById("seek-flaw"), { value: "vote-not-durable" });
+    bug.dispatchEvent(new Event("change", { bubbles: true }));
+    bug.form.requestSubmit();
+  });
+  await page.waitForFunction(() => document.body.textContent.includes("Open the counterexample"));
+});
