@@ -64,6 +64,12 @@ fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
         None => None,
     };
     let mut lab = (entry.open)(&saved).map_err(|why| Failure::Run(why.to_string()))?;
+    // The shared moment has a recorded digest, which tells whether this version plays the same run.
+    if let (Some(moment), End::Time(us)) = (saved.moment, end)
+        && moment.at_us <= us
+    {
+        play_to(lab.as_mut(), End::Moment(moment));
+    }
     play_to(lab.as_mut(), end);
     let ended = lab.saved(OpensAt::Moment);
     let played = Played {

@@ -22,6 +22,18 @@ fn a_run_says_what_it_came_to() {
 }
 
 #[test]
+fn a_run_that_differs_from_its_recording_says_so() {
+    let played = synod(&["run", "-"], RUN).out;
+    let link = played.split_whitespace().find(|word| word.starts_with("#s=")).unwrap();
+    let recorded = synod(&["show", link], "").out;
+    let differs =
+        |file: &str| synod(&["run", "-"], file).out.contains("diverges from the recorded run");
+    assert!(recorded.contains("until = ") && recorded.contains("seed = 1"), "{recorded}");
+    assert!(!differs(&recorded));
+    assert!(differs(&recorded.replace("seed = 1", "seed = 2")));
+}
+
+#[test]
 fn a_run_goes_through_files_links_and_back() {
     let link = synod(&["link", "-"], RUN).out;
     assert!(link.starts_with("#s=1.") && link.lines().count() == 1, "{link}");
