@@ -8,7 +8,7 @@ use pbft::{Behaviour, Config};
 use protocol::{NodeId, NodeSet};
 
 /// One behaviour of each kind.
-fn all() -> [Behaviour; 15] {
+fn all() -> [Behaviour; 16] {
     [
         Behaviour::Silent,
         Behaviour::Omit(NodeSet::default()),
@@ -25,6 +25,7 @@ fn all() -> [Behaviour; 15] {
         Behaviour::InvalidNewView,
         Behaviour::WrongCheckpoint,
         Behaviour::WrongReply,
+        Behaviour::Censor(NodeSet::default()),
     ]
 }
 
@@ -112,6 +113,11 @@ pub(crate) const COMMANDS: &[(&str, &str, &str)] = &[
         "Sends clients a wrong result, the same as every other replica with this behaviour",
     ),
     (
+        "byzantine censor",
+        "Byzantine: censor a client",
+        "Ignores the requests of c1. As primary, it orders only those of the other clients",
+    ),
+    (
         "honest",
         "Follow the protocol again",
         "Ends its Byzantine behaviour. It still counts as one of the f faulty replicas",
@@ -142,6 +148,7 @@ const fn names(behaviour: Behaviour) -> (&'static str, &'static str, &'static st
             ("wrong-checkpoint", "wrong-checkpoint", "corrupts checkpoints")
         }
         Behaviour::WrongReply => ("wrong-reply", "wrong-answer", "sends wrong replies"),
+        Behaviour::Censor(_) => ("censor", "censor", "censors requests"),
     }
 }
 
@@ -173,6 +180,11 @@ pub(crate) fn read(
         (Behaviour::Equivocate(_), ["with", names @ ..]) if !names.is_empty() => {
             named(names).map(Behaviour::Equivocate)
         }
+        (Behaviour::Censor(_), []) => Some(Behaviour::Censor(roster.clients().take(1).collect())),
+        (Behaviour::Censor(_), names) => {
+            let client = |name: &&str| roster.node(name).filter(|node| roster.is_client(*node));
+            names.iter().map(client).collect::<Option<_>>().map(Behaviour::Censor)
+        }
         (_, []) => Some(behaviour),
         _ => None,
     }
@@ -183,8 +195,8 @@ pub(crate) fn words(roster: &Roster, behaviour: Behaviour) -> String {
     let (_, word, _) = names(behaviour);
     let list =
         |nodes: NodeSet| nodes.iter().map(|node| roster.name(node)).collect::<Vec<_>>().join(" ");
-    if let Behaviour::Omit(nodes) = behaviour {
-        format!("{word} {}", list(nodes))
+    if let Behaviour::Omit(nodes) | Behaviour::Censor(nodes) = behaviour {
+        format!("{word} {}", list(nodes)).trim_end().to_owned()
     } else if let Behaviour::Equivocate(nodes) = behaviour
         && !nodes.is_empty()
     {

@@ -105,6 +105,8 @@ fn of_byzantine(
         StateLine::plain(if fits { arrows } else { format!("sent {}", it.requests()) })
     } else if let Behaviour::Omit(to) = behaviour {
         StateLine::plain(format!("none to {}", compact(roster, to)))
+    } else if let Behaviour::Censor(clients) = behaviour {
+        StateLine::plain(format!("ignores {}", compact(roster, clients)))
     } else {
         phase_line(world, replica)
     };

@@ -104,6 +104,24 @@ pub(crate) const FLAWS: &[Flaw] = &[
         searched: false,
         ..FLAW
     },
+    Flaw {
+        name: "no-commit-phase",
+        label: "Skip the commit phase",
+        instead: "A replica executes a request as soon as it is prepared, without waiting for 2f + 1 COMMITs.",
+        cost: "A view change can miss a request that few replicas prepared, and give its sequence number to another.",
+        source: "Castro and Liskov §4.2",
+        breaks: &[
+            "Agreement",
+            "Same order",
+            "Exactly once",
+            "Equal states",
+            "One result",
+            "True answers",
+        ],
+        // It takes a view change: too many steps for the model checker.
+        searched: false,
+        ..FLAW
+    },
 ];
 
 /// The notes that show each bug at work.
@@ -116,6 +134,7 @@ pub(crate) const SHOW: &[(&str, &[&str])] = &[
     ("first-reply", &["accepted-answer"]),
     ("no-watermarks", &["counted-prepare", "counted-commit"]),
     ("too-many-liars", &["began-to-lie"]),
+    ("no-commit-phase", &["committed-early"]),
 ];
 
 /// The bug as the nodes know it.
@@ -128,6 +147,7 @@ pub(crate) fn kind(flaw: &Flaw) -> Kind {
         "out-of-order" => Kind::OutOfOrder,
         "first-reply" => Kind::FirstReply,
         "too-many-liars" => Kind::TooManyFaults,
+        "no-commit-phase" => Kind::NoCommitPhase,
         _ => Kind::NoWatermarks,
     }
 }

@@ -81,6 +81,9 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
         Note::CountedCommit { from, proposal: it, have, need } => {
             ("counted-commit", with(*it, vec![node(*from), count(*have, *need)]))
         }
+        Note::Committed { proposal: it, by } if by.is_empty() => {
+            ("committed-early", with(*it, vec![]))
+        }
         Note::Committed { proposal: it, by: who } => ("committed", with(*it, vec![by(*who)])),
         Note::WaitsForLower { number: it, missing } => {
             ("waits-for-lower", vec![number(*it), ("missing", missing.0.to_string())])
@@ -155,6 +158,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             ("began-to-lie", vec![("lie", behaviours::traced(*behaviour))])
         }
         Note::BecameHonest => ("became-honest", vec![]),
+        Note::Censored { client, timestamp } => ("censored", vec![request(*client, *timestamp)]),
         Note::KeepsBack { time } => {
             ("keeps-back", vec![("time", sim::saved::duration::show_us(time.0))])
         }

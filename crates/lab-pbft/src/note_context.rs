@@ -39,6 +39,7 @@ fn names(config: &Config, note: &Note) -> Fields {
     let request = |client, timestamp| ("name", letter(nodes(config).request_id(client, timestamp)));
     match note {
         Note::TookRequest { client, timestamp }
+        | Note::Censored { client, timestamp }
         | Note::Relayed { client, timestamp, .. }
         | Note::RepeatedReply { client, timestamp }
         | Note::Executed { client, timestamp, .. }

@@ -35,6 +35,7 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "two-stories" at 36_000,
         "two-copies" at 36_000,
         "slow-primary" at 100_000,
+        "censoring-primary" at 160_000,
         "prepared-request" at 110_000,
         "state-transfer" at 300_000,
         "thirteen-replicas" at 36_000;
@@ -47,7 +48,8 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "lowest-view" at 150_000,
         "out-of-order" at 60_000,
         "first-reply" at 90_000,
-        "no-watermarks" at 60_000;
+        "no-watermarks" at 60_000,
+        "no-commit-phase" at 60_000;
 ];
 
 /// The run that the page opens with: four replicas, a client, and no script.

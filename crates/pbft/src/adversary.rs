@@ -1,6 +1,7 @@
 //! The layer between a replica and the network, which makes the replica Byzantine.
 //!
-//! The replica behind it always follows the protocol. Only its outgoing messages are changed.
+//! The replica behind it always follows the protocol. Only the messages between it and the
+//! network are changed or dropped.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -131,6 +132,12 @@ impl<S: Service> Adversary<S> {
                     .for_each(|behaviour| out.note(Note::BecameByzantine { behaviour }));
             }
             Input::Timer(Timer::Byzantine) => self.release_late(out),
+            Input::Message { message: Message::Request(request), .. }
+                if self.censors(request.signer()) =>
+            {
+                out.note(Note::Censored { client: request.signer(), timestamp: request.timestamp });
+                return;
+            }
             Input::Message { message, .. } => self.observe(message, out),
             Input::Timer(_)
             | Input::Command(Command::Request(_) | Command::ChangeView)
@@ -140,6 +147,10 @@ impl<S: Service> Adversary<S> {
         if let Some(input) = self.step_twin(now, input, out) {
             replica.step(now, input, &mut Intercepted { adversary: self, out });
         }
+    }
+
+    fn censors(&self, client: NodeId) -> bool {
+        matches!(self.behaviour, Some(Behaviour::Censor(clients)) if clients.contains(client))
     }
 
     pub(crate) fn others(&self) -> NodeSet {

@@ -50,6 +50,8 @@ pub enum Behaviour {
     WrongCheckpoint,
     /// It gives clients a wrong answer.
     WrongReply,
+    /// It ignores the requests of these clients, so as the primary it orders only those of others.
+    Censor(NodeSet),
 }
 
 /// A number that no run reaches.
@@ -131,6 +133,7 @@ impl<S: Service> Falsifier<'_, S> {
             Behaviour::WrongView => Some(Proposal { view: view.next(), ..correct }),
             Behaviour::Silent
             | Behaviour::Omit(_)
+            | Behaviour::Censor(_)
             | Behaviour::Delay
             | Behaviour::Equivocate(_)
             | Behaviour::Twins
@@ -208,6 +211,7 @@ impl Encode for Behaviour {
             Self::WrongCheckpoint => (13, None),
             Self::WrongReply => (14, None),
             Self::Twins => (15, None),
+            Self::Censor(clients) => (16, Some(clients)),
         };
         to.word(kind);
         let nodes: Vec<NodeId> = nodes.iter().flat_map(|nodes| nodes.iter()).collect();

@@ -20,4 +20,6 @@ pub enum Flaw {
     /// The first f + 1 replicas collude to equivocate. This breaks an assumption of the protocol,
     /// not one of its rules (3).
     TooManyFaults,
+    /// A replica executes a request once it is prepared, and sends no COMMIT (4.2).
+    NoCommitPhase,
 }

@@ -99,6 +99,8 @@ pub enum Note<S: Service> {
     BecameHonest,
     /// A slow replica keeps its messages back for this time.
     KeepsBack { time: Micros },
+    /// A Byzantine replica ignores a request of a client that it censors.
+    Censored { client: NodeId, timestamp: Timestamp },
     /// A Byzantine replica sent one message in place of the correct one. Either may be absent.
     Deviated { to: NodeId, correct: Option<Box<Message<S>>>, sent: Option<Box<Message<S>>> },
 }

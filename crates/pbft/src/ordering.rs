@@ -239,7 +239,9 @@ impl<S: Service> Replica<S> {
             slot.certificate = Some(Rc::clone(&certificate));
             out.note(Note::Prepared { proposal, by });
             out.persist(Record::Prepared(certificate));
-            self.send_all(Message::Commit(self.key.sign(Commit(proposal))), out);
+            if !self.config.breaks(Flaw::NoCommitPhase) {
+                self.send_all(Message::Commit(self.key.sign(Commit(proposal))), out);
+            }
         }
         self.commit(number, proposed, out);
     }
@@ -253,8 +255,10 @@ impl<S: Service> Replica<S> {
         let proposal = proposed.proposal();
         let Some(slot) = self.slots.get_mut(number) else { return };
         let by: NodeSet = slot.commits.matching(proposal).map(Signed::signer).collect();
-        if slot.committed.is_none() && self.config.quorum() <= by.count() {
+        let skips_phase = self.config.breaks(Flaw::NoCommitPhase);
+        if slot.committed.is_none() && (skips_phase || self.config.quorum() <= by.count()) {
             slot.committed = Some(proposed);
+            let by = if skips_phase { NodeSet::default() } else { by };
             out.note(Note::Committed { proposal, by });
             self.execute(out);
             let missing = self.state.executed.next();
