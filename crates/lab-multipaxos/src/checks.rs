@@ -4,7 +4,7 @@ use lab::fuzz::{Expected, StallCause};
 use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, ModelChecking, Search};
 use lab::search::Disks;
 use multipaxos::{Flaw, Message, Role, Value};
-use protocol::{Micros, NodeId, NodeSet, Span, majority};
+use protocol::{Micros, NodeId, NodeSet, Span};
 use sim::World;
 use verify::Rng;
 
@@ -189,5 +189,5 @@ pub(crate) fn quorums(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
     });
     let changes = latest.changes().values().copied();
     let all = std::iter::once(next).chain(changes).chain(members);
-    all.map(|members| (members, majority(members.count()))).collect()
+    all.map(|members| (members, config.quorums.both(members))).collect()
 }

@@ -3,7 +3,7 @@
 use lab::kit::{Cluster, Value};
 use lab::{Narration, NodeView};
 use multipaxos::{Acceptor, Config, Node, Role, Server, Slot};
-use protocol::{NodeId, NodeSet, majority};
+use protocol::{NodeId, NodeSet};
 use scene::{StateLine, Tally, Tone, VoteMark};
 use sim::World;
 use store::{Answer, Client, How, Outcome, Phase};
@@ -84,16 +84,22 @@ fn accepted_line(acceptor: &Acceptor, executed: Slot) -> Option<StateLine> {
 /// The promises for a server's ballot, or the acceptances of a leader's first open slot.
 fn tally(config: &Config, server: &Server) -> Option<Tally> {
     let size = |count: u64| usize::try_from(count).expect("there are at most 128 nodes");
-    let tally = |label, agreed: NodeSet, members: NodeSet| Tally {
+    let tally = |label, agreed: NodeSet, members: NodeSet, need| Tally {
         label,
         have: size(agreed.intersection(members).count()),
-        need: size(majority(members.count())),
+        need: size(need),
     };
     match server.role() {
         Role::Following { .. } => None,
-        Role::Preparing(it) => Some(tally("promises", it.acceptors(), server.members())),
+        Role::Preparing(it) => Some(tally(
+            "promises",
+            it.acceptors(),
+            server.members(),
+            config.quorums.promises(server.members()),
+        )),
         Role::Leading(leading) => leading.open.iter().next().map(|(slot, open)| {
-            tally("accepted", open.accepted, server.replica().state().members_of(slot, config))
+            let members = server.replica().state().members_of(slot, config);
+            tally("accepted", open.accepted, members, config.quorums.acceptances(members))
         }),
     }
 }
@@ -125,7 +131,7 @@ fn of_client(world: &World<Cluster>, client: &Client) -> NodeView {
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let config = nodes(world.config());
-    let (all, need) = (config.members.count(), majority(config.members.count()));
+    let (all, need) = (config.members.count(), config.quorums.both(config.members));
     let running = config.members.iter().filter(|node| server(world, *node).is_some());
     let up = running.count() as u64;
     let (headline, section) = match highest_proposer(world)

@@ -5,9 +5,10 @@
 mod clients;
 
 use lab::kit::{BOUNDED_DRIFT, Cluster, Invariant, Memory, Node, excess_drift, invariant};
+use lab_paxos::quorums::{INTERSECTION, disjoint};
 use multipaxos::{Config, Message, Note, Output, Proposal, Slot, State, Value};
 use paxos::Ballot;
-use protocol::{Log, NodeId, NodeSet, SortedMap, majority};
+use protocol::{Log, NodeId, NodeSet, SortedMap};
 use sim::{Event, World, touched};
 use store::ClientOutput;
 
@@ -18,11 +19,12 @@ use clients::Clients;
 /// All invariants, in the order of the page.
 pub(crate) const ALL: &[Invariant<Past>] = &[
     invariant(
-        |_, past| past.found(Property::Agreement),
+        |_, past: &Past| past.found(Property::Agreement),
         "Agreement",
         "At most one value is chosen for each slot",
         "Paxos Made Simple §2.1, §3",
-    ),
+    )
+    .assuming(INTERSECTION, |_, past| past.disjoint.clone()),
     invariant(
         |_, past| past.found(Property::Validity),
         "Validity",
@@ -48,11 +50,12 @@ pub(crate) const ALL: &[Invariant<Past>] = &[
         "Paxos Made Simple §2.2, P1a",
     ),
     invariant(
-        |_, past| past.found(Property::Order),
+        |_, past: &Past| past.found(Property::Order),
         "Execution in order",
         "Servers execute chosen commands in slot order, and each request only once",
         "Paxos Made Simple §3; Paxos Made Moderately Complex, Figure 1",
-    ),
+    )
+    .assuming(INTERSECTION, |_, past| past.disjoint.clone()),
     invariant(
         |_, past: &Past| past.found(Property::Clients),
         "Linearizability",
@@ -98,12 +101,15 @@ pub(crate) struct Past {
     clients: Clients,
     /// How clock drift first exceeded the bound of leases, if it has.
     excess_drift: Option<String>,
+    /// How the quorums of some slot can be disjoint, if they can.
+    disjoint: Option<String>,
 }
 
 /// The accepted proposals of a slot.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Proposals {
     members: NodeSet,
+    promises_needed: u64,
     accepted: Vec<(Proposal, NodeSet)>,
 }
 
@@ -239,8 +245,12 @@ impl Past {
             return;
         }
         if !self.proposals.contains(slot) {
-            let members = self.state.members_of(slot, nodes(world.config()));
-            self.proposals.insert(slot, Proposals { members, accepted: Vec::new() });
+            let config = nodes(world.config());
+            let members = self.state.members_of(slot, config);
+            let promises_needed = config.quorums.promises(members);
+            self.proposals
+                .insert(slot, Proposals { members, promises_needed, accepted: Vec::new() });
+            self.disjoint = self.disjoint.take().or_else(|| disjoint(config.quorums, members));
         }
         let proposals = self.proposals.entry(slot);
         proposals.add(acceptor, &proposal);
@@ -338,7 +348,7 @@ impl Proposals {
             |node| below().filter(|(_, who)| who.contains(node)).map(|(it, _)| it.ballot).max();
         let has_quorum = |top: Option<Ballot>| {
             let agree = self.members.iter().filter(|node| last(*node) <= top).count() as u64;
-            majority(self.members.count()) <= agree
+            self.promises_needed <= agree
         };
         has_quorum(None)
             || below().any(|(it, _)| it.value == proposal.value && has_quorum(Some(it.ballot)))

@@ -3,7 +3,7 @@
 use lab::kit::{Cluster, Rounds};
 use multipaxos::{Replica, Role, Server, Slot, Value};
 use paxos::Ballot;
-use protocol::{NodeId, NodeSet, SortedSet, majority};
+use protocol::{NodeId, NodeSet, SortedSet};
 use scene::{Cell, LogPanel, LogRow, Panel, QuorumPanel, QuorumPart, TablePanel, VoteMark, Window};
 use sim::World;
 use store::Word;
@@ -123,7 +123,8 @@ fn quorum(world: &World<Cluster>) -> QuorumPanel {
         Some((members, Role::Preparing(promises))) => (members, promises.acceptors()),
         Some((members, Role::Leading(leading))) => (members, leading.promises.acceptors()),
     };
-    let mut parts = vec![part("Promises".to_owned(), members, promised)];
+    let mut parts =
+        vec![part("Promises".to_owned(), members, promised, config.quorums.promises(members))];
     if let Some(Role::Leading(leading)) = proposer.map(Server::role)
         && 1 < leading.next.0
     {
@@ -133,18 +134,23 @@ fn quorum(world: &World<Cluster>) -> QuorumPanel {
             accepted.is_some_and(|it| it.ballot == ballot)
         };
         let accepted = config.servers.iter().filter(has).collect();
-        parts.push(part(format!("Acceptances of slot {}", slot.0), members, accepted));
+        parts.push(part(
+            format!("Acceptances of slot {}", slot.0),
+            members,
+            accepted,
+            config.quorums.acceptances(members),
+        ));
     }
     let others: Vec<u8> = config.servers.without(members).iter().map(|node| node.0).collect();
     let others = if others.is_empty() { vec![] } else { vec![("Non-members".to_owned(), others)] };
     QuorumPanel { title: "Quorum".to_owned(), about: about.to_owned(), parts, others }
 }
 
-fn part(name: String, members: NodeSet, agree: NodeSet) -> QuorumPart {
+fn part(name: String, members: NodeSet, agree: NodeSet, need: u64) -> QuorumPart {
     let mark = |node| if agree.contains(node) { VoteMark::Has } else { VoteMark::Asked };
     QuorumPart {
         name,
-        need: majority(members.count()),
+        need,
         have: members.intersection(agree).count(),
         members: members.iter().map(|node| (node.0, mark(node))).collect(),
     }

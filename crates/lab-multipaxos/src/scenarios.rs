@@ -37,7 +37,8 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "leaders-duel" at 99_000,
         "slow-learner" at 200_000,
         "lease-read" at 240_000,
-        "new-members" at 200_000;
+        "new-members" at 200_000,
+        "small-write-quorum" at 200_000;
     "Why Multi-Paxos needs each rule":
         "half-promise" at 104_000,
         "oldest-ballot" at 149_000,

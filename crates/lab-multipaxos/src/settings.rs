@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values};
+use lab_paxos::quorums;
 use multipaxos::{Config, LeaseTerms};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use store::{How, Workload};
@@ -16,7 +17,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Servers",
         Values::Number(1, 7),
         "3",
-        "A majority of them is a quorum (Paxos Made Simple §2.2)",
+        "By default a majority of them is a quorum (Paxos Made Simple §2.2)",
     ),
     SettingSpec::new(
         "spare",
@@ -105,6 +106,8 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "off",
         "With a session, a client retries a write that timed out. Without one, the outcome stays unknown (Raft thesis §6.3)",
     ),
+    quorums::PHASE_1,
+    quorums::PHASE_2,
     SettingSpec::new(
         "flaw",
         "Injected bug",
@@ -115,7 +118,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 ];
 
 /// The nodes of a run and their configuration.
-pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
+pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String> {
     let number = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
     let us = |key| settings.us(key).map(Micros);
     let (members, servers) = (number("servers"), number("servers") + number("spare"));
@@ -143,6 +146,7 @@ pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
     let config = Config {
         servers: first(servers),
         members: first(members),
+        quorums: quorums::read(settings)?,
         window: settings.number("window"),
         checkpoint_every: settings.text("checkpoint").parse().ok(),
         election: span(election),
@@ -151,5 +155,5 @@ pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
         workload: Rc::new(workload),
         flaw: settings.flaw().map(kind),
     };
-    (roster, Rc::new(config))
+    Ok((roster, Rc::new(config)))
 }

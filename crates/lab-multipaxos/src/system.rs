@@ -57,7 +57,7 @@ pub(crate) const SPEC: Spec = Spec {
         ],
         depends_on_wall_clock: false,
         wall_clock: "Multi-Paxos does not use the wall clock, and leases use the monotonic clock, so this has no effect (Paxos Made Moderately Complex §4.4)",
-        slow_disk: "A value is chosen once a majority has it on disk, so a slow minority does not delay it (Paxos Made Simple §2.2, §2.5)",
+        slow_disk: "A value is chosen once a quorum has it on disk, so other slow disks do not delay it (Paxos Made Simple §2.2, §2.5)",
         assumptions: &[Texts::STABLE_STORAGE],
         counters: &[],
     },
@@ -95,7 +95,7 @@ impl Protocol for MultiPaxos {
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Rc<multipaxos::Config>), String> {
-        Ok(settings::build(settings))
+        settings::build(settings)
     }
 
     fn boot(config: &Rc<multipaxos::Config>, node: NodeId, disk: &Disk, incarnation: u32) -> Node {

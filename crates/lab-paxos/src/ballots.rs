@@ -45,7 +45,7 @@ pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
 
 /// The ballot table and the quorums. “Chosen” has the same meaning here as in the invariants.
 pub(crate) fn panels(config: &Config, Seen { rounds, own }: &Seen) -> Vec<Panel> {
-    let (acceptors, need) = (nodes(config).acceptors, nodes(config).quorum());
+    let paxos::Config { acceptors, quorums: sizes, .. } = *nodes(config);
     let past = own.get::<Past>();
     let chosen = || past.into_iter().flat_map(|past| past.chosen(nodes(config)));
     let mut table = rounds.table("Ballots", &config.roster, acceptors);
@@ -60,7 +60,9 @@ pub(crate) fn panels(config: &Config, Seen { rounds, own }: &Seen) -> Vec<Panel>
     }
     let about = "The proposer of the highest ballot needs a quorum of promises to propose a value. \
                  The value is chosen when a quorum accepts it.";
-    let quorums = rounds.quorums(about, ["Promises", "Acceptances"], acceptors, need);
+    let phases =
+        [("Promises", sizes.promises(acceptors)), ("Acceptances", sizes.acceptances(acceptors))];
+    let quorums = rounds.quorums(about, phases, acceptors);
     vec![Panel::Grid(table), Panel::Quorum(quorums)]
 }
 

@@ -27,6 +27,11 @@ const THREE: Search = Search {
 const SEARCHES: &[Search] = &[
     THREE,
     Search { flaw: "lowest-report", ..THREE },
+    Search {
+        flaw: "accept-without-promise",
+        workload: &["c1 propose x to s1", "c2 propose y to s2", "s1 prepare"],
+        ..THREE
+    },
     Search { flaw: "prepare-not-promised", ..TWO },
     Search { flaw: "reports-ignored", ..TWO },
     Search { flaw: "acceptor-forgets", crashes: 1, ..TWO },

@@ -128,29 +128,29 @@ fn client_line(client: &Client) -> StateLine {
 /// The Promise or Accepted messages that a server has counted toward a quorum.
 fn tally(config: &Config, server: &Server) -> Option<Tally> {
     let size = |count: u64| usize::try_from(count).expect("there are at most 128 nodes");
-    let tally = |label, have: u64| Tally {
-        label,
-        have: size(have.min(config.quorum())),
-        need: size(config.quorum()),
-    };
+    let tally =
+        |label, have: u64, need| Tally { label, have: size(have.min(need)), need: size(need) };
+    let acceptances = |have| tally("accepted", have, config.acceptances_needed());
     let accepted = server.learner()?.accepted();
     let best = accepted.values().map(|acceptors| acceptors.count()).max();
     match server.proposer().map(Proposer::phase) {
-        Some(Phase::Preparing { promises, .. }) => Some(tally("promises", promises.count())),
+        Some(Phase::Preparing { promises, .. }) => {
+            Some(tally("promises", promises.count(), config.promises_needed()))
+        }
         // Only the distinguished learner receives Accepted messages.
         Some(Phase::Proposing(proposal)) if config.learning != Learning::Distinguished => {
             let acceptors: NodeSet = accepted.get(proposal).copied().unwrap_or_default();
-            Some(tally("accepted", acceptors.count()))
+            Some(acceptances(acceptors.count()))
         }
         Some(Phase::Proposing(_) | Phase::Idle | Phase::BackingOff) => None,
-        None => best.map(|have| tally("accepted", have)),
+        None => best.map(acceptances),
     }
 }
 
 /// The narration when only the current state is known.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let config = nodes(world.config());
-    let (all, need) = (config.acceptors.count(), config.quorum());
+    let (all, need) = (config.acceptors.count(), config.quorums.both(config.acceptors));
     let server = |node| world.process(node).map(kit::Value::get).and_then(Node::server);
     let up = config.acceptors.iter().filter(|node| server(*node).is_some()).count() as u64;
     let known = config.servers().iter().find_map(|node| server(node)?.learner()?.chosen());

@@ -71,6 +71,15 @@ pub(crate) const FLAWS: &[Flaw] = &[
         breaks: &["True learning"],
         ..FLAW
     },
+    Flaw {
+        name: "accept-without-promise",
+        label: "Accepting does not raise the promise",
+        instead: "An acceptor that accepts a ballot above its promise keeps the lower promise.",
+        cost: "A delayed Accept of a lower ballot overwrites the chosen value, and a later ballot chooses another.",
+        source: "Paxos Made Simple §2.2, P2c",
+        breaks: &["Safe proposals", "Agreement"],
+        ..FLAW
+    },
 ];
 
 /// The notes that show each bug at work.
@@ -81,6 +90,7 @@ pub(crate) const SHOW: &[(&str, &[&str])] = &[
     ("acceptor-forgets", &["promised", "promised-reporting", "accepted"]),
     ("ballots-collide", &["prepared", "promised", "promised-reporting"]),
     ("ballots-mixed", &["found-chosen"]),
+    ("accept-without-promise", &["accepted"]),
 ];
 
 /// The switch in the protocol that injects a bug.
@@ -91,6 +101,7 @@ pub(crate) fn kind(flaw: &Flaw) -> Kind {
         "lowest-report" => Kind::LowestReport,
         "acceptor-forgets" => Kind::AcceptorForgets,
         "ballots-collide" => Kind::BallotsCollide,
+        "accept-without-promise" => Kind::AcceptWithoutPromise,
         _ => Kind::BallotsMixed,
     }
 }

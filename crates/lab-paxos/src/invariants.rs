@@ -9,11 +9,16 @@ use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
 use sim::{Event, World, touched};
 
 use crate::note::{number, proposal};
+use crate::quorums;
 use crate::system::nodes;
 
 /// All invariants, in the order of the page.
 pub(crate) const ALL: &[Invariant<Past>] = &[
-    invariant(agreement, "Agreement", "Only one value is chosen", "Paxos Made Simple §2.1"),
+    invariant(agreement, "Agreement", "Only one value is chosen", "Paxos Made Simple §2.1")
+        .assuming(quorums::INTERSECTION, |world, _| {
+            let config = nodes(world.config());
+            quorums::disjoint(config.quorums, config.acceptors)
+        }),
     invariant(validity, "Validity", "Only a proposed value is chosen", "Paxos Made Simple §2.1"),
     invariant(
         true_learning,
@@ -134,13 +139,15 @@ impl Past {
 
     /// The proposals that a quorum has accepted.
     pub(crate) fn chosen(&self, config: &Config) -> impl Iterator<Item = Proposal> {
-        let need = config.quorum();
+        let need = config.acceptances_needed();
         self.accepted.iter().filter(move |(_, who)| need <= who.count()).map(|(it, _)| it)
     }
 
     /// Whether this acceptor has accepted a proposal that is chosen.
     pub(crate) fn has_chosen(&self, acceptor: NodeId, config: &Config) -> bool {
-        self.accepted.values().any(|who| config.quorum() <= who.count() && who.contains(acceptor))
+        self.accepted
+            .values()
+            .any(|who| config.acceptances_needed() <= who.count() && who.contains(acceptor))
     }
 
     /// P2c: there is a quorum that either has accepted nothing below this ballot, or whose highest
@@ -152,7 +159,7 @@ impl Past {
         };
         let last: Vec<Option<Proposal>> = config.acceptors.iter().map(before).collect();
         let has_quorum = |top: Option<Proposal>| {
-            config.quorum() <= last.iter().filter(|own| **own <= top).count() as u64
+            config.promises_needed() <= last.iter().filter(|own| **own <= top).count() as u64
         };
         has_quorum(None)
             || last

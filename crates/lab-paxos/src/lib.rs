@@ -10,6 +10,7 @@ mod flaws;
 mod invariants;
 mod message;
 mod note;
+pub mod quorums;
 mod scenarios;
 mod settings;
 mod status;

@@ -43,7 +43,11 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "empty-promise" at 46_000,
         "stubborn-proposer" at 110_000,
         "oldest-report" at 139_000,
-        "mixed-ballots" at 139_000;
+        "mixed-ballots" at 139_000,
+        "overwritten-acceptance" at 125_000;
+    "Flexible quorums":
+        "flexible-quorums" at 57_000,
+        "disjoint-quorums" at 57_000;
 ];
 
 /// The run that the page starts with: one client proposes one value, and each server has one role.

@@ -7,6 +7,7 @@ use paxos::{Config, Learning};
 use protocol::{Micros, NodeId, NodeSet, Span};
 
 use crate::flaws::{FLAWS, kind};
+use crate::quorums;
 
 /// All settings, in the order of the form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
@@ -15,7 +16,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Acceptors",
         Values::Number(1, 7),
         "3",
-        "A majority of them is a quorum (Paxos Made Simple §2.2)",
+        "By default a majority of them is a quorum (Paxos Made Simple §2.2)",
     ),
     SettingSpec::new(
         "roles",
@@ -80,6 +81,8 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "1s",
         "How long a client waits for a reply before it tries the next proposer",
     ),
+    quorums::PHASE_1,
+    quorums::PHASE_2,
     SettingSpec::new(
         "flaw",
         "Injected bug",
@@ -90,7 +93,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 ];
 
 /// The nodes of a run and their configuration.
-pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
+pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String> {
     let number = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
     let acceptors = number("servers");
     let set = |from, count| (from..from + count).map(NodeId).collect::<NodeSet>();
@@ -121,6 +124,7 @@ pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
         proposers,
         acceptors,
         learners,
+        quorums: quorums::read(settings)?,
         learning: match settings.text("learning") {
             "distinguished" => Learning::Distinguished,
             "asking" => Learning::Asking,
@@ -133,5 +137,5 @@ pub(crate) fn build(settings: &Settings) -> (Roster, Rc<Config>) {
         client_timeout: us("timeout").expect("it is never off"),
         flaw: settings.flaw().map(kind),
     };
-    (Roster::new(groups), Rc::new(config))
+    Ok((Roster::new(groups), Rc::new(config)))
 }

@@ -49,7 +49,7 @@ pub(crate) const SPEC: Spec = Spec {
         ],
         depends_on_wall_clock: false,
         wall_clock: "Paxos does not use the wall clock, so this has no effect (Paxos Made Simple §2.1)",
-        slow_disk: "A value is chosen once a majority has it on disk, so a slow minority does not delay it (Paxos Made Simple §2.2, §2.5)",
+        slow_disk: "A value is chosen once a quorum has it on disk, so other slow disks do not delay it (Paxos Made Simple §2.2, §2.5)",
         assumptions: &[Texts::STABLE_STORAGE],
         counters: &[],
     },
@@ -81,7 +81,7 @@ impl Protocol for Paxos {
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Rc<paxos::Config>), String> {
-        Ok(settings::build(settings))
+        settings::build(settings)
     }
 
     fn boot(config: &Rc<paxos::Config>, node: NodeId, disk: &Disk, _: u32) -> Node {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use paxos::Ballot;
+use paxos::{Ballot, Quorums};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use store::Workload;
 
@@ -15,6 +15,9 @@ pub struct Config {
     pub servers: NodeSet,
     /// The servers that are acceptors at the start. The others learn and execute only.
     pub members: NodeSet,
+    /// The quorum size of each phase. A lease needs a phase 2 quorum, which intersects every
+    /// quorum that could elect another leader.
+    pub quorums: Quorums,
     /// How many slots a leader may propose beyond the last executed one, at least 1: the α of the
     /// paper (3).
     pub window: u64,

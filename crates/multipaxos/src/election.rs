@@ -5,7 +5,7 @@ use std::mem;
 use std::rc::Rc;
 
 use paxos::Ballot;
-use protocol::{Effects, Micros, NodeId, NodeSet, Now, SortedMap, Span, majority};
+use protocol::{Effects, Micros, NodeId, NodeSet, Now, SortedMap, Span};
 
 use crate::config::LeaseTerms;
 use crate::lease::Lease;
@@ -72,8 +72,10 @@ impl Server {
         if promises.ballot() != ballot || !promises.add(acceptor, promise, &self.config) {
             return;
         }
-        let (have, need) =
-            (promises.acceptors().intersection(members).count(), majority(members.count()));
+        let (have, need) = (
+            promises.acceptors().intersection(members).count(),
+            self.config.quorums.promises(members),
+        );
         let reported = accepted.len() as u64;
         out.note(Note::CountedPromise { acceptor, ballot, reported, dropped, have, need });
         if need <= have && matches!(self.role, Role::Preparing(_)) {
@@ -203,7 +205,7 @@ impl Server {
         let (Role::Leading(leading), Some(terms)) = (&self.role, self.config.lease) else {
             return None;
         };
-        let since = leading.lease.since(self.members())?;
+        let since = leading.lease.since(self.members(), self.config.quorums)?;
         Some(Micros(since.0 + terms.usable().0))
     }
 
@@ -212,7 +214,7 @@ impl Server {
     /// tell that, so a quorum of them must have promised.
     pub fn may_read(&self, now: Now) -> bool {
         let Role::Leading(leading) = &self.role else { return false };
-        leading.promises.has_quorum(self.members())
+        leading.promises.has_quorum(self.members(), &self.config)
             && leading.promises.last() <= self.replica.executed()
             && self.lease_until().is_some_and(|until| now.monotonic < until)
     }
@@ -231,7 +233,10 @@ impl Server {
     pub(crate) fn ask_new_members(&mut self, out: &mut impl Effects<Node>) -> bool {
         let Role::Leading(leading) = &self.role else { return false };
         let (promises, state) = (&leading.promises, self.replica.state());
-        let needed = state.changes().values().filter(|members| !promises.has_quorum(**members));
+        let needed = state
+            .changes()
+            .values()
+            .filter(|members| !promises.has_quorum(**members, &self.config));
         let needed = needed.fold(NodeSet::default(), |all, members| all.union(*members));
         let members = needed.without(promises.acceptors());
         if !members.is_empty() {

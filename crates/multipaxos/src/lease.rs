@@ -8,7 +8,8 @@
 
 use std::hash::{Hash, Hasher};
 
-use protocol::{Micros, NodeId, NodeSet, SortedMap, majority, reached_by};
+use paxos::Quorums;
+use protocol::{Micros, NodeId, NodeSet, SortedMap, reached_by};
 
 /// A lease that an acceptor has granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -49,14 +50,14 @@ impl Lease {
     }
 
     /// The beginning of the last round that a quorum of these members has answered.
-    pub(crate) fn since(&self, members: NodeSet) -> Option<Micros> {
-        self.began.get(self.round(members)?).copied()
+    pub(crate) fn since(&self, members: NodeSet, quorums: Quorums) -> Option<Micros> {
+        self.began.get(self.round(members, quorums)?).copied()
     }
 
-    fn round(&self, members: NodeSet) -> Option<u64> {
+    fn round(&self, members: NodeSet, quorums: Quorums) -> Option<u64> {
         let answered = members.iter().map(|member| self.answered.get(member).copied());
         let mut answered: Vec<Option<u64>> = answered.collect();
-        let quorum = usize::try_from(majority(members.count())).expect("servers are few");
+        let quorum = usize::try_from(quorums.acceptances(members)).expect("servers are few");
         reached_by(&mut answered, quorum).flatten()
     }
 
@@ -75,17 +76,21 @@ mod tests {
         let members: NodeSet = (0..3).map(NodeId).collect();
         let mut lease = Lease::default();
         let begin = |lease: &mut Lease, now| lease.begin(Micros(now), Micros(15));
-        assert_eq!((begin(&mut lease, 10), lease.since(members)), (0, None));
+        assert_eq!((begin(&mut lease, 10), lease.since(members, Quorums::default())), (0, None));
         lease.count(NodeId(0), 0);
-        assert_eq!(lease.since(members), None);
+        assert_eq!(lease.since(members, Quorums::default()), None);
         lease.count(NodeId(2), 0);
-        assert_eq!(lease.since(members), Some(Micros(10)));
+        assert_eq!(lease.since(members, Quorums::default()), Some(Micros(10)));
         assert_eq!((begin(&mut lease, 20), begin(&mut lease, 24)), (1, 2));
         lease.count(NodeId(1), 1);
         lease.count(NodeId(0), 2);
         lease.count(NodeId(0), 1);
-        assert_eq!(lease.since(members), Some(Micros(20)), "only one has answered round 2");
+        assert_eq!(
+            lease.since(members, Quorums::default()),
+            Some(Micros(20)),
+            "only one has answered round 2"
+        );
         begin(&mut lease, 40);
-        assert_eq!(lease.since(members), None, "it is over");
+        assert_eq!(lease.since(members, Quorums::default()), None, "it is over");
     }
 }

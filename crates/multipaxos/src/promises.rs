@@ -1,7 +1,7 @@
 //! Phase 1: the promises for one ballot, and what the acceptors reported with them (2.2, 3).
 
 use paxos::Ballot;
-use protocol::{NodeId, NodeSet, SortedMap, majority};
+use protocol::{NodeId, NodeSet, SortedMap};
 
 use crate::config::Config;
 use crate::flaw::Flaw;
@@ -85,8 +85,8 @@ impl Promises {
     }
 
     /// Has a quorum of these members promised the ballot?
-    pub(crate) fn has_quorum(&self, members: NodeSet) -> bool {
-        majority(members.count()) <= self.acceptors.intersection(members).count()
+    pub(crate) fn has_quorum(&self, members: NodeSet, config: &Config) -> bool {
+        config.quorums.promises(members) <= self.acceptors.intersection(members).count()
     }
 }
 

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use paxos::Ballot;
-use protocol::{Effects, NodeId, NodeSet, majority};
+use protocol::{Effects, NodeId, NodeSet};
 
 use crate::message::Message;
 use crate::node::Node;
@@ -36,7 +36,10 @@ impl Server {
         let promises = &mut leading.promises;
         let is_dropped = promises.dropped().is_some_and(|(dropped, _)| slot <= dropped);
         // The members of later slots are not known yet (3).
-        if last < slot || is_dropped || !promises.has_quorum(state.members_of(slot, &self.config)) {
+        if last < slot
+            || is_dropped
+            || !promises.has_quorum(state.members_of(slot, &self.config), &self.config)
+        {
             return None;
         }
         let changes_later = state.changes().iter().any(|(from, _)| slot <= from);
@@ -83,7 +86,7 @@ impl Server {
         }
         let members = self.replica.state().members_of(slot, &self.config);
         let quorum = open.accepted.intersection(members);
-        let (have, need) = (quorum.count(), majority(members.count()));
+        let (have, need) = (quorum.count(), self.config.quorums.acceptances(members));
         out.note(Note::CountedAccepted { acceptor, ballot, slot, have, need });
         if have < need {
             return;

@@ -130,6 +130,7 @@ mod tests {
         Config {
             servers: servers.clone().collect(),
             members: servers.collect(),
+            quorums: paxos::Quorums::default(),
             window: 3,
             checkpoint_every: None,
             election: Span::exactly(Micros(1)),

@@ -67,7 +67,12 @@ impl Acceptor {
             return (Message::Refused { ballot, promised }, [from].into_iter().collect());
         }
         if self.accepted != Some(proposal) {
-            self.save(Record::Accepted(proposal), config, out);
+            let record = if config.breaks(Flaw::AcceptWithoutPromise) {
+                Record::AcceptedWithoutPromise(proposal)
+            } else {
+                Record::Accepted(proposal)
+            };
+            self.save(record, config, out);
         }
         out.note(Note::Accepted { proposal });
         (Message::Accepted(proposal), config.accepted_recipients(from))
@@ -90,6 +95,7 @@ impl Acceptor {
                 self.promised = Some(proposal.ballot);
                 self.accepted = Some(proposal);
             }
+            Record::AcceptedWithoutPromise(proposal) => self.accepted = Some(proposal),
             Record::Round(_) => {}
         }
     }

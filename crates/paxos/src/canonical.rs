@@ -15,7 +15,7 @@ impl Canonical for Record {
                 digest.word(2);
                 ballot.canonical(digest);
             }
-            Self::Accepted(proposal) => {
+            Self::Accepted(proposal) | Self::AcceptedWithoutPromise(proposal) => {
                 digest.word(3);
                 proposal.canonical(digest);
             }

@@ -1,9 +1,10 @@
 //! Settings of a cluster: the roles of its servers, its waiting times, and its optional rules.
 
-use protocol::{Micros, NodeId, NodeSet, Span, majority};
+use protocol::{Micros, NodeId, NodeSet, Span};
 
 use crate::ballot::Ballot;
 use crate::flaw::Flaw;
+use crate::quorums::Quorums;
 
 /// The settings that a node starts with. Servers have the lowest node numbers, clients the next.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -14,6 +15,8 @@ pub struct Config {
     pub acceptors: NodeSet,
     /// The servers that learn; at least one.
     pub learners: NodeSet,
+    /// The quorum size of each phase.
+    pub quorums: Quorums,
     /// The recipients of Accepted messages.
     pub learning: Learning,
     /// The time after which a learner that knows no chosen value asks for a ballot, again and again
@@ -55,6 +58,7 @@ impl Config {
             proposers: servers,
             acceptors: servers,
             learners: servers,
+            quorums: Quorums::default(),
             learning: Learning::AllToAll,
             ask: None,
             ballot_timeout: Micros::from_millis(200),
@@ -70,9 +74,14 @@ impl Config {
         self.proposers.union(self.acceptors).union(self.learners)
     }
 
-    /// The number of acceptors in a quorum: the smallest majority (2.2).
-    pub fn quorum(&self) -> u64 {
-        majority(self.acceptors.count())
+    /// The number of promises that phase 1 needs.
+    pub fn promises_needed(&self) -> u64 {
+        self.quorums.promises(self.acceptors)
+    }
+
+    /// The number of acceptances that choose a value.
+    pub fn acceptances_needed(&self) -> u64 {
+        self.quorums.acceptances(self.acceptors)
     }
 
     /// Whether this bug is injected.

@@ -19,4 +19,7 @@ pub enum Flaw {
     /// A learner treats a value as chosen once a quorum has accepted it, each acceptor under any
     /// ballot (2.2).
     BallotsMixed,
+    /// An acceptor that accepts a ballot above its promise does not raise the promise, so a lower
+    /// ballot can still overwrite the acceptance (2.2, P2c).
+    AcceptWithoutPromise,
 }

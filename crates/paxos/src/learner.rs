@@ -40,7 +40,7 @@ impl Learner {
             return None;
         }
         let quorum = self.supporters(proposal, config);
-        let (have, need) = (quorum.count(), config.quorum());
+        let (have, need) = (quorum.count(), config.acceptances_needed());
         out.note(Note::CountedAccepted { acceptor, proposal, have, need });
         if have != need {
             return None;

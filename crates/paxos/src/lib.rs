@@ -26,6 +26,7 @@ mod message;
 mod node;
 mod note;
 mod proposer;
+mod quorums;
 mod server;
 mod value;
 
@@ -39,5 +40,6 @@ pub use message::Message;
 pub use node::{Command, Disk, Node, Output, Record, Timer};
 pub use note::{AnswerIgnored, BallotReason, Note, ValueSource};
 pub use proposer::{Phase, Proposer};
+pub use quorums::Quorums;
 pub use server::Server;
 pub use value::{Value, ValueError};

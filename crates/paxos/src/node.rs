@@ -66,6 +66,8 @@ pub struct Disk {
 pub enum Record {
     /// A proposer uses this round.
     Round(u32),
+    /// An acceptance under [`Flaw::AcceptWithoutPromise`](crate::Flaw::AcceptWithoutPromise).
+    AcceptedWithoutPromise(Proposal),
     /// An acceptor promises this ballot.
     Promised(Ballot),
     /// An acceptor accepts this proposal, and so promises its ballot.
@@ -138,7 +140,9 @@ impl Process for Node {
     fn write(disk: &mut Disk, record: Record) {
         match record {
             Record::Round(round) => disk.round = round,
-            Record::Promised(_) | Record::Accepted(_) => disk.acceptor.write(record),
+            Record::Promised(_) | Record::Accepted(_) | Record::AcceptedWithoutPromise(_) => {
+                disk.acceptor.write(record)
+            }
         }
     }
 }

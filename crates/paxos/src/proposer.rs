@@ -127,7 +127,7 @@ impl Proposer {
             *reported = Some((accepted, acceptor));
         }
         let (quorum, reported) = (*promises, *reported);
-        let (have, need) = (quorum.count(), config.quorum());
+        let (have, need) = (quorum.count(), config.promises_needed());
         out.note(Note::CountedPromise { acceptor, ballot, accepted, have, need });
         if have < need {
             return None;

@@ -130,16 +130,11 @@ impl Rounds {
         }
     }
 
-    /// The progress of both phases of the highest round toward `need` of these nodes.
-    pub fn quorums(
-        &self,
-        about: &str,
-        phases: [&str; 2],
-        nodes: NodeSet,
-        need: u64,
-    ) -> QuorumPanel {
+    /// The progress of both phases of the highest round among these nodes. A phase has a name and
+    /// a quorum size.
+    pub fn quorums(&self, about: &str, phases: [(&str, u64); 2], nodes: NodeSet) -> QuorumPanel {
         let round = self.numbers().last().copied().unwrap_or_default();
-        let part = |(name, agrees): (&str, RoundEventKind)| {
+        let part = |((name, need), agrees): ((&str, u64), RoundEventKind)| {
             let did = |node, kind| self.by(round, kind, node).is_some();
             let mark = |node| match (did(node, agrees), did(node, RoundEventKind::Refuses)) {
                 (true, _) => VoteMark::Has,
@@ -198,7 +193,7 @@ mod tests {
         assert_eq!(last.name, "a round by s1");
         assert_eq!(texts, ["x", "", "accepted", "refused"]);
         assert_eq!(table.title, "Rounds", "one node started them all");
-        let quorums = rounds.quorums("", ["Promise", "Accepted"], servers(), 2);
+        let quorums = rounds.quorums("", [("Promise", 2), ("Accepted", 2)], servers());
         let marks = [(0, VoteMark::Asked), (1, VoteMark::Has), (2, VoteMark::Refused)];
         assert_eq!(quorums.parts[1].members, marks);
     }

@@ -123,6 +123,7 @@ pub(crate) fn cluster(many: u8) -> Config {
     Config {
         servers: servers(many),
         members: servers(many),
+        quorums: paxos::Quorums::default(),
         window: 3,
         checkpoint_every: None,
         election: Span { min: Micros::from_millis(150), max: Micros::from_millis(300) },

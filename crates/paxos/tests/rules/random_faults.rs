@@ -72,7 +72,7 @@ fn with_quorum(net: &Net, accepted: impl Iterator<Item = (NodeId, Proposal)>) ->
     accepted.for_each(|(acceptor, proposal)| {
         acceptors.entry(proposal).or_default().insert(acceptor);
     });
-    acceptors.retain(|_, acceptors| net.config.quorum() <= acceptors.count());
+    acceptors.retain(|_, acceptors| net.config.acceptances_needed() <= acceptors.count());
     acceptors.keys().map(|proposal| proposal.value).collect()
 }
 
