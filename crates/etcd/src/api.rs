@@ -127,6 +127,8 @@ pub struct MemberStatus {
     pub commit: Index,
     /// The index of its last applied entry.
     pub applied: Index,
+    /// The size of its store as a snapshot, in bytes.
+    pub db_size: u64,
 }
 
 /// Why a call failed.

@@ -75,7 +75,10 @@ impl Canonical for Response {
             Self::LeaseLeases(leases) => digest.variant(3, leases),
             Self::Members(configuration) => digest.variant(4, configuration),
             Self::Status(it) => {
-                digest.variant(5, &(it.leader, u64::from(it.is_learner), (it.commit, it.applied)));
+                digest.variant(
+                    5,
+                    &(it.leader, u64::from(it.is_learner), (it.commit, it.applied, it.db_size)),
+                );
             }
             Self::MoveLeader => digest.word(6),
         }
@@ -196,6 +199,7 @@ impl Canonical for Timer {
         match self {
             Self::Member(timer) => digest.variant(0, timer),
             Self::Client(timer) => digest.variant(1, timer),
+            Self::App(timer) => digest.variant(2, &(*timer as u64)),
         }
     }
 }
@@ -204,6 +208,7 @@ impl Canonical for Command {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Client(command) => digest.variant(0, command),
+            Self::App(action) => digest.variant(1, action),
         }
     }
 }
@@ -213,6 +218,7 @@ impl Canonical for Output {
         match self {
             Self::Applied(applied) => digest.variant(0, applied),
             Self::Client(output) => digest.variant(1, output),
+            Self::Contender(milestone) => digest.variant(2, milestone),
         }
     }
 }

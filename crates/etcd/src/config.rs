@@ -5,6 +5,7 @@ use std::rc::Rc;
 use protocol::{Micros, NodeId, NodeSet, Span};
 use storage::Fencing;
 
+use crate::app::AppConfig;
 use crate::client::Workload;
 
 /// An injected bug.
@@ -28,6 +29,8 @@ pub enum Flaw {
     WatchFromNow,
     /// All waiters watch the holder's key.
     Herd,
+    /// A new holder writes its key without naming the lease, which detaches the key.
+    PutWithoutLease,
 }
 
 /// The settings of the members. They have the lowest node numbers.
@@ -148,6 +151,8 @@ pub struct Config {
     pub member: Rc<MemberConfig>,
     /// The settings of the clients.
     pub client: Rc<ClientConfig>,
+    /// The settings of their recipes.
+    pub app: AppConfig,
     /// The number of clients.
     pub clients: u8,
     /// The storage node that a lock protects, if there is one.

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use protocol::{Effects, Input, Nested, NodeId, Now, Process};
 use storage::{Fencing, Outcome, Storage};
 
+use crate::app::{Action, App, AppNote, AppTimer, Milestone};
 use crate::client::{Client, ClientCommand, ClientNote, ClientOutput, ClientTimer};
 use crate::config::Config;
 use crate::member::{Applied, Member, MemberNote, MemberTimer};
@@ -18,8 +19,8 @@ pub enum Node {
     Member(Box<Member>),
     /// The resource that a lock protects.
     Storage(Fencing, Storage),
-    /// A client.
-    Client(Box<Client>),
+    /// A client, with its recipes and its console.
+    Client(Box<App>),
 }
 
 /// A timer.
@@ -29,6 +30,8 @@ pub enum Timer {
     Member(MemberTimer),
     /// Of a client.
     Client(ClientTimer),
+    /// Of a client's recipes.
+    App(AppTimer),
 }
 
 /// A command from a person.
@@ -36,6 +39,8 @@ pub enum Timer {
 pub enum Command {
     /// To a client.
     Client(ClientCommand),
+    /// To a client's recipes or console.
+    App(Action),
 }
 
 /// What a node reports.
@@ -45,6 +50,8 @@ pub enum Output {
     Applied(Applied),
     /// A client's calls, watches and leases.
     Client(ClientOutput),
+    /// A client's bid for a lock or for the leadership.
+    Contender(Milestone),
 }
 
 /// Something that a node did.
@@ -54,6 +61,8 @@ pub enum Note {
     Member(MemberNote),
     /// A client.
     Client(ClientNote),
+    /// A client's recipes or console.
+    App(AppNote),
     /// The storage node accepted or rejected a write.
     Storage(storage::Write, Outcome),
 }
@@ -84,8 +93,7 @@ impl Node {
         } else if let Some(fencing) = config.storage.filter(|_| config.storage_id() == Some(id)) {
             Self::Storage(fencing, disk.storage)
         } else {
-            let first = config.first_endpoint(id);
-            Self::Client(Box::new(Client::boot(Rc::clone(&config.client), id, first, incarnation)))
+            Self::Client(Box::new(App::boot(config, id, incarnation)))
         }
     }
 
@@ -96,7 +104,12 @@ impl Node {
 
     /// The client, if this node is one.
     pub fn client(&self) -> Option<&Client> {
-        if let Self::Client(client) = self { Some(client) } else { None }
+        self.app().map(App::client)
+    }
+
+    /// The recipes and the console, if this node is a client.
+    pub fn app(&self) -> Option<&App> {
+        if let Self::Client(app) = self { Some(app) } else { None }
     }
 
     /// Hashes the state that a model check compares.
@@ -122,14 +135,11 @@ impl Process for Node {
             Self::Member(member) => {
                 let timer = |timer| if let Timer::Member(it) = timer { Some(it) } else { None };
                 let Some(input) = narrow(input, timer, |_| None) else { return };
-                step_nested(&mut **member, now, input, Output::Applied, out);
+                let mut inner = Nested::within(out);
+                member.step(now, input, &mut inner);
+                inner.into_outputs().into_iter().for_each(|it| out.output(Output::Applied(it)));
             }
-            Self::Client(client) => {
-                let timer = |timer| if let Timer::Client(it) = timer { Some(it) } else { None };
-                let command = |Command::Client(command)| Some(command);
-                let Some(input) = narrow(input, timer, command) else { return };
-                step_nested(&mut **client, now, input, Output::Client, out);
-            }
+            Self::Client(app) => app.step(now, input, out),
             Self::Storage(fencing, storage) => {
                 let Input::Message { from, message: Message::Write(write) } = input else { return };
                 let outcome = storage.write(*fencing, write);
@@ -164,25 +174,6 @@ pub(crate) fn narrow<Q: Process<Message = Message>>(
         Input::Synced(write) => Input::Synced(write),
         Input::Closed { peer } => Input::Closed { peer },
     })
-}
-
-/// Steps a nested process, and reports its outputs as the node's.
-fn step_nested<Q: Process<Message = Message>>(
-    process: &mut Q,
-    now: Now,
-    input: Input<Q>,
-    wrap: fn(Q::Output) -> Output,
-    out: &mut impl Effects<Node>,
-) where
-    Record: From<Q::Record>,
-    Note: From<Q::Note>,
-    Timer: From<Q::Timer>,
-{
-    let mut inner = Nested::within(out);
-    process.step(now, input, &mut inner);
-    for output in inner.into_outputs() {
-        out.output(wrap(output));
-    }
 }
 
 impl From<MemberTimer> for Timer {

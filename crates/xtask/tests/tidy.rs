@@ -30,7 +30,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("mvcc", &["protocol", "rpds", "serde", "postcard"]),
     ("storage", &["protocol"]),
     // The error of a script names its SHA-1.
-    ("etcd", &["protocol", "raft", "kv", "mvcc", "storage"]),
+    ("etcd", &["protocol", "raft", "kv", "mvcc", "etcdctl", "storage", "rpds"]),
     ("redis", &["protocol", "storage", "sha1"]),
     ("registry", &["protocol"]),
     ("sim", &["protocol"]),

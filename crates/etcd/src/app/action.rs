@@ -1,0 +1,104 @@
+//! What a person or a script can tell a client to do, and when it cannot.
+
+use std::rc::Rc;
+
+use mvcc::Bytes;
+use protocol::{Canonical, Digest, NodeId};
+
+use super::{App, Line, Phase};
+
+/// A command for a client node.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Action {
+    /// Waits for the lock.
+    Acquire,
+    /// Campaigns in the election.
+    Campaign,
+    /// Writes to the storage node as the holder, with the key's create revision as fencing token.
+    Write,
+    /// Publishes a new value as the holder.
+    Proclaim(Bytes),
+    /// Releases the lock, resigns, or stops waiting.
+    Release,
+    /// Follows who leads the election.
+    Observe,
+    /// Registers this key and value under a session; without them, the client's own address.
+    Register(Option<(Bytes, Bytes)>),
+    /// Ends the registration.
+    Deregister,
+    /// Lists the keys with this prefix, then watches them.
+    Discover(Bytes),
+    /// Uses this member from now on.
+    Connect(NodeId),
+    /// Ctrl-C.
+    Interrupt,
+    /// Runs `etcdctl`.
+    Console(Rc<Line>),
+}
+
+impl Canonical for Action {
+    fn canonical(&self, digest: &mut Digest) {
+        match self {
+            Self::Acquire => digest.word(0),
+            Self::Campaign => digest.word(1),
+            Self::Write => digest.word(2),
+            Self::Proclaim(value) => digest.variant(3, value),
+            Self::Release => digest.word(4),
+            Self::Observe => digest.word(5),
+            Self::Register(entry) => digest.variant(6, entry),
+            Self::Deregister => digest.word(7),
+            Self::Discover(prefix) => digest.variant(8, prefix),
+            Self::Connect(member) => digest.variant(9, member),
+            Self::Interrupt => digest.word(10),
+            Self::Console(line) => digest.variant(11, &Bytes::from(line.to_string())),
+        }
+    }
+}
+
+impl App {
+    /// Why it cannot do this now, as the rest of a sentence that begins with its name.
+    pub fn refusal(&self, action: &Action) -> Option<&'static str> {
+        let phase = self.contender.as_ref().map(super::Contender::phase);
+        let when = |condition: bool, why| condition.then_some(why);
+        match action {
+            Action::Acquire | Action::Campaign => phase.map(|phase| match phase {
+                Phase::Releasing => "is still releasing its key",
+                Phase::Holding | Phase::Writing { .. } => {
+                    "is already the holder. Enter release first"
+                }
+                Phase::Granting
+                | Phase::Enqueuing
+                | Phase::Searching
+                | Phase::Waiting(_)
+                | Phase::Checking => "is already waiting for its turn. Enter release first",
+            }),
+            Action::Write if self.config.storage.is_none() => {
+                Some("has no storage node to write to")
+            }
+            Action::Write if matches!(phase, Some(Phase::Writing { .. })) => {
+                Some("is waiting for the storage node")
+            }
+            Action::Write | Action::Proclaim(_) => {
+                when(!phase.is_some_and(Phase::holds), "neither holds a lock nor leads an election")
+            }
+            Action::Release => {
+                when(phase.is_none_or(|it| *it == Phase::Releasing), "has nothing to release")
+            }
+            Action::Observe => {
+                when(self.observer.is_some(), "is already observing. Enter interrupt first")
+            }
+            Action::Register(_) => {
+                when(self.registration.is_some(), "is already registered. Enter deregister first")
+            }
+            Action::Deregister => when(self.registration.is_none(), "is not registered"),
+            Action::Discover(_) | Action::Connect(_) => None,
+            Action::Interrupt => {
+                let is_watching = self.observer.is_some() || self.discovery.is_some();
+                when(!is_watching && !self.console.is_running(), "has no running command")
+            }
+            Action::Console(line) => (self.console.refusal(line, &self.client))
+                .or_else(|| line.contest().and_then(|_| self.refusal(&Action::Acquire)))
+                .or_else(|| line.observed().and_then(|_| self.refusal(&Action::Observe))),
+        }
+    }
+}

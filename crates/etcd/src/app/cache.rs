@@ -1,0 +1,159 @@
+//! A local copy of some keys: list them, then watch from the revision after the list.
+//!
+//! It serves service discovery, and the observer of an election.
+
+use mvcc::{
+    Bytes, Event, EventKind, KeyRange, KeyValue, Range, RangeResponse, Request, Response, Revision,
+};
+use protocol::Effects;
+use rpds::RedBlackTreeMap;
+
+use super::AppNote;
+use super::context::{Context, Signal};
+use crate::api::WatchResponse;
+use crate::client::{CallId, ClientCommand, ClientOutput};
+use crate::node::Node;
+
+/// What the keys mean.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) enum Subject {
+    Directory,
+    Election,
+}
+
+/// A client's copy of a range of keys.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Cache {
+    subject: Subject,
+    /// The client's name.
+    owner: Bytes,
+    keys: KeyRange,
+    entries: RedBlackTreeMap<Bytes, KeyValue>,
+    revision: Option<Revision>,
+    list: Option<CallId>,
+    watch: Option<CallId>,
+}
+
+impl Cache {
+    /// The range that it copies.
+    pub const fn keys(&self) -> &KeyRange {
+        &self.keys
+    }
+
+    /// The keys, in order.
+    pub fn entries(&self) -> impl ExactSizeIterator<Item = &KeyValue> {
+        self.entries.values()
+    }
+
+    /// The revision of the list or of the last event; none before the first list.
+    pub const fn revision(&self) -> Option<Revision> {
+        self.revision
+    }
+
+    /// The key that was created first: the leader of an election.
+    pub fn oldest(&self) -> Option<&KeyValue> {
+        self.entries().min_by_key(|kv| kv.create_revision)
+    }
+
+    /// The keys whose value is the client's name. It runs them, as a Kubernetes node runs its pods.
+    pub fn pods(&self) -> impl Iterator<Item = &Bytes> {
+        self.entries().filter(|kv| kv.value == self.owner).map(|kv| &kv.key)
+    }
+
+    pub(super) fn start(
+        subject: Subject,
+        keys: KeyRange,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) -> Self {
+        let (owner, entries) = (cx.name(), RedBlackTreeMap::new());
+        let mut cache =
+            Self { subject, owner, keys, entries, revision: None, list: None, watch: None };
+        cache.list(cx);
+        cache
+    }
+
+    pub(super) fn stop(self, cx: &mut Context<'_, impl Effects<Node>>) {
+        self.watch.into_iter().for_each(|watch| cx.command(ClientCommand::CancelWatch(watch)));
+    }
+
+    fn is_serializable(&self, cx: &Context<'_, impl Effects<Node>>) -> bool {
+        self.subject == Subject::Directory && cx.app().serializable_list
+    }
+
+    fn list(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+        let range =
+            Range { serializable: self.is_serializable(cx), ..Range::new(self.keys.clone()) };
+        (self.list, self.watch) = (Some(cx.call(Request::Range(range))), None);
+    }
+
+    pub(super) fn take(&mut self, output: &ClientOutput, cx: &mut Context<'_, impl Effects<Node>>) {
+        match (output.ends(&mut self.list), output.news_of(self.watch)) {
+            (Some(Ok(Response::Range(range))), _) => {
+                self.update(cx, |cache, cx| cache.replace(range, cx));
+                self.watch = Some(cx.watch(self.keys.clone(), range.revision + 1));
+            }
+            (_, Some(WatchResponse::Events(events))) => {
+                for revision in events.chunk_by(|a, b| a.revision() == b.revision()) {
+                    self.update(cx, |cache, cx| revision.iter().for_each(|it| cache.apply(it, cx)));
+                }
+            }
+            (Some(Err(failure)), _) if failure.refusal().is_some() => {}
+            (Some(_), _) | (_, Some(WatchResponse::Compacted(_))) => self.list(cx),
+            (None, _) => {}
+        }
+    }
+
+    /// Makes a change, and reports a new leader.
+    fn update<E: Effects<Node>>(
+        &mut self,
+        cx: &mut Context<'_, E>,
+        change: impl FnOnce(&mut Self, &mut Context<'_, E>),
+    ) {
+        let leader =
+            |cache: &Self| (cache.subject == Subject::Election).then(|| cache.oldest().cloned());
+        let before = leader(self);
+        change(self, cx);
+        if let (Some(after), Some(revision)) = (leader(self), self.revision)
+            && before.as_ref() != Some(&after)
+        {
+            cx.note(AppNote::Observed(after.clone()));
+            after.into_iter().for_each(|kv| cx.signal(Signal::Leader(revision, kv)));
+        }
+    }
+
+    fn replace(&mut self, range: &RangeResponse, cx: &mut Context<'_, impl Effects<Node>>) {
+        let RangeResponse { revision, count, ref kvs, .. } = *range;
+        self.revision = Some(revision);
+        cx.note(AppNote::Listed { count, revision, is_serializable: self.is_serializable(cx) });
+        let is_gone = |key: &&Bytes| kvs.binary_search_by(|kv| kv.key.cmp(key)).is_err();
+        self.entries.clone().keys().filter(is_gone).for_each(|key| self.set(key, None, cx));
+        kvs.iter().for_each(|kv| self.set(&kv.key, Some(kv), cx));
+    }
+
+    fn apply(&mut self, event: &Event, cx: &mut Context<'_, impl Effects<Node>>) {
+        self.revision = Some(event.revision());
+        self.set(&event.kv.key, (event.kind == EventKind::Put).then_some(&event.kv), cx);
+    }
+
+    fn set(
+        &mut self,
+        key: &Bytes,
+        new: Option<&KeyValue>,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) {
+        let before = self.entries.get(key).map(|kv| kv.value.clone());
+        match new {
+            Some(kv) => self.entries.insert_mut(key.clone(), kv.clone()),
+            None => drop(self.entries.remove_mut(key)),
+        }
+        let (key, after) = (key.clone(), new.map(|kv| kv.value.clone()));
+        if self.subject == Subject::Directory && before != after {
+            cx.note(match after {
+                Some(value) if value == self.owner => AppNote::Started { key },
+                _ if before.as_ref() == Some(&self.owner) => AppNote::Stopped { key },
+                Some(value) => AppNote::Discovered { key, value },
+                None => AppNote::Forgotten { key },
+            });
+        }
+    }
+}

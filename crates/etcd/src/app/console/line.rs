@@ -1,0 +1,171 @@
+//! An `etcdctl` command with its addresses resolved, and the cluster as `etcdctl` names it.
+//!
+//! The member `s2` has the id 2, serves clients at `s2:2379` and peers at `http://s2:2380`.
+
+use std::fmt;
+
+use etcdctl::{Command, Invocation};
+use mvcc::{Bytes, Error};
+use protocol::{Effects, NodeId};
+
+use crate::api::{Header, Request};
+use crate::app::context::Context;
+use crate::app::{Contest, Purpose};
+use crate::client::ClientCommand;
+use crate::config::Config;
+use crate::node::Node;
+
+/// The id of a real cluster with etcd's default settings.
+pub(super) const CLUSTER_ID: u64 = 0xcdf8_1819_4e3a_8c32;
+
+/// A command for the console.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Line {
+    pub(super) invocation: Invocation,
+    /// The members that `--endpoints` names.
+    pub(super) endpoints: Vec<NodeId>,
+}
+
+impl fmt::Display for Line {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.invocation.fmt(f)
+    }
+}
+
+impl Line {
+    /// Resolves the addresses in a command. The error says which ones exist.
+    pub fn new(config: &Config, invocation: Invocation) -> Result<Self, String> {
+        let resolve = |address: &String| {
+            let host = address.strip_prefix("http://").unwrap_or(address);
+            let host = host.strip_suffix(":2379").unwrap_or(host);
+            let host = if ["127.0.0.1", "localhost"].contains(&host) { "s1" } else { host };
+            member_named(config, host).ok_or_else(|| {
+                let last = config.member.count();
+                format!(
+                    "Unknown endpoint {address}. Enter s1 to s{last}, as in --endpoints s1:2379"
+                )
+            })
+        };
+        let endpoints = invocation.endpoints.iter().map(resolve).collect::<Result<_, _>>()?;
+        if let Command::MemberAdd { name, peer_urls, .. } = &invocation.command {
+            let Some(member) = member_named(config, name) else {
+                return Err(format!(
+                    "There is no server {name}. To add a member, set up a spare server"
+                ));
+            };
+            if *peer_urls != peer_url(member) {
+                return Err(format!("Enter --peer-urls={} for {name}", peer_url(member)));
+            }
+        }
+        Ok(Self { invocation, endpoints })
+    }
+
+    /// The command.
+    pub const fn command(&self) -> &Command {
+        &self.invocation.command
+    }
+
+    /// The bid that `lock` or `elect` makes.
+    pub(in crate::app) fn contest(&self) -> Option<Contest> {
+        let (purpose, name, value, ttl) = if let Command::Lock { name, ttl } = self.command() {
+            (Purpose::Lock, name, Bytes::default(), ttl)
+        } else if let Command::Elect { name, proposal, ttl } = self.command() {
+            (Purpose::Election, name, proposal.clone(), ttl)
+        } else {
+            return None;
+        };
+        Some(Contest { purpose, name: name.clone(), value, ttl: *ttl })
+    }
+
+    /// The election that `elect --listen` observes.
+    pub(in crate::app) const fn observed(&self) -> Option<&Bytes> {
+        if let Command::Observe(election) = self.command() { Some(election) } else { None }
+    }
+
+    /// Moves the client to the first endpoint, for a command that makes many calls.
+    pub(in crate::app) fn connect(&self, cx: &mut Context<'_, impl Effects<Node>>) {
+        self.endpoints.first().into_iter().for_each(|it| cx.command(ClientCommand::Connect(*it)));
+    }
+
+    /// The first request of the command. The error is etcd's, for an id that no server has.
+    pub(super) fn request(&self, config: &Config) -> Result<Request, Error> {
+        let member = |id: u64| config.member.ids().iter().find(|it| member_id(*it) == id);
+        let known = |id| member(id).ok_or(Error::MemberNotFound);
+        Ok(match self.command() {
+            Command::Op(op) => Request::Store(op.clone().into()),
+            Command::Txn(txn) => mvcc::Request::Txn(txn.clone()).into(),
+            Command::Compaction(revision) => mvcc::Request::Compact(*revision).into(),
+            Command::LeaseGrant(ttl) => Request::grant(*ttl),
+            Command::LeaseRevoke(id) => mvcc::Request::LeaseRevoke(*id).into(),
+            Command::LeaseTimeToLive { id, .. } => Request::LeaseTimeToLive(*id),
+            Command::LeaseList => Request::LeaseLeases,
+            Command::LeaseKeepAlive { id, .. } => Request::LeaseKeepAlive(*id),
+            Command::MemberList
+            | Command::EndpointStatus { .. }
+            | Command::EndpointHealth { .. } => Request::MemberList,
+            Command::MemberAdd { name, learner, .. } => {
+                let add = if *learner { Request::MemberAddLearner } else { Request::MemberAdd };
+                add(member_named(config, name).ok_or(Error::MemberNotFound)?)
+            }
+            Command::MemberRemove(id) => Request::MemberRemove(known(*id)?),
+            Command::MemberPromote(id) => Request::MemberPromote(known(*id)?),
+            Command::MoveLeader(id) => {
+                Request::MoveLeader(member(*id).ok_or(Error::BadLeaderTransferee)?)
+            }
+            Command::Watch { .. }
+            | Command::Lock { .. }
+            | Command::Elect { .. }
+            | Command::Observe(_) => {
+                unreachable!("a watch or a recipe runs these")
+            }
+        })
+    }
+
+    /// How the output names a member: as `--endpoints` did, or else by its address.
+    pub(super) fn endpoint(&self, member: NodeId) -> String {
+        use Command::{EndpointHealth, EndpointStatus};
+        if let EndpointStatus { cluster: true } | EndpointHealth { cluster: true } = self.command()
+        {
+            return client_url(member);
+        }
+        let mut typed = self.endpoints.iter().zip(&self.invocation.endpoints);
+        let typed = typed.find(|(it, _)| **it == member);
+        typed.map_or_else(|| format!("{}:2379", name(member)), |(_, address)| address.clone())
+    }
+}
+
+pub(super) fn member_id(member: NodeId) -> u64 {
+    u64::from(member.0) + 1
+}
+
+fn name(member: NodeId) -> String {
+    format!("s{}", member_id(member))
+}
+
+fn member_named(config: &Config, wanted: &str) -> Option<NodeId> {
+    config.member.ids().iter().find(|member| name(*member) == wanted)
+}
+
+fn peer_url(member: NodeId) -> String {
+    format!("http://{}:2380", name(member))
+}
+
+fn client_url(member: NodeId) -> String {
+    format!("http://{}:2379", name(member))
+}
+
+pub(super) fn members(configuration: &raft::Configuration) -> Vec<etcdctl::Member> {
+    let describe = |member| etcdctl::Member {
+        id: member_id(member),
+        name: name(member),
+        peer_url: peer_url(member),
+        client_url: client_url(member),
+        is_learner: configuration.learners().contains(member),
+    };
+    configuration.members().iter().map(describe).collect()
+}
+
+pub(super) fn header(Header { member, revision, term }: Header) -> etcdctl::Header {
+    let (member_id, raft_term) = (member_id(member), term.0);
+    etcdctl::Header { cluster_id: CLUSTER_ID, member_id, revision, raft_term }
+}

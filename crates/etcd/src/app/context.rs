@@ -1,0 +1,148 @@
+//! What a recipe can do during one step.
+
+use std::collections::VecDeque;
+
+use mvcc::{Bytes, KeyRange, KeyValue, Revision};
+use protocol::{Effects, Micros, NodeId, Span};
+
+use super::{AppConfig, AppNote, AppTimer, Milestone};
+use crate::api::{Failure, Request, Response, Watch, WatchResponse};
+use crate::client::{CallId, ClientCommand, ClientOutput};
+use crate::config::{Config, Flaw};
+use crate::node::{Node, Note, Output, Timer};
+
+/// What one part of the program has for another. It is handled within the same step.
+pub(super) enum Signal {
+    Command(ClientCommand),
+    Milestone(Milestone),
+    /// The observer, at this revision, has found a new leader or value.
+    Leader(Revision, KeyValue),
+}
+
+pub(super) struct Context<'a, E> {
+    pub(super) config: &'a Config,
+    pub(super) id: NodeId,
+    pub(super) now: Micros,
+    pub(super) out: &'a mut E,
+    calls: u64,
+    signals: VecDeque<Signal>,
+}
+
+impl<'a, E: Effects<Node>> Context<'a, E> {
+    pub(super) const fn new(
+        config: &'a Config,
+        id: NodeId,
+        now: Micros,
+        calls: u64,
+        out: &'a mut E,
+    ) -> Self {
+        Self { config, id, now, out, calls, signals: VecDeque::new() }
+    }
+
+    pub(super) const fn app(&self) -> &'a AppConfig {
+        &self.config.app
+    }
+
+    pub(super) fn has(&self, flaw: Flaw) -> bool {
+        self.config.client.has(flaw)
+    }
+
+    /// The client's name: `c1`.
+    pub(super) fn name(&self) -> Bytes {
+        format!("c{}", self.config.client_place(self.id) + 1).into()
+    }
+
+    /// The number of the last call or watch.
+    pub(super) const fn calls(&self) -> u64 {
+        self.calls
+    }
+
+    pub(super) fn next_signal(&mut self) -> Option<Signal> {
+        self.signals.pop_front()
+    }
+
+    pub(super) fn signal(&mut self, signal: Signal) {
+        self.signals.push_back(signal);
+    }
+
+    pub(super) fn command(&mut self, command: ClientCommand) {
+        self.signal(Signal::Command(command));
+    }
+
+    pub(super) fn milestone(&mut self, milestone: Milestone) {
+        self.out.output(Output::Contender(milestone.clone()));
+        self.signal(Signal::Milestone(milestone));
+    }
+
+    pub(super) fn note(&mut self, note: AppNote) {
+        self.out.note(Note::App(note));
+    }
+
+    /// Sets a timer, or cancels it if there is no duration.
+    pub(super) fn timer(&mut self, timer: AppTimer, after: Option<Micros>) {
+        match after {
+            Some(after) => self.out.set_timer(Timer::App(timer), Span::exactly(after)),
+            None => self.out.cancel_timer(Timer::App(timer)),
+        }
+    }
+
+    pub(super) fn call(&mut self, request: impl Into<Request>) -> CallId {
+        self.call_at(None, request)
+    }
+
+    pub(super) fn call_at(&mut self, to: Option<NodeId>, request: impl Into<Request>) -> CallId {
+        let id = self.next_id();
+        self.command(ClientCommand::Call { id, request: request.into(), to });
+        id
+    }
+
+    /// A watch with the options of the recipes.
+    pub(super) fn watch(&mut self, keys: KeyRange, start: Revision) -> CallId {
+        let require_leader = self.app().require_leader;
+        self.watch_at(None, Watch { require_leader, ..Watch::new(keys, start) })
+    }
+
+    pub(super) fn watch_at(&mut self, to: Option<NodeId>, watch: Watch) -> CallId {
+        let id = self.next_id();
+        self.command(ClientCommand::Watch { id, watch, to });
+        id
+    }
+
+    const fn next_id(&mut self) -> CallId {
+        self.calls += 1;
+        CallId(self.calls)
+    }
+}
+
+impl ClientOutput {
+    /// The store's response, if this output ends the call in `awaited`, which it then clears.
+    pub(super) fn ends(
+        &self,
+        awaited: &mut Option<CallId>,
+    ) -> Option<Result<&mvcc::Response, Failure>> {
+        let Self::Completed { call, result } = self else { return None };
+        awaited.take_if(|id| *id == call.id)?;
+        match result.as_ref().map(|reply| &reply.response) {
+            Ok(Response::Store(response)) => Some(Ok(response)),
+            Ok(_) => None,
+            Err(failure) => Some(Err(*failure)),
+        }
+    }
+
+    /// The news, if this output belongs to `watch`.
+    pub(super) fn news_of(&self, watch: Option<CallId>) -> Option<&WatchResponse> {
+        let Self::Watched { id, response } = self else { return None };
+        (Some(*id) == watch).then_some(response)
+    }
+}
+
+impl Failure {
+    /// The error, unless it only says that the cluster is unavailable for now.
+    pub(super) const fn refusal(self) -> Option<mvcc::Error> {
+        use mvcc::Error::{EmptyKey, LeaseNotFound, LeaseTtlTooLarge};
+        match self {
+            Self::Etcd(error @ (EmptyKey | LeaseNotFound | LeaseTtlTooLarge)) => Some(error),
+            Self::Etcd(_) | Self::DeadlineExceeded | Self::Unavailable => None,
+        }
+    }
+}

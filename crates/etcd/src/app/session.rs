@@ -1,0 +1,74 @@
+//! A session: a lease that the client keeps alive. Its keys disappear when the client does.
+
+use mvcc::LeaseId;
+use protocol::Effects;
+
+use super::AppNote;
+use super::context::Context;
+use crate::api::Request;
+use crate::client::{CallId, ClientCommand, ClientOutput};
+use crate::node::Node;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Session {
+    ttl: u64,
+    grant: Option<CallId>,
+    lease: Option<LeaseId>,
+    is_lost: bool,
+}
+
+/// A change of a session.
+pub(super) enum Change {
+    Opened(LeaseId),
+    Refused(mvcc::Error),
+    Lost,
+}
+
+impl Session {
+    pub(super) fn open(ttl: u64, cx: &mut Context<'_, impl Effects<Node>>) -> Self {
+        Self { ttl, grant: Some(cx.call(Request::grant(ttl))), lease: None, is_lost: false }
+    }
+
+    pub(super) const fn lease(&self) -> Option<LeaseId> {
+        self.lease
+    }
+
+    /// Whether the client has stopped renewing the lease, because it is or may be gone.
+    pub(super) const fn is_lost(&self) -> bool {
+        self.is_lost
+    }
+
+    pub(super) fn take(
+        &mut self,
+        output: &ClientOutput,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) -> Option<Change> {
+        if self.lease.is_some_and(|lease| *output == ClientOutput::LeaseLost(lease)) {
+            self.is_lost = true;
+            return Some(Change::Lost);
+        }
+        match output.ends(&mut self.grant)? {
+            Ok(&mvcc::Response::LeaseGrant { id: lease, ttl, .. }) => {
+                self.lease = Some(lease);
+                cx.note(AppNote::SessionOpened { lease, ttl });
+                cx.command(ClientCommand::KeepAlive { lease, ttl });
+                Some(Change::Opened(lease))
+            }
+            Err(failure) if failure.refusal().is_some() => failure.refusal().map(Change::Refused),
+            // A lease whose grant was not confirmed has no keys, and expires by itself.
+            Ok(_) | Err(_) => {
+                *self = Self::open(self.ttl, cx);
+                None
+            }
+        }
+    }
+
+    /// Revokes the lease, in one attempt: if that fails, the lease expires.
+    pub(super) fn close(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+        self.grant = None;
+        if let Some(lease) = self.lease.take() {
+            cx.command(ClientCommand::StopKeepAlive(lease));
+            cx.call(mvcc::Request::LeaseRevoke(lease));
+        }
+    }
+}
