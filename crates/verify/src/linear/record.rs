@@ -33,23 +33,37 @@ pub enum Heard {
     /// All servers refused its last operation. It had no effect, unless one of its messages was
     /// duplicated: a server may have accepted one copy, and refused the other later.
     Refused,
+    /// One of the other events, for a client whose operations may overlap. The number tells its
+    /// open operations apart.
+    OfCall(u64, Box<Self>),
 }
 
 /// The history of a run so far.
 ///
 /// A client begins as the process with its own number. After an operation with an unknown result it
 /// continues as another process, whose number is higher by the number of clients, as in Jepsen. So
-/// the number of a process modulo the number of clients gives the client.
+/// the number of a process modulo the number of clients gives the client. An operation that
+/// overlaps others of its client takes a further process in the same way.
 #[derive(Clone, Debug)]
 pub struct Record {
     history: History,
     clients: u64,
-    processes: BTreeMap<NodeId, Process>,
+    processes: BTreeMap<NodeId, Processes>,
     /// The nodes of which a message was duplicated, from or to them, since they began their last
     /// operation.
     copied: BTreeSet<NodeId>,
     /// One for each beginning and each end.
     moments: Vec<Moment>,
+}
+
+/// The processes of one client.
+#[derive(Clone, Debug)]
+struct Processes {
+    /// The process of each open operation.
+    busy: BTreeMap<u64, Process>,
+    idle: Vec<Process>,
+    /// The first one that has not been used.
+    unused: Process,
 }
 
 /// The moment of an event.
@@ -80,16 +94,17 @@ impl Record {
             match event {
                 Event::Output { node, output } => {
                     if let Some(heard) = S::heard(output) {
-                        let process = self.process::<S>(world.config(), *node);
-                        self.write(process, *node, heard, moment);
+                        let client = S::client(world.config(), *node);
+                        let first = Process(client.expect("only clients speak of operations"));
+                        self.write(first, *node, heard, moment);
                     }
                 }
                 // A client that crashes forgets its request, so the result stays unknown.
                 Event::Stopped(node) => {
-                    let process = self.processes.get(node).copied();
-                    let open = process.filter(|process| self.history.open(*process).is_some());
-                    if let Some(process) = open {
-                        self.write(process, *node, Heard::Ended(Ending::Info), moment);
+                    let busy = self.processes.get(node).map(|it| it.busy.clone());
+                    for (call, process) in busy.into_iter().flatten() {
+                        let unknown = Heard::OfCall(call, Box::new(Heard::Ended(Ending::Info)));
+                        self.write(process, *node, unknown, moment);
                     }
                 }
                 Event::Sent(packet) if packet.copy() > 0 => {
@@ -117,40 +132,32 @@ impl Record {
         self.moments[place.0 as usize]
     }
 
-    fn process<S: HasHistory>(&self, config: &S::Config, node: NodeId) -> Process {
-        let known = self.processes.get(&node).copied();
-        known.unwrap_or_else(|| {
-            Process(S::client(config, node).expect("only clients speak of operations"))
-        })
-    }
-
-    pub(crate) fn write(
-        &mut self,
-        mut process: Process,
-        node: NodeId,
-        heard: Heard,
-        moment: Moment,
-    ) {
+    /// Records an event of a client, whose first process is `first`.
+    pub(crate) fn write(&mut self, first: Process, node: NodeId, heard: Heard, moment: Moment) {
+        let (call, heard) =
+            if let Heard::OfCall(call, it) = heard { (call, *it) } else { (0, heard) };
+        let new = || Processes { busy: BTreeMap::new(), idle: Vec::new(), unused: first };
+        let Processes { busy, idle, unused } = self.processes.entry(node).or_insert_with(new);
+        self.moments.push(moment);
         let ending = match heard {
             Heard::Began(key, operation) => {
                 self.copied.remove(&node);
-                let written = self.history.begin(process, key, operation);
-                written.expect("a client does one thing at a time");
-                None
+                let next = Process(unused.0 + self.clients);
+                let process = idle.pop().unwrap_or_else(|| std::mem::replace(unused, next));
+                assert!(busy.insert(call, process).is_none(), "open operations are told apart");
+                self.history.begin(process, key, operation).expect("the process is idle");
+                return;
             }
-            Heard::Ended(ending) => Some(ending),
-            Heard::Refused if self.copied.contains(&node) => Some(Ending::Info),
-            Heard::Refused => Some(Ending::Fail),
+            Heard::Ended(ending) => ending,
+            Heard::Refused if self.copied.contains(&node) => Ending::Info,
+            Heard::Refused => Ending::Fail,
+            Heard::OfCall(..) => unreachable!("an event has one number"),
         };
-        if let Some(ending) = &ending {
-            let written = self.history.end(process, ending.clone());
-            written.expect("a client ends what it began");
+        let process = busy.remove(&call).expect("a client ends what it began");
+        if ending != Ending::Info {
+            idle.push(process);
         }
-        self.moments.push(moment);
-        if ending == Some(Ending::Info) {
-            process.0 += self.clients;
-        }
-        self.processes.insert(node, process);
+        self.history.end(process, ending).expect("the ending fits the operation");
     }
 }
 
@@ -163,7 +170,7 @@ mod tests {
     fn what_all_refused_did_not_happen_unless_a_message_was_copied_meanwhile() {
         let (node, moment) = (NodeId(3), Moment { at: Micros(0), step: 0 });
         let mut record = Record::of(Model::Kv, 1);
-        let mut process = Process(0);
+        let process = Process(0);
         for (copied, ending) in [(true, Ending::Info), (false, Ending::Fail)] {
             let begins = Heard::Began(Key(Value::Null), Operation::Read);
             record.write(process, node, begins, moment);
@@ -173,8 +180,21 @@ mod tests {
             record.write(process, node, Heard::Refused, moment);
             let last = record.history.calls().last().expect("it began one");
             assert_eq!(last.end.as_ref().map(|(_, ending)| ending), Some(&ending));
-            process = record.processes.get(&node).copied().expect("it spoke");
         }
-        assert_eq!(process, Process(1), "whoever does not know goes on as another one");
+        let last = record.history.calls().last().expect("it began two");
+        assert_eq!(last.process, Process(1), "whoever does not know goes on as another one");
+    }
+
+    #[test]
+    fn overlapping_operations_of_a_client_are_separate_processes() {
+        let (node, moment) = (NodeId(3), Moment { at: Micros(0), step: 0 });
+        let mut record = Record::of(Model::Kv, 2);
+        let begins = Heard::Began(Key(Value::Null), Operation::Write(Value::Null));
+        let ends = Heard::Ended(Ending::Ok(None));
+        for (call, heard) in [(7, &begins), (8, &begins), (7, &ends), (9, &begins)] {
+            record.write(Process(1), node, Heard::OfCall(call, Box::new(heard.clone())), moment);
+        }
+        let processes: Vec<u64> = record.history.calls().iter().map(|it| it.process.0).collect();
+        assert_eq!(processes, [1, 3, 1]);
     }
 }
