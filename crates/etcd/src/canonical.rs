@@ -165,7 +165,7 @@ impl Canonical for ClientTimer {
 
 impl Canonical for Applied {
     fn canonical(&self, digest: &mut Digest) {
-        (self.index, &self.entry, self.revision).canonical(digest);
+        (self.index, &self.entry, self.store.revision()).canonical(digest);
     }
 }
 

@@ -61,8 +61,8 @@ pub struct Applied {
     pub index: Index,
     /// The entry.
     pub entry: Entry<Op>,
-    /// The revision of the store afterwards.
-    pub revision: Revision,
+    /// The store afterwards. It shares its structure with the member's.
+    pub store: Store,
 }
 
 /// A member of the cluster, or a spare that waits to be added.
@@ -275,7 +275,7 @@ impl Member {
         if self.raft().leads() && entry.term == self.raft().term() && !self.is_primary() {
             self.promote(now, out);
         }
-        out.output(Applied { index, entry, revision: self.store().revision() });
+        out.output(Applied { index, entry, store: self.store().clone() });
     }
 
     fn compact_automatically(&mut self, out: &mut impl Effects<Self>) {
