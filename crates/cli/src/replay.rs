@@ -26,6 +26,9 @@ pub(crate) fn replay(asked: &Replay, out: &mut dyn Write) -> Result<u8, Failure>
     for difference in &replayed.differences {
         writeln!(out, "{difference}")?;
     }
+    for (line, bug) in &replayed.upstream_bugs {
+        writeln!(out, "line {line}: known bug of the recorded server: {bug}")?;
+    }
     let (steps, compared, differ) = (replayed.steps, replayed.compared, replayed.differences.len());
     writeln!(out, "{steps} steps replayed, {compared} compared, {differ} differences")?;
     Ok(u8::from(!replayed.differences.is_empty()))

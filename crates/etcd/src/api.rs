@@ -95,7 +95,7 @@ pub enum Response {
     LeaseKeepAlive(u64),
     /// The state of the lease; none if it does not exist.
     LeaseTimeToLive(Option<TimeToLive>),
-    /// The leases, by id.
+    /// The leases. The leader lists them in the order in which they expire.
     LeaseLeases(Vec<LeaseId>),
     /// The members: as listed, or after a change.
     Members(Configuration),

@@ -29,7 +29,8 @@ impl Invocation {
     /// Parses text as typed or pasted from a terminal, with or without the word `etcdctl`.
     ///
     /// The input of `txn` follows on further lines, in a here-document, or on the same line as
-    /// `txn if COMPARE and … then REQUEST; … else REQUEST; …`.
+    /// `txn if COMPARE and … then REQUEST; … else REQUEST; …`. A field of one line can have `⏎`
+    /// for each line break.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         let (words, input) = shell::split(text)?;
         let invocation = Self::from_args(&words, input.as_deref().unwrap_or_default())?;

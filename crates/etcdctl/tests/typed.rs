@@ -34,6 +34,7 @@ fn every_form_of_a_transaction_gives_the_same_line() {
     let input = format!("{compares}\n\n{success}\n\nget a");
     for text in [
         line.to_owned(),
+        format!("txn\n{input}").replace('\n', "⏎"),
         line.replace(" and", ";").replace(" then put", "; then put"),
         format!("etcdctl txn\n{input}"),
         format!("etcdctl txn\r\ncompares:\r\n{input}\r\n"),

@@ -8,7 +8,7 @@ use sim::saved::{Action, SavedRun, Setting, Trigger};
 
 use crate::flaws::FLAWS;
 use crate::fuzzing::FUZZ;
-use crate::replay::replay;
+use crate::replay::RedisCli;
 use crate::system::{Redis, SPEC};
 
 /// This lab in the catalog.
@@ -26,7 +26,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     search: Some(ModelChecker::of::<Redis>()),
     trace: Some(lab::trace::write::<AsFacts<Redis>>),
     history: None,
-    replay: Some(replay),
+    replay: Some(lab::replay::in_terminal::<RedisCli>),
 };
 
 /// The scenario files, in the order of the gallery.

@@ -1,7 +1,13 @@
 //! Replays recordings of real servers on a simulated system, and lists the differences
 //! (`docs/recording.md`).
 
+mod session;
+mod terminal;
+
 use std::fmt;
+
+pub use session::Session;
+pub use terminal::{Comparison, Recorded, Terminal, in_terminal};
 
 /// Replays the text of a recording.
 pub type ReplayFn = fn(&str) -> Result<Replayed, BadRecording>;
@@ -15,6 +21,8 @@ pub struct Replayed {
     pub compared: u64,
     /// The differences, in the order of the file.
     pub differences: Vec<Difference>,
+    /// The lines that record a known bug of the real server, which is not simulated, with the bug.
+    pub upstream_bugs: Vec<(u64, &'static str)>,
 }
 
 /// A step whose outcome differs from the recording.

@@ -129,7 +129,9 @@ impl Member {
                 return is_local.then(|| self.store().read(request).map(Response::Store));
             }
             Request::LeaseLeases => {
-                Response::LeaseLeases(self.store().leases().map(|(id, _)| id).collect())
+                let mut leases: Vec<_> = self.store().leases().map(|(id, _)| id).collect();
+                leases.sort_by_key(|lease| self.lease_deadline(*lease));
+                Response::LeaseLeases(leases)
             }
             Request::MemberList => Response::Members(*self.raft().configuration()),
             Request::Status => Response::Status(self.status()),

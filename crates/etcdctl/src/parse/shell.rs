@@ -38,7 +38,7 @@ pub(super) fn unquoted(text: &str) -> impl Iterator<Item = (usize, char)> {
 
 /// The arguments of the program, and its standard input if there is any.
 pub(super) fn split(text: &str) -> Result<(Vec<String>, Option<String>), ParseError> {
-    let text = text.replace("\r\n", "\n");
+    let text = text.replace("\r\n", "\n").replace('⏎', "\n");
     let text = text.trim();
     let text = text.strip_prefix('$').unwrap_or(text).trim_start();
     let end = unquoted(text).find(|&(at, c)| c == '\n' || text[at..].starts_with("<<"));
@@ -73,8 +73,11 @@ fn words(line: &str) -> Result<Vec<String>, ParseError> {
         return unsupported(format!("The shell's {sign} is not simulated. Remove or quote it"));
     }
     let mut words = shell_words(line)?;
-    let variables = words.iter().take_while(|word| word.starts_with("ETCDCTL_")).count();
-    if let Some(other) = words.drain(..variables).find(|word| word != "ETCDCTL_API=3") {
+    let variables =
+        words.iter().take_while(|word| word.to_uppercase().starts_with("ETCDCTL_")).count();
+    if let Some(other) =
+        words.drain(..variables).find(|word| word.to_uppercase() != "ETCDCTL_API=3")
+    {
         return unsupported(format!("{other} is not simulated. Remove it, or use a flag"));
     }
     if words.first().is_some_and(|program| program.rsplit('/').next() == Some("etcdctl")) {

@@ -1,0 +1,101 @@
+//! Recordings of a command-line client: each line is a command with its output, or a pause.
+
+use serde_json::Value;
+
+use super::{BadRecording, Difference, Replayed};
+use crate::json_lines;
+
+/// A recorded command.
+#[derive(Clone, Copy, Debug)]
+pub struct Recorded<'a> {
+    /// The arguments, split as a shell does.
+    pub args: &'a [String],
+    /// Its standard input.
+    pub stdin: &'a str,
+    /// Its output, or the line with which it failed.
+    pub output: Result<&'a str, &'a str>,
+}
+
+/// How a simulated command compares with the recorded one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Comparison {
+    /// The output is the same.
+    Same,
+    /// The output is different.
+    Differs {
+        /// The simulated output.
+        is: String,
+        /// The recorded output.
+        was: String,
+    },
+    /// The recorded output is exactly what this bug of the real server gives.
+    UpstreamBug(&'static str),
+}
+
+/// A command-line client, connected to a simulated system.
+pub trait Terminal {
+    /// A terminal with a new, empty system.
+    fn open() -> Self;
+    /// Runs a command. The error says why it cannot be replayed.
+    fn run(&mut self, recorded: Recorded<'_>) -> Result<Comparison, String>;
+    /// Lets this many milliseconds pass. The error gives the limit.
+    fn sleep(&mut self, ms: u64) -> Result<(), &'static str>;
+}
+
+/// Replays each case of a recording on a new terminal.
+pub fn in_terminal<T: Terminal>(text: &str) -> Result<Replayed, BadRecording> {
+    let mut replayed = Replayed::default();
+    let (mut case, mut open) = (Value::Null, None);
+    for (line, text) in (1..).zip(text.lines()) {
+        let Some(object) = json_lines::object(text) else { continue };
+        let bad = |why: &str| BadRecording { line, why: why.to_owned() };
+        let step = serde_json::from_str(object).ok().filter(Value::is_object);
+        let step = step.ok_or_else(|| bad("expected one JSON object on each line"))?;
+        if !step["case"].is_null() && step["case"] != case {
+            (case, open) = (step["case"].clone(), None);
+        }
+        let terminal = open.get_or_insert_with(T::open);
+        replayed.steps += 1;
+        let output = step["out"].as_str().map(Ok).xor(step["err"].as_str().map(Err));
+        match (&step["cmd"], output, &step["sleep_ms"]) {
+            (Value::String(command), Some(output), Value::Null) => {
+                let args = &arguments(command).map_err(bad)?;
+                let stdin = step["stdin"].as_str().unwrap_or_default();
+                let comparison = terminal.run(Recorded { args, stdin, output });
+                replayed.count(line, command, comparison.map_err(|why| bad(&why))?);
+            }
+            (Value::Null, None, Value::Number(ms)) => {
+                let ms = ms.as_u64().ok_or("“sleep_ms” must be a whole number, at least 0");
+                ms.and_then(|ms| terminal.sleep(ms)).map_err(bad)?;
+            }
+            _ => {
+                return Err(bad(
+                    "expected the string “cmd” with “out” or “err”, or the number “sleep_ms”",
+                ));
+            }
+        }
+    }
+    if replayed.compared == 0 {
+        return Err(BadRecording { line: 1, why: "the recording has no commands".to_owned() });
+    }
+    Ok(replayed)
+}
+
+impl Replayed {
+    fn count(&mut self, line: u64, command: &str, comparison: Comparison) {
+        self.compared += 1;
+        match comparison {
+            Comparison::Same => {}
+            Comparison::Differs { is, was } => {
+                let command = command.to_owned();
+                self.differences.push(Difference { line, command, what: "output", is, was });
+            }
+            Comparison::UpstreamBug(bug) => self.upstream_bugs.push((line, bug)),
+        }
+    }
+}
+
+fn arguments(command: &str) -> Result<Vec<String>, &'static str> {
+    let args = shlex::split(command).ok_or("“cmd” has an unclosed quote")?;
+    if args.is_empty() { Err("“cmd” is empty") } else { Ok(args) }
+}
