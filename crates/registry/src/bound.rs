@@ -13,7 +13,7 @@ impl Config {
     pub fn detection_bound(&self) -> Micros {
         let by_lease = match self.backend {
             Backend::Single | Backend::Available => self.lease().0 + self.eviction_interval.0,
-            Backend::Consistent => self.ttl.0,
+            Backend::Consistent => self.lease().0,
         };
         let by_check = self.checks.map(|it| it.failures * it.interval.0 + it.timeout.0);
         Micros(by_check.map_or(by_lease, |by_check| by_check.min(by_lease)))

@@ -46,6 +46,7 @@ pub struct Caller {
     config: Rc<Config>,
     id: NodeId,
     resolver: Resolver,
+    discovery: Discovery,
     cached: Option<Cached>,
     /// The load balancer's list. None until a list has had a passing instance.
     balanced: Option<Cached>,
@@ -80,6 +81,7 @@ impl Caller {
         Self {
             id,
             resolver: Resolver::new(&config, id, boots),
+            discovery: config.discovery,
             cached: None,
             balanced: None,
             lookup: None,
@@ -125,7 +127,7 @@ impl Caller {
 
     /// How it keeps its list up to date.
     pub const fn discovery(&self) -> Discovery {
-        self.resolver.discovery()
+        self.discovery
     }
 
     pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
@@ -139,11 +141,14 @@ impl Caller {
                     Span { min: Micros(timeout / 4), max: Micros(timeout / 2) },
                 );
             }
-            Input::Command(Command::Watch) => self.resolver.watch(out),
+            Input::Command(Command::Watch) => {
+                self.discovery = Discovery::Watch;
+                self.resolver.refresh(now, out);
+            }
             Input::Command(Command::Request) => self.request(time, out),
             Input::Command(Command::Discover(service)) => {
                 self.lookup = Some((service, Lookup::Pending));
-                self.resolver.look_up(service, out);
+                self.resolver.look_up(now, service, out);
             }
             Input::Message { message: Message::Response(number, status), .. } => {
                 self.answered(time, number, status, out);
@@ -155,9 +160,9 @@ impl Caller {
             Input::Timer(Timer::RequestTimeout) => self.time_out(time, out),
             Input::Timer(Timer::Ejection) => self.readmit(time, out),
             Input::Timer(Timer::BalancerCache) => self.refresh_balancer(out),
-            Input::Timer(Timer::Poll) => self.poll(out),
+            Input::Timer(Timer::Poll) => self.poll(now, out),
             Input::Message { .. } | Input::Timer(_) | Input::Closed { .. } => {
-                if let Some(resolved) = self.resolver.step(input, out) {
+                for resolved in self.resolver.step(now, input, self.discovery, out) {
                     self.resolved(time, resolved, out);
                 }
             }
@@ -166,12 +171,12 @@ impl Caller {
     }
 
     /// Until it knows an instance, a caller asks more often.
-    fn poll(&mut self, out: &mut impl Effects<Node>) {
+    fn poll(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let Config { poll_interval, registry_timeout, .. } = *self.config;
         let is_known = self.balanced.is_some();
         let interval = if is_known { poll_interval } else { poll_interval.min(registry_timeout) };
         out.set_timer(Timer::Poll, Span::exactly(interval));
-        self.resolver.refresh(out);
+        self.resolver.refresh(now, out);
     }
 
     fn resolved(&mut self, now: Micros, resolved: Resolved, out: &mut impl Effects<Node>) {

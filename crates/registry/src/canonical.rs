@@ -26,7 +26,28 @@ impl Canonical for Listing {
 
 impl Canonical for Timer {
     fn canonical(&self, digest: &mut Digest) {
-        digest.word(*self as u64);
+        match self {
+            Self::RenewalWindow => digest.word(0),
+            Self::Eviction => digest.word(1),
+            Self::ResponseCache => digest.word(2),
+            Self::Check => digest.word(3),
+            Self::CheckTimeout => digest.word(4),
+            Self::WatchWait => digest.word(5),
+            Self::ReadGuard => digest.word(6),
+            Self::Startup => digest.word(7),
+            Self::Heartbeat => digest.word(8),
+            Self::Respond => digest.word(9),
+            Self::Drain => digest.word(10),
+            Self::RegistryTimeout => digest.word(11),
+            Self::Poll => digest.word(12),
+            Self::LookupTimeout => digest.word(13),
+            Self::BalancerCache => digest.word(14),
+            Self::Request => digest.word(15),
+            Self::RequestTimeout => digest.word(16),
+            Self::Ejection => digest.word(17),
+            Self::Member(timer) => digest.variant(18, timer),
+            Self::Client(timer) => digest.variant(19, timer),
+        }
     }
 }
 
@@ -52,6 +73,7 @@ impl Canonical for Message {
                 digest.text(service);
             }
             Self::Response(number, status) => digest.variant(11, &(number, *status as u64)),
+            Self::Etcd(message) => digest.variant(12, message),
         }
     }
 }
@@ -82,6 +104,7 @@ impl Canonical for Output {
             Self::Requested(request) => digest.variant(0, request),
             Self::Succeeded(request) => digest.variant(1, request),
             Self::Failed(request) => digest.variant(2, request),
+            Self::Applied(applied) => digest.variant(3, applied),
         }
     }
 }

@@ -115,7 +115,7 @@ pub struct Config {
     /// How long instances and callers wait for the registry before they try another server.
     pub registry_timeout: Micros,
 
-    /// How long a lease lasts without a heartbeat. Whole seconds for [`Backend::Consistent`].
+    /// How long a lease lasts without a heartbeat. See [`Self::lease`].
     pub ttl: Micros,
     /// The time between two scans for expired leases. Not for [`Backend::Consistent`].
     pub eviction_interval: Micros,
@@ -141,8 +141,8 @@ pub struct Config {
 
     /// [`Backend::Consistent`]: whether a member answers reads from its own state.
     pub stale_reads: bool,
-    /// [`Backend::Consistent`]: Raft's shortest election timeout.
-    pub election_timeout: Micros,
+    /// [`Backend::Consistent`]: the settings of the members, from [`etcd_config`](crate::etcd_config).
+    pub etcd: Rc<etcd::MemberConfig>,
 
     /// How callers keep their lists up to date.
     pub discovery: Discovery,
@@ -212,9 +212,16 @@ impl Config {
         format!("10.0.0.{}:8080", self.position(instance) + 1)
     }
 
-    /// How long a server keeps a lease without a heartbeat.
-    pub const fn lease(&self) -> Micros {
-        if self.doubled_lease { Micros(2 * self.ttl.0) } else { self.ttl }
+    /// How long a server keeps a lease without a heartbeat. etcd grants whole seconds, and at least
+    /// one and a half election timeouts.
+    pub fn lease(&self) -> Micros {
+        match self.backend {
+            Backend::Consistent => {
+                Micros(self.ttl.0.div_ceil(1_000_000).max(self.etcd.minimum_ttl()) * 1_000_000)
+            }
+            Backend::Available if self.doubled_lease => Micros(2 * self.ttl.0),
+            Backend::Available | Backend::Single => self.ttl,
+        }
     }
 
     /// The period over which a peer counts heartbeats: a minute with Eureka's defaults.
@@ -248,7 +255,7 @@ impl Config {
     }
 
     /// The position of an instance or a caller in its group, counted from 0.
-    const fn position(&self, node: NodeId) -> u8 {
+    pub(crate) const fn position(&self, node: NodeId) -> u8 {
         node.0 - if node.0 < self.first_caller() { self.servers } else { self.first_caller() }
     }
 }

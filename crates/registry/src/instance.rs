@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use etcd::ClientTimer;
 use protocol::{Effects, Input, Micros, NodeId, Now, Span};
 
 use crate::config::Config;
@@ -48,7 +49,8 @@ pub struct Instance {
     registration: Rc<Registration>,
     phase: Phase,
     behaviour: Behaviour,
-    registrar: Registrar,
+    /// None while it is stopped.
+    registrar: Option<Registrar>,
     /// Whether the heartbeat timer has fired since the process started.
     has_begun_heartbeats: bool,
     slow_responses: Deadlines<(NodeId, Message)>,
@@ -68,7 +70,7 @@ impl Instance {
             registration: Rc::new(registration),
             phase: Phase::Stopped,
             behaviour: Behaviour::Healthy,
-            registrar: Registrar::new(&config, id),
+            registrar: None,
             has_begun_heartbeats: false,
             slow_responses: Deadlines::new(Timer::Respond),
             requests: 0,
@@ -92,13 +94,14 @@ impl Instance {
     }
 
     /// Whether it believes that it is registered.
-    pub const fn is_registered(&self) -> bool {
-        self.registrar.is_registered()
+    pub fn is_registered(&self) -> bool {
+        self.registrar.as_ref().is_some_and(Registrar::is_registered)
     }
 
     /// The registry server that it talks to.
-    pub const fn server(&self) -> NodeId {
-        self.registrar.server()
+    pub fn server(&self) -> NodeId {
+        let home = self.config.home(self.registration.instance);
+        self.registrar.as_ref().map_or(home, Registrar::server)
     }
 
     /// How many requests it has received since it booted.
@@ -111,10 +114,10 @@ impl Instance {
             Input::Start => {
                 let Registration { instance, incarnation, .. } = *self.registration;
                 if !self.config.is_spare(instance) || incarnation.boot > 1 {
-                    self.start(None, out);
+                    self.start(now, None, out);
                 }
             }
-            Input::Command(command) => self.command(command, out),
+            Input::Command(command) => self.command(now, command, out),
             Input::Message { from, message: Message::Request(number, _) } => {
                 self.requests += 1;
                 self.serve(now, from, |status| Message::Response(number, status), out);
@@ -131,20 +134,24 @@ impl Instance {
                 self.phase = Phase::Serving;
                 out.note(InstanceNote::Ready.into());
             }
-            Input::Timer(Timer::Heartbeat) => self.heartbeat(out),
+            Input::Timer(Timer::Heartbeat) => self.heartbeat(now, out),
             Input::Timer(Timer::Drain) => self.stop(now, out),
             Input::Message { .. } | Input::Timer(_) | Input::Synced(_) | Input::Closed { .. } => {
-                self.registrar.step(&input, out);
+                if let Some(registrar) = &mut self.registrar {
+                    registrar.step(now, input, out);
+                }
             }
         }
     }
 
-    fn command(&mut self, command: Command, out: &mut impl Effects<Node>) {
+    fn command(&mut self, now: Now, command: Command, out: &mut impl Effects<Node>) {
         let is_active = matches!(self.phase, Phase::Starting | Phase::Serving);
         match command {
-            Command::Start(metadata) if self.phase == Phase::Stopped => self.start(metadata, out),
-            Command::Stop if is_active => self.drain(out),
-            Command::Heartbeat if is_active => self.heartbeat(out),
+            Command::Start(metadata) if self.phase == Phase::Stopped => {
+                self.start(now, metadata, out);
+            }
+            Command::Stop if is_active => self.drain(now, out),
+            Command::Heartbeat if is_active => self.heartbeat(now, out),
             Command::Behave(behaviour) => {
                 self.behaviour = behaviour;
                 out.note(InstanceNote::Behaves(behaviour).into());
@@ -160,7 +167,7 @@ impl Instance {
         }
     }
 
-    fn start(&mut self, metadata: Option<Rc<str>>, out: &mut impl Effects<Node>) {
+    fn start(&mut self, now: Now, metadata: Option<Rc<str>>, out: &mut impl Effects<Node>) {
         let registration = Rc::make_mut(&mut self.registration);
         registration.incarnation.start += 1;
         if let Some(metadata) = metadata {
@@ -168,6 +175,7 @@ impl Instance {
         }
         out.note(InstanceNote::Started(registration.incarnation).into());
         (self.behaviour, self.has_begun_heartbeats) = (Behaviour::Healthy, false);
+        self.registrar = Some(Registrar::new(&self.config, &self.registration));
 
         let Config { startup, register_delay, checks, .. } = *self.config;
         if startup.0 == 0 {
@@ -177,34 +185,41 @@ impl Instance {
             out.set_timer(Timer::Startup, Span::exactly(startup));
         }
         match register_delay.0 + if checks.is_some() { 0 } else { startup.0 } {
-            0 => self.heartbeat(out),
+            0 => self.heartbeat(now, out),
             delay => out.set_timer(Timer::Heartbeat, Span::exactly(Micros(delay))),
         }
     }
 
     /// The first interval is random, so that instances that start together do not stay in step.
-    fn heartbeat(&mut self, out: &mut impl Effects<Node>) {
+    fn heartbeat(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let max = self.config.heartbeat;
         let min = if self.has_begun_heartbeats { max } else { Micros(max.0 / 2) };
         self.has_begun_heartbeats = true;
         out.set_timer(Timer::Heartbeat, Span { min, max });
-        self.registrar.renew(&self.registration, out);
+        if let Some(registrar) = &mut self.registrar {
+            registrar.renew(now, out);
+        }
     }
 
-    fn drain(&mut self, out: &mut impl Effects<Node>) {
+    fn drain(&mut self, now: Now, out: &mut impl Effects<Node>) {
         self.phase = Phase::Draining;
         out.note(InstanceNote::Draining(self.config.drain).into());
         out.cancel_timer(Timer::Startup);
         out.cancel_timer(Timer::Heartbeat);
         out.set_timer(Timer::Drain, Span::exactly(self.config.drain));
-        self.registrar.deregister(&self.registration, out);
+        if let Some(registrar) = &mut self.registrar {
+            registrar.deregister(now, out);
+        }
     }
 
     fn stop(&mut self, now: Now, out: &mut impl Effects<Node>) {
         self.phase = Phase::Stopped;
         out.note(InstanceNote::Stopped.into());
         while self.slow_responses.expire(now.monotonic, out).is_some() {}
-        self.registrar.stop(out);
+        self.registrar = None;
+        out.cancel_timer(Timer::RegistryTimeout);
+        out.cancel_timer(Timer::Client(ClientTimer::Connect));
+        out.cancel_timer(Timer::Client(ClientTimer::Call));
     }
 
     fn serve(

@@ -1,8 +1,8 @@
 //! Service discovery: instances register and send heartbeats, and callers look them up.
 //!
 //! Read [`Instance`] for the life of a service process, [`Server`] for leases, health checks and
-//! replication, and [`Caller`] for caching and load balancing. [`Config::failure_window`] bounds how
-//! long callers keep using a dead instance.
+//! replication, [`Member`] for the registry on etcd, and [`Caller`] for caching and load balancing.
+//! [`Config::failure_window`] bounds how long callers keep using a dead instance.
 //!
 //! `docs/systems/registry.md` lists what the model leaves out.
 
@@ -10,8 +10,9 @@ mod bound;
 mod caller;
 mod canonical;
 mod config;
+mod consistent;
 mod deadlines;
-mod endpoints;
+mod http;
 mod instance;
 mod listing;
 mod message;
@@ -21,6 +22,7 @@ mod server;
 
 pub use caller::{Attempt, Cached, Caller, Lookup};
 pub use config::{Backend, Balancing, Checks, Config, Discovery, Ejection, Flaw, Service};
+pub use consistent::{Member, etcd_config};
 pub use instance::{Behaviour, Instance, Phase};
 pub use listing::{Endpoint, Health, Incarnation, Listing, Registration, Row};
 pub use message::{Message, Operation, Outcome, Status};

@@ -75,4 +75,6 @@ pub enum Message {
     Request(u64, Rc<str>),
     /// Instance to caller.
     Response(u64, Status),
+    /// Between etcd members, or between one and an instance or a caller. These need streams.
+    Etcd(etcd::Message),
 }

@@ -5,7 +5,8 @@ use std::rc::Rc;
 use protocol::{Effects, Input, NodeId, Now, Process};
 
 use crate::caller::Caller;
-use crate::config::{Config, Service};
+use crate::config::{Backend, Config, Service};
+use crate::consistent::Member;
 use crate::instance::{Behaviour, Instance};
 use crate::listing::Row;
 use crate::message::Message;
@@ -17,6 +18,8 @@ use crate::server::Server;
 pub enum Node {
     /// The single server, or a Eureka-style peer.
     Server(Box<Server>),
+    /// An etcd member.
+    Member(Box<Member>),
     /// An instance of a service.
     Instance(Box<Instance>),
     /// A caller.
@@ -62,6 +65,10 @@ pub enum Timer {
     RequestTimeout,
     /// Caller: the oldest ejection ends.
     Ejection,
+    /// Of an etcd member.
+    Member(etcd::MemberTimer),
+    /// Of the etcd client in an instance or a caller.
+    Client(etcd::ClientTimer),
 }
 
 /// A command from a person. A node ignores those for other kinds of nodes.
@@ -87,27 +94,31 @@ pub enum Command {
     SelfPreservation(bool),
 }
 
-/// What a caller reports about the request with this number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+/// What a node reports. Callers number their requests.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
-    /// It began.
+    /// A request began.
     Requested(u64),
     /// An instance answered 200.
     Succeeded(u64),
     /// Its last attempt failed, or there was no instance to try.
     Failed(u64),
+    /// An etcd member applied an entry.
+    Applied(etcd::Applied),
 }
 
 /// A write to a disk.
-pub type Record = ();
-/// A disk.
-pub type Disk = ();
+pub type Record = etcd::Record;
+/// A disk. Only etcd members use theirs.
+pub type Disk = etcd::Disk;
 
 impl Node {
     /// Boots a node from its disk; `boots` counts its earlier boots.
-    pub fn boot(config: &Rc<Config>, id: NodeId, (): &Disk, boots: u32) -> Self {
+    pub fn boot(config: &Rc<Config>, id: NodeId, disk: &Disk, boots: u32) -> Self {
         let config = Rc::clone(config);
-        if config.server_ids().contains(id) {
+        if config.server_ids().contains(id) && config.backend == Backend::Consistent {
+            Self::Member(Box::new(Member::boot(config, id, disk, boots)))
+        } else if config.server_ids().contains(id) {
             Self::Server(Box::new(Server::boot(config, id, boots)))
         } else if config.instance_ids().contains(id) {
             Self::Instance(Box::new(Instance::boot(config, id, boots)))
@@ -120,6 +131,7 @@ impl Node {
     pub fn rows(&self) -> Vec<Row> {
         match self {
             Self::Server(server) => server.rows(),
+            Self::Member(member) => member.rows(),
             Self::Instance(_) | Self::Caller(_) => Vec::new(),
         }
     }
@@ -140,10 +152,13 @@ impl Process for Node {
         }
         match self {
             Self::Server(server) => server.step(now, input, out),
+            Self::Member(member) => member.step(now, input, out),
             Self::Instance(instance) => instance.step(now, input, out),
             Self::Caller(caller) => caller.step(now, input, out),
         }
     }
 
-    fn write((): &mut Disk, (): Record) {}
+    fn write(disk: &mut Disk, record: Record) {
+        etcd::Node::write(disk, record);
+    }
 }

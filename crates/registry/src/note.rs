@@ -18,7 +18,9 @@ pub enum Note {
     Instance(InstanceNote),
     /// Of a caller.
     Caller(CallerNote),
-    /// Of any node: it received this command.
+    /// Of the Raft server in an etcd member.
+    Raft(raft::Note),
+    /// Any node received this command.
     Command(Command),
 }
 
@@ -69,6 +71,10 @@ pub enum ServerNote {
     },
     /// It renewed the lease of this instance.
     Renewed(NodeId),
+    /// As etcd's leader, it found the lease of this instance expired, and proposes to revoke it.
+    LeaseExpired(NodeId),
+    /// As etcd's new leader, it restarted this many leases, and added an election timeout to each.
+    LeasesExtended(u64),
     /// It rejected an update of this instance.
     Rejected(NodeId, Operation, Outcome),
     /// A health check of this instance ended; without a status, by its timeout.
@@ -108,7 +114,7 @@ pub enum InstanceNote {
     Registered,
     /// The registry does not know it, so it registers again.
     Forgotten,
-    /// This server did not answer in time.
+    /// This server did not answer in time, or it is an etcd member that failed in another way.
     RegistryTimeout(NodeId),
     /// It begins to deregister, and keeps serving for this long.
     Draining(Micros),

@@ -167,7 +167,8 @@ impl Server {
             | Message::NotReady(_)
             | Message::Check(_)
             | Message::Request(..)
-            | Message::Response(..) => {}
+            | Message::Response(..)
+            | Message::Etcd(_) => {}
         }
     }
 

@@ -32,7 +32,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     // The error of a script names its SHA-1.
     ("etcd", &["protocol", "raft", "kv", "mvcc", "etcdctl", "storage", "rpds"]),
     ("redis", &["protocol", "storage", "sha1"]),
-    ("registry", &["protocol"]),
+    ("registry", &["protocol", "etcd", "mvcc", "raft"]),
     ("sim", &["protocol"]),
     ("verify", &["protocol", "sim"]),
     ("scene", &[]),

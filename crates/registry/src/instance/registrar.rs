@@ -1,117 +1,67 @@
-//! An instance's client of the single server, or of Eureka-style peers.
+//! An instance's client of the registry, for any backend.
 
 use std::rc::Rc;
 
-use protocol::{Effects, Input, Micros, NodeId, Span};
+use protocol::{Effects, Input, NodeId, Now};
 
-use crate::config::Config;
-use crate::endpoints::Endpoints;
+use crate::config::{Backend, Config};
 use crate::listing::Registration;
-use crate::message::{Message, Operation, Outcome};
-use crate::node::{Node, Timer};
-use crate::note::InstanceNote;
+use crate::node::Node;
+use crate::{consistent, http};
 
 /// Keeps an instance registered.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Registrar {
-    endpoints: Endpoints,
-    timeout: Micros,
-    is_registered: bool,
-    /// The update that waits for a reply.
-    pending: Option<(Operation, Rc<Registration>)>,
+pub(super) enum Registrar {
+    Http(http::Registrar),
+    Etcd(Box<consistent::Registrar>),
 }
 
 impl Registrar {
-    pub(super) const fn new(config: &Config, instance: NodeId) -> Self {
-        Self {
-            endpoints: Endpoints::of(config, instance),
-            timeout: config.registry_timeout,
-            is_registered: false,
-            pending: None,
+    pub(super) fn new(config: &Rc<Config>, registration: &Rc<Registration>) -> Self {
+        match config.backend {
+            Backend::Single | Backend::Available => {
+                Self::Http(http::Registrar::new(config, registration))
+            }
+            Backend::Consistent => {
+                Self::Etcd(Box::new(consistent::Registrar::new(config, registration)))
+            }
         }
     }
 
     pub(super) const fn is_registered(&self) -> bool {
-        self.is_registered
+        match self {
+            Self::Http(it) => it.is_registered(),
+            Self::Etcd(it) => it.is_registered(),
+        }
     }
 
     pub(super) const fn server(&self) -> NodeId {
-        self.endpoints.current
+        match self {
+            Self::Http(it) => it.server(),
+            Self::Etcd(it) => it.server(),
+        }
     }
 
     /// Sends a heartbeat, or registers if that is still to be done.
-    pub(super) fn renew(&mut self, registration: &Rc<Registration>, out: &mut impl Effects<Node>) {
-        let operation = if self.is_registered { Operation::Heartbeat } else { Operation::Register };
-        self.send(operation, Rc::clone(registration), out);
+    pub(super) fn renew(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        match self {
+            Self::Http(it) => it.renew(out),
+            Self::Etcd(it) => it.renew(now, out),
+        }
     }
 
     /// Deregisters, and retries until the process stops.
-    pub(super) fn deregister(
-        &mut self,
-        registration: &Rc<Registration>,
-        out: &mut impl Effects<Node>,
-    ) {
-        self.send(Operation::Deregister, Rc::clone(registration), out);
-    }
-
-    pub(super) fn stop(&mut self, out: &mut impl Effects<Node>) {
-        (self.is_registered, self.pending) = (false, None);
-        out.cancel_timer(Timer::RegistryTimeout);
-    }
-
-    pub(super) fn step(&mut self, input: &Input<Node>, out: &mut impl Effects<Node>) {
-        if let Input::Message { message: Message::Updated(operation, of, outcome), .. } = input
-            && let Some((_, registration)) =
-                self.pending.take_if(|it| it.0 == *operation && it.1 == *of)
-        {
-            self.endpoints.succeeded();
-            out.cancel_timer(Timer::RegistryTimeout);
-            self.answered(*operation, registration, *outcome, out);
-        } else if *input == Input::Timer(Timer::RegistryTimeout)
-            && let Some((operation, registration)) = self.pending.take()
-        {
-            out.note(InstanceNote::RegistryTimeout(self.server()).into());
-            if self.endpoints.fail_over() || operation == Operation::Deregister {
-                self.send(operation, registration, out);
-            }
+    pub(super) fn deregister(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        match self {
+            Self::Http(it) => it.deregister(out),
+            Self::Etcd(it) => it.deregister(now, out),
         }
     }
 
-    fn answered(
-        &mut self,
-        operation: Operation,
-        registration: Rc<Registration>,
-        outcome: Outcome,
-        out: &mut impl Effects<Node>,
-    ) {
-        match (operation, outcome) {
-            (Operation::Deregister, _) => {
-                self.is_registered = false;
-                out.note(InstanceNote::Deregistered.into());
-            }
-            (Operation::Register, Outcome::Accepted) => {
-                self.is_registered = true;
-                out.note(InstanceNote::Registered.into());
-            }
-            (_, Outcome::Unknown) => {
-                self.is_registered = false;
-                out.note(InstanceNote::Forgotten.into());
-                self.send(Operation::Register, registration, out);
-            }
-            (Operation::Heartbeat, Outcome::Accepted) | (_, Outcome::Outdated) => {}
-        }
-    }
-
-    /// The timeout runs from the first unanswered update, so frequent heartbeats cannot defer it.
-    fn send(
-        &mut self,
-        operation: Operation,
-        registration: Rc<Registration>,
-        out: &mut impl Effects<Node>,
-    ) {
-        out.send(self.server(), Message::Update(operation, Rc::clone(&registration)));
-        if self.pending.replace((operation, registration)).is_none() {
-            out.set_timer(Timer::RegistryTimeout, Span::exactly(self.timeout));
+    pub(super) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
+        match self {
+            Self::Http(it) => it.step(&input, out),
+            Self::Etcd(it) => it.step(now, input, out),
         }
     }
 }

@@ -6,23 +6,23 @@ use crate::config::Config;
 
 /// A client keeps its server until that fails, and then tries each other one once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Endpoints {
-    pub(crate) current: NodeId,
+pub(super) struct Endpoints {
+    pub(super) current: NodeId,
     servers: u8,
     failures: u8,
 }
 
 impl Endpoints {
-    pub(crate) const fn of(config: &Config, node: NodeId) -> Self {
+    pub(super) const fn of(config: &Config, node: NodeId) -> Self {
         Self { current: config.home(node), servers: config.servers, failures: 0 }
     }
 
-    pub(crate) const fn succeeded(&mut self) {
+    pub(super) const fn succeeded(&mut self) {
         self.failures = 0;
     }
 
     /// Moves on to the next server. Returns whether to try it at once: false after all have failed.
-    pub(crate) const fn fail_over(&mut self) -> bool {
+    pub(super) const fn fail_over(&mut self) -> bool {
         self.current = NodeId((self.current.0 + 1) % self.servers);
         self.failures = (self.failures + 1) % self.servers;
         self.failures != 0

@@ -1,0 +1,132 @@
+//! Keeps an instance registered in etcd: it is granted a lease, puts its key under it, and renews it.
+
+use std::rc::Rc;
+
+use etcd::{CallId, ClientCommand, ClientOutput, Failure, Request, Response};
+use mvcc::{Error, LeaseId};
+use protocol::{Effects, Input, NodeId, Now};
+
+use super::{Connection, keys};
+use crate::config::Config;
+use crate::listing::{Incarnation, Registration};
+use crate::node::Node;
+use crate::note::InstanceNote;
+
+/// What an instance knows about its key. Each state has one call that leads on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum State {
+    NoLease,
+    Granted(LeaseId),
+    Registered(LeaseId),
+    Revoking(LeaseId),
+    Deregistered,
+}
+
+/// The client of one incarnation of an instance.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Registrar {
+    config: Rc<Config>,
+    registration: Rc<Registration>,
+    connection: Connection,
+    state: State,
+    calls: u64,
+    /// The call that it waits for.
+    pending: Option<CallId>,
+}
+
+impl Registrar {
+    pub(crate) fn new(config: &Rc<Config>, registration: &Rc<Registration>) -> Self {
+        let Incarnation { boot, start } = registration.incarnation;
+        Self {
+            config: Rc::clone(config),
+            registration: Rc::clone(registration),
+            connection: Connection::new(config, registration.instance, boot << 16 | start),
+            state: State::NoLease,
+            calls: 0,
+            pending: None,
+        }
+    }
+
+    pub(crate) const fn is_registered(&self) -> bool {
+        matches!(self.state, State::Registered(_))
+    }
+
+    pub(crate) const fn server(&self) -> NodeId {
+        self.connection.client.endpoint()
+    }
+
+    pub(crate) fn renew(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        if self.pending.is_none() {
+            self.call(now, out);
+        }
+    }
+
+    /// A put that is still in flight either fails or is undone by the revocation.
+    pub(crate) fn deregister(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        self.pending = None;
+        self.state = match self.state {
+            State::Granted(lease) | State::Registered(lease) | State::Revoking(lease) => {
+                State::Revoking(lease)
+            }
+            State::NoLease | State::Deregistered => State::Deregistered,
+        };
+        self.call(now, out);
+    }
+
+    pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
+        let unavailable = |member| InstanceNote::RegistryTimeout(member).into();
+        for output in self.connection.step(now, input, unavailable, out) {
+            if let ClientOutput::Completed { call, result } = output
+                && self.pending.take_if(|id| *id == call.id).is_some()
+            {
+                self.completed(now, result.as_ref().map(|reply| &reply.response), out);
+            }
+        }
+    }
+
+    /// Every call is safe to repeat: a second grant only leaves an unused lease, which expires.
+    fn completed(
+        &mut self,
+        now: Now,
+        result: Result<&Response, &Failure>,
+        out: &mut impl Effects<Node>,
+    ) {
+        let is_gone = matches!(
+            result,
+            Ok(Response::LeaseKeepAlive(0)) | Err(Failure::Etcd(Error::LeaseNotFound))
+        );
+        match (self.state, result) {
+            (State::Revoking(_), _) if is_gone || result.is_ok() => {
+                self.state = State::Deregistered;
+                return out.note(InstanceNote::Deregistered.into());
+            }
+            _ if is_gone => {
+                self.state = State::NoLease;
+                out.note(InstanceNote::Forgotten.into());
+            }
+            (State::NoLease, Ok(Response::Store(mvcc::Response::LeaseGrant { id, .. }))) => {
+                self.state = State::Granted(*id);
+            }
+            (State::Granted(lease), Ok(_)) => {
+                self.state = State::Registered(lease);
+                return out.note(InstanceNote::Registered.into());
+            }
+            (_, Ok(_)) => return,
+            (_, Err(_)) => {}
+        }
+        self.call(now, out);
+    }
+
+    fn call(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        let request = match self.state {
+            State::NoLease => Request::grant(self.config.lease().0 / 1_000_000),
+            State::Granted(lease) => keys::register(&self.config, &self.registration, lease).into(),
+            State::Registered(lease) => Request::LeaseKeepAlive(lease),
+            State::Revoking(lease) => mvcc::Request::LeaseRevoke(lease).into(),
+            State::Deregistered => return,
+        };
+        self.calls += 1;
+        let id = *self.pending.insert(CallId(self.calls));
+        self.connection.command(now, ClientCommand::Call { id, request, to: None }, out);
+    }
+}

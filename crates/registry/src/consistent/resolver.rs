@@ -1,0 +1,176 @@
+//! Keeps a caller's list up to date from etcd: it reads the keys of its service, and either reads
+//! them again at each poll or watches them from the next revision on.
+
+use std::rc::Rc;
+
+use etcd::{CallId, ClientCommand, ClientOutput, Reply, Response, Watch, WatchResponse};
+use mvcc::{EventKind, KeyValue, Range, Revision};
+use protocol::{Effects, Input, Micros, NodeId, Now, Span};
+
+use super::{Connection, keys};
+use crate::caller::Resolved;
+use crate::config::{Config, Discovery, Service};
+use crate::node::{Node, Timer};
+use crate::note::CallerNote;
+
+/// The read and the watch of its own service. Lookups from the console count up from here.
+const LIST: CallId = CallId(0);
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+enum State {
+    Idle,
+    Reading,
+    /// With the keys as of the last event.
+    Watching(Vec<KeyValue>),
+}
+
+/// Fetches the list of one service.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(crate) struct Resolver {
+    config: Rc<Config>,
+    service: Service,
+    connection: Connection,
+    state: State,
+    /// The last lookup from the console.
+    lookup: (CallId, Service),
+}
+
+impl Resolver {
+    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, boots: u32) -> Self {
+        let service = config.service_of(caller);
+        Self {
+            config: Rc::clone(config),
+            service,
+            connection: Connection::new(config, caller, boots),
+            state: State::Idle,
+            lookup: (LIST, service),
+        }
+    }
+
+    pub(crate) const fn server(&self) -> NodeId {
+        self.connection.client.endpoint()
+    }
+
+    pub(crate) fn refresh(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        if self.state == State::Idle {
+            self.read_list(now, out);
+        }
+    }
+
+    pub(crate) fn look_up(&mut self, now: Now, service: Service, out: &mut impl Effects<Node>) {
+        self.lookup = (CallId(self.lookup.0.0 + 1), service);
+        self.read(now, self.lookup, out);
+    }
+
+    pub(crate) fn step(
+        &mut self,
+        now: Now,
+        input: Input<Node>,
+        discovery: Discovery,
+        out: &mut impl Effects<Node>,
+    ) -> Vec<Resolved> {
+        if input == Input::Timer(Timer::RegistryTimeout) {
+            // The watch has not even reported progress, so it starts again with a read.
+            out.note(CallerNote::RegistryUnavailable(self.server()).into());
+            self.connection.command(now, ClientCommand::CancelWatch(LIST), out);
+            self.read_list(now, out);
+            return Vec::new();
+        }
+        let from = if let Input::Message { from, .. } = input { from } else { self.server() };
+        let unavailable = |member| CallerNote::RegistryUnavailable(member).into();
+        let outputs = self.connection.step(now, input, unavailable, out).into_iter();
+        let resolve = |output| match output {
+            ClientOutput::Completed { call, result } if call.id == LIST => {
+                self.take_list(now, result.as_deref().ok(), discovery, out)
+            }
+            ClientOutput::Completed { call, result } if call.id == self.lookup.0 => {
+                let found = result.as_deref().ok().and_then(range);
+                let listing = |(index, kvs)| keys::listing(&self.config, self.lookup.1, index, kvs);
+                Some(Resolved::Lookup(found.map(listing)))
+            }
+            ClientOutput::Watched { response, .. } => self.take_events(from, response, out),
+            ClientOutput::Completed { .. }
+            | ClientOutput::Invoked(_)
+            | ClientOutput::Watching { .. }
+            | ClientOutput::LeaseLost(_) => None,
+        };
+        outputs.filter_map(resolve).collect()
+    }
+
+    fn take_list(
+        &mut self,
+        now: Now,
+        reply: Option<&Reply>,
+        discovery: Discovery,
+        out: &mut impl Effects<Node>,
+    ) -> Option<Resolved> {
+        let Some((revision, kvs)) = reply.and_then(range) else {
+            self.read_list(now, out);
+            return None;
+        };
+        self.state = State::Idle;
+        if discovery == Discovery::Watch {
+            self.state = State::Watching(kvs.to_vec());
+            let watch = Watch::new(keys::of_service(&self.config, self.service), revision + 1);
+            let watch = Watch { require_leader: true, progress_notify: true, ..watch };
+            self.connection.command(now, ClientCommand::Watch { id: LIST, watch, to: None }, out);
+            self.expect_progress(out);
+        }
+        let listing = keys::listing(&self.config, self.service, revision, kvs);
+        Some(Resolved::List(reply?.header.member, listing))
+    }
+
+    fn take_events(
+        &mut self,
+        from: NodeId,
+        response: WatchResponse,
+        out: &mut impl Effects<Node>,
+    ) -> Option<Resolved> {
+        let State::Watching(kvs) = &mut self.state else { return None };
+        let revision = match response {
+            WatchResponse::Events(events) => {
+                for event in &events {
+                    kvs.retain(|kv| kv.key != event.kv.key);
+                    kvs.extend((event.kind == EventKind::Put).then(|| event.kv.clone()));
+                }
+                events.last()?.revision()
+            }
+            WatchResponse::Progress(revision) => revision,
+            WatchResponse::Created(_) => {
+                self.expect_progress(out);
+                return None;
+            }
+            WatchResponse::Compacted(_) | WatchResponse::Cancelled(_) => return None,
+        };
+        let listing = keys::listing(&self.config, self.service, revision, kvs);
+        self.expect_progress(out);
+        Some(Resolved::List(from, listing))
+    }
+
+    fn expect_progress(&self, out: &mut impl Effects<Node>) {
+        let limit = Micros(self.config.poll_interval.0 + self.config.registry_timeout.0);
+        out.set_timer(Timer::RegistryTimeout, Span::exactly(limit));
+    }
+
+    fn read_list(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        self.state = State::Reading;
+        self.read(now, (LIST, self.service), out);
+    }
+
+    fn read(&mut self, now: Now, (id, service): (CallId, Service), out: &mut impl Effects<Node>) {
+        let range = Range::new(keys::of_service(&self.config, service));
+        let request =
+            mvcc::Request::Range(Range { serializable: self.config.stale_reads, ..range });
+        self.connection.command(
+            now,
+            ClientCommand::Call { id, request: request.into(), to: None },
+            out,
+        );
+    }
+}
+
+/// The revision and the keys in the reply to a read.
+fn range(reply: &Reply) -> Option<(Revision, &[KeyValue])> {
+    let Response::Store(mvcc::Response::Range(found)) = &reply.response else { return None };
+    Some((found.revision, &found.kvs))
+}
