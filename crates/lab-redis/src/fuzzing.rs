@@ -1,7 +1,7 @@
 //! Fuzz runs: all three deployments, with timeouts short enough for faults to outlast a lock.
 
 use lab::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, StallCause};
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
+use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo, pick_node};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use redis::Deployment;
 use sim::World;
@@ -106,11 +106,7 @@ impl Fuzzing for Redis {
     }
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
-        let choices = rng.one([SINGLE, REDLOCK, SENTINEL]).iter().chain(FUZZ.settings);
-        let draw = |&(key, values): &(&str, &[&str])| {
-            Some(Setting { key: key.to_owned(), value: rng.pick(values)?.to_owned() })
-        };
-        choices.filter_map(draw).collect()
+        kit::draw_settings(rng.one([SINGLE, REDLOCK, SENTINEL]).iter().chain(FUZZ.settings), rng)
     }
 
     /// Only a Sentinel has this timer; for other nodes the command is not possible.
@@ -124,7 +120,7 @@ impl Fuzzing for Redis {
         rng: &mut Rng,
         _: Option<NodeId>,
     ) -> Option<String> {
-        let client = pick(world, rng, world.redis().client_ids())?;
+        let client = pick_node(world, rng, world.redis().client_ids())?;
         Some(format!("{client} {}", rng.pick(FUZZ.requests)?))
     }
 
@@ -135,7 +131,7 @@ impl Fuzzing for Redis {
         index: usize,
     ) -> Option<FaultWithRepair> {
         let config = world.redis();
-        let client = pick(world, rng, config.client_ids())?;
+        let client = pick_node(world, rng, config.client_ids())?;
         let us = rng.between(1_000, 3 * config.ttl.0);
         let (fault, repair) = match FUZZ.faults[index] {
             "client pause" => (format!("pause {client}"), Some(format!("resume {client}"))),
@@ -144,9 +140,10 @@ impl Fuzzing for Redis {
                 (format!("drift {client} {ppm}"), Some(format!("drift {client} normal")))
             }
             "worker interrupt" => (format!("{client} interrupt"), None),
-            "small clock jump" => {
-                (format!("jump {} {}ms", pick(world, rng, config.server_ids())?, us / 1_000), None)
-            }
+            "small clock jump" => (
+                format!("jump {} {}ms", pick_node(world, rng, config.server_ids())?, us / 1_000),
+                None,
+            ),
             _ => {
                 let master = world.name(status::master(world)?);
                 (format!("partition {master} {client}"), Some("heal partition".to_owned()))
@@ -185,8 +182,4 @@ impl Fuzzing for Redis {
             Diagnosis { stall: 0, expected: Expected::Never }
         }
     }
-}
-
-fn pick(world: &World<Cluster>, rng: &mut Rng, nodes: NodeSet) -> Option<String> {
-    rng.pick(&nodes.iter().collect::<Vec<_>>()).map(|node| world.name(node))
 }

@@ -107,7 +107,7 @@ impl Exchange {
                 let ends =
                     [Output::Succeeded, Output::Failed].map(|end| (node, self.request.map(end)));
                 kit::outputs::<Output>(events)
-                    .find(|(of, it)| ends.contains(&(*of, Some(**it))))?;
+                    .find(|(of, it)| ends.contains(&(*of, Some((*it).clone()))))?;
                 notes.find_map(|note| response(world, note))
             }
             Command::Behave(_) | Command::Evict(_) | Command::SelfPreservation(_) => {

@@ -5,7 +5,8 @@ use lab::kit::Cluster;
 use lab::{Narration, NodeView};
 use protocol::{NodeId, NodeSet};
 use registry::{
-    Backend, Behaviour, Caller, Discovery, Health, Instance, Node, Phase, Row, Server, Timer,
+    Backend, Behaviour, Caller, Discovery, Health, Instance, Member, Node, Phase, Row, Server,
+    Timer,
 };
 use scene::measure::clip;
 use scene::{Entry, Gauge, Shape, StateLine, Tone, Usage};
@@ -23,6 +24,7 @@ pub(crate) fn node_view(world: &World<Cluster>, id: NodeId) -> NodeView {
     let config = world.registry();
     let view = match world.node(id) {
         Some(Node::Server(server)) => of_server(world, id, server),
+        Some(Node::Member(member)) => of_member(world, id, member),
         Some(Node::Instance(instance)) => of_instance(world, id, instance),
         Some(Node::Caller(caller)) => of_caller(world, id, caller),
         None => NodeView::plain(if world.machine(id).boots == 0 { "Starting" } else { "Down" }),
@@ -82,6 +84,17 @@ fn of_server(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView {
         StateLine::plain(format!("{} passing", passing.sum::<u64>()))
     };
     let role = if config.backend == Backend::Available { "Peer" } else { "Registry" };
+    NodeView { state: vec![line], uses: peers(world, id), ..NodeView::plain(role) }
+}
+
+fn of_member(world: &World<Cluster>, id: NodeId, member: &Member) -> NodeView {
+    let raft = member.etcd().raft();
+    let line = match raft.leader() {
+        _ if !member.is_ready() => StateLine::strong("refuses queries", Tone::Doubt),
+        None => StateLine::strong("no leader", Tone::Doubt),
+        Some(_) => StateLine::plain(format!("revision {}", member.etcd().store().revision())),
+    };
+    let role = if raft.leads() { "Leader" } else { "Member" };
     NodeView { state: vec![line], uses: peers(world, id), ..NodeView::plain(role) }
 }
 

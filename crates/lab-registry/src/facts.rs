@@ -11,6 +11,7 @@ use sim::saved::duration::show_us;
 use crate::message::health;
 use crate::nodes::Nodes;
 use crate::note::behaviour;
+use crate::system::Registry;
 
 pub(crate) const fn phase(phase: Phase) -> &'static str {
     match phase {
@@ -24,8 +25,18 @@ pub(crate) const fn phase(phase: Phase) -> &'static str {
 pub(crate) fn of_node(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
     let service = || world.registry().service_name(world.registry().service_of(id));
     let (subtitle, memory) = match world.node(id) {
+        None if world.registry().backend == Backend::Consistent
+            && id.0 < world.registry().servers =>
+        {
+            return raft_view::facts::<Registry>(world, id);
+        }
         None => return ("Down: its memory is lost".to_owned(), Vec::new()),
         Some(Node::Server(server)) => ("Registry server".to_owned(), of_server(world, server)),
+        Some(Node::Member(_)) => {
+            let (subtitle, mut groups) = raft_view::facts::<Registry>(world, id);
+            groups.extend(Some(registrations(world, id)).filter(|group| !group.facts.is_empty()));
+            return (subtitle, groups);
+        }
         Some(Node::Instance(it)) => (format!("Instance of {}", service()), of_instance(world, it)),
         Some(Node::Caller(it)) => (format!("Caller of {}", service()), of_caller(world, it)),
     };

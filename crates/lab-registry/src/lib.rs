@@ -2,10 +2,14 @@
 //! described with [`lab::kit`]. Start at `system.rs`; `truth.rs` has what no node can know.
 
 mod commands;
+mod consensus;
 mod console;
 mod depict;
 mod facts;
+mod flaws;
+mod fuzzing;
 mod history;
+mod invariants;
 mod message;
 mod metrics;
 mod nodes;

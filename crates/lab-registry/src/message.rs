@@ -2,13 +2,15 @@
 
 use lab::kit::Data;
 use lab::{MessageView, data};
-use protocol::NodeSet;
+use protocol::{NodeId, NodeSet};
 use registry::{
     Backend, Config, Failure, Health, Message, Operation, Outcome, Registration, Status,
 };
 use scene::PacketKind::{Granted, Refused, Request};
 use scene::Tone;
 use scene::measure::clip;
+
+use crate::consensus;
 
 /// The longest text on a message.
 const TAG_MAX: usize = 24;
@@ -28,6 +30,8 @@ pub(crate) const KINDS: &[&str] = &[
     "check-reply",
     "request",
     "response",
+    "raft",
+    "connect",
 ];
 
 pub(crate) const fn operation(operation: Operation) -> &'static str {
@@ -69,7 +73,7 @@ pub(crate) const fn failure(failure: Failure) -> &'static str {
     }
 }
 
-pub(crate) const fn kind(message: &Message) -> &'static str {
+pub(crate) fn kind(message: &Message) -> &'static str {
     match message {
         Message::Update(it, _) => operation(*it),
         Message::Updated(..) => "update-reply",
@@ -82,16 +86,21 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
         Message::Checked(..) => "check-reply",
         Message::Request(..) => "request",
         Message::Response(..) => "response",
+        Message::Etcd(it) => consensus::kind(it),
     }
 }
 
 /// The nodes that send messages of this kind.
 pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
+    let is_etcd = config.backend == Backend::Consistent;
     let has_peers = config.backend == Backend::Available && 1 < config.servers;
     match kind {
         "request" => config.caller_ids(),
         "response" => config.instance_ids(),
-        _ if config.backend == Backend::Consistent => NodeSet::default(),
+        "connect" if is_etcd => {
+            config.server_ids().union(config.instance_ids()).union(config.caller_ids())
+        }
+        "raft" | "replicate" if is_etcd && 1 < config.servers => config.server_ids(),
         "discover" => config.caller_ids(),
         "register" | "heartbeat" | "deregister" => config.instance_ids(),
         "update-reply" | "discover-reply" => config.server_ids(),
@@ -104,8 +113,8 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
 
 /// Requests to a service are green; the registry's own traffic is plain, and faint if routine.
 pub(crate) fn view(message: &Message) -> MessageView {
-    let instances = |count: usize| format!("{count} instance{}", if count == 1 { "" } else { "s" });
     let (label, kind) = match message {
+        Message::Etcd(it) => return consensus::view(it),
         Message::Update(Operation::Register, it) => (format!("Register {}", it.address), Request),
         Message::Update(Operation::Heartbeat, _) => ("Heartbeat".to_owned(), Request),
         Message::Update(Operation::Deregister, _) => ("Deregister".to_owned(), Request),
@@ -114,7 +123,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
         Message::Updated(.., Outcome::Outdated) => ("409 outdated".to_owned(), Refused),
         Message::Replicate(it, _) => (format!("Replicate {}", operation(*it)), Request),
         Message::Sync => ("Copy registry".to_owned(), Request),
-        Message::Synced(all) => (instances(all.len()), Granted),
+        Message::Synced(all) => (counted(all.len(), "instance"), Granted),
         Message::Discover { index: None, .. } => ("Discover".to_owned(), Request),
         Message::Discover { index: Some(index), .. } => (format!("Watch, index {index}"), Request),
         Message::Instances(_, it) => (format!("List: {} passing", it.passing().count()), Granted),
@@ -139,9 +148,18 @@ pub(crate) fn view(message: &Message) -> MessageView {
     let tag = match message {
         _ if is_routine => String::new(),
         _ if matches!(message, Message::Update(Operation::Register, _)) => "Register".to_owned(),
-        _ => clip(label.clone(), TAG_MAX),
+        _ => tag(&label),
     };
     MessageView { letter: label.chars().next().unwrap_or('?'), kind, tone, label, tag }
+}
+
+/// A label, shortened to fit on a message.
+pub(crate) fn tag(label: &str) -> String {
+    clip(label.to_owned(), TAG_MAX)
+}
+
+pub(crate) fn counted(count: usize, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 fn registration(it: &Registration) -> Data {
@@ -153,8 +171,9 @@ fn registration(it: &Registration) -> Data {
     }
 }
 
-pub(crate) fn data(message: &Message) -> Data {
+pub(crate) fn data(from: NodeId, message: &Message) -> Data {
     match message {
+        Message::Etcd(it) => consensus::data(from, it),
         Message::Update(_, it) => registration(it),
         Message::Updated(what, _, how) => {
             data! { operation: operation(*what), outcome: outcome(*how) }

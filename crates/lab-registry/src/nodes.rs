@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId};
-use registry::{Caller, Config, Instance, Node, Row, Server, Timer};
+use registry::{Caller, Config, Instance, Member, Node, Row, Server, Timer};
 use sim::{Host, World};
 
 use crate::system::Registry;
@@ -27,6 +27,10 @@ pub(crate) trait Nodes {
 
     fn server(&self, id: NodeId) -> Option<&Server> {
         if let Node::Server(server) = self.node(id)? { Some(server) } else { None }
+    }
+
+    fn member(&self, id: NodeId) -> Option<&Member> {
+        if let Node::Member(member) = self.node(id)? { Some(member) } else { None }
     }
 
     fn instance(&self, id: NodeId) -> Option<&Instance> {

@@ -8,11 +8,13 @@ use registry::{Behaviour, CallerNote, Cause, InstanceNote, Note, Removal, Server
 use crate::commands;
 use crate::message::{failure, health, operation, outcome, status};
 use crate::nodes;
+use crate::system::Registry;
 
 pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     let registry = nodes::config(config);
     let (code, fields) = match note {
         Note::Server(note) => of_server(registry, *note),
+        Note::Raft(note) => return raft_view::note::<Registry>(config, note),
         Note::Instance(note) => of_instance(*note),
         Note::Caller(note) => of_caller(registry, *note),
         Note::Command(command) => ("command", data! { command: commands::line(config, command) }),
@@ -49,6 +51,8 @@ fn of_server(config: &registry::Config, note: ServerNote) -> (&'static str, Data
                 data! { instance: instance, service: service, incarnation: incarnation, health: health, via: via },
             )
         }
+        ServerNote::LeaseExpired(instance) => ("lease-expired", data! { instance: instance }),
+        ServerNote::LeasesExtended(leases) => ("leases-extended", data! { leases: leases }),
         ServerNote::Renewed(instance) => ("renewed", data! { instance: instance }),
         ServerNote::Rejected(instance, what, why) => (
             "rejected",
@@ -91,7 +95,7 @@ fn of_server(config: &registry::Config, note: ServerNote) -> (&'static str, Data
 
 fn of_instance(note: InstanceNote) -> (&'static str, Data) {
     match note {
-        InstanceNote::Started(it) => ("started", data! { incarnation: it.to_string() }),
+        InstanceNote::Started(it) => ("instance-started", data! { incarnation: it.to_string() }),
         InstanceNote::Ready => ("ready", Data::new()),
         InstanceNote::Registered => ("registered", Data::new()),
         InstanceNote::Forgotten => ("forgotten", Data::new()),

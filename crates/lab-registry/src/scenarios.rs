@@ -1,9 +1,12 @@
 //! The entry of this lab in the catalog, and its scenario files.
 
+use lab::fuzz::Fuzzer;
 use lab::kit::AsFacts;
 use lab::{Scenario, SystemEntry};
 use sim::saved::{SavedRun, Setting};
 
+use crate::flaws::FLAWS;
+use crate::fuzzing::FUZZ;
 use crate::system::{Registry, SPEC};
 
 /// This lab in the catalog.
@@ -13,11 +16,11 @@ pub const ENTRY: SystemEntry = SystemEntry {
     open: lab::open::<Registry>,
     first,
     scenarios: SCENARIOS,
-    flaws: &[],
+    flaws: FLAWS,
     sentences: SPEC.sentences,
     has_tree: false,
     has_leader: false,
-    fuzz: None,
+    fuzz: Some(Fuzzer::of::<Registry>(FUZZ.goals, FUZZ.stalls)),
     search: None,
     trace: Some(lab::trace::write::<AsFacts<Registry>>),
     history: None,

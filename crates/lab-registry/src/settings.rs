@@ -9,6 +9,8 @@ use protocol::Micros;
 use registry::{Backend, Balancing, Checks, Config, Discovery, Ejection};
 pub(crate) use table::SETTINGS;
 
+use crate::flaws;
+
 /// The most instances, including the spares.
 pub(crate) const INSTANCES_MAX: u8 = 12;
 /// The most characters of metadata.
@@ -28,9 +30,10 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
     let small = |number| u8::try_from(number).expect("its limit is lower");
     let optional = |key| settings.us(key).map(Micros);
     let duration = |key| optional(key).unwrap_or(Micros(0));
+    let servers = settings.count("servers").map_or(servers, small);
     let config = Config {
         backend,
-        servers: settings.count("servers").map_or(servers, small),
+        servers,
         instances: small(settings.number("instances")),
         spares: small(settings.number("spares")),
         callers: small(settings.number("callers")),
@@ -58,7 +61,11 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         expected_heartbeat: optional("expected-heartbeat").unwrap_or(duration("heartbeat")),
         doubled_lease: settings.is_on("doubled-lease"),
         stale_reads: settings.is_on("stale-reads"),
-        election_timeout: duration("election-timeout"),
+        etcd: Rc::new(registry::etcd_config(
+            servers,
+            duration("election-timeout"),
+            duration("poll-interval"),
+        )),
         discovery: if settings.text("discovery") == "watch" {
             Discovery::Watch
         } else {
@@ -77,7 +84,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         ejection: settings
             .count("eject-after")
             .map(|failures| Ejection { failures, duration: duration("ejection-time") }),
-        flaw: None,
+        flaw: settings.flaw().map(flaws::kind),
     };
     let conflict = conflict_of_nodes(&config).or_else(|| conflict_of_backend(&config));
     conflict.map_or(Ok(config), |(key, why)| Err(format!("Setting “{key}”: {why}")))

@@ -3,12 +3,14 @@
 use lab::kit::{Cluster, Fields, RoleWord};
 use lab::{Role, Status};
 use protocol::{NodeId, NodeSet};
+use raft_view::HasRaft;
 use registry::{Caller, Health, Node, Phase, Server};
 use sim::World;
 
 use crate::facts::phase;
 use crate::message::health;
 use crate::nodes::Nodes;
+use crate::system::Registry;
 
 pub(crate) const ROLE_WORDS: &[RoleWord] = &[
     RoleWord { word: "instance", find: |world| in_phase(world, Phase::Serving) },
@@ -22,6 +24,7 @@ pub(crate) const SCRIPT_FACTS: &[&str] = &[
     "lacks i1",
     "serves i1",
     "ready",
+    "leads",
     "preserves",
     "stopped",
     "starting",
@@ -36,6 +39,9 @@ pub(crate) const SCRIPT_FACTS: &[&str] = &[
 ];
 
 pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Status {
+    if Registry::servers(world.config()).contains(id) {
+        return raft_view::status::<Registry>(world, id);
+    }
     Status::new(match world.node(id) {
         _ if world.registry().caller_ids().contains(id) => Role::Client,
         None => Role::Down,
@@ -57,6 +63,11 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
     match world.node(id) {
         None => Fields::new(),
         Some(Node::Server(server)) => [of_table(world, id), of_server(world, server)].concat(),
+        Some(Node::Member(it)) => [
+            of_table(world, id),
+            flags([("ready", it.is_ready()), ("leads", it.etcd().raft().leads())]),
+        ]
+        .concat(),
         Some(Node::Instance(it)) => {
             flags([(phase(it.phase()), true), ("registered", it.is_registered())])
         }

@@ -3,25 +3,26 @@
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
+use etcd::{ClientTimer, MemberTimer};
 use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Memo, NoteData, Presentation,
-    Protocol, Roster, Seen, Sentences, Settings, Spec, SystemRef, TimerSpec,
+    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, NoteData,
+    Presentation, Protocol, Roster, Seen, Sentences, Settings, Spec, SystemRef, TimerSpec,
 };
 use lab::{
     Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts,
 };
-use protocol::NodeId;
-use registry::{Disk, Node, Output, Timer};
+use protocol::{NodeId, NodeSet, majority};
+use registry::{Backend, Disk, Node, Output, Timer};
 use scene::{Panel, Shape, Window};
-use sim::{Event, World};
+use sim::{Event, Link, World};
 use verify::{Monitor, Named};
 
 use crate::history::History;
 use crate::nodes::{self, Nodes};
-use crate::{depict, facts, message, metrics, note, settings, status};
+use crate::{depict, facts, flaws, invariants, message, metrics, note, settings, status};
 
 /// Instances that register, a registry that tracks them, and callers that look them up.
-#[derive(Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Registry;
 
 impl Named for Registry {
@@ -42,7 +43,7 @@ pub(crate) const SPEC: Spec = Spec {
         wall_clock: "Leases and caches use monotonic time here, so the wall clock has no effect \
             unless that bug is injected (Eureka's Lease reads the wall clock)",
         slow_disk: "Requests to instances do not wait for the registry's disks (etcd documentation, tuning)",
-        assumptions: &[],
+        assumptions: &["No etcd member rejoins with an empty disk"],
         counters: metrics::ALL,
     },
     lost_disk: "An etcd member that returns without its disk has forgotten its votes and entries \
@@ -51,7 +52,10 @@ pub(crate) const SPEC: Spec = Spec {
     kinds: message::KINDS,
     role_words: status::ROLE_WORDS,
     script_facts: status::SCRIPT_FACTS,
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: &[] },
+    sentences: Sentences {
+        files: &[include_str!("notes.txt"), raft_view::SENTENCES],
+        of_flaws: flaws::NOTES,
+    },
 };
 
 impl Protocol for Registry {
@@ -77,6 +81,23 @@ impl Protocol for Registry {
         TimerSpec::hidden("request", Timer::Request),
         TimerSpec::hidden("request-timeout", Timer::RequestTimeout),
         TimerSpec::hidden("ejection", Timer::Ejection),
+        TimerSpec::hidden("election", Timer::Member(MemberTimer::Raft(raft::Timer::Election))),
+        TimerSpec::hidden(
+            "raft-heartbeat",
+            Timer::Member(MemberTimer::Raft(raft::Timer::Heartbeat)),
+        ),
+        TimerSpec::hidden("quorum", Timer::Member(MemberTimer::Raft(raft::Timer::Quorum))),
+        TimerSpec::hidden("first-tick", Timer::Member(MemberTimer::FirstTick)),
+        TimerSpec::hidden("lease", Timer::Member(MemberTimer::Lease)),
+        TimerSpec::hidden("member-timeout", Timer::Member(MemberTimer::Request)),
+        TimerSpec::hidden("no-leader", Timer::Member(MemberTimer::NoLeader)),
+        TimerSpec::hidden("progress", Timer::Member(MemberTimer::Progress)),
+        TimerSpec::hidden("transfer", Timer::Member(MemberTimer::Raft(raft::Timer::Transfer))),
+        TimerSpec::hidden("checkpoint", Timer::Member(MemberTimer::Checkpoint)),
+        TimerSpec::hidden("connect", Timer::Client(ClientTimer::Connect)),
+        TimerSpec::hidden("call", Timer::Client(ClientTimer::Call)),
+        TimerSpec::hidden("keep-alive", Timer::Client(ClientTimer::KeepAlive)),
+        TimerSpec::hidden("session", Timer::Client(ClientTimer::Session)),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String> {
@@ -98,8 +119,24 @@ impl Description for Registry {
         &SPEC
     }
 
-    fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        Vec::new()
+    fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+        invariants::monitors(nodes::config(config))
+    }
+
+    fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
+        raft_view::broken_assumption::<Self>(world)
+    }
+
+    fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
+        let (backend, servers) = (world.registry().backend, world.registry().server_ids());
+        vec![(servers, if backend == Backend::Available { 1 } else { majority(servers.count()) })]
+    }
+
+    fn link(&self, config: &Config, one: NodeId, other: NodeId) -> Link {
+        let config = nodes::config(config);
+        let has_member =
+            config.backend == Backend::Consistent && config.server_ids().contains(one.min(other));
+        if has_member { Link::Stream } else { Link::Datagram }
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
@@ -132,6 +169,7 @@ impl Description for Registry {
             Output::Succeeded(request) => (request, RequestEvent::Answered),
             // An instance may have processed a request that timed out or ended with an error.
             Output::Failed(request) => (request, RequestEvent::Unknown),
+            Output::Applied(_) => return None,
         })
     }
 
@@ -149,6 +187,10 @@ impl Description for Registry {
         metrics::count(world, seen.own.get().unwrap_or(&History::default()), events, totals);
     }
 
+    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
+        Some(self)
+    }
+
     fn command_line(&self) -> Option<&dyn CommandLine> {
         Some(self)
     }
@@ -159,8 +201,8 @@ impl Presentation for Registry {
         message::view(message.get())
     }
 
-    fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
-        message::data(message.get())
+    fn message_data(&self, from: NodeId, message: &kit::Message) -> Data {
+        message::data(from, message.get())
     }
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {

@@ -1,1 +1,9 @@
 //! The tests of the service registry lab.
+
+mod backends;
+mod bound;
+mod callers;
+mod deployment;
+mod fuzzing;
+mod instances;
+mod invariants;

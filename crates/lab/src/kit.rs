@@ -43,7 +43,7 @@ pub use cluster::{Cluster, Config, Seen};
 pub use data::{Data, Datum, Names, Order, Written};
 pub use description::{CommandLine, Description, LeaderElection, ReplicatedLog, Spec, SystemRef};
 pub use drift::{BOUNDED_DRIFT, excess_drift};
-pub use fuzzing::{FuzzSpec, Fuzzing};
+pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, pick_node};
 pub use invariants::{Invariant, Memory, invariant, monitors};
 pub use memo::Memo;
 pub use model_checking::{ModelChecking, Search};

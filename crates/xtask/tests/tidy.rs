@@ -62,7 +62,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         ],
     ),
     ("lab-pbft", &["protocol", "pbft", "store", "sim", "verify", "scene", "lab", "lab-store"]),
-    ("lab-registry", &["protocol", "registry", "sim", "verify", "scene", "lab"]),
+    ("lab-registry", &["protocol", "registry", "etcd", "mvcc", "raft", "raft-view", "rpds", "sim", "verify", "scene", "lab"]),
     ("lab-redis", &["protocol", "redis", "storage", "sim", "verify", "scene", "lab"]),
     (
         "catalog",

@@ -3,6 +3,7 @@
 use lab::kit::{SettingSpec, Values};
 
 use super::{INSTANCES_MAX, METADATA_MAX};
+use crate::flaws::FLAWS;
 
 const SWITCH: Values = Values::Choice(&[("off", "Off"), ("on", "On")]);
 const DURATION: Values = Values::Duration(10_000, 600_000_000);
@@ -283,5 +284,12 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         DURATION,
         "800ms",
         "How long an instance takes to answer after the command slow",
+    ),
+    SettingSpec::new(
+        "flaw",
+        "Injected bug",
+        Values::Flaw(FLAWS),
+        "none",
+        "Disables one safeguard of the registry or its callers to show why it is needed",
     ),
 ];

@@ -59,10 +59,7 @@ pub trait Fuzzing {
 
     /// Draws the settings of a run.
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
-        let draw = |(key, values): &(&str, &[&str])| {
-            setting((key, rng.pick(values).expect("it has a value")))
-        };
-        self.fuzz_spec().settings.iter().map(draw).collect()
+        draw_settings(self.fuzz_spec().settings, rng)
     }
     /// See [`Fuzzed::draw_more`].
     fn draw_more(&self, _: &mut Rng, _: &mut SavedRun) {}
@@ -145,6 +142,21 @@ pub trait Fuzzing {
     fn diagnose(&self, _: &Memo, _: &World<Cluster>, _: NodeSet) -> Diagnosis {
         Diagnosis { stall: 0, expected: self.fuzz_spec().stall_expected }
     }
+}
+
+/// Draws one of the values of each of these settings.
+pub fn draw_settings<'a>(
+    choices: impl IntoIterator<Item = &'a (&'a str, &'a [&'a str])>,
+    rng: &mut Rng,
+) -> Vec<Setting> {
+    let draw =
+        |(key, values): &(&str, &[&str])| setting((key, rng.pick(values).expect("it has a value")));
+    choices.into_iter().map(draw).collect()
+}
+
+/// The name of a random one of these nodes.
+pub fn pick_node(world: &World<Cluster>, rng: &mut Rng, nodes: NodeSet) -> Option<String> {
+    rng.pick(&nodes.iter().collect::<Vec<_>>()).map(|node| world.name(node))
 }
 
 fn part(which: SystemRef) -> &'static dyn Fuzzing {

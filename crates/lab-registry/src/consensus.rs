@@ -1,0 +1,162 @@
+//! The backend on etcd: where its Raft is, and how its messages look.
+
+use etcd::{Message, Op, Request, Response, WatchResponse};
+use lab::kit::{Config, Data};
+use lab::{MessageView, data};
+use protocol::{NodeId, NodeSet};
+use raft::{Entry, Index, Raft};
+use registry::{Backend, Disk, Node, Note, Output};
+use scene::PacketKind::{self, Granted, Refused};
+use scene::Tone;
+
+use crate::message::{counted, tag};
+use crate::nodes;
+use crate::system::Registry;
+
+impl raft_view::HasRaft for Registry {
+    type Op = Op;
+
+    fn servers(config: &Config) -> NodeSet {
+        let config = nodes::config(config);
+        if config.backend == Backend::Consistent { config.server_ids() } else { NodeSet::default() }
+    }
+
+    fn raft_config(config: &Config) -> &raft::Config {
+        &nodes::config(config).etcd.raft
+    }
+
+    fn raft(node: &Node) -> Option<&Raft<Op>> {
+        if let Node::Member(member) = node { Some(member.etcd().raft()) } else { None }
+    }
+
+    fn disk(disk: &Disk) -> Option<&raft::Disk<Op>> {
+        Some(&disk.raft)
+    }
+
+    fn raft_message(message: &registry::Message) -> Option<&raft::Message<Op>> {
+        if let registry::Message::Etcd(Message::Raft(it)) = message { Some(it) } else { None }
+    }
+
+    fn raft_note(note: &Note) -> Option<&raft::Note> {
+        if let Note::Raft(it) = note { Some(it) } else { None }
+    }
+
+    fn applied(output: &Output) -> Option<(Index, &Entry<Op>)> {
+        if let Output::Applied(it) = output { Some((it.index, &it.entry)) } else { None }
+    }
+
+    fn op_text(op: &Op) -> String {
+        of_store(&op.request).0.to_owned()
+    }
+
+    fn op_cell(op: &Op) -> String {
+        Self::op_text(op).trim_start_matches("Lease").to_lowercase()
+    }
+
+    fn op_data(op: &Op) -> Data {
+        data! { request: Self::op_text(op) }
+    }
+}
+
+/// The name of a request in etcd's API, and the kind of registry message that it stands for.
+const fn of_store(request: &mvcc::Request) -> (&'static str, &'static str) {
+    match request {
+        mvcc::Request::LeaseGrant { .. } => ("LeaseGrant", "register"),
+        mvcc::Request::Txn(_) | mvcc::Request::Put(_) => ("Put", "register"),
+        mvcc::Request::LeaseRevoke(_) => ("LeaseRevoke", "deregister"),
+        mvcc::Request::DeleteRange(_) => ("DeleteRange", "deregister"),
+        mvcc::Request::Range(_) => ("Range", "discover"),
+        mvcc::Request::Compact(_) => ("Compact", "replicate"),
+        mvcc::Request::LeaseCheckpoint(_) => ("LeaseCheckpoint", "replicate"),
+    }
+}
+
+/// Instances and callers send only requests to the store, and renewals.
+const fn of_request(request: &Request) -> (&'static str, &'static str) {
+    if let Request::Store(request) = request {
+        of_store(request)
+    } else {
+        ("LeaseKeepAlive", "heartbeat")
+    }
+}
+
+/// One of [`KINDS`](crate::message::KINDS), so that `lose heartbeat` works on every backend.
+pub(crate) fn kind(message: &Message) -> &'static str {
+    match message {
+        Message::Raft(_) => "raft",
+        Message::Propose(_) | Message::Forward(..) | Message::Forwarded(..) => "replicate",
+        Message::Connect | Message::Connected => "connect",
+        Message::Request(_, request) => of_request(request).1,
+        Message::Watch(..) | Message::CancelWatch(_) => "discover",
+        Message::Watched(..) => "discover-reply",
+        Message::Reply(_, Ok(reply))
+            if matches!(reply.response, Response::Store(mvcc::Response::Range(_))) =>
+        {
+            "discover-reply"
+        }
+        Message::Reply(..) => "update-reply",
+        Message::Write(_) => "request",
+        Message::Written(..) => "response",
+    }
+}
+
+/// Connections, renewals and progress reports are routine, and have no tag.
+pub(crate) fn view(message: &Message) -> MessageView {
+    let request = |label: &str| (label.to_owned(), PacketKind::Request);
+    let (label, kind) = match message {
+        Message::Raft(it) => return raft_view::message_view::<Registry>(it),
+        Message::Propose(op) => request(of_store(&op.request).0),
+        Message::Forward(_, it) | Message::Request(_, it) => request(of_request(it).0),
+        Message::Forwarded(_, Ok(response)) => of_response(response),
+        Message::Reply(_, Ok(reply)) => of_response(&reply.response),
+        Message::Forwarded(_, Err(error))
+        | Message::Reply(_, Err(error))
+        | Message::Watched(_, WatchResponse::Cancelled(error)) => {
+            (error.text().trim_start_matches("etcdserver: ").to_owned(), Refused)
+        }
+        Message::Connect => request("Connect"),
+        Message::Connected => ("Connected".to_owned(), Granted),
+        Message::Watch(_, watch) => request(&format!("Watch, revision {}", watch.start)),
+        Message::CancelWatch(_) => request("Cancel watch"),
+        Message::Watched(_, WatchResponse::Created(_)) => ("Watch created".to_owned(), Granted),
+        Message::Watched(_, WatchResponse::Progress(_)) => ("Progress".to_owned(), Granted),
+        Message::Watched(_, WatchResponse::Compacted(_)) => ("Compacted".to_owned(), Refused),
+        Message::Watched(_, WatchResponse::Events(events)) => {
+            (counted(events.len(), "event"), Granted)
+        }
+        Message::Write(_) | Message::Written(..) => request("Write"),
+    };
+    let is_routine =
+        ["Connect", "Connected", "LeaseKeepAlive", "Renewed", "Progress"].contains(&&*label);
+    MessageView {
+        letter: label.chars().next().unwrap_or('?'),
+        kind,
+        tone: if kind == Refused { Tone::Bad } else { Tone::Plain },
+        tag: if is_routine { String::new() } else { tag(&label) },
+        label,
+    }
+}
+
+fn of_response(response: &Response) -> (String, PacketKind) {
+    if let Response::Store(mvcc::Response::Range(found)) = response {
+        (counted(found.kvs.len(), "key"), Granted)
+    } else if let Response::LeaseKeepAlive(ttl) = response {
+        if *ttl == 0 {
+            ("Lease expired".to_owned(), Refused)
+        } else {
+            ("Renewed".to_owned(), Granted)
+        }
+    } else {
+        ("OK".to_owned(), Granted)
+    }
+}
+
+pub(crate) fn data(from: NodeId, message: &Message) -> Data {
+    if let Message::Raft(it) = message {
+        raft_view::message_data::<Registry>(from, it)
+    } else if let Message::Reply(_, Ok(reply)) = message {
+        data! { content: view(message).label, revision: reply.header.revision }
+    } else {
+        data! { content: view(message).label }
+    }
+}

@@ -1,0 +1,214 @@
+//! Fuzz runs: all three backends, with times short enough for faults to outlast a lease.
+
+use lab::fuzz::{FaultProfile, FaultWithRepair, StallCause};
+use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
+use protocol::{Micros, NodeId, NodeSet, Span};
+use registry::{Backend, Behaviour, CallerNote, Note, Phase, Server};
+use sim::saved::Setting;
+use sim::{ActiveFaults, Event, World};
+use verify::Rng;
+
+use crate::nodes::{self, Nodes};
+use crate::system::Registry;
+
+type Choices = &'static [(&'static str, &'static [&'static str])];
+
+const SINGLE: Choices = &[
+    ("ttl", &["400ms", "700ms"]),
+    ("eviction-interval", &["100ms", "250ms"]),
+    ("deregister-after", &["600ms", "2s"]),
+    ("check-interval", &["off", "200ms"]),
+    ("check-timeout", &["100ms"]),
+    ("check-failures", &["1", "3"]),
+    ("check-successes", &["1", "2"]),
+];
+const AVAILABLE: Choices = &[
+    ("backend", &["available"]),
+    ("servers", &["1", "2", "3", "3"]),
+    ("ttl", &["400ms", "700ms"]),
+    ("eviction-interval", &["100ms", "400ms"]),
+    ("response-cache", &["off", "200ms"]),
+    ("self-preservation", &["on", "off"]),
+    ("renewal-percent", &["40", "85"]),
+    ("doubled-lease", &["off", "off", "on"]),
+];
+const CONSISTENT: Choices = &[
+    ("backend", &["consistent"]),
+    ("servers", &["1", "3", "3", "3"]),
+    ("ttl", &["1s"]),
+    ("election-timeout", &["200ms", "300ms"]),
+    ("stale-reads", &["off", "on"]),
+];
+
+pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
+    settings: &[
+        ("instances", &["2", "3", "4"]),
+        ("spares", &["0", "1"]),
+        ("callers", &["1", "2"]),
+        ("services", &["orders", "orders", "orders,stock"]),
+        ("heartbeat", &["150ms", "300ms"]),
+        ("startup", &["off", "off", "300ms"]),
+        ("register-delay", &["off", "off", "200ms"]),
+        ("drain", &["off", "100ms", "800ms"]),
+        ("slow-latency", &["80ms", "400ms"]),
+        ("registry-timeout", &["200ms", "400ms"]),
+        ("read-guard", &["on", "off"]),
+        ("discovery", &["poll", "watch"]),
+        ("poll-interval", &["200ms", "500ms"]),
+        ("balancer-cache", &["off", "off", "200ms"]),
+        ("balancing", &["round-robin", "random", "two-choices"]),
+        ("request-interval", &["100ms", "300ms"]),
+        ("request-timeout", &["200ms"]),
+        ("retries", &["0", "1", "2"]),
+        ("eject-after", &["off", "2"]),
+        ("ejection-time", &["500ms"]),
+    ],
+    goals: &[
+        "health",
+        "removed",
+        "rejected",
+        "preserved",
+        "eviction-limited",
+        "cache-refreshed",
+        "notified",
+        "read-refused",
+        "synced",
+        "lease-expired",
+        "leases-extended",
+        "forgotten",
+        "deregistered",
+        "index-went-back",
+        "balanced",
+        "no-instance",
+        "ejected",
+    ],
+    stalls: &[StallCause {
+        name: "stale lists",
+        words: "callers receive no list, or their lists do not converge on the running instances",
+        source: "Chandra and Toueg, Unreliable Failure Detectors",
+    }],
+    requests: &["request", "discover"],
+    faults: &[
+        "instance crash without restart",
+        "graceful stop",
+        "instance start",
+        "gray failure",
+        "caller pause",
+        "operator command",
+    ],
+    faults_max: 300,
+    varies: |_| true,
+    ..FuzzSpec::DEFAULT
+};
+
+impl Fuzzing for Registry {
+    fn fuzz_spec(&self) -> &'static FuzzSpec {
+        &FUZZ
+    }
+
+    fn election_timeout(&self, config: &kit::Config) -> Span {
+        let config = nodes::config(config);
+        let min = config.registry_timeout.min(config.heartbeat);
+        Span { min, max: config.lease().max(Micros::from_millis(500)) }
+    }
+
+    fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
+        kit::draw_settings(
+            rng.one([SINGLE, AVAILABLE, CONSISTENT]).iter().chain(FUZZ.settings),
+            rng,
+        )
+    }
+
+    fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String {
+        let has_leader = world.registry().backend == Backend::Consistent;
+        format!(
+            "timeout {} {}",
+            world.name(server),
+            if has_leader { "election" } else { "eviction" }
+        )
+    }
+
+    fn fuzz_request(
+        &self,
+        world: &World<Cluster>,
+        rng: &mut Rng,
+        _: Option<NodeId>,
+    ) -> Option<String> {
+        let caller = kit::pick_node(world, rng, world.registry().caller_ids())?;
+        Some(format!("{caller} {}", rng.pick(FUZZ.requests)?))
+    }
+
+    fn fault(
+        &self,
+        world: &World<Cluster>,
+        rng: &mut Rng,
+        index: usize,
+    ) -> Option<FaultWithRepair> {
+        let config = world.registry();
+        let [server, instance, caller] =
+            [config.server_ids(), config.instance_ids(), config.caller_ids()]
+                .map(|nodes| kit::pick_node(world, rng, nodes));
+        let (server, instance, caller) = (server?, instance?, caller?);
+        let (now, repair) = match FUZZ.faults[index] {
+            "instance crash without restart" => (vec![format!("crash {instance}")], None),
+            // The deregistration may overtake the heartbeat.
+            "graceful stop" => {
+                (vec![format!("{instance} heartbeat"), format!("{instance} deregister")], None)
+            }
+            "instance start" => {
+                (vec![format!("{instance} register version={}", rng.below(3))], None)
+            }
+            "gray failure" => {
+                let fault = format!("{instance} {}", rng.one(["fail", "hang", "slow"]));
+                (vec![fault], Some(format!("{instance} recover")))
+            }
+            "caller pause" => (vec![format!("pause {caller}")], Some(format!("resume {caller}"))),
+            _ => {
+                let commands = [
+                    format!("{server} evict {instance}"),
+                    format!("{server} self-preservation {}", rng.one(["on", "off"])),
+                    format!("{caller} watch"),
+                ];
+                (commands.into_iter().filter(|_| rng.permille(400)).collect(), None)
+            }
+        };
+        let us = rng.between(1_000, 3 * config.ttl.0);
+        Some(FaultWithRepair { now, later: repair.map(|it| (us, it)).into_iter().collect() })
+    }
+
+    /// Every caller has received a new list. Once all faults are healed, the lists must be right.
+    fn works(&self, work: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
+        let served = work.change::<NodeSet>();
+        for (caller, note) in kit::notes(events) {
+            if matches!(note, Note::Caller(CallerNote::Listed { .. })) {
+                served.insert(caller);
+            }
+        }
+        *served == world.registry().caller_ids() && (!is_healed(world) || has_converged(world))
+    }
+}
+
+fn is_healed(world: &World<Cluster>) -> bool {
+    *world.active_faults() == ActiveFaults::default()
+        && world.hosts().all(|(_, host)| !host.paused && (host.is_up() || host.lost.is_some()))
+}
+
+/// Whether callers use every healthy instance, and no stopped one unless self-preservation keeps it.
+fn has_converged(world: &World<Cluster>) -> bool {
+    let config = world.registry();
+    let is_preserving =
+        config.server_ids().iter().filter_map(|id| world.server(id)).any(Server::is_preserving);
+    let is_right = |caller: NodeId, id: NodeId| {
+        let is_used = world.caller(caller).is_some_and(|it| it.targets().contains(id));
+        match world.instance(id).map(|it| (it.phase(), it.behaviour())) {
+            Some((Phase::Serving, Behaviour::Healthy)) => is_used,
+            Some((Phase::Serving, _)) => true,
+            Some((Phase::Stopped, _)) | None => !is_used || is_preserving,
+            Some((Phase::Starting | Phase::Draining, _)) => false,
+        }
+    };
+    config.caller_ids().iter().all(|caller| {
+        let own = |id: &NodeId| config.service_of(*id) == config.service_of(caller);
+        config.instance_ids().iter().filter(own).all(|id| is_right(caller, id))
+    })
+}

@@ -1,0 +1,58 @@
+//! Completeness: callers stop using a dead instance within the computed window.
+
+use lab::kit::Cluster;
+use protocol::{Micros, NodeId, SortedMap};
+use registry::Phase;
+use sim::World;
+
+use super::disturbance::Disturbances;
+use super::{COMPLETENESS, Check, Events, Finding};
+use crate::nodes::Nodes;
+
+#[derive(Clone, Default, Hash)]
+pub(super) struct Completeness {
+    dead_since: SortedMap<NodeId, Micros>,
+    disturbances: Disturbances,
+    /// A violation lasts for many steps. After the first, only an unexpected one is reported.
+    has_reported: bool,
+}
+
+impl Check for Completeness {
+    const NAME: &str = COMPLETENESS;
+    const STATEMENT: &str = "A dead instance leaves every caller's list within the computed window";
+    const SOURCE: &str = "Chandra and Toueg, Unreliable Failure Detectors";
+    const ASSUMPTION: Option<&str> =
+        Some("The registry is up, reachable and prompt, and does not suspend eviction");
+
+    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
+        let (config, now) = (world.registry(), world.now());
+        self.disturbances.observe(world, events);
+        for id in config.instance_ids().iter() {
+            if world.instance(id).is_some_and(|it| it.phase() != Phase::Stopped) {
+                self.dead_since.remove(id);
+            } else if !self.dead_since.contains(id) {
+                self.dead_since.insert(id, now);
+            }
+        }
+
+        let window = config.failure_window(Disturbances::latency_limit(config));
+        let excuse = self.disturbances.recent(world, window);
+        if self.has_reported && excuse.is_some() {
+            return None;
+        }
+        let mut overdue = self.dead_since.iter().filter(|(_, since)| since.0 + window.0 < now.0);
+        let (instance, caller) = overdue.find_map(|(instance, _)| {
+            let uses =
+                |id: &NodeId| world.caller(*id).is_some_and(|it| it.targets().contains(instance));
+            Some((world.name(instance), world.name(config.caller_ids().iter().find(uses)?)))
+        })?;
+        self.has_reported = true;
+        let window = lab::spaced(window.0);
+        Some(Finding {
+            text: format!(
+                "{caller} still lists {instance}, which has been down for more than {window}"
+            ),
+            cause: excuse.map(|it| it.explain(world)),
+        })
+    }
+}

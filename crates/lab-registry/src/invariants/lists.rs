@@ -1,0 +1,167 @@
+//! The invariants about the lists that callers receive and use.
+
+use std::hash::{Hash, Hasher};
+
+use lab::kit::Cluster;
+use protocol::{Micros, NodeId, NodeSet, SortedMap};
+use registry::{Backend, Cached, CallerNote, ServerNote, Service};
+use rpds::RedBlackTreeSet;
+use sim::World;
+
+use super::{
+    CONSISTENT_VIEW, Check, Events, Finding, HEALTHY_ROUTING, MONOTONIC_READS, RELIABLE_WATCH,
+    caller_notes, server_notes, started,
+};
+use crate::nodes::Nodes;
+
+/// The caller that received a list in this step, and its list now.
+fn received<'a>(world: &'a World<Cluster>, events: Events<'_>) -> Option<(NodeId, &'a Cached)> {
+    let (id, _) =
+        caller_notes(events).find(|(_, note)| matches!(note, CallerNote::Listed { .. }))?;
+    Some((id, world.caller(id)?.cached()?))
+}
+
+/// The instance whose entry this note changed.
+const fn changed(note: ServerNote) -> Option<NodeId> {
+    if let ServerNote::Registered { instance, .. }
+    | ServerNote::HealthChanged(instance, ..)
+    | ServerNote::Removed(instance, ..) = note
+    {
+        Some(instance)
+    } else {
+        None
+    }
+}
+
+#[derive(Clone, Default)]
+pub(super) struct ConsistentView {
+    /// The passing instances that each in-memory server has had, by service and index. etcd keeps
+    /// its own history.
+    history: RedBlackTreeSet<(NodeId, Service, u64, NodeSet)>,
+}
+
+impl Hash for ConsistentView {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        self.history.iter().for_each(|state| state.hash(hasher));
+    }
+}
+
+impl Check for ConsistentView {
+    const NAME: &str = CONSISTENT_VIEW;
+    const STATEMENT: &str = "A caller's list is what the registry held at the list's index";
+    const SOURCE: &str = "etcd documentation, API guarantees";
+
+    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
+        let config = world.registry();
+        for (id, note) in server_notes(events) {
+            if let (Some(server), Some(instance)) = (world.server(id), changed(note)) {
+                let listing = server.listing(config.service_of(instance));
+                self.history.insert_mut((id, listing.service, listing.index, listing.passing()));
+            }
+        }
+        let (caller, Cached { listing, from, .. }) = received(world, events)?;
+        let (service, index, passing) = (listing.service, listing.index, listing.passing());
+        let is_consistent = if config.backend == Backend::Consistent {
+            let members = config.server_ids().iter().filter_map(|id| world.member(id));
+            members.filter_map(|it| it.listing_at(service, index)).all(|held| held == *listing)
+        } else {
+            index == 1 && passing.is_empty()
+                || self.history.contains(&(*from, service, index, passing))
+        };
+        (!is_consistent).then(|| {
+            let (caller, server) = (world.name(caller), world.name(*from));
+            Finding::unexpected(format!(
+                "{caller} has a list that {server} did not hold at index {index}"
+            ))
+        })
+    }
+}
+
+#[derive(Clone, Default, Hash)]
+pub(super) struct MonotonicReads {
+    /// For each caller, the index of its list and when the server sent that.
+    last: SortedMap<NodeId, (u64, Micros)>,
+    /// When a server last booted.
+    booted: Micros,
+}
+
+impl Check for MonotonicReads {
+    const NAME: &str = MONOTONIC_READS;
+    const STATEMENT: &str = "The index of a caller's list never decreases";
+    const SOURCE: &str = "Consul documentation, Blocking queries";
+    const ASSUMPTION: Option<&str> =
+        Some("A single server does not restart, and etcd's reads are linearizable");
+
+    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
+        let config = world.registry();
+        if let Some(node) = started(events) {
+            self.last.remove(node);
+            if config.server_ids().contains(node) {
+                self.booted = world.now();
+            }
+        }
+        let (caller, Cached { listing, from, .. }) = received(world, events)?;
+        let (index, sent) = (listing.index, world.arrival().map_or(world.now(), |(_, sent)| sent));
+        let (before, sent_before) = self.last.insert(caller, (index, sent))?;
+        (index < before).then(|| {
+            let (caller, server) = (world.name(caller), world.name(*from));
+            let cause = if config.backend == Backend::Single && sent_before <= self.booted {
+                Some(format!("{server} restarted with an empty registry."))
+            } else {
+                config
+                    .stale_reads
+                    .then(|| format!("{server} answered a stale read from its own state."))
+            };
+            Finding {
+                text: format!("The list of {caller} went back from index {before} to {index}"),
+                cause,
+            }
+        })
+    }
+}
+
+#[derive(Clone, Default, Hash)]
+pub(super) struct ReliableWatch;
+
+impl Check for ReliableWatch {
+    const NAME: &str = RELIABLE_WATCH;
+    const STATEMENT: &str = "Every change of a list answers the watches that wait for it";
+    const SOURCE: &str = "Consul documentation, Blocking queries";
+
+    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
+        let config = world.registry();
+        server_notes(events).find_map(|(id, note)| {
+            let service = if let ServerNote::CacheRefreshed(service, _) = note {
+                service
+            } else {
+                config.service_of(changed(note).filter(|_| config.response_cache.is_none())?)
+            };
+            let (caller, _) = world.server(id)?.watchers().find(|(_, of)| *of == service)?;
+            let (server, caller) = (world.name(id), world.name(caller));
+            Some(Finding::unexpected(format!(
+                "The list of {server} changed, but it did not answer the watch of {caller}"
+            )))
+        })
+    }
+}
+
+#[derive(Clone, Default, Hash)]
+pub(super) struct HealthyRouting;
+
+impl Check for HealthyRouting {
+    const NAME: &str = HEALTHY_ROUTING;
+    const STATEMENT: &str = "A caller sends no request to an instance that its list marks critical";
+    const SOURCE: &str = "Consul documentation, Define health checks";
+
+    fn observe(&mut self, world: &World<Cluster>, events: Events<'_>) -> Option<Finding> {
+        caller_notes(events).find_map(|(id, note)| {
+            let CallerNote::Sent { to, .. } = note else { return None };
+            (!world.caller(id)?.balanced()?.listing.passing().contains(to)).then(|| {
+                let (caller, instance) = (world.name(id), world.name(to));
+                Finding::unexpected(format!(
+                    "{caller} sent a request to {instance}, which its list marks as critical"
+                ))
+            })
+        })
+    }
+}

@@ -1,0 +1,48 @@
+//! The measured window of failures stays within the computed bound, and comes close to it.
+
+use verify::Rng;
+
+use crate::deployment::{Deployment, LATENCY};
+
+/// Checks the time from a crash to the last request to that instance, for random crash times.
+fn check(settings: &str) {
+    let settings = format!("instances=2 callers=2 request-interval=200ms {settings}");
+    let bound = Deployment::seeded(&settings, 0).config().failure_window(LATENCY).0;
+    let window = |seed| {
+        let mut it = Deployment::seeded(&settings, seed);
+        let crashed = it.wait(Rng::new(seed).between(4_000, 9_000)).now;
+        let requests = it.act("crash i1").wait(bound / 1_000 + 1_500).requests_to("i1");
+        // Each caller may have had a request in flight.
+        let failures = requests.len()..=requests.len() + 2;
+        assert!(
+            failures.contains(&it.failed) && it.verdicts().is_empty(),
+            "seed {seed}: {settings}"
+        );
+        requests.last().map_or(0, |last| last.0 - crashed.0)
+    };
+    let longest = (0..test_tier::pick(25, 400)).map(window).max().unwrap();
+    let percent = longest * 100 / bound;
+    assert!(longest <= bound && 70 <= percent, "{longest} of {bound} µs: {settings}");
+    eprintln!("{percent}% {settings}");
+}
+
+#[test]
+fn on_the_single_server() {
+    check("discovery=poll");
+    check("discovery=watch");
+    check("discovery=watch ttl=30s check-interval=1s check-timeout=500ms");
+}
+
+#[test]
+fn on_etcd() {
+    check("backend=consistent discovery=poll");
+    check("backend=consistent discovery=poll stale-reads=on");
+    check("backend=consistent discovery=watch");
+}
+
+#[test]
+fn on_peers() {
+    let peers = "backend=available self-preservation=off response-cache=700ms";
+    check(peers);
+    check(&format!("{peers} doubled-lease=on balancer-cache=1300ms"));
+}

@@ -1,0 +1,88 @@
+//! Load balancing, retries, outlier ejection, and the callers' caches.
+
+use registry::CallerNote;
+
+use crate::deployment::{BACKENDS, Deployment};
+
+fn load(it: &Deployment) -> [usize; 3] {
+    ["i1", "i2", "i3"].map(|instance| it.requests_to(instance).len())
+}
+
+#[test]
+fn round_robin_is_even_and_random_nearly_so() {
+    let run = |balancing| {
+        let mut it =
+            Deployment::new(&format!("balancing={balancing} callers=1 request-interval=100ms"));
+        load(it.act("i1 heartbeat").wait(60_000))
+    };
+    assert_eq!(run("round-robin"), [200; 3]);
+    let random = run("random");
+    assert!(random != [200; 3] && random.iter().all(|it| (160..240).contains(it)), "{random:?}");
+}
+
+#[test]
+fn two_choices_send_little_to_a_slow_instance() {
+    let mut it =
+        Deployment::new("balancing=two-choices callers=1 request-interval=50ms request-timeout=2s");
+    let [slow, fast, _] = load(it.act("i1 slow").wait(30_000));
+    assert!(0 < slow && 5 * slow < fast, "{slow} and {fast}");
+    assert_eq!(it.failed, 0);
+}
+
+#[test]
+fn a_retry_goes_to_another_instance() {
+    for balancing in ["round-robin", "random", "two-choices"] {
+        let mut it = Deployment::new(&format!("balancing={balancing} retries=2"));
+        assert_eq!(it.act("i1 fail; i2 hang").wait(20_000).failed, 0, "{balancing}");
+        assert!(it.has_noted(CallerNote::Succeeded { at: it.id("i3"), retry: 2 }), "{balancing}");
+        assert!(it.act("i3 fail").wait(2_000).failed > 0, "{balancing}");
+    }
+}
+
+#[test]
+fn ejection_avoids_an_instance_that_the_registry_takes_for_healthy() {
+    let mut it = Deployment::new("callers=1 eject-after=3 ejection-time=20s");
+    assert_eq!(it.act("i1 fail").wait(20_000).failed, 3);
+    assert_eq!(it.table("r1"), "i1 i2 i3");
+    it.act("i1 recover").wait(10_000);
+    assert!(it.has_noted(CallerNote::Readmitted(it.id("i1"))) && !it.requests_to("i1").is_empty());
+}
+
+#[test]
+fn a_caller_that_has_ejected_every_instance_still_sends_requests() {
+    let mut it = Deployment::new("instances=1 callers=1 eject-after=1");
+    assert_eq!(
+        it.act("i1 fail").wait(2_000).act("i1 recover").wait(2_000).requests_to("i1").len(),
+        4
+    );
+}
+
+#[test]
+fn caches_outlast_an_outage_of_the_whole_registry() {
+    for backend in BACKENDS {
+        for discovery in ["poll", "watch"] {
+            let mut it = Deployment::new(&format!("{backend} discovery={discovery}"));
+            let servers = it.config().servers;
+            let all = |verb| {
+                (1..=servers).map(|it| format!("{verb} r{it}")).collect::<Vec<_>>().join("; ")
+            };
+            assert_eq!(it.act(&all("crash")).wait(20_000).failed, 0, "{backend} {discovery}");
+            assert_eq!(it.act(&all("restart")).wait(20_000).failed, 0, "{backend} {discovery}");
+            assert_eq!(
+                it.act("i1 deregister").wait(4_000).targets("c1"),
+                "i2 i3",
+                "{backend} {discovery}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_watch_reports_failure_and_recovery_at_once() {
+    for backend in ["single", "consistent"] {
+        let mut it =
+            Deployment::new(&format!("backend={backend} discovery=watch poll-interval=60s"));
+        assert_eq!(it.act("pause i1").wait(4_100).targets("c1"), "i2 i3", "{backend}");
+        assert_eq!(it.act("resume i1").wait(1_100).targets("c1"), "i1 i2 i3", "{backend}");
+    }
+}

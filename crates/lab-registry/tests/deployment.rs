@@ -1,0 +1,154 @@
+//! A run without a picture, whose nodes and notes a test can read.
+
+use lab::kit::{self, Cluster};
+use protocol::{Micros, NodeId, NodeSet};
+use registry::{CallerNote, Config, Health, Node, Note, Output};
+use sim::delay::Delay;
+use sim::saved::{SavedRun, Setting};
+use sim::{Event, Setup, Step, World};
+use synod_lab_registry::Registry;
+use verify::{Named, Plan, Run, Subject};
+
+/// The longest time that a message or a disk write takes.
+pub(crate) const LATENCY: Micros = Micros(5_000);
+
+/// The three backends, with 3 instances of which one may be evicted at once.
+pub(crate) const BACKENDS: [&str; 3] = [
+    "backend=single",
+    "backend=consistent",
+    "backend=available self-preservation=off response-cache=1s",
+];
+
+/// Short times, which later settings override.
+const USUAL: &str = "heartbeat=1s ttl=3s eviction-interval=1s deregister-after=5s poll-interval=2s \
+    drain=4s request-interval=500ms request-timeout=400ms";
+
+pub(crate) struct Deployment {
+    run: Run<Cluster>,
+    plan: Plan<Cluster>,
+    pub(crate) now: Micros,
+    /// The notes since the last intervention, with their times and nodes.
+    pub(crate) notes: Vec<(Micros, NodeId, Note)>,
+    /// The requests that have failed since the last intervention.
+    pub(crate) failed: usize,
+}
+
+/// A run with these settings, as in `ttl=1s retries=1`.
+pub(crate) fn saved(settings: &str, seed: u64) -> SavedRun {
+    let mut run = SavedRun::new("registry");
+    run.seed = seed;
+    run.network.delay = Delay::Uniform { min_us: 1_000, max_us: LATENCY.0 };
+    run.fsync = run.network.delay;
+    for setting in USUAL.split_whitespace().chain(settings.split_whitespace()) {
+        let (key, value) = setting.split_once('=').expect("key=value");
+        run.config.retain(|earlier| earlier.key != key);
+        run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
+    }
+    run
+}
+
+impl Deployment {
+    /// A deployment that has run for 10 s.
+    pub(crate) fn new(settings: &str) -> Self {
+        let mut it = Self::seeded(settings, 1);
+        it.wait(10_000);
+        it
+    }
+
+    pub(crate) fn seeded(settings: &str, seed: u64) -> Self {
+        let saved = saved(settings, seed);
+        let config = Cluster::read(Registry::WHICH, &saved).expect("the settings are valid");
+        let plan = Plan::read(&saved, &config).expect("nothing is planned");
+        let world = World::new(config, Setup { network: saved.network, fsync: saved.fsync, seed });
+        Self { run: Run::new(world, &plan), plan, now: Micros(0), notes: Vec::new(), failed: 0 }
+    }
+
+    pub(crate) const fn world(&self) -> &World<Cluster> {
+        self.run.world()
+    }
+
+    pub(crate) fn config(&self) -> &Config {
+        self.world().config().nodes::<std::rc::Rc<Config>>()
+    }
+
+    pub(crate) fn wait(&mut self, ms: u64) -> &mut Self {
+        self.now.0 += ms * 1_000;
+        let mut events = Vec::new();
+        while self.run.step(&self.plan, self.now, &mut events).is_some() {
+            self.record(&events);
+        }
+        self
+    }
+
+    /// Makes these interventions, which are separated by semicolons, at the same time.
+    pub(crate) fn act(&mut self, actions: &str) -> &mut Self {
+        (self.notes, self.failed) = (Vec::new(), 0);
+        let mut events = Vec::new();
+        for action in actions.split("; ") {
+            let choice = Cluster::choice(self.world(), action).expect(action);
+            self.run.force(&self.plan, Step { at: self.now, choice }, &mut events).expect(action);
+            self.record(&events);
+        }
+        self
+    }
+
+    fn record(&mut self, events: &[Event<kit::Node>]) {
+        let now = self.world().now();
+        self.notes.extend(kit::notes::<Note>(events).map(|(node, note)| (now, node, note.clone())));
+        self.failed +=
+            kit::outputs(events).filter(|(_, it)| matches!(it, Output::Failed(_))).count();
+    }
+
+    pub(crate) fn id(&self, name: &str) -> NodeId {
+        self.world().config().roster.node(name).expect(name)
+    }
+
+    pub(crate) fn node(&self, name: &str) -> &Node {
+        self.world().process(self.id(name)).expect("it runs").get()
+    }
+
+    fn names(&self, nodes: NodeSet) -> String {
+        nodes.iter().map(|node| self.world().name(node)).collect::<Vec<_>>().join(" ")
+    }
+
+    /// The instances that a caller uses: `i1 i2`.
+    pub(crate) fn targets(&self, caller: &str) -> String {
+        let Node::Caller(it) = self.node(caller) else { panic!("{caller} is no caller") };
+        self.names(it.targets())
+    }
+
+    /// The table of a server, with a mark after each critical instance: `i1 i2!`.
+    pub(crate) fn table(&self, server: &str) -> String {
+        let rows = self.node(server).rows().into_iter().map(|row| {
+            let mark = if row.endpoint.health == Health::Critical { "!" } else { "" };
+            self.world().name(row.endpoint.registration.instance) + mark
+        });
+        rows.collect::<Vec<_>>().join(" ")
+    }
+
+    /// When requests were sent to an instance since the last intervention.
+    pub(crate) fn requests_to(&self, instance: &str) -> Vec<Micros> {
+        let id = self.id(instance);
+        let is_it =
+            |note: &Note| matches!(note, Note::Caller(CallerNote::Sent { to, .. }) if *to == id);
+        self.notes.iter().filter(|(.., note)| is_it(note)).map(|(at, ..)| *at).collect()
+    }
+
+    pub(crate) fn has_noted(&self, wanted: impl Into<Note>) -> bool {
+        let wanted = wanted.into();
+        self.notes.iter().any(|(.., note)| *note == wanted)
+    }
+
+    /// The invariants that this run checks.
+    pub(crate) fn invariants(&self) -> Vec<&'static str> {
+        self.run.monitors().map(|monitor| monitor.property().name).collect()
+    }
+
+    /// Each violated invariant, with the broken assumption that explains it.
+    pub(crate) fn verdicts(&self) -> Vec<String> {
+        let verdict = |it: &verify::Violation| {
+            format!("{}: {}", it.invariant.name, it.broken_assumption.as_deref().unwrap_or("bug"))
+        };
+        self.run.violations().iter().map(verdict).collect()
+    }
+}

@@ -1,0 +1,15 @@
+//! Fuzz runs find no unexpected violation on any backend.
+
+use lab::fuzz::Report;
+use synod_lab_registry::ENTRY;
+
+#[test]
+fn fuzz_runs_violate_nothing_unexpectedly_and_reach_every_goal() {
+    let fuzzer = ENTRY.fuzz.unwrap();
+    let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
+    let outcomes = (0..test_tier::pick(300, 20_000)).map(|seed| (fuzzer.play)(seed, None));
+    let found = outcomes.inspect(|it| report.add(it)).filter_map(|it| Some((it.seed, it.found?)));
+    assert_eq!(found.collect::<Vec<_>>(), []);
+    let missing = report.missing(&fuzzer);
+    assert!(fuzzer.goals.iter().all(|goal| !missing.iter().any(|it| it == goal)), "{missing:?}");
+}
