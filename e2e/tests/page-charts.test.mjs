@@ -54,7 +54,7 @@ test("a slow disk crosses the threshold between its fault and its heal", async (
   const x = (selector, hasText) => fsync.locator(selector, { hasText }).getAttribute("x");
   assert.equal(await x("text.chart-bad"), await x(".chart-tick", /^2 s$/));
   assert.equal(await x("text.chart-good"), await x(".chart-tick", /^4 s$/));
-  assert.match(await fsync.locator("svg").getAttribute("aria-label"), /maximum 30 ms.*Above the threshold of 10 ms from 2\./);
+  assert.match(await fsync.locator("svg").getAttribute("aria-label"), /maximum 30 ms.*Alert: fsync latency above 10 ms, from 2\./);
   await api(page).seek(3_000_000);
   await eventually.equal(() => value(page, "fsync latency"), "30 ms");
   await eventually.match(() => fsync.getAttribute("class"), /is-alert/);

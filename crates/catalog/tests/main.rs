@@ -1,5 +1,6 @@
 //! The integration tests of this crate, linked as one binary.
 
+mod alerts;
 mod assumptions;
 mod captions;
 mod comparison;

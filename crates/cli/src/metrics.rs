@@ -51,6 +51,11 @@ fn write_text(series: &Series, histograms: &[Histogram], out: &mut dyn Write) ->
     writeln!(out, "# EOF")
 }
 
+/// The label of every sample. etcd's own alert rules select by it.
+fn job(series: &Series) -> String {
+    format!("job=\"{}\"", series.prefix)
+}
+
 /// etcd calls the total of commits a gauge, because it is an index and can fall in a restart.
 fn write_values(series: &Series, signal: &Signal, out: &mut dyn Write) -> io::Result<()> {
     let is_index = signal.name.ends_with("_committed_total");
@@ -60,6 +65,7 @@ fn write_values(series: &Series, signal: &Signal, out: &mut dyn Write) -> io::Re
     };
     writeln!(out, "# HELP {family} {}", signal.help.unwrap_or(signal.label))?;
     writeln!(out, "# TYPE {family} {kind}")?;
+    let job = job(series);
     for (nth, at_us) in series.sample_times() {
         if let Some(value) = signal.values[nth] {
             let value = if signal.unit == Unit::Duration {
@@ -67,7 +73,7 @@ fn write_values(series: &Series, signal: &Signal, out: &mut dyn Write) -> io::Re
             } else {
                 value.to_string()
             };
-            writeln!(out, "{} {value} {}", signal.name, exact_seconds(at_us))?;
+            writeln!(out, "{}{{{job}}} {value} {}", signal.name, exact_seconds(at_us))?;
         }
     }
     Ok(())
@@ -79,18 +85,18 @@ fn write_histogram(
     histogram: &Histogram,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let name = &signal.name;
+    let (name, job) = (&signal.name, job(series));
     writeln!(out, "# HELP {name} {}", signal.label)?;
     writeln!(out, "# TYPE {name} histogram")?;
     for (nth, at_us) in series.sample_times() {
         let (times, at) = (&histogram.times[nth], exact_seconds(at_us));
         for bound in BUCKETS_US {
-            let bucket = times.at_most(bound);
-            writeln!(out, "{name}_bucket{{le=\"{}\"}} {bucket} {at}", exact_seconds(bound.into()))?;
+            let (bucket, bound) = (times.at_most(bound), exact_seconds(bound.into()));
+            writeln!(out, "{name}_bucket{{{job},le=\"{bound}\"}} {bucket} {at}")?;
         }
         let (count, sum) = (times.count(), exact_seconds(times.total_us()));
-        writeln!(out, "{name}_bucket{{le=\"+Inf\"}} {count} {at}")?;
-        writeln!(out, "{name}_count {count} {at}\n{name}_sum {sum} {at}")?;
+        writeln!(out, "{name}_bucket{{{job},le=\"+Inf\"}} {count} {at}")?;
+        writeln!(out, "{name}_count{{{job}}} {count} {at}\n{name}_sum{{{job}}} {sum} {at}")?;
     }
     Ok(())
 }

@@ -102,8 +102,8 @@ fn count(lines: &[Value]) -> Counted {
         }
         let lost = u32::from(line.get("lost").is_some());
         counted.lost += lost + u32::try_from(all(line, "also_lost").len()).unwrap();
-        counted.disk_writes += u32::from(line["kind"] == "sync");
         let Some(client) = line["node"].as_str() else { continue };
+        counted.disk_writes += u32::from(line["kind"] == "sync" && !client.starts_with('c'));
         let at_us = line["at_us"].as_u64().unwrap();
         for phase in phases(line) {
             match phase {
@@ -163,17 +163,18 @@ fn every_system_counts_what_its_trace_shows() {
     }
 }
 
-/// How often leadership changed in a trace of Raft, and how long no leader heard a majority.
+/// How often leadership changed in a trace of Raft, and how long no leader had a majority of five behind it.
 fn leadership(lines: &[Value], until_us: u64) -> (u32, u64) {
-    let (mut leaders, mut alone, mut won) = (BTreeSet::new(), BTreeSet::new(), 0_u32);
+    let (mut alone, mut won) = (BTreeSet::new(), 0_u32);
     let (mut without_us, mut since_us) = (0, Some(0));
+    // The role and the term of each server.
+    let mut servers: BTreeMap<&str, (&str, u64)> = BTreeMap::new();
     for line in lines {
         let Some(at_us) = line["at_us"].as_u64() else { continue };
-        let node = line["node"].as_str().unwrap_or_default().to_owned();
-        match line["state"]["role"].as_str() {
-            Some("leader") => drop(leaders.insert(node.clone())),
-            Some(_) => drop(leaders.remove(&node)),
-            None => {}
+        if let (Some(node), Some(state)) = (line["node"].as_str(), line.get("state")) {
+            let (role, term) = servers.entry(node).or_default();
+            *role = state["role"].as_str().unwrap_or(role);
+            *term = state["term"].as_u64().unwrap_or(*term);
         }
         won += u32::from(all(line, "notes").iter().any(|note| note["code"] == "won"));
         match line["words"].as_str().and_then(|words| words.split_once(' ')) {
@@ -181,7 +182,12 @@ fn leadership(lines: &[Value], until_us: u64) -> (u32, u64) {
             Some(("heal", _)) => alone.clear(),
             _ => {}
         }
-        match (leaders.difference(&alone).next(), since_us) {
+        let reached = servers.iter().filter(|(node, _)| !alone.contains(**node)).map(|(_, it)| *it);
+        let is_followed = |&(role, term): &(&str, u64)| {
+            let behind = |it: &(&str, u64)| matches!(it.0, "leader" | "follower") && it.1 <= term;
+            role == "leader" && 3 <= reached.clone().filter(behind).count()
+        };
+        match (reached.clone().find(is_followed), since_us) {
             (Some(_), Some(since)) => (without_us, since_us) = (without_us + at_us - since, None),
             (None, None) => since_us = Some(at_us),
             _ => {}
@@ -399,9 +405,7 @@ fn slow_disks_and_a_slow_network_are_alerts() {
     let alerts = |toml: &str| {
         let mut run = (catalog::find("raft").unwrap().open)(&read(toml).unwrap()).unwrap();
         while run.travel(Travel::To(5_000_000), 100_000).stop == Stop::Budget {}
-        let series = run.series();
-        let alerts = series.signals.iter().flat_map(|signal| signal.alerts(series.every_us));
-        alerts.map(|alert| alert.label).collect::<BTreeSet<_>>()
+        run.series().alerts.iter().map(|alert| alert.label).collect::<BTreeSet<_>>()
     };
     assert_eq!(alerts("lab = \"raft\""), BTreeSet::new());
     let disk = "lab = \"raft\"\nfsync = \"uniform 11ms 12ms\"";

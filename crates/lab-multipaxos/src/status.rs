@@ -9,7 +9,7 @@ use sim::World;
 
 use crate::facts::{gap, list};
 use crate::note::servers;
-use crate::system::{disk, server};
+use crate::system::{disk, nodes, server};
 
 /// The epoch of a server is the last ballot that its acceptor has promised.
 pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
@@ -26,7 +26,8 @@ pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
         multipaxos::Role::Following { .. } => Role::Follower,
     };
     let epoch = server.acceptor().promised().map(epoch);
-    Status { epoch, voters: server.members(), ..Status::new(role) }
+    let quorum = Some(nodes(world.config()).quorums.acceptances(server.members()));
+    Status { epoch, voters: server.members(), quorum, ..Status::new(role) }
 }
 
 fn epoch(ballot: Ballot) -> Epoch {

@@ -27,6 +27,7 @@ pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
     Status {
         epoch: ballot.map(epoch),
         voters: nodes(world.config()).acceptors,
+        quorum: Some(nodes(world.config()).quorums.acceptances(nodes(world.config()).acceptors)),
         ..Status::new(role)
     }
 }

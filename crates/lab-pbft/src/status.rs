@@ -23,6 +23,7 @@ pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
     Status {
         epoch: Some(Epoch::new(replica.view().0)),
         voters: nodes(world.config()).replicas(),
+        quorum: Some(nodes(world.config()).quorum()),
         is_byzantine: adversary.behaviour().is_some(),
         ..Status::new(role)
     }

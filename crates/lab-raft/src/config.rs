@@ -104,6 +104,8 @@ impl ClusterConfig {
     fn build(settings: &mut Settings, (members, spare, clients): (u8, u8, u8)) -> Self {
         let servers = members + spare;
         let (election, heartbeat) = timers(settings);
+        settings.resolve("election-timeout", show_us(election.min.0));
+        settings.resolve("heartbeat-interval", show_us(heartbeat.0));
         let reads = match settings.text("reads") {
             "read-index" => How::ReadIndex,
             "lease" => How::Lease,

@@ -56,6 +56,8 @@ pub trait Simulation {
     fn series(&self) -> Series;
     /// The durations behind those metrics, for other programs.
     fn histograms(&self) -> Vec<Histogram>;
+    /// How many voters may fail before the rest lacks a quorum. None if no server has voters now.
+    fn failures_tolerated(&self) -> Option<u64>;
     /// At most `lines_max` story lines up to and with the playhead's step, oldest first.
     fn story(&mut self, lines_max: usize) -> Story;
     /// The same of one node alone.

@@ -6,15 +6,18 @@ use std::fmt;
 use serde::Serialize;
 use sim::saved::duration::show_us;
 
+mod alerts;
 mod counts;
 mod csv;
+mod leaders;
 mod series;
 mod times;
 
+pub use alerts::Alert;
 pub(crate) use counts::Counts;
 pub use csv::{Csv, exact_seconds};
-pub use series::{Alert, Histogram, Series, Signal, Unit};
-pub(crate) use series::{Operated, Recorder};
+pub use series::{Histogram, Series, Signal, Unit};
+pub(crate) use series::{Operated, Recorder, Sample};
 pub use times::Times;
 
 /// What was counted from the start of a run up to the playhead.
@@ -60,12 +63,13 @@ impl Counter {
         Self { name, label, help, unit: Unit::Duration }
     }
 
-    fn text(self, value: u64) -> String {
-        match (self.unit, value) {
-            (Unit::Duration, 0) => "–".to_owned(),
-            (Unit::Duration, us) => spaced(us),
-            (_, count) => count.to_string(),
-        }
+    fn row(self, value: u64) -> MetricRow {
+        let row = if self.unit == Unit::Duration {
+            MetricRow::time(self.label, Some(value).filter(|us| 0 < *us))
+        } else {
+            MetricRow::count(self.label, Some(value))
+        };
+        row.with_help(self.help)
     }
 }
 
@@ -89,8 +93,12 @@ pub struct Requests {
 pub struct Leadership {
     /// How often another term of leadership followed on the first one.
     pub changes: u32,
-    /// How long no running leader reached a majority, in microseconds.
+    /// How many terms, ballots or views were begun, whether or not they got a leader.
+    pub elections: u32,
+    /// How long no leader was in contact with a quorum, in microseconds.
     pub without_us: u64,
+    /// The part of that time after the first leader was elected.
+    pub downtime_us: u64,
 }
 
 /// What a client reports about one of its requests.
@@ -113,45 +121,65 @@ pub struct MetricRow {
     pub label: String,
     /// The number with its unit.
     pub value: String,
+    /// The number itself; none if there was nothing to measure.
+    pub number: Option<u64>,
+    /// [`Unit::Time`] for microseconds, or else [`Unit::Total`].
+    pub unit: Unit,
     /// Its definition, if the label needs one.
     pub help: Option<&'static str>,
+}
+
+impl MetricRow {
+    fn count(label: &str, number: Option<u64>) -> Self {
+        let value = number.map_or("–".to_owned(), |count| count.to_string());
+        Self { label: label.to_owned(), value, number, unit: Unit::Total, help: None }
+    }
+
+    fn time(label: &str, us: Option<u64>) -> Self {
+        let value = us.map_or("–".to_owned(), spaced);
+        Self { value, unit: Unit::Time, ..Self::count(label, us) }
+    }
+
+    fn with_help(self, help: &'static str) -> Self {
+        Self { help: Some(help), ..self }
+    }
 }
 
 impl Metrics {
     /// The lines of a table: the system's own counters, then those of every system.
     pub fn rows(&self) -> Vec<MetricRow> {
         let Requests { answered, refused, unknown, median_us, p99_us } = self.requests;
-        let time = |us: Option<u32>| us.map_or("–".to_owned(), |us| spaced(u64::from(us)));
-        let (changes, without) = match self.leader {
-            Some(leader) => (leader.changes.to_string(), spaced(leader.without_us)),
-            None => ("no leader".to_owned(), "–".to_owned()),
-        };
-        let all: u32 = self.sent.iter().map(|(_, count)| count).sum();
+        let count = |label, count: u32| MetricRow::count(label, Some(count.into()));
+        let (leader, time) = (self.leader, MetricRow::time);
         let rows = [
-            ("Successful requests", answered.to_string()),
-            ("Rejected requests", refused.to_string()),
-            ("Indeterminate requests", unknown.to_string()),
-            ("Median latency", time(median_us)),
-            ("p99 latency", time(p99_us)),
-            ("Leader changes", changes),
-            ("Time without a leader", without),
-            ("fsyncs", self.disk_writes.to_string()),
-            ("Messages lost", self.lost.to_string()),
-            ("Messages sent", all.to_string()),
+            count("Successful requests", answered),
+            count("Rejected requests", refused),
+            count("Indeterminate requests", unknown),
+            time("Median latency", median_us.map(u64::from)),
+            time("p99 latency", p99_us.map(u64::from)),
+            MetricRow::count("Elections", leader.map(|it| it.elections.into()))
+                .with_help("Terms, ballots or views that were begun, with or without a winner"),
+            MetricRow::count("Leader changes", leader.map(|it| it.changes.into())),
+            time("Time without a leader", leader.map(|it| it.without_us))
+                .with_help("Time in which no leader was in contact with a quorum"),
+            time("Leader downtime", leader.map(|it| it.downtime_us))
+                .with_help("Time without a leader after the first leader was elected"),
+            count("fsyncs", self.disk_writes),
+            count("Messages lost", self.lost),
+            count("Messages sent", self.messages()),
         ];
-        let row = |label: &str, value, help| MetricRow { label: label.to_owned(), value, help };
-        let own =
-            self.counters.iter().map(|(it, total)| row(it.label, it.text(*total), Some(it.help)));
-        own.chain(rows.map(|(label, value)| row(label, value, None))).collect()
+        let own = self.counters.iter().map(|(counter, total)| counter.row(*total));
+        own.chain(rows).collect()
+    }
+
+    /// How many messages were sent.
+    pub fn messages(&self) -> u32 {
+        self.sent.iter().map(|(_, count)| count).sum()
     }
 
     /// The messages by kind, as further lines of the table.
     pub fn kinds(&self) -> Vec<MetricRow> {
-        let row = |(kind, count): &(&'static str, u32)| MetricRow {
-            label: (*kind).to_owned(),
-            value: count.to_string(),
-            help: None,
-        };
+        let row = |(kind, count): &(&str, u32)| MetricRow::count(kind, Some((*count).into()));
         self.sent.iter().map(row).collect()
     }
 }
@@ -223,8 +251,7 @@ mod tests {
     #[test]
     fn two_tables_share_the_lines_that_both_have() {
         let rows = |labels: &str| {
-            let row = |label| MetricRow { label, value: "1".to_owned(), help: None };
-            labels.chars().map(|label| row(label.to_string())).collect::<Vec<_>>()
+            labels.chars().map(|label| MetricRow::count(&label.to_string(), Some(1))).collect()
         };
         let lines = beside(rows("abcd"), rows("bxdy"));
         let short = |(label, values): &(String, [String; 2])| format!("{label}{}", values.concat());

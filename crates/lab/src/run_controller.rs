@@ -49,6 +49,8 @@ pub struct RunController<S: SystemView> {
     trail: Steps,
     /// What was counted in `run` so far.
     counts: Counts,
+    /// What was counted up to the tip, while the playhead is before it.
+    tip_counts: Counts,
     /// The counters over time, up to the tip.
     recorder: Recorder,
     checkpoints: Checkpoints<(Run<S>, Counts)>,
@@ -125,7 +127,8 @@ impl<S: SystemView> RunController<S> {
             return Err(refused(format!("Unknown invariant “{name}”"), Place::Expect));
         }
         let mut checkpoints = Checkpoints::new(Self::CHECKPOINT_EVERY, Self::CHECKPOINTS_MAX);
-        checkpoints.offer(0, || (run.clone(), Counts::default()));
+        let counts = Counts::new::<S>(run.world().config());
+        checkpoints.offer(0, || (run.clone(), counts.clone()));
         let recorded_digest = |number: usize| {
             let known = saved.digests.iter().find(|mark| usize::from(mark.before) == number);
             known.map(|mark| mark.digest)
@@ -139,7 +142,8 @@ impl<S: SystemView> RunController<S> {
             at: Micros(0),
             tip: Micros(0),
             trail: Steps::default(),
-            counts: Counts::default(),
+            tip_counts: counts.clone(),
+            counts,
             recorder: Recorder::default(),
             checkpoints,
             epochs: Vec::new(),
@@ -305,6 +309,9 @@ impl<S: SystemView> RunController<S> {
     }
 
     fn restore(&mut self, steps: u64) {
+        if self.steps() == self.trail.len() {
+            self.tip_counts = std::mem::take(&mut self.counts);
+        }
         let (from, (run, counts)) =
             self.checkpoints.before(steps).expect("the start is always kept");
         (self.told_from, self.run, self.counts) = (*from, run.clone(), counts.clone());
@@ -450,6 +457,9 @@ impl<S: SystemView> RunController<S> {
             if there(&self.run) || self.step(until).is_none() {
                 self.at = self.at.max(to);
                 self.tip = self.tip.max(self.at);
+                if self.steps() == self.trail.len() {
+                    self.recorder.pass(self.at, &self.counts);
+                }
                 self.compare_moment(moment);
                 // A question that was open at the shared moment is asked again.
                 self.idle();

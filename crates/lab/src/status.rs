@@ -17,6 +17,8 @@ pub struct Status {
     pub voters: NodeSet,
     /// The second set of voters of a joint configuration. Otherwise empty.
     pub joint_voters: NodeSet,
+    /// How many voters a leader needs, if that is not a majority.
+    pub quorum: Option<u64>,
     /// Whether it deviates from the protocol on purpose.
     pub is_byzantine: bool,
 }
@@ -73,13 +75,22 @@ impl Status {
     /// A correct node with this role, no epoch and no voters.
     pub fn new(role: Role) -> Self {
         let (voters, joint_voters) = Default::default();
-        Self { role, epoch: None, voters, joint_voters, is_byzantine: false }
+        Self { role, epoch: None, voters, joint_voters, quorum: None, is_byzantine: false }
     }
 
-    /// Whether these nodes include a majority of each set of voters.
-    pub fn is_majority(&self, nodes: NodeSet) -> bool {
+    /// How many of its voters may fail before they lack a quorum.
+    pub(crate) fn failures_tolerated(&self) -> u64 {
+        self.voters.count().saturating_sub(self.quorum_of(self.voters))
+    }
+
+    fn quorum_of(&self, voters: NodeSet) -> u64 {
+        self.quorum.unwrap_or_else(|| majority(voters.count()))
+    }
+
+    /// Whether these nodes include a quorum of each set of voters.
+    pub fn is_quorum(&self, nodes: NodeSet) -> bool {
         [self.voters, self.joint_voters].into_iter().all(|voters| {
-            voters.is_empty() || majority(voters.count()) <= voters.intersection(nodes).count()
+            voters.is_empty() || self.quorum_of(voters) <= voters.intersection(nodes).count()
         })
     }
 
@@ -108,10 +119,10 @@ mod tests {
     fn only_voters_count_and_a_joint_configuration_needs_both_majorities() {
         let set = |nodes: &[u8]| nodes.iter().copied().map(NodeId).collect();
         let mut status = Status::new(Role::Leader);
-        assert!(status.is_majority(set(&[0])));
+        assert!(status.is_quorum(set(&[0])));
         status.voters = set(&[0, 1, 2]);
-        assert!(status.is_majority(set(&[0, 1])) && !status.is_majority(set(&[0, 3, 4])));
+        assert!(status.is_quorum(set(&[0, 1])) && !status.is_quorum(set(&[0, 3, 4])));
         status.joint_voters = set(&[2, 3, 4]);
-        assert!(status.is_majority(set(&[0, 2, 3])) && !status.is_majority(set(&[0, 1, 2])));
+        assert!(status.is_quorum(set(&[0, 2, 3])) && !status.is_quorum(set(&[0, 1, 2])));
     }
 }

@@ -106,12 +106,11 @@ fn views(now: View, intent: &Callback<Intent>) -> Html {
 /// The metrics that most comparisons are about. The Metrics tab has all of them.
 fn key_metrics(metrics: &Metrics) -> Html {
     let time = |us: Option<u64>| us.map_or_else(|| "–".to_owned(), spaced);
-    let sent: u32 = metrics.sent.iter().map(|(_, count)| count).sum();
     let rows = [
         ("Completed", metrics.requests.answered.to_string()),
         ("p99 latency", time(metrics.requests.p99_us.map(u64::from))),
-        ("Leaderless", time(metrics.leader.map(|leader| leader.without_us))),
-        ("Messages", sent.to_string()),
+        ("Leader downtime", time(metrics.leader.map(|leader| leader.downtime_us))),
+        ("Messages", metrics.messages().to_string()),
         ("fsyncs", metrics.disk_writes.to_string()),
     ];
     html! {

@@ -95,16 +95,19 @@ fn ordered(series: &Series) -> Vec<&Signal> {
 
 fn chart(signal: &Signal, context: &Context<'_>, seek: &Callback<MouseEvent>) -> Html {
     let Plot { height, left, right, figures } = Plot::new(signal, context, WIDTH);
-    let is_alert = signal.current.zip(signal.limit).is_some_and(|(value, limit)| limit < value);
+    let mut alerts = context.series.alerts.iter().filter(|alert| alert.label == signal.label);
+    let alert = alerts.find(|alert| (alert.from_us..=alert.to_us).contains(&context.at_us));
+    let note =
+        alert.map_or_else(|| text::aggregation(signal, context.series), |it| it.rule.clone());
     let tooltip = match signal.help {
         Some(help) => format!("{}: {help}", signal.name),
         None => signal.name.clone(),
     };
     html! {
-        <li class={classes!("chart", is_alert.then_some("is-alert"))}>
+        <li class={classes!("chart", alert.map(|_| "is-alert"))}>
             <p class="chart-head">
                 <span class="chart-label" title={tooltip}>{ signal.label }</span>
-                <span class="chart-note">{ text::aggregation(signal, context.series) }</span>
+                <span class="chart-note">{ note }</span>
                 <span class="chart-value">{ text::value(signal.current, signal.unit) }</span>
             </p>
             <svg viewBox={format!("0 0 {} {}", number(WIDTH), number(height))} role="img" aria-label={text::summary(signal, context.series)}>

@@ -1,6 +1,6 @@
 //! The timeline itself: terms as bands, marks below them, other branches as curves, the playhead.
 
-use lab::{Alert, Band, Branch, Mark, MarkKind, Series};
+use lab::{Alert, Band, Branch, Mark, MarkKind};
 use scene::measure::MONO_ADVANCE;
 use scene::shapes::number;
 use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
@@ -43,7 +43,7 @@ pub(super) fn track(footer: &FooterProps) -> Html {
             <rect class="track-past" x="0" y={number(BAND_TOP)} width={number(x(tip_us).max(1.0))}
                 height={number(BAND_HEIGHT)} rx="4" />
             { for timeline.bands.iter().map(|it| band(it, &x)) }
-            { for alerts(&footer.series).iter().map(|it| alert(it, &x)) }
+            { for footer.series.alerts.iter().map(|it| alert(it, &x)) }
             { for timeline.branches.iter().map(|it| branch(it, &x, &footer.intent)) }
             { for sparse(&timeline.marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
             { for footer.pause_points_us.iter().map(|at_us| pause_point(x(*at_us))) }
@@ -88,18 +88,13 @@ fn fitting(label: &str, width: f64) -> Option<&str> {
     [label, label.rsplit(' ').next()?].into_iter().find(fits)
 }
 
-/// When a metric was above its limit.
-fn alerts(series: &Series) -> Vec<Alert> {
-    series.signals.iter().flat_map(|signal| signal.alerts(series.every_us)).collect()
-}
-
 fn alert(alert: &Alert, x: &impl Fn(u64) -> f64) -> Html {
     let (left, right) = (x(alert.from_us), x(alert.to_us));
     let (from, to) = (seconds(alert.from_us), seconds(alert.to_us));
     html! {
         <rect class="timeline-alert" x={number(left)} y={number(BAND_TOP + BAND_HEIGHT + 1.0)}
             width={number((right - left).max(3.0))} height="3">
-            <title>{ format!("{} above its threshold from {from} to {to}", alert.label) }</title>
+            <title>{ format!("Alert from {from} to {to}: {}", alert.rule) }</title>
         </rect>
     }
 }

@@ -96,6 +96,8 @@ pub struct SettingForm {
     pub label: String,
     /// Its value now.
     pub value: String,
+    /// The value in force: the same, unless `value` refers to a preset.
+    pub effective: String,
     /// Its effect, in a sentence.
     pub help: String,
     /// The allowed values.

@@ -47,6 +47,8 @@ pub enum Values {
 pub struct Settings {
     specs: &'static [SettingSpec],
     values: Vec<String>,
+    /// What the values that refer to a preset stand for, by key.
+    resolved: Vec<(&'static str, String)>,
 }
 
 impl SettingSpec {
@@ -80,7 +82,7 @@ impl Settings {
             let bad = || format!("Setting “{key}”: enter {}", specs[at].values.allowed());
             values[at] = read.ok_or_else(bad)?;
         }
-        Ok(Self { specs, values })
+        Ok(Self { specs, values, resolved: Vec::new() })
     }
 
     /// Sets a value that follows from others.
@@ -90,6 +92,11 @@ impl Settings {
     pub fn set(&mut self, key: &str, value: String) {
         let at = self.specs.iter().position(|spec| spec.key == key);
         self.values[at.expect("the system has this setting")] = value;
+    }
+
+    /// Records the value in force of a setting that may refer to a preset. Comparisons carry it over.
+    pub fn resolve(&mut self, key: &'static str, value: String) {
+        self.resolved.push((key, value));
     }
 
     /// The value of a setting as text.
@@ -134,10 +141,12 @@ impl Settings {
 
     /// The settings as a form.
     pub fn form(&self) -> Vec<SettingForm> {
+        let resolved = |key| self.resolved.iter().find(|(known, _)| *known == key);
         let field = |(spec, value): (&SettingSpec, &String)| SettingForm {
             key: spec.key.to_owned(),
             label: spec.label.to_owned(),
             value: value.clone(),
+            effective: resolved(spec.key).map_or(value, |(_, value)| value).clone(),
             help: spec.help.to_owned(),
             kind: spec.values.kind(),
         };

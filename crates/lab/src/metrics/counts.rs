@@ -6,14 +6,19 @@ use protocol::{Micros, NodeId, NodeSet};
 use sim::{Event, World};
 use verify::Run;
 
-use super::{Leadership, Metrics, RequestEvent, Requests, Times};
+use super::alerts::PENDING_US_MAX;
+use super::leaders::Leaders;
+use super::{Metrics, RequestEvent, Requests, Times};
 use crate::contract::MarkKind;
-use crate::status::{Role, Status};
 use crate::system_view::SystemView;
 
 /// The counters of a run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Counts {
+    /// The nodes whose disks and round trips count: see [`cluster`].
+    cluster: NodeSet,
+    /// How many nodes are not clients.
+    servers: usize,
     /// By kind, in the order of [`sim::System::kinds`].
     sent: Vec<u32>,
     lost: u32,
@@ -21,6 +26,8 @@ pub(crate) struct Counts {
     requests: Requests,
     /// The requests that wait for an answer: the client, its number, and when it asked first.
     open: Vec<(NodeId, u64, Micros)>,
+    /// How many finished requests were pending long enough for an alert.
+    pub(super) long_waits: u32,
     /// How long answers took.
     pub(super) waits: Times,
     /// How long disks took to make writes durable.
@@ -31,20 +38,26 @@ pub(crate) struct Counts {
     travels: Vec<Option<u32>>,
     /// The number of entries that some server knew to be committed. None if servers have no log.
     pub(super) committed: Option<u64>,
-    /// Who has led last, and in which epoch.
-    leader: Option<(u64, NodeId)>,
-    leaders: u32,
-    /// The voters of that leader. A membership change can give it a majority, or take it away.
-    voters: [NodeSet; 2],
-    /// Since when somebody leads, or since when nobody does.
-    since: Micros,
-    leads: bool,
-    without_us: u64,
+    /// Who leads, in a system with a leader.
+    pub(super) leaders: Leaders,
     /// The system's own counters.
     totals: Vec<u64>,
 }
 
 impl Counts {
+    /// The counters at the start of a run.
+    pub(crate) fn new<S: SystemView>(config: &S::Config) -> Self {
+        let (cluster, nodes) = (cluster::<S>(config), S::roster(config).servers().count());
+        Self {
+            cluster,
+            sent: vec![0; S::kinds(config).len()],
+            travels: vec![None; nodes * nodes],
+            totals: vec![0; S::counters(config).len()],
+            servers: nodes,
+            ..Self::default()
+        }
+    }
+
     /// Counts the events of the last step. `mark` is its mark on the timeline.
     pub(crate) fn take_in<S: SystemView>(
         &mut self,
@@ -53,10 +66,6 @@ impl Counts {
         mark: Option<MarkKind>,
     ) {
         let world = run.world();
-        let mut may_lead = matches!(
-            mark,
-            Some(MarkKind::Violation | MarkKind::Role | MarkKind::Fault | MarkKind::Healed)
-        );
         let mut has_said = false;
         for event in events {
             match event {
@@ -65,7 +74,7 @@ impl Counts {
                     self.send(S::kinds(world.config()), kind);
                 }
                 Event::Lost { .. } => self.lost += 1,
-                Event::Synced { began, .. } => {
+                Event::Synced { node, began, .. } if self.cluster.contains(*node) => {
                     self.disk_writes += 1;
                     self.fsyncs.add(world.now().0 - began.0);
                 }
@@ -74,33 +83,26 @@ impl Counts {
                         self.request((*node, number), request, world.now());
                     }
                 }
-                Event::Started(_) => may_lead = true,
-                Event::Stopped(node) => {
-                    self.open.retain(|(client, ..)| client != node);
-                    may_lead = true;
-                }
-                Event::Wrote { .. } | Event::TimerSet { .. } | Event::TimerCancelled { .. } => {}
+                Event::Stopped(node) => self.open.retain(|(client, ..)| client != node),
                 Event::Note { .. } => has_said = true,
+                Event::Started(_)
+                | Event::Wrote { .. }
+                | Event::Synced { .. }
+                | Event::TimerSet { .. }
+                | Event::TimerCancelled { .. } => {}
             }
         }
         self.arrive(world);
-        self.totals.resize(S::counters(world.config()).len(), 0);
         S::count(world, run.seen(), events, &mut self.totals);
         if has_said {
             self.committed = self.committed.max(S::committed(world));
-            if let Some((_, node)) = self.leader {
-                let status = S::status(world, node);
-                let voters = [status.voters, status.joint_voters];
-                may_lead |= std::mem::replace(&mut self.voters, voters) != voters;
-            }
         }
-        if may_lead && S::has_leader(world.config()) {
-            self.lead(leader(world), world.now());
+        if S::has_leader(world.config()) {
+            self.leaders.take_in(world, events, mark);
         }
     }
 
     fn send(&mut self, kinds: &[&'static str], kind: Option<&'static str>) {
-        self.sent.resize(kinds.len(), 0);
         let place = kinds.iter().position(|known| Some(*known) == kind);
         place.into_iter().for_each(|place| self.sent[place] += 1);
     }
@@ -112,6 +114,7 @@ impl Counts {
         }
         let place = self.open.iter().position(|(node, number, _)| (*node, *number) == which);
         let asked = place.map(|place| self.open.swap_remove(place).2);
+        self.long_waits += u32::from(asked.is_some_and(|asked| PENDING_US_MAX < now.0 - asked.0));
         match event {
             RequestEvent::Asked => {}
             RequestEvent::Answered => {
@@ -127,13 +130,12 @@ impl Counts {
     /// other direction it is a round trip.
     fn arrive<S: SystemView>(&mut self, world: &World<S>) {
         let Some((id, sent)) = world.arrival() else { return };
-        let is_server = |node| !S::roster(world.config()).is_client(node);
-        if !is_server(id.from()) || !is_server(id.to()) || id.from() == id.to() {
+        let is_member = |node| self.cluster.contains(node);
+        if !is_member(id.from()) || !is_member(id.to()) || id.from() == id.to() {
             return;
         }
-        let nodes = world.hosts().count();
+        let nodes = self.servers;
         let place = |from: NodeId, to: NodeId| usize::from(from.0) * nodes + usize::from(to.0);
-        self.travels.resize(nodes * nodes, None);
         let us = world.now().0 - sent.0;
         self.travels[place(id.from(), id.to())] = Some(u32::try_from(us).unwrap_or(u32::MAX));
         if let Some(back) = self.travels[place(id.to(), id.from())] {
@@ -141,26 +143,9 @@ impl Counts {
         }
     }
 
-    /// Takes note of who leads now, with the epoch.
-    fn lead(&mut self, leader: Option<(u64, NodeId)>, now: Micros) {
-        if leader.is_some() && leader != self.leader {
-            self.leaders += 1;
-            self.leader = leader;
-        }
-        if leader.is_some() != self.leads {
-            self.without_us = self.without_us_at(now);
-            (self.leads, self.since) = (leader.is_some(), now);
-        }
-    }
-
-    fn without_us_at(&self, now: Micros) -> u64 {
-        let last = if self.leads { 0 } else { now.0.saturating_sub(self.since.0) };
-        self.without_us + last
-    }
-
     /// The total of one of the system's own counters.
     pub(crate) fn total(&self, index: usize) -> u64 {
-        self.totals.get(index).copied().unwrap_or(0)
+        self.totals[index]
     }
 
     /// How many requests of clients were refused, or ended without an answer.
@@ -173,9 +158,9 @@ impl Counts {
         u32::try_from(self.open.len()).expect("clients are few")
     }
 
-    /// Whether a running leader reaches a majority, and how often leadership changed.
-    pub(super) const fn leadership(&self) -> (bool, u32) {
-        (self.leads, self.leaders.saturating_sub(1))
+    /// How long the oldest pending request has waited by this time, in microseconds.
+    pub(super) fn longest_pending_us(&self, now: Micros) -> u64 {
+        self.open.iter().map(|(.., asked)| now.0.saturating_sub(asked.0)).max().unwrap_or(0)
     }
 
     /// How many messages were sent, and how many were lost.
@@ -186,8 +171,6 @@ impl Counts {
     /// What was counted up to this time, for a system with a leader and these kinds of messages.
     pub(crate) fn metrics(&self, kinds: &[&'static str], now: Micros) -> Metrics {
         let sent = kinds.iter().copied().zip(self.sent.iter().copied());
-        let (_, changes) = self.leadership();
-        let leader = Leadership { changes, without_us: self.without_us_at(now) };
         Metrics {
             sent: sent.filter(|(_, count)| 0 < *count).collect(),
             lost: self.lost,
@@ -197,30 +180,21 @@ impl Counts {
                 p99_us: self.waits.within(99),
                 ..self.requests
             },
-            leader: Some(leader),
+            leader: Some(self.leaders.totals(now)),
             counters: Vec::new(),
         }
     }
 }
 
-/// The leader of the highest epoch that runs and reaches a majority of its voters.
-fn leader<S: SystemView>(world: &World<S>) -> Option<(u64, NodeId)> {
-    let leaders = S::roster(world.config()).servers().filter_map(|node| {
-        let status = S::status(world, node);
-        let leads = status.role == Role::Leader && reaches_majority(world, node, &status);
-        leads.then(|| (status.epoch.map_or(0, |epoch| epoch.number), node))
-    });
-    leaders.max()
-}
-
-fn reaches_majority<S: SystemView>(world: &World<S>, node: NodeId, status: &Status) -> bool {
-    let runs = |node| world.host(node).is_some_and(|host| host.is_up() && !host.paused);
-    let (faults, now) = (world.active_faults(), world.now());
-    let reached = S::roster(world.config()).servers().filter(|other| {
-        let open = !faults.blocks(node, *other, now) && !faults.blocks(*other, node, now);
-        *other == node || (runs(*other) && open)
-    });
-    runs(node) && status.is_majority(reached.collect())
+/// The voters, and the servers with disks that work with them, such as separate Paxos proposers. A
+/// storage service that only clients use is not part of the cluster.
+fn cluster<S: SystemView>(config: &S::Config) -> NodeSet {
+    let roster = S::roster(config);
+    let works_with_voters = |node: NodeId| {
+        let talks = |voter: NodeId| S::talks(config, node.min(voter), node.max(voter));
+        roster.has_disk(node) && roster.voters().any(talks)
+    };
+    roster.servers().filter(|node| works_with_voters(*node)).chain(roster.voters()).collect()
 }
 
 #[cfg(test)]
@@ -238,19 +212,5 @@ mod tests {
         assert_eq!((counts.waits.count(), counts.waits.within(50)), (1, Some(50)));
         assert!(counts.open.is_empty());
         assert_eq!((counts.requests.answered, counts.requests.unknown), (1, 1));
-    }
-
-    #[test]
-    fn nobody_leads_before_the_first_leader_and_between_two() {
-        let mut counts = Counts::default();
-        counts.lead(None, Micros(0));
-        counts.lead(Some((1, NodeId(0))), Micros(100));
-        counts.lead(Some((1, NodeId(0))), Micros(150));
-        counts.lead(None, Micros(200));
-        let leader = |now| counts.metrics(&[], Micros(now)).leader.expect("it has one");
-        assert_eq!(leader(230), Leadership { changes: 0, without_us: 130 });
-        counts.lead(Some((2, NodeId(1))), Micros(300));
-        let leader = counts.metrics(&[], Micros(900)).leader;
-        assert_eq!(leader, Some(Leadership { changes: 1, without_us: 200 }));
     }
 }

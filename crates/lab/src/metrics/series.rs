@@ -6,6 +6,7 @@
 use protocol::Micros;
 use serde::Serialize;
 
+use super::alerts::{Alert, FAILED, HAS_LEADER, LEADER_CHANGES, PENDING, Samples};
 use super::{Counter, Counts, Times};
 
 /// The metrics of a run from its start to the furthest time that it was played to.
@@ -13,8 +14,14 @@ use super::{Counter, Counts, Times};
 pub struct Series {
     /// The sampling interval in microseconds. The first sample is at time zero.
     pub every_us: u64,
+    /// The time of the last sample, which is the end of the run and may come sooner than the interval.
+    pub end_us: u64,
+    /// What the names of the metrics begin with: `etcd`.
+    pub prefix: &'static str,
     /// The metrics, all with the same number of samples.
     pub signals: Vec<Signal>,
+    /// The alerts, by their start.
+    pub alerts: Vec<Alert>,
 }
 
 /// One metric over time.
@@ -60,17 +67,6 @@ pub struct Histogram {
     pub times: Vec<Times>,
 }
 
-/// An interval in which a metric was above its threshold.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Alert {
-    /// Its start, in microseconds.
-    pub from_us: u64,
-    /// Its end, in microseconds.
-    pub to_us: u64,
-    /// The label of the metric.
-    pub label: &'static str,
-}
-
 /// What the metrics of a system depend on.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Operated {
@@ -84,7 +80,13 @@ pub(crate) struct Operated {
 
 impl Counter {
     /// Its samples, where it is the counter of this index.
-    fn signal(&self, prefix: &str, samples: &[Counts], current: &Counts, index: usize) -> Signal {
+    fn signal(
+        &self,
+        prefix: &str,
+        samples: &[Sample<'_>],
+        current: &Counts,
+        index: usize,
+    ) -> Signal {
         let is_total = self.unit == Unit::Total;
         let value = |counts: &Counts| Some(counts.total(index)).filter(|it| is_total || 0 < *it);
         Signal {
@@ -92,7 +94,7 @@ impl Counter {
             label: self.label,
             help: Some(self.help),
             unit: self.unit,
-            values: samples.iter().map(value).collect(),
+            values: samples.iter().map(|(_, counts)| value(counts)).collect(),
             current: value(current),
             limit: None,
         }
@@ -153,15 +155,25 @@ impl Recorder {
         self.p99s.truncate(kept);
     }
 
-    /// The time series, with the current values taken from the counters at the playhead.
-    pub(crate) fn series(&self, of: &Operated, playhead: Micros, current: &Counts) -> Series {
-        let next = usize::try_from(playhead.0.div_ceil(self.every_us)).unwrap_or(usize::MAX);
+    /// The samples before the end of the run, and one at its end.
+    fn samples<'a>(&'a self, end: Sample<'a>) -> Vec<Sample<'a>> {
+        let times = (0..).map(|nth| Micros(nth * self.every_us));
+        times.zip(&self.counts).take_while(|(at, _)| *at < end.0).chain([end]).collect()
+    }
+
+    /// The time series up to the end of the run, with the current values at the playhead.
+    pub(crate) fn series(&self, of: &Operated, playhead: Sample<'_>, end: Sample<'_>) -> Series {
+        let (all, current) = (self.samples(end), playhead.1);
+        let p99_at = |(at, counts): Sample<'_>, place: usize| {
+            let next = usize::try_from(at.0.div_ceil(self.every_us)).unwrap_or(usize::MAX);
+            self.p99(next, counts, TIMED[place].2)
+        };
         let signal = |name: &str, label, unit, limit, value: &dyn Fn(&Counts) -> u64| Signal {
             name: format!("{}_{name}", of.prefix),
             label,
             help: None,
             unit,
-            values: self.counts.iter().map(|counts| Some(value(counts))).collect(),
+            values: all.iter().map(|(_, counts)| Some(value(counts))).collect(),
             current: Some(value(current)),
             limit,
         };
@@ -170,23 +182,23 @@ impl Recorder {
             label: TIMED[place].1,
             help: None,
             unit: Unit::Time,
-            values: self.p99s.iter().map(|values| values[place]).collect(),
-            current: self.p99(next, current, TIMED[place].2),
+            values: (self.p99s[..all.len() - 1].iter().map(|values| values[place]))
+                .chain([p99_at(end, place)])
+                .collect(),
+            current: p99_at(playhead, place),
             limit,
         };
-        let half_election_timeout =
-            of.election_timeout.map(|election_timeout| election_timeout.0 / 2);
         let mut signals = Vec::new();
         if of.has_leader {
             let (leads, changes) = ("server_has_leader", "server_leader_changes_seen_total");
-            signals.push(signal(leads, "Has leader", Unit::Truth, None, &|counts| {
-                u64::from(counts.leadership().0)
+            signals.push(signal(leads, HAS_LEADER, Unit::Truth, None, &|it| {
+                it.leaders.leads().into()
             }));
-            signals.push(signal(changes, "Leader changes", Unit::Total, None, &|counts| {
-                counts.leadership().1.into()
+            signals.push(signal(changes, LEADER_CHANGES, Unit::Total, None, &|counts| {
+                counts.leaders.changes().into()
             }));
         }
-        if self.counts.last().is_some_and(|counts| counts.committed.is_some()) {
+        if end.1.committed.is_some() {
             let name = "server_proposals_committed_total";
             signals.push(signal(name, "Committed entries", Unit::Total, None, &|counts| {
                 counts.committed.unwrap_or(0)
@@ -194,10 +206,10 @@ impl Recorder {
         }
         let (pending, failed) = ("server_proposals_pending", "server_proposals_failed_total");
         signals.extend([
-            signal(pending, "Pending requests", Unit::Number, None, &|it| it.pending().into()),
-            signal(failed, "Failed requests", Unit::Total, None, &|it| it.failed().into()),
+            signal(pending, PENDING, Unit::Number, None, &|it| it.pending().into()),
+            signal(failed, FAILED, Unit::Total, None, &|it| it.failed().into()),
             time(0, Some(FSYNC_US_MAX)),
-            time(1, half_election_timeout),
+            time(1, of.election_timeout.map(|timeout| timeout.0 / 2)),
             time(2, None),
             signal("network_messages_sent_total", "Messages sent", Unit::Total, None, &|it| {
                 it.messages()[0].into()
@@ -206,13 +218,11 @@ impl Recorder {
                 it.messages()[1].into()
             }),
         ]);
-        signals.extend(
-            of.counters
-                .iter()
-                .enumerate()
-                .map(|(index, counter)| counter.signal(of.prefix, &self.counts, current, index)),
-        );
-        Series { every_us: self.every_us, signals }
+        let own = of.counters.iter().enumerate();
+        signals.extend(own.map(|(index, counter)| counter.signal(of.prefix, &all, current, index)));
+        let every_us = self.every_us;
+        let alerts = Samples { all, window_us: window_us(every_us) }.alerts(&signals);
+        Series { every_us, end_us: end.0.0, prefix: of.prefix, signals, alerts }
     }
 
     /// The p99 of a latency in `counts`, over the window that ends at sample `nth`.
@@ -227,13 +237,21 @@ impl Recorder {
     }
 
     /// The latency histograms.
-    pub(crate) fn histograms(&self, of: &Operated) -> Vec<Histogram> {
+    pub(crate) fn histograms(&self, of: &Operated, end: Sample<'_>) -> Vec<Histogram> {
+        let all = self.samples(end);
         let histogram = |(name, _, times): Timed| Histogram {
             name: format!("{}_{name}", of.prefix),
-            times: self.counts.iter().map(|counts| times(counts).clone()).collect(),
+            times: all.iter().map(|(_, counts)| times(counts).clone()).collect(),
         };
         TIMED.map(histogram).into()
     }
+}
+
+/// A time, and the counters at that time.
+pub(crate) type Sample<'a> = (Micros, &'a Counts);
+
+const fn window_us(every_us: u64) -> u64 {
+    WINDOW_US.next_multiple_of(every_us)
 }
 
 /// A latency metric: its name, its label, and its histogram.
@@ -249,31 +267,14 @@ impl Series {
     /// The index and the time of each sample, in microseconds.
     pub fn sample_times(&self) -> impl Iterator<Item = (usize, u64)> {
         let count = self.signals.first().map_or(0, |signal| signal.values.len());
-        (0..count).map(|nth| (nth, nth as u64 * self.every_us))
+        let at_us =
+            move |nth| if nth + 1 == count { self.end_us } else { nth as u64 * self.every_us };
+        (0..count).map(move |nth| (nth, at_us(nth)))
     }
 
     /// The window of the latency percentiles, in microseconds.
     pub const fn window_us(&self) -> u64 {
-        WINDOW_US.next_multiple_of(self.every_us)
-    }
-}
-
-impl Signal {
-    /// The intervals in which it was above its threshold, in order.
-    pub fn alerts(&self, every_us: u64) -> Vec<Alert> {
-        let Some(limit) = self.limit else { return Vec::new() };
-        let mut alerts: Vec<Alert> = Vec::new();
-        for (nth, value) in (0..).zip(&self.values) {
-            let at_us: u64 = nth * every_us;
-            if value.is_none_or(|value| value <= limit) {
-                continue;
-            }
-            match alerts.last_mut().filter(|last| last.to_us + every_us == at_us) {
-                Some(last) => last.to_us = at_us,
-                None => alerts.push(Alert { from_us: at_us, to_us: at_us, label: self.label }),
-            }
-        }
-        alerts
+        window_us(self.every_us)
     }
 }
 
@@ -300,21 +301,5 @@ mod tests {
         assert_eq!(recorder.counts.len(), 5, "what happens at this very time is not over");
         recorder.cut_at(Micros(2 * EVERY_US + 1));
         assert_eq!(recorder.counts.len(), 3);
-    }
-
-    #[test]
-    fn values_above_the_limit_that_follow_each_other_are_one_alert() {
-        let values = [1, 9, 9, 1, 9].map(Some).into();
-        let signal = Signal {
-            name: String::new(),
-            label: "Disk",
-            help: None,
-            unit: Unit::Time,
-            values,
-            current: None,
-            limit: Some(8),
-        };
-        let spans = signal.alerts(100).into_iter().map(|alert| (alert.from_us, alert.to_us));
-        assert_eq!(spans.collect::<Vec<_>>(), [(100, 200), (400, 400)]);
     }
 }

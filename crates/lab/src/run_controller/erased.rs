@@ -68,11 +68,17 @@ impl<S: SystemView> Simulation for RunController<S> {
     }
 
     fn series(&self) -> Series {
-        self.recorder.series(&self.operated(), self.at, &self.counts)
+        self.recorder.series(&self.operated(), (self.at, &self.counts), self.last_sample())
     }
 
     fn histograms(&self) -> Vec<Histogram> {
-        self.recorder.histograms(&self.operated())
+        self.recorder.histograms(&self.operated(), self.last_sample())
+    }
+
+    fn failures_tolerated(&self) -> Option<u64> {
+        let servers = S::roster(self.world().config()).servers();
+        let mut statuses = servers.map(|node| S::status(self.world(), node));
+        statuses.find(|status| !status.voters.is_empty()).map(|status| status.failures_tolerated())
     }
 
     fn story(&mut self, lines_max: usize) -> Story {

@@ -204,6 +204,7 @@ fn usual_settings(saved: &SavedRun) -> [SettingForm; 4] {
     let form = |key: &str, label: &str, value: String, help: &str, kind| SettingForm {
         key: key.to_owned(),
         label: label.to_owned(),
+        effective: value.clone(),
         value,
         help: help.to_owned(),
         kind,

@@ -14,7 +14,7 @@ use crate::contract::{
     Band, Branch, Frame, InvariantState, InvariantStatus, Mark, Narration, Plan, PlanState,
     Skipped, Timeline, ViolationReport,
 };
-use crate::metrics::{Metrics, Operated};
+use crate::metrics::{Metrics, Operated, Sample};
 use crate::status::Role;
 use crate::system_view::{SystemView, Weight};
 
@@ -71,6 +71,11 @@ impl<S: SystemView> RunController<S> {
             leader: metrics.leader.filter(|_| S::has_leader(config)),
             ..metrics
         }
+    }
+
+    /// The end of the run so far, with what was counted up to there.
+    pub(super) fn last_sample(&self) -> Sample<'_> {
+        (self.tip, if self.steps() == self.trail.len() { &self.counts } else { &self.tip_counts })
     }
 
     pub(super) fn operated(&self) -> Operated {

@@ -50,15 +50,13 @@ pub(super) fn summary(signal: &Signal, series: &Series) -> String {
 }
 
 fn alerts(signal: &Signal, series: &Series) -> String {
-    let Some(limit) = signal.limit else { return String::new() };
-    let threshold = value(Some(limit), signal.unit);
-    let alerts = signal.alerts(series.every_us);
-    if alerts.is_empty() {
-        return format!(" Never above the threshold of {threshold}.");
-    }
-    let spans =
-        alerts.iter().map(|it| format!("from {} to {}", seconds(it.from_us), seconds(it.to_us)));
-    format!(" Above the threshold of {threshold} {}.", list(spans))
+    let mut alerts = series.alerts.iter().filter(|alert| alert.label == signal.label).peekable();
+    let Some(rule) = alerts.peek().map(|alert| &alert.rule) else {
+        let never = |limit| format!(" Never above the threshold of {}.", spaced(limit));
+        return signal.limit.map(never).unwrap_or_default();
+    };
+    let spans = alerts.map(|it| format!("from {} to {}", seconds(it.from_us), seconds(it.to_us)));
+    format!(" Alert: {rule}, {}.", list(spans))
 }
 
 /// Describes the marks, which are the same in every chart.

@@ -1,0 +1,127 @@
+//! The alert rules, evaluated at each sample of a run. `docs/metrics.md` lists them.
+
+use protocol::Micros;
+use serde::Serialize;
+
+use super::{Counts, Signal, spaced};
+
+/// The longest time without a leader that raises no alert.
+pub(super) const NO_LEADER_US_MAX: u64 = 30_000_000;
+/// The longest time for which a request may be pending.
+pub(super) const PENDING_US_MAX: u64 = 60_000_000;
+/// The most leader changes within an hour.
+const CHANGES_MAX: u32 = 3;
+const HOUR_US: u64 = 3_600_000_000;
+
+/// The labels of the metrics that have rules of their own.
+pub(super) const HAS_LEADER: &str = "Has leader";
+pub(super) const LEADER_CHANGES: &str = "Leader changes";
+pub(super) const PENDING: &str = "Pending requests";
+pub(super) const FAILED: &str = "Failed requests";
+
+/// An interval in which an alert rule held.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct Alert {
+    /// Its first sample, in microseconds.
+    pub from_us: u64,
+    /// Its last sample, in microseconds.
+    pub to_us: u64,
+    /// The label of the metric.
+    pub label: &'static str,
+    /// The rule: `No leader for more than 30 s`.
+    pub rule: String,
+}
+
+/// The counters of a run at rising times.
+pub(super) struct Samples<'a> {
+    pub(super) all: Vec<(Micros, &'a Counts)>,
+    /// The window of the latency percentiles, in microseconds.
+    pub(super) window_us: u64,
+}
+
+impl Samples<'_> {
+    /// The alerts of these metrics, by their start.
+    pub(super) fn alerts(&self, signals: &[Signal]) -> Vec<Alert> {
+        let mut alerts: Vec<Alert> = signals.iter().flat_map(|it| self.alerts_of(it)).collect();
+        alerts.sort_by_key(|alert| alert.from_us);
+        alerts
+    }
+
+    fn alerts_of(&self, signal: &Signal) -> Vec<Alert> {
+        let label = signal.label;
+        // An outage or a wait may also begin and end between two samples.
+        match (label, signal.limit) {
+            (HAS_LEADER, _) => {
+                let rule = format!("No leader for more than {}", spaced(NO_LEADER_US_MAX));
+                self.intervals(label, &rule, |nth, at, counts| {
+                    NO_LEADER_US_MAX < counts.leaders.outage_us(at)
+                        || 0 < self.increase(nth, 1, |it| it.leaders.long_outages())
+                })
+            }
+            (LEADER_CHANGES, _) => {
+                let rule = format!("More than {CHANGES_MAX} leader changes in an hour");
+                self.intervals(label, &rule, |nth, _, _| {
+                    CHANGES_MAX < self.increase(nth, HOUR_US, |it| it.leaders.changes())
+                })
+            }
+            (PENDING, _) => {
+                let rule = format!("A request pending for more than {}", spaced(PENDING_US_MAX));
+                self.intervals(label, &rule, |nth, at, counts| {
+                    PENDING_US_MAX < counts.longest_pending_us(at)
+                        || 0 < self.increase(nth, 1, |it| it.long_waits)
+                })
+            }
+            (FAILED, _) => self.intervals(label, "Requests are failing", |nth, _, _| {
+                0 < self.increase(nth, self.window_us, Counts::failed)
+            }),
+            (_, Some(limit)) => {
+                let rule = format!("{label} above {}", spaced(limit));
+                self.intervals(label, &rule, |nth, _, _| Some(limit) < signal.values[nth])
+            }
+            (_, None) => Vec::new(),
+        }
+    }
+
+    /// How much a counter has grown by this sample, since the last one that is at least this old.
+    fn increase(&self, nth: usize, back_us: u64, counter: fn(&Counts) -> u32) -> u32 {
+        let (at, counts) = self.all[nth];
+        let older = self.all.partition_point(|(then, _)| then.0 + back_us <= at.0);
+        counter(counts) - older.checked_sub(1).map_or(0, |nth| counter(self.all[nth].1))
+    }
+
+    /// One alert for each series of consecutive samples at which a rule holds.
+    fn intervals(
+        &self,
+        label: &'static str,
+        rule: &str,
+        holds: impl Fn(usize, Micros, &Counts) -> bool,
+    ) -> Vec<Alert> {
+        let (mut alerts, mut held) = (Vec::<Alert>::new(), false);
+        for (nth, (at, counts)) in self.all.iter().enumerate() {
+            let holds = holds(nth, *at, counts);
+            match alerts.last_mut() {
+                Some(last) if held && holds => last.to_us = at.0,
+                _ if holds => {
+                    alerts.push(Alert { from_us: at.0, to_us: at.0, label, rule: rule.to_owned() });
+                }
+                _ => {}
+            }
+            held = holds;
+        }
+        alerts
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn consecutive_samples_are_one_alert() {
+        let counts = Counts::default();
+        let all = (0..5).map(|nth| (Micros(100 * nth), &counts)).collect();
+        let alerts = Samples { all, window_us: 0 }.intervals("", "", |nth, _, _| nth % 3 != 0);
+        let spans: Vec<_> = alerts.iter().map(|alert| (alert.from_us, alert.to_us)).collect();
+        assert_eq!(spans, [(100, 200), (400, 400)]);
+    }
+}
