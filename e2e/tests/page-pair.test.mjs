@@ -31,7 +31,7 @@ async function compared(system, options) {
 const table = (page) =>
   page.evaluate(() => {
     const rows = (selector) => [...document.querySelectorAll(`.compared${selector}`)];
-    const names = rows(":first-of-type thead th:not(:first-child)").map((cell) => cell.textContent);
+    const names = rows(" thead th:not(:first-child)").slice(0, 2).map((cell) => cell.textContent);
     const lines = rows(" tbody tr").map((row) => [...row.cells].map((cell) => cell.textContent).join("\t"));
     return `\t${names.join("\t")}\n${lines.join("\n")}\n`;
   });

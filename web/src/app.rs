@@ -3,6 +3,7 @@
 mod act;
 mod announce;
 mod answer;
+mod contrast;
 mod course;
 mod crowd;
 mod drawer;
@@ -53,6 +54,7 @@ use crate::ports::later::Later;
 use crate::ports::listener::Listener;
 use crate::ports::media::Theme;
 use crate::stage::{Pointed, Slot};
+use contrast::Contrast;
 use course::Course;
 use drawer::DrawerState;
 use pane::{Measured, Pane};
@@ -94,6 +96,8 @@ pub(crate) enum Msg {
     ModelCheckProgress(String),
     /// A progress line of the experiment.
     ExperimentProgress(String),
+    /// A progress line of the comparison with many seeds.
+    SeedsProgress(String),
     /// A pointer event on this stage.
     Pointed(Slot, Pointed),
     /// The user asks for something on this stage.
@@ -202,6 +206,8 @@ pub(crate) struct App {
     to_both: bool,
     /// Where two runs of one system part, once it is found.
     difference: Option<Difference>,
+    /// How the two runs differ, once the Metrics tab has asked.
+    contrast: Option<Contrast>,
     player: Player,
     /// Is the lecture view on?
     lecture: bool,
@@ -313,6 +319,7 @@ impl Component for App {
             }
             Msg::ModelCheckProgress(line) => self.update_model_check(&line),
             Msg::ExperimentProgress(line) => self.update_experiment(&line),
+            Msg::SeedsProgress(line) => self.update_seeds(&line),
             Msg::Pointed(slot, pointed) => {
                 let turned = pointed.begins() && self.turn_to(slot);
                 self.pointed(ctx, &pointed) || turned

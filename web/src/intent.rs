@@ -109,6 +109,8 @@ impl Intent {
 pub(crate) enum PairIntent {
     /// Puts another run beside this one.
     Compare(Rival),
+    /// Plays both runs with many seeds.
+    Seeds,
     /// Do faults and commands go to both runs?
     ToBoth(bool),
     /// Lets panels and keys act on the run on this stage.

@@ -10,6 +10,7 @@
 //! In a worker the same program runs the model check and the experiments: see [`ports`].
 
 mod app;
+mod batch;
 mod caption;
 mod dialogs;
 mod faults;

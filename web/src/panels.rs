@@ -21,7 +21,7 @@ mod tree;
 pub(crate) use drawer::{Drawer, DrawerProps, PANEL_ID, tab_id};
 pub(crate) use event_log::EVENT_LOG_ID;
 pub(crate) use logs::Logs;
-pub(crate) use metrics::Compared;
+pub(crate) use metrics::{Compared, ManySeeds};
 pub(crate) use notices::Notices;
 pub(crate) use plan::NOW_ID;
 pub(crate) use tree::{

@@ -1,19 +1,56 @@
 //! Experiments: one question, many runs. Each combination of settings is played with many seeds, and
-//! what the runs gave is shown with its spread.
-//!
-//! The runs are independent of each other, so the command line plays them on all processors, and the
-//! page one after the other in a worker.
+//! what the runs gave is shown with its spread, its assumptions and a conclusion.
 
-use lab::{Simulation, Stop, Travel, spaced};
-use sim::saved::{SavedRun, Setting};
+use lab::SystemEntry;
+use sim::saved::SavedRun;
+use sim::saved::duration::{parse_us, show_us};
 
+use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed, read_seeds};
+use crate::settings::{defaults, is_size, set};
+use crate::{metrics_at, opened};
+
+mod csv;
 mod place;
 mod servers;
-mod slices;
 mod timeouts;
 
 pub use place::{PLACES, Place};
-pub use slices::{Slices, outcomes};
+
+/// A question that an experiment answers.
+#[derive(Clone, Copy, Debug)]
+pub struct Question {
+    /// Its name in requests: `servers`.
+    pub name: &'static str,
+    /// The question: `How many servers?`
+    pub title: &'static str,
+    /// Whether it uses the pause length of a request.
+    pub has_pause: bool,
+    design: fn(&Setup) -> Result<Experiment, String>,
+}
+
+/// All questions.
+pub const QUESTIONS: [Question; 2] = [
+    Question {
+        name: "servers",
+        title: "How many servers?",
+        has_pause: false,
+        design: servers::design,
+    },
+    Question {
+        name: "timeouts",
+        title: "Which timeouts?",
+        has_pause: true,
+        design: timeouts::design,
+    },
+];
+
+/// What the user chose.
+struct Setup {
+    system: &'static SystemEntry,
+    place: Place,
+    /// The length of a process pause or a disk stall.
+    pause_us: u64,
+}
 
 /// An experiment with all its runs.
 #[derive(Clone, Debug)]
@@ -22,12 +59,18 @@ pub struct Experiment {
     pub factors: &'static [Measure],
     /// What is measured in each run.
     pub measures: &'static [Measure],
-    /// How a reader finds the rows that are recommended. Empty if none are.
-    pub advice: &'static str,
+    /// The conditions under which its results hold, and its rule for recommendations, as sentences.
+    pub assumptions: Vec<String>,
+    /// How many measures precede the column `recommended` in CSV. Columns never move.
+    csv_measures: usize,
     cells: Vec<Cell>,
     seeds: usize,
+    pause_us: u64,
+    /// Adds the faults that depend on the seed.
+    add_faults: fn(&mut SavedRun, &[u64]),
     probe: fn(&SavedRun) -> Outcome,
-    advise: fn(&mut [Row]),
+    /// Marks the recommended rows, and concludes.
+    advise: fn(&Self, &mut [Row]) -> Option<String>,
 }
 
 /// One combination of settings.
@@ -36,6 +79,8 @@ struct Cell {
     /// The value of each factor.
     values: Vec<u64>,
     run: SavedRun,
+    tolerated: u64,
+    note: Option<Note>,
 }
 
 /// Something that is varied, or measured in each run.
@@ -49,27 +94,24 @@ pub struct Measure {
     pub unit: Unit,
 }
 
-/// What the values of a measure are.
+/// What is known of a combination before it runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unit {
-    /// Tenths of a percent.
-    Permille,
-    /// Microseconds.
-    Time,
-    /// Tenths of a number.
-    Tenths,
-    /// A whole number.
-    Number,
+pub enum Note {
+    /// These are the default settings of etcd.
+    EtcdDefaults,
+    /// It breaks this rule of etcd, and is never recommended.
+    Breaks(&'static str),
 }
-
-/// What one run gave, in the order of the measures. None if there was nothing to measure.
-pub type Outcome = Vec<Option<u64>>;
 
 /// What the runs of one combination gave.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     /// The value of each factor.
     pub values: Vec<u64>,
+    /// How many servers may fail at once.
+    pub tolerated: u64,
+    /// What is known of it beforehand.
+    pub note: Option<Note>,
     /// How many of its runs are over.
     pub runs: usize,
     /// Each measure over these runs.
@@ -78,142 +120,163 @@ pub struct Row {
     pub is_advised: bool,
 }
 
-/// Values of many runs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Spread {
-    /// One of ten runs gave this or less.
-    pub low: u64,
-    /// Half of the runs gave this or less.
-    pub median: u64,
-    /// Nine of ten runs gave this or less.
-    pub high: u64,
+/// The results of an experiment so far.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Results {
+    /// One row for each combination.
+    pub rows: Vec<Row>,
+    /// The answer to the question in one sentence, once every row has a run.
+    pub conclusion: Option<String>,
+}
+
+const SEEDS: usize = 20;
+const PAUSE_US: u64 = 500_000;
+const PAUSES_US: std::ops::RangeInclusive<u64> = 1_000..=5_000_000;
+
+impl Question {
+    /// Why this system cannot answer it, as a sentence; none if it can.
+    pub fn refusal(&self, system: &'static SystemEntry) -> Option<String> {
+        let [place, ..] = PLACES;
+        (self.design)(&Setup { system, place, pause_us: PAUSE_US }).err()
+    }
 }
 
 impl Experiment {
-    /// Reads a request. Its parts are separated by tabs: `servers` or `timeouts`, the system, the name
-    /// of a [`Place`] or `own`, for `own` the delay of messages and that of disks, and the number of
-    /// seeds. An empty part has its default. The error is a message for the user.
+    /// Reads a request. Its parts are separated by tabs: the name of a [`Question`], the system, the
+    /// name of a [`Place`] or `own`, for `own` the delay of messages and that of disks, the number of
+    /// seeds, and the length of a pause. An empty part has its default. The error is a message for
+    /// the user.
     pub fn read(request: &str) -> Result<Self, String> {
         let mut parts = request.split('\t');
         let mut part = || parts.next().unwrap_or_default();
         let (question, system, place) = (part(), part(), part());
-        let (delay, fsync, seeds) = (part(), part(), part());
+        let (delay, fsync, seeds, pause) = (part(), part(), part(), part());
+        let question = QUESTIONS.iter().find(|known| known.name == question).ok_or_else(|| {
+            format!("Unknown experiment “{question}” (choose from servers, timeouts)")
+        })?;
         let system = crate::find(system).ok_or_else(|| format!("Unknown system “{system}”"))?;
-        let place = if place == "own" {
-            Place::own(delay, fsync)?
-        } else {
-            let known = PLACES.iter().find(|known| known.name == place);
-            known.cloned().ok_or_else(|| {
-                format!("Unknown network “{place}” (choose from rack, zones, continents)")
-            })?
-        };
-        let seeds = if seeds.is_empty() { SEEDS } else { seeds };
-        let seeds = seeds.parse().ok().filter(|seeds| (1..=SEEDS_MAX).contains(seeds));
-        let seeds =
-            seeds.ok_or_else(|| format!("Enter a number of seeds from 1 to {SEEDS_MAX}"))?;
-        let mut experiment = match question {
-            "servers" => servers::experiment(system, &place),
-            "timeouts" => timeouts::experiment(system, &place),
-            _ => {
-                return Err(format!(
-                    "Unknown experiment “{question}” (choose from servers, timeouts)"
-                ));
+        let place = Place::read(place, delay, fsync)?;
+        let seeds = if seeds.is_empty() { SEEDS } else { read_seeds(seeds)? };
+        let pause_us = match pause {
+            "" => PAUSE_US,
+            _ if !question.has_pause => {
+                return Err(format!("The experiment “{}” has no pause length", question.name));
             }
-        }?;
-        experiment.seeds = seeds;
-        Ok(experiment)
+            _ => (parse_us(pause).ok().filter(|us| PAUSES_US.contains(us)))
+                .ok_or("Enter a pause length from 1 ms to 5 s")?,
+        };
+        Ok(Self { seeds, ..(question.design)(&Setup { system, place, pause_us })? })
     }
 
-    /// How many runs it has.
-    pub fn runs(&self) -> usize {
-        self.cells.len() * self.seeds
+    /// One of its runs, with a title. Every combination is played with the same seeds.
+    pub fn run(&self, nth: usize) -> SavedRun {
+        let (place, seed) = column_and_seed(nth, self.cells.len());
+        let Cell { values, run, .. } = &self.cells[place];
+        let named =
+            |(it, value): (&Measure, &u64)| format!("{}: {}", it.label, it.unit.shown(*value));
+        let title = self.factors.iter().zip(values).map(named).collect::<Vec<_>>().join(", ");
+        let mut run = SavedRun { title, seed, ..run.clone() };
+        (self.add_faults)(&mut run, values);
+        run
     }
 
-    /// Plays one of its runs. Every combination is played with the same seeds.
-    pub fn play(&self, nth: usize) -> Outcome {
-        // The first runs are of all combinations, so that each has a value early.
-        let (seed, cell) = (nth / self.cells.len(), nth % self.cells.len());
-        let mut run = self.cells[cell].run.clone();
-        run.seed = seed as u64 + 1;
-        (self.probe)(&run)
-    }
-
-    /// The table of the runs that are over, by their numbers.
-    pub fn rows(&self, outcomes: &[(usize, Outcome)]) -> Vec<Row> {
+    /// The results of the runs that are over, by their numbers.
+    pub fn results(&self, outcomes: &[(usize, Outcome)]) -> Results {
         let row = |(nth, cell): (usize, &Cell)| {
             let own = outcomes.iter().filter(|(run, _)| run % self.cells.len() == nth);
-            let own: Vec<&Outcome> = own.map(|(_, outcome)| outcome).collect();
-            let spread = |measure| Spread::of(own.iter().filter_map(|it| it[measure]).collect());
+            let own: Vec<_> = own.collect();
+            let spread = |measure| Spread::of(own.iter().copied(), measure);
             Row {
                 values: cell.values.clone(),
+                tolerated: cell.tolerated,
+                note: cell.note,
                 runs: own.len(),
                 spreads: (0..self.measures.len()).map(spread).collect(),
                 is_advised: false,
             }
         };
         let mut rows: Vec<Row> = self.cells.iter().enumerate().map(row).collect();
-        (self.advise)(&mut rows);
-        rows
+        let is_ready = rows.iter().all(|row| 0 < row.runs);
+        let conclusion = is_ready.then(|| (self.advise)(self, &mut rows)).flatten();
+        Results { rows, conclusion }
+    }
+
+    /// The name of its system.
+    pub fn system(&self) -> &str {
+        &self.cells[0].run.lab
+    }
+
+    /// Whether its rows differ in how many failures they tolerate.
+    pub fn varies_tolerance(&self) -> bool {
+        self.cells.windows(2).any(|pair| pair[0].tolerated != pair[1].tolerated)
     }
 }
 
-/// The usual number of seeds, and the most.
-const SEEDS: &str = "20";
-const SEEDS_MAX: usize = 10_000;
-/// The most steps in one call of `travel`.
-const STEPS: u32 = 100_000;
-
-impl Spread {
-    /// `53 ms (51 ms to 60 ms)`, or one value if all are the same.
-    pub fn shown(&self, unit: Unit) -> String {
-        let [low, median, high] = [self.low, self.median, self.high].map(|it| unit.shown(it));
-        if low == high { median } else { format!("{median} ({low} to {high})") }
+impl Batch for Experiment {
+    fn runs(&self) -> usize {
+        self.cells.len() * self.seeds
     }
 
-    /// The spread of these values, if there are any.
-    pub fn of(mut values: Vec<u64>) -> Option<Self> {
-        values.sort_unstable();
-        let rank = |percent: usize| (values.len() * percent).div_ceil(100).checked_sub(1);
-        let value = |percent| rank(percent).map(|rank| values[rank]);
-        Some(Self { low: value(10)?, median: value(50)?, high: value(90)? })
+    fn play(&self, nth: usize) -> Outcome {
+        (self.probe)(&self.run(nth))
     }
 }
 
-impl Unit {
-    /// A value as people read it.
-    pub fn shown(self, value: u64) -> String {
-        match self {
-            Self::Permille => format!("{}.{} %", value / 10, value % 10),
-            Self::Time if 10_000 <= value => spaced(value / 1_000 * 1_000),
-            Self::Time => spaced(value),
-            Self::Tenths => format!("{}.{}", value / 10, value % 10),
-            Self::Number => value.to_string(),
-        }
-    }
-
-    /// A value as other programs read it: percent, seconds, numbers.
-    pub fn plain(self, value: u64) -> String {
-        match self {
-            Self::Permille | Self::Tenths => format!("{}.{}", value / 10, value % 10),
-            Self::Time => format!("{}.{:06}", value / 1_000_000, value % 1_000_000),
-            Self::Number => value.to_string(),
-        }
+impl Row {
+    /// Whether it is recommended, and its note: `recommended; etcd's defaults`.
+    pub fn remarks(&self) -> String {
+        let note = self.note.map(|note| match note {
+            Note::EtcdDefaults => "etcd's defaults",
+            Note::Breaks(rule) => rule,
+        });
+        let remarks = self.is_advised.then_some("recommended").into_iter().chain(note);
+        remarks.collect::<Vec<_>>().join("; ")
     }
 }
 
-/// The run with this setting.
-fn set(run: &mut SavedRun, key: &str, value: &str) {
-    run.config.retain(|setting| setting.key != key);
-    run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
+impl Setup {
+    /// A run with two busy clients and this many servers, or why the system has none.
+    fn cluster(&self, servers: u8) -> Result<SavedRun, String> {
+        let forms = defaults(self.system);
+        let mut run = SavedRun::new(self.system.name);
+        let mut started = opened(&run);
+        let has_leader = metrics_at(started.as_mut(), 0).leader.is_some();
+        let size = forms.iter().find(|form| is_size(form));
+        let size = size.filter(|_| has_leader && started.failures_tolerated().is_some());
+        let size = size.ok_or_else(|| self.lacks("a cluster whose leader needs a quorum"))?;
+        let think = forms.iter().find(|form| form.key == "think");
+        think.ok_or_else(|| self.lacks("clients that send requests continuously"))?;
+        set(&mut run, &size.key, &servers.to_string());
+        set(&mut run, "clients", "2");
+        set(&mut run, "think", "200ms");
+        self.place.apply(&mut run, servers);
+        Ok(run)
+    }
+
+    fn lacks(&self, what: &str) -> String {
+        format!("This experiment needs {what}, which {} does not have", self.system.title)
+    }
+
+    /// The combination of these values; none if the system refuses its settings.
+    fn cell(&self, values: Vec<u64>, run: SavedRun, note: Option<Note>) -> Option<Cell> {
+        let mut started = (self.system.open)(&run).ok()?;
+        metrics_at(started.as_mut(), 0);
+        Some(Cell { values, run, tolerated: started.failures_tolerated()?, note })
+    }
+
+    /// The assumptions of every experiment.
+    fn assumptions(&self) -> Vec<String> {
+        let clients = "Two clients near every server each wait 200 to 400 ms between requests.";
+        vec![self.place.describe(), clients.to_owned()]
+    }
 }
 
-/// Plays a run to this time.
-fn play_to(run: &mut dyn Simulation, us: u64) {
-    while matches!(run.travel(Travel::To(us), STEPS).stop, Stop::Budget | Stop::Violation) {}
+/// The commands that begin and end a process pause of this server.
+fn pause(server: u64) -> [String; 2] {
+    [format!("pause s{server}"), format!("resume s{server}")]
 }
 
-/// Opens the run of an experiment, which has opened before with another seed.
-fn opened(run: &SavedRun) -> Box<dyn Simulation> {
-    let system = crate::find(&run.lab).expect("an experiment has a system");
-    (system.open)(run).expect("these settings have opened before")
+/// The commands that begin and end a disk stall of this server, which blocks it at its next write.
+fn stall(server: u64, us: u64) -> [String; 2] {
+    [format!("stall s{server} constant {}", show_us(us)), format!("stall s{server} normal")]
 }

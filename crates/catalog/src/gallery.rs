@@ -64,6 +64,7 @@ const STEPS: u32 = 10_000;
 /// The comparisons: two runs side by side.
 pub const COMPARISONS: &[Scenario] = lab::scenarios![
     "Side by side":
+        "leader-failover" at 1_185_000,
         "leader-dies-twice" at 1_300_000,
         "cost-of-lies" at 900_000,
         "one-fault-more" at 2_500_000,

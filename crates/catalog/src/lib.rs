@@ -1,20 +1,29 @@
 //! The list of all systems, with functions that work for each of them: gallery, glossary, model
-//! check, experiments.
+//! check, comparisons, experiments.
 //!
 //! Invariant: a system stands in [`SYSTEMS`] and in its own crate, and nowhere else. The page, the command line
 //! and the tests go through this list.
 
+pub mod batch;
 mod counterpart;
+mod differences;
 pub mod experiment;
 mod gallery;
 pub mod glossary;
 mod model_check;
+mod seeds;
+mod settings;
+pub mod slices;
 
-use lab::SystemEntry;
+use lab::{Metrics, Simulation, Stop, SystemEntry, Travel, Window};
+use sim::saved::SavedRun;
 
 pub use counterpart::{Counterpart, counterpart, to_anybody};
+pub use differences::differences;
 pub use gallery::{COMPARISONS, Card, Thumbnail, comparisons, gallery, search, thumbnail};
 pub use model_check::ModelCheck;
+pub use seeds::{MetricSpread, Seeds};
+pub use settings::size_key;
 
 /// Every system, in the order of the page. The page opens with the first one.
 pub static SYSTEMS: &[SystemEntry] = &[
@@ -40,4 +49,16 @@ const fn listed(system: SystemEntry) -> SystemEntry {
 /// The system of this name.
 pub fn find(name: &str) -> Option<&'static SystemEntry> {
     SYSTEMS.iter().find(|system| system.name.eq_ignore_ascii_case(name))
+}
+
+/// Opens a run that is known to be valid.
+fn opened(run: &SavedRun) -> Box<dyn Simulation> {
+    let system = find(&run.lab).expect("a valid run names a system");
+    (system.open)(run).expect("these settings have opened before")
+}
+
+/// Plays a run to this time, through any violation, and returns its metrics.
+fn metrics_at(run: &mut dyn Simulation, us: u64) -> Metrics {
+    while matches!(run.travel(Travel::To(us), u32::MAX).stop, Stop::Budget | Stop::Violation) {}
+    run.frame(Window::default()).metrics
 }

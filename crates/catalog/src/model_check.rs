@@ -7,7 +7,9 @@
 //! Left out: the run as a story with captions. The page that opens it does that.
 
 use lab::search::{Bounds, Disks, End, ModelChecker, Progress, Searching, Timeouts};
-use sim::saved::{SavedRun, Setting};
+use sim::saved::SavedRun;
+
+use crate::settings::{set, size_key};
 
 /// A search in progress.
 #[expect(missing_debug_implementations, reason = "what searches is behind a trait")]
@@ -44,13 +46,12 @@ fn read(request: &str) -> Result<(ModelChecker, SavedRun, Bounds), String> {
     let mut part = || parts.next().unwrap_or_default();
     let (system, flaw, invariant) = (part(), part(), part());
     let (servers, crashes, drops, states) = (part(), part(), part(), part());
-    let checker = crate::find(system).and_then(|system| system.search);
-    let checker =
-        checker.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
+    let known = crate::find(system).and_then(|entry| Some((entry, entry.search?)));
+    let (entry, checker) =
+        known.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
     let (mut run, mut bounds) = (checker.usual)((!flaw.is_empty()).then_some(flaw));
     if !servers.is_empty() {
-        run.config.retain(|setting| setting.key != "servers");
-        run.config.push(Setting { key: "servers".to_owned(), value: servers.to_owned() });
+        set(&mut run, &size_key(entry), servers);
     }
     if !invariant.is_empty() {
         bounds.invariant = Some(invariant.to_owned());

@@ -1,7 +1,7 @@
 //! Captions and questions of built-in scenarios are short, and hold in any layout of the page.
 
 use sim::saved::{Action, file};
-use synod_catalog::SYSTEMS;
+use synod_catalog::{COMPARISONS, SYSTEMS};
 
 const CAPTION_CHARS_MAX: usize = 120;
 const QUESTION_CHARS_MAX: usize = 160;
@@ -11,7 +11,7 @@ const LAYOUT_WORDS: [&str; 8] =
 /// Asserts that one text of every action follows a rule, and lists all that do not.
 fn assert_all(text_of: fn(Action) -> String, follows_rule: fn(&str) -> bool) {
     let mut texts = Vec::new();
-    for scenario in SYSTEMS.iter().flat_map(|system| system.scenarios) {
+    for scenario in SYSTEMS.iter().flat_map(|system| system.scenarios).chain(COMPARISONS) {
         let script = file::read(scenario.toml).expect("a built-in scenario is valid").script;
         texts.extend(script.into_iter().map(|action| (scenario.slug, text_of(action))));
     }

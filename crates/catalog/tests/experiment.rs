@@ -1,38 +1,139 @@
-//! Experiments: their results, their slices and their errors.
+//! Experiments: their results, their advice, their slices and their errors.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
-use synod_catalog::experiment::{Experiment, Row, Slices, Spread, outcomes};
+use lab::{PlanState, Travel, Window};
+use sim::saved::file;
+use synod_catalog::batch::{Batch, Spread};
+use synod_catalog::experiment::{Experiment, Note, QUESTIONS, Results, Row};
+use synod_catalog::slices::{Slices, outcomes};
+use synod_catalog::{SYSTEMS, find};
 
-fn rows(request: &str) -> Vec<Row> {
+fn results(request: &str) -> Results {
     let experiment = Experiment::read(request).unwrap();
     let outcomes = (0..experiment.runs()).map(|nth| (nth, experiment.play(nth)));
-    experiment.rows(&outcomes.collect::<Vec<_>>())
+    experiment.results(&outcomes.collect::<Vec<_>>())
+}
+
+fn medians(rows: &[Row], measure: usize) -> Vec<u64> {
+    rows.iter().map(|row| row.spreads[measure].unwrap().median).collect()
 }
 
 #[test]
 fn a_fourth_server_is_no_gain_and_a_fifth_one_is() {
-    let rows = rows("servers\traft\tzones\t\t\t12");
-    let with_leader: Vec<u64> = rows.iter().map(|row| row.spreads[0].unwrap().median).collect();
-    let servers: Vec<u64> = rows.iter().map(|row| row.values[0]).collect();
-    assert_eq!(servers, [3, 4, 5, 7, 9]);
+    let Results { rows, conclusion } = results("servers\traft\tzones\t\t\t8");
+    let sizes: Vec<_> = rows.iter().map(|row| (row.values[0], row.tolerated)).collect();
+    assert_eq!(sizes, [(3, 1), (4, 1), (5, 2), (7, 3), (9, 4)]);
+    let with_leader = medians(&rows, 0);
     assert!(with_leader[1] <= with_leader[0] && with_leader[0] < with_leader[2], "{rows:?}");
+    let survives: Vec<bool> = medians(&rows, 5).iter().map(|permille| 900 < *permille).collect();
+    assert_eq!(survives, [true, false, true, true, true], "two of four share a zone");
+    let conclusion = conclusion.unwrap();
+    assert!(conclusion.starts_with("5 servers are the fewest that tolerate 2"), "{conclusion}");
+    assert!(conclusion.ends_with("and they survive a zone outage."), "{conclusion}");
 }
 
 #[test]
-fn no_timeout_below_the_round_trip_is_recommended() {
-    let rows = rows("timeouts\traft\tcontinents\t\t\t5");
-    assert!(rows.iter().any(|row| row.is_advised), "{rows:?}");
-    for row in rows.iter().filter(|row| row.values[0] == 50_000) {
-        assert!(!row.is_advised, "{row:?}");
+fn no_cluster_on_two_continents_survives_the_loss_of_the_larger_part() {
+    let Results { rows, conclusion } = results("servers\traft\tcontinents\t\t\t1");
+    assert_eq!(medians(&rows, 5), [0; 5]);
+    assert!(conclusion.unwrap().contains("no size survives"));
+}
+
+#[test]
+fn pbft_has_sizes_of_3f_plus_1_and_needs_more_than_a_majority() {
+    let experiment = Experiment::read("servers\tpbft\tzones\t\t\t1").unwrap();
+    let rows = experiment.results(&[(1, experiment.play(1))]).rows;
+    let sizes: Vec<_> = rows.iter().map(|row| (row.values[0], row.tolerated)).collect();
+    assert_eq!(sizes, [(4, 1), (7, 2), (10, 3), (13, 4)]);
+    assert!(0 < medians(&rows[1..2], 1)[0], "requests succeed");
+    assert_eq!(medians(&rows[1..2], 5), [0], "four of seven are a majority, but no quorum");
+}
+
+#[test]
+fn timeouts_trade_spurious_elections_for_failover_time_in_every_system() {
+    let timeouts = QUESTIONS.iter().find(|question| question.name == "timeouts").unwrap();
+    for system in SYSTEMS.iter().filter(|system| timeouts.refusal(system).is_none()) {
+        let Results { rows, conclusion } =
+            results(&format!("timeouts\t{}\tzones\t\t\t1", system.name));
+        let (spurious, failover) = (medians(&rows, 0), medians(&rows, 1));
+        let (name, last) = (system.name, rows.len() - 1);
+        assert!(0 < spurious[0] && spurious[last] == 0, "{name}: {spurious:?}");
+        assert!(failover[0] < failover[last], "{name}: {failover:?}");
+        let shortest = rows.iter().find(|row| row.is_advised).unwrap();
+        assert!(400_000 <= shortest.values[0], "{name}: {shortest:?}");
+        assert!(conclusion.unwrap().starts_with("With pauses of 500 ms, "), "{name}");
     }
 }
 
 #[test]
+fn advice_follows_the_pause_length_and_keeps_the_rules_of_etcd() {
+    for (request, shortest_ms) in [("rack\t\t\t1\t10ms", 50), ("continents\t\t\t1\t10ms", 1_000)] {
+        let rows = results(&format!("timeouts\traft\t{request}")).rows;
+        let advised: Vec<&Row> = rows.iter().filter(|row| row.is_advised).collect();
+        assert_eq!(advised[0].values[0], shortest_ms * 1_000, "{request}");
+        assert!(advised.iter().all(|row| 5 * row.values[1] <= row.values[0]), "{request}");
+        let defaults = rows.iter().filter(|row| row.note == Some(Note::EtcdDefaults));
+        assert_eq!(defaults.map(|row| &row.values[..]).collect::<Vec<_>>(), [[1_000_000, 100_000]]);
+    }
+}
+
+#[test]
+fn nothing_is_recommended_on_a_network_that_is_too_slow_for_every_row() {
+    let Results { rows, conclusion } = results("timeouts\traft\town\tconstant 100ms\t\t1");
+    assert!(rows.iter().all(|row| !row.is_advised));
+    assert!(conclusion.unwrap().contains("no election timeout up to 1.6 s"));
+}
+
+#[test]
+fn a_system_is_offered_exactly_the_experiments_that_it_can_run() {
+    for question in QUESTIONS {
+        let mut offered = Vec::new();
+        for system in SYSTEMS {
+            let read =
+                Experiment::read(&format!("{}\t{}\tzones\t\t\t1", question.name, system.name));
+            assert_eq!(read.as_ref().err(), question.refusal(system).as_ref());
+            let Ok(experiment) = read else { continue };
+            assert!(experiment.play(0).iter().all(Option::is_some), "{}", system.name);
+            offered.push(system.name);
+        }
+        assert!(["raft", "multipaxos", "pbft"].iter().all(|name| offered.contains(name)));
+    }
+}
+
+#[test]
+fn the_file_of_a_run_gives_the_value_of_its_cell_and_has_every_kind_of_fault() {
+    let experiment = Experiment::read("servers\traft\tzones\t\t\t3").unwrap();
+    let outcomes = [2, 7, 12].map(|nth| (nth, experiment.play(nth)));
+    let requests = experiment.results(&outcomes).rows[2].spreads[1].unwrap();
+    let saved = sim::saved::read(&file::write(&experiment.run(requests.median_run))).unwrap();
+    let mut run = (find("raft").unwrap().open)(&saved).unwrap();
+    run.travel(Travel::To(20_000_000), u32::MAX);
+    assert_eq!(u64::from(run.frame(Window::default()).metrics.requests.answered), requests.median);
+    run.travel(Travel::To(saved.until_us), u32::MAX);
+    let plan = run.frame(Window::default()).plan;
+    assert!(plan.iter().all(|it| matches!(it.state, PlanState::Done(_))), "{plan:?}");
+    for verb in ["crash", "pause", "stall"] {
+        assert!(experiment.run(4).script.iter().any(|it| it.words.starts_with(verb)), "{verb}");
+    }
+}
+
+#[test]
+fn csv_keeps_the_released_columns_in_their_places() {
+    let experiment = Experiment::read("servers\traft\tzones\t\t\t1").unwrap();
+    let csv = experiment.csv(&experiment.results(&[(0, experiment.play(0))]).rows);
+    let lines: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
+    assert!(lines.iter().all(|line| line.len() == 23), "{csv}");
+    assert_eq!(lines[0][16..18], ["messages_per_answer_p90", "recommended"]);
+    assert_eq!([lines[0][21], lines[3][0], lines[3][21]], ["failures_tolerated", "5", "2"]);
+}
+
+#[test]
 fn a_row_has_the_spread_of_its_runs() {
-    assert_eq!(Spread::of(Vec::new()), None);
-    let spread = Spread::of((1..=10).rev().collect());
-    assert_eq!(spread, Some(Spread { low: 1, median: 5, high: 9 }));
+    assert_eq!(Spread::of(&[(0, vec![None])], 0), None);
+    let outcomes: Vec<_> = (1..=10).rev().map(|value| vec![Some(value)]).enumerate().collect();
+    let spread = Spread { low: 1, median: 5, high: 9, median_run: 5 };
+    assert_eq!(Spread::of(&outcomes, 0), Some(spread));
 }
 
 #[test]
@@ -42,8 +143,10 @@ fn a_bad_request_is_refused_in_words() {
         ("servers\traft\tmoon\t\t\t1", "Unknown network “moon”"),
         ("servers\traft\town\tsoon\t1ms\t1", "soon"),
         ("servers\traft\track\t\t\t0", "Enter a number of seeds"),
-        ("servers\tpaxos\track\t\t\t1", "Paxos"),
-        ("timeouts\tzookeeper\track\t\t\t1", "ZooKeeper"),
+        ("servers\traft\track\t\t\t1\t1s", "has no pause length"),
+        ("timeouts\traft\track\t\t\t1\t6s", "Enter a pause length from 1 ms to 5 s"),
+        ("servers\tpaxos\track\t\t\t1", "leader needs a quorum, which Paxos"),
+        ("timeouts\tzookeeper\track\t\t\t1", "continuously, which ZooKeeper"),
     ] {
         let why = Experiment::read(request).map(|_| ()).unwrap_err();
         assert!(why.contains(words), "{request}: {why}");
@@ -52,8 +155,8 @@ fn a_bad_request_is_refused_in_words() {
 
 #[test]
 fn slices_give_what_all_runs_give() {
-    let request = "servers\traft\track\t\t\t2";
-    let (mut slices, mut all) = (Slices::new(request).unwrap(), Vec::new());
+    let request = "servers\traft\track\t\t\t1";
+    let (mut slices, mut all) = (Slices::experiment(request).unwrap(), Vec::new());
     loop {
         let told = slices.advance(1_700);
         let parts: Vec<&str> = told.split('\t').collect();
@@ -63,6 +166,6 @@ fn slices_give_what_all_runs_give() {
         }
     }
     let experiment = Experiment::read(request).unwrap();
-    let expected: Vec<_> = (0..10).map(|nth| (nth, experiment.play(nth))).collect();
+    let expected: Vec<_> = (0..5).map(|nth| (nth, experiment.play(nth))).collect();
     assert_eq!(all, expected);
 }

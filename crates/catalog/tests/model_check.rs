@@ -66,3 +66,10 @@ fn a_bad_request_is_refused_in_words() {
         assert!(why.contains(words), "{request}: {why}");
     }
 }
+
+#[test]
+fn the_number_of_servers_is_that_of_replicas_in_pbft() {
+    assert!(ModelCheck::new("pbft\t\t\t5").is_ok());
+    let refused = ModelCheck::new("pbft\t\t\t14").err().unwrap_or_default();
+    assert!(refused.contains("“replicas”: enter a whole number from 3 to 13"), "{refused}");
+}

@@ -1,9 +1,7 @@
 //! Reads the command line: commands, options and their help, from one table.
 
 use std::ffi::{OsStr, OsString};
-use std::num::NonZero;
 use std::ops::Range;
-use std::thread;
 
 use lab::linear::{Bound, Model};
 use lexopt::{Arg, Parser, ValueExt};
@@ -11,6 +9,7 @@ use sim::saved::check::TIME_US_MAX;
 use sim::saved::duration::parse_us;
 
 use crate::Failure;
+use crate::batch;
 use crate::check_history::{self, Asked};
 use crate::draw::{Drawing, theme};
 use crate::experiment::{self, ExperimentOptions};
@@ -68,6 +67,8 @@ pub(crate) struct Wanted {
     pub(crate) until_us: Option<u64>,
     /// A seed instead of the run's own.
     pub(crate) seed: Option<u64>,
+    /// How many seeds to compare the metrics with.
+    pub(crate) seeds: Option<usize>,
     /// File for the trace.
     pub(crate) trace: Option<OsString>,
     /// File for the history of the clients.
@@ -139,15 +140,17 @@ Exit status: 0 on success, 1 if an invariant was violated, 2 if the arguments or
 ";
 
 const RUN: &str = "\
-Usage: synod run FILE|LINK [--until TIME] [--seed NUMBER] [--trace OUT.jsonl]
+Usage: synod run FILE|LINK [--until TIME] [--seed NUMBER] [--seeds NUMBER] [--trace OUT.jsonl]
                  [--history OUT.jsonl] [--metrics OUT.csv|OUT.prom]
 
-Runs a scenario and reports its digest, invariants, plan, metrics and link. For a comparison it
-reports both runs, but writes output files only for the first.
+Runs a scenario and reports its digest, invariants, plan, alerts, metrics and link. For a comparison
+it reports both runs and how they differ, but writes output files only for the first.
 
   --until TIME         simulated time to run, such as 30s, 500ms or 2min (default: the scenario's
                        `until`, else the shared moment, else 10s)
   --seed NUMBER        override the scenario's seed
+  --seeds NUMBER       also run this many seeds, from 1 to 10000, and show the median and the 10th
+                       to 90th percentile beside each metric
   --trace OUT.jsonl    write every step as a line of JSON (docs/trace.md)
   --history OUT.jsonl  write the client history (docs/history.md)
   --metrics OUT        write metrics over time, with etcd's names (docs/metrics.md): in the
@@ -273,6 +276,7 @@ struct Operands {
     base: Option<String>,
     drawing: Drawing,
     seeds: Option<Range<u64>>,
+    seed_count: Option<usize>,
     flaw: Option<String>,
     jobs: Option<usize>,
     all_flaws: bool,
@@ -315,6 +319,9 @@ impl Operands {
             }
             Arg::Long("seed") if plays(topic) => {
                 self.seed = Some(words.value()?.parse_with(read_seed)?);
+            }
+            Arg::Long("seeds") if topic == Some(Topic::Run) => {
+                self.seed_count = Some(words.value()?.parse_with(catalog::batch::read_seeds)?);
             }
             Arg::Long("trace") if topic == Some(Topic::Run) => self.trace = Some(words.value()?),
             Arg::Long("history") if topic == Some(Topic::Run) => {
@@ -406,10 +413,10 @@ impl Operands {
                          output",
                     ));
                 }
-                let Self { until_us, seed, trace, history, metrics, .. } = self;
+                let Self { until_us, seed, seed_count: seeds, trace, history, metrics, .. } = self;
                 let format = MetricsFormat::of;
                 let metrics = metrics.map(|out| (out.clone(), format(&out)));
-                Ok(Command::Run(Wanted { run, until_us, seed, trace, history, metrics }))
+                Ok(Command::Run(Wanted { run, until_us, seed, seeds, trace, history, metrics }))
             }
             Topic::History => {
                 let (run, history) = (run.ok_or_else(needed)?, self.history);
@@ -419,6 +426,7 @@ impl Operands {
                     run,
                     until_us,
                     seed,
+                    seeds: None,
                     trace: None,
                     history,
                     metrics: None,
@@ -465,10 +473,9 @@ impl Operands {
         if self.write.is_some() && !self.all_flaws {
             return Err(self.wrong("--write requires --bugs"));
         }
-        let all = || thread::available_parallelism().map_or(1, NonZero::get);
         let Self { seeds, flaw, jobs, all_flaws, write, .. } = self;
         let usual = if all_flaws { 0..20_000 } else { 0..1_000 };
-        let (seeds, jobs) = (seeds.unwrap_or(usual), jobs.unwrap_or_else(all));
+        let (seeds, jobs) = (seeds.unwrap_or(usual), jobs.unwrap_or_else(batch::processors));
         Ok(Fuzz { entry, fuzzer, seeds, flaw, jobs, all_flaws, write })
     }
 

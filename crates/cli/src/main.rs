@@ -12,6 +12,7 @@ use std::process::ExitCode;
 use crate::args::Command;
 
 mod args;
+mod batch;
 mod bugs;
 mod check_history;
 mod draw;

@@ -149,7 +149,10 @@ impl ModelCheckOptions {
         let flaw = flaw.map(|name| find_flaw(entry, name)).transpose().map_err(wrong)?;
         let (usual_run, usual) = (checker.usual)(flaw.map(|flaw| flaw.name));
         let mut run = start.unwrap_or(usual_run);
-        for setting in self.settings {
+        for mut setting in self.settings {
+            if setting.key == "servers" {
+                setting.key = catalog::size_key(entry);
+            }
             match run.config.iter_mut().find(|there| there.key == setting.key) {
                 Some(there) => *there = setting,
                 None => run.config.push(setting),

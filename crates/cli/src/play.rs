@@ -4,12 +4,13 @@ use std::ffi::OsStr;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
 
+use catalog::{MetricSpread, Seeds};
 use lab::trace::{End, Task, TraceError};
-use lab::{Frame, OpensAt, Simulation, Stop, Travel};
+use lab::{Alert, Frame, OpensAt, Simulation, Stop, Travel};
 use sim::saved::SavedRun;
 
 use crate::args::Wanted;
-use crate::{BUILD, Failure, source};
+use crate::{BUILD, Failure, batch, source};
 
 /// A run that was played.
 pub(crate) struct Played {
@@ -21,6 +22,12 @@ pub(crate) struct Played {
     pub(crate) seed: u64,
     /// The state at its end, as the page shows it.
     pub(crate) frame: Frame,
+    /// The alerts that it raised.
+    pub(crate) alerts: Vec<Alert>,
+    /// The run as it was played.
+    pub(crate) saved: SavedRun,
+    /// A number of seeds and the metrics over them, if they are wanted.
+    pub(crate) spreads: Option<(usize, Vec<MetricSpread>)>,
     /// The link that opens it there, if the run fits into one.
     pub(crate) link: Option<String>,
 }
@@ -72,12 +79,16 @@ fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
     }
     play_to(lab.as_mut(), end);
     let ended = lab.saved(OpensAt::Moment);
+    let until_us = lab.position().at_us;
     let played = Played {
         title: saved.title.clone(),
         system: entry.title,
         seed: saved.seed,
         frame: lab.frame(lab::Window::default()),
+        alerts: lab.series().alerts,
+        spreads: wanted.seeds.map(|seeds| (seeds, spreads(&saved, until_us, seeds))),
         link: source::link(&ended),
+        saved: ended,
     };
     if let Some((mut out, format)) = metrics {
         format.write(lab.as_ref(), &mut out)?;
@@ -90,6 +101,12 @@ fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
         write_history(&saved, end, &played, out)?;
     }
     Ok(played)
+}
+
+/// The metrics of a run at this time, over this many seeds.
+fn spreads(saved: &SavedRun, until_us: u64, seeds: usize) -> Vec<MetricSpread> {
+    let seeds = Seeds::new(&SavedRun { until_us, ..saved.clone() }, None, seeds);
+    seeds.spreads(&batch::play(&seeds, batch::processors())).remove(0)
 }
 
 /// Returns the end of the run, and stores the wanted end and seed in the run. With another seed,

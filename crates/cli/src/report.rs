@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use lab::{InvariantState, Metrics, PlanState};
+use lab::{Alert, InvariantState, PlanState};
 use sim::saved::duration::show_us;
 
 use crate::play::Played;
@@ -16,7 +16,32 @@ pub(crate) fn report_both(
     report(played, out)?;
     let Some(second) = second else { return Ok(()) };
     writeln!(out, "\nCompared with\n")?;
-    report(second, out)
+    report(second, out)?;
+    let differences = catalog::differences([&played.saved, &second.saved]);
+    if differences.is_empty() {
+        return writeln!(out, "\nBoth runs have the same common settings and the same faults.");
+    }
+    let heading = ("Differences".to_owned(), ["First run", "Second run"].map(str::to_owned));
+    let indented = differences.into_iter().map(|(label, values)| (format!("  {label}"), values));
+    let lines = [heading].into_iter().chain(indented);
+    writeln!(out)?;
+    write_columns(
+        &lines.map(|(label, [one, other])| vec![label, one, other]).collect::<Vec<_>>(),
+        out,
+    )
+}
+
+/// Writes lines of cells in aligned columns.
+pub(crate) fn write_columns(lines: &[Vec<String>], out: &mut dyn Write) -> io::Result<()> {
+    let width = |column: usize| {
+        lines.iter().filter_map(|line| line.get(column)).map(|cell| cell.chars().count()).max()
+    };
+    let widths: Vec<usize> = (0..).map_while(width).collect();
+    for line in lines {
+        let cells = line.iter().zip(&widths).map(|(cell, width)| format!("{cell:<width$}"));
+        writeln!(out, "{}", cells.collect::<Vec<_>>().join("  ").trim_end())?;
+    }
+    Ok(())
 }
 
 /// Writes the report of a run.
@@ -36,7 +61,8 @@ fn report(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     }
     report_invariants(played, out)?;
     report_plan(played, out)?;
-    report_metrics(&played.frame.metrics, out)?;
+    report_alerts(&played.alerts, out)?;
+    report_metrics(played, out)?;
     match &played.link {
         Some(link) => writeln!(out, "\nLink\n  {link}"),
         None => writeln!(out, "\nThe run is too long for a link."),
@@ -108,10 +134,39 @@ fn report_plan(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn report_metrics(metrics: &Metrics, out: &mut dyn Write) -> io::Result<()> {
+/// One line for each rule that held, with its first intervals.
+fn report_alerts(alerts: &[Alert], out: &mut dyn Write) -> io::Result<()> {
+    const INTERVALS_MAX: usize = 4;
+    if !alerts.is_empty() {
+        writeln!(out, "\nAlerts")?;
+    }
+    for (nth, first) in alerts.iter().enumerate() {
+        let is_same = |alert: &&Alert| alert.rule == first.rule;
+        if alerts[..nth].iter().any(|alert| is_same(&alert)) {
+            continue;
+        }
+        let interval = |it: &Alert| format!("{} to {}", show_us(it.from_us), show_us(it.to_us));
+        let mut intervals = alerts.iter().filter(is_same).map(interval);
+        let listed = intervals.by_ref().take(INTERVALS_MAX).collect::<Vec<_>>().join(", ");
+        match intervals.count() {
+            0 => writeln!(out, "  {}: {listed}", first.rule)?,
+            more => writeln!(out, "  {}: {listed} and {more} more", first.rule)?,
+        }
+    }
+    Ok(())
+}
+
+fn report_metrics(played: &Played, out: &mut dyn Write) -> io::Result<()> {
+    let metrics = &played.frame.metrics;
     writeln!(out, "\nMetrics")?;
+    if let Some((seeds, _)) = played.spreads {
+        writeln!(out, "  {:<26} {:<12} Median of {seeds} seeds (p10 to p90)", "", "This run")?;
+    }
     for row in metrics.rows() {
-        writeln!(out, "  {:<26} {}", row.label, row.value)?;
+        let mut spreads = played.spreads.iter().flat_map(|(_, spreads)| spreads);
+        let spread = spreads.find(|it| it.label == row.label).map(|it| it.spread.shown(it.unit));
+        let line = format!("{:<26} {:<12} {}", row.label, row.value, spread.unwrap_or_default());
+        writeln!(out, "  {}", line.trim_end())?;
     }
     writeln!(out, "\nMessages by type")?;
     for row in metrics.kinds() {

@@ -267,8 +267,8 @@ fn metrics_go_to_a_spreadsheet_or_to_prometheus() {
     let text = std::fs::read_to_string(path).unwrap();
     for part in [
         "# TYPE etcd_server_leader_changes_seen counter\n",
-        "etcd_server_leader_changes_seen_total 0 0.4\n",
-        "etcd_disk_wal_fsync_duration_seconds_bucket{le=\"0.01\"} ",
+        "etcd_server_leader_changes_seen_total{job=\"etcd\"} 0 0.4\n",
+        "etcd_disk_wal_fsync_duration_seconds_bucket{job=\"etcd\",le=\"0.01\"} ",
         "# EOF\n",
     ] {
         assert!(text.contains(part), "“{part}” is missing");
@@ -289,13 +289,43 @@ fn a_comparison_is_played_and_converted_as_a_whole() {
 }
 
 #[test]
+fn a_report_has_alerts_the_spread_over_seeds_and_the_differences_of_a_comparison() {
+    let toml = "lab = 'raft'\nuntil = '35s'\naction = [{ at = '1s', do = 'loss 1000' }]\n\
+                [with]\nlab = 'multipaxos'\nuntil = '1s'";
+    let said = synod(&["run", "-", "--seeds", "3"], toml).out;
+    for part in [
+        "\n  No leader for more than 30 s: 31.1s to 35s\n",
+        "This run     Median of 3 seeds (p10 to p90)\n",
+        "\n  Leader downtime            34 s         34 s\n",
+        "\n  Servers    5          3\n  loss 1000  at 1 s     –\n",
+    ] {
+        assert!(said.contains(part), "“{part}” is missing in {said}");
+    }
+    let refused = synod(&["run", "-", "--seeds", "0"], toml);
+    assert!(refused.status == 2 && refused.err.contains("from 1 to 10000"), "{}", refused.err);
+}
+
+#[test]
+fn the_option_servers_sets_the_replicas_of_pbft() {
+    let said = synod(&["search", "pbft", "--servers", "5", "--max-states", "10"], "");
+    assert!(said.status == 0 && said.out.contains("replicas"), "{}{}", said.out, said.err);
+}
+
+#[test]
 fn an_experiment_gives_the_same_table_on_any_number_of_threads() {
     let servers =
         |more: &[&str]| synod(&[&["experiment", "servers", "--seeds", "2"], more].concat(), "");
     let table = servers(&["--jobs", "1"]);
     assert_eq!((table.status, table.err.as_str()), (0, ""));
     assert_eq!(table.out, servers(&["--jobs", "3"]).out);
-    assert!(table.out.starts_with("Servers  Time with a leader"), "{}", table.out);
+    assert!(
+        table.out.starts_with("Servers  Failures tolerated  Time with a leader"),
+        "{}",
+        table.out
+    );
+    assert!(
+        table.out.contains("\nAssumptions\n") && table.out.contains("\nConclusion\n  5 servers")
+    );
     let csv = servers(&["--csv", "-", "--delay", "constant 5ms"]).out;
     assert!(csv.starts_with("servers,runs,with_leader_percent_p10,"), "{csv}");
     assert_eq!(csv.lines().count(), 6);

@@ -1,5 +1,6 @@
 //! Experiments: many runs in a worker of their own.
 
+use catalog::experiment::Experiment;
 use yew::{Context, Html, html};
 
 use super::{App, Msg};
@@ -11,10 +12,10 @@ impl App {
     /// Starts an experiment, and ends a running one.
     pub(super) fn start_experiment(&mut self, ctx: &Context<Self>, request: &str) {
         self.experiment_job = None;
-        let progress = ExperimentProgress::started(request).and_then(|progress| {
+        let progress = Experiment::read(request).and_then(|experiment| {
             let on_progress = ctx.link().callback(Msg::ExperimentProgress);
             self.experiment_job = Some(Job::start(&format!("experiment\t{request}"), on_progress)?);
-            Ok(progress)
+            Ok(ExperimentProgress::started(experiment))
         });
         self.experiment = Some(ByAddress::new(progress));
     }
@@ -26,8 +27,7 @@ impl App {
         else {
             return false;
         };
-        let mut progress = progress.clone();
-        let added = progress.add(line).map(|()| progress);
+        let added = progress.after(line);
         if added.as_ref().is_ok_and(|progress| !progress.running) {
             self.experiment_job = None;
         }
@@ -37,7 +37,11 @@ impl App {
 
     /// The content of the dialog.
     pub(super) fn experiments(&self) -> Html {
-        let (system, progress) = (self.pane.run.system, self.experiment.clone());
+        let system = self.pane.run.system;
+        let is_of_system = |it: &ByAddress<Result<ExperimentProgress, String>>| {
+            it.as_ref().map_or(true, |progress| progress.batch.system() == system.name)
+        };
+        let progress = self.experiment.clone().filter(is_of_system);
         html! { <Experiments {system} {progress} intent={self.intent.clone()} /> }
     }
 

@@ -73,6 +73,9 @@ impl App {
                 .shown
                 .refresh_events(self.pane.run.lab.as_mut(), self.pane.selection.as_ref());
         }
+        if self.beside.is_some() && self.shows(Tab::Metrics) {
+            self.refresh_contrast();
+        }
         if self.shows(Tab::Faults) {
             self.pane.refresh_console();
         }

@@ -54,6 +54,7 @@ impl App {
     pub(super) fn act_on_pair(&mut self, intent: &PairIntent) {
         match intent {
             PairIntent::Compare(rival) => self.compare(rival),
+            PairIntent::Seeds => self.start_seeds(),
             PairIntent::ToBoth(to_both) => self.to_both = *to_both,
             PairIntent::TurnTo(slot) => {
                 self.turn_to(*slot);
@@ -106,6 +107,7 @@ impl App {
         self.player.restart(self.pane.run.lab.position().at_us);
         self.difference = None;
         self.redraw();
+        self.refresh_panels();
         Ok(())
     }
 
@@ -167,6 +169,7 @@ impl App {
         if self.beside.take().is_none() {
             return;
         }
+        self.contrast = None;
         self.pane.move_to(Slot::First, &self.link);
         self.player.restart(self.pane.run.lab.position().at_us);
         self.redraw();

@@ -69,6 +69,7 @@ impl App {
             draft: Draft::default(),
             model_check_job: None,
             model_check: None,
+            contrast: None,
             experiment_job: None,
             experiment: None,
             notice,

@@ -10,7 +10,7 @@ use crate::dialogs::{
 };
 use crate::header::Header;
 use crate::intent::Tab;
-use crate::panels::{Compared, Drawer, Notices};
+use crate::panels::{Drawer, Notices};
 use crate::timeline::{Footer, Playback};
 
 /// The hidden field that opens files.
@@ -79,8 +79,7 @@ impl App {
 
     fn details(&self) -> Html {
         let shown = &self.pane.shown;
-        let table = self.shows(Tab::Metrics).then(|| self.metric_table()).flatten();
-        let compared = table.map(|table| Compared { table, difference: self.difference.clone() });
+        let compared = self.shows(Tab::Metrics).then(|| self.compared()).flatten();
         let refused_setting = match &self.notice {
             Some(Notice::Setting(key, why)) => Some((key.clone(), why.clone())),
             Some(Notice::Text(_) | Notice::Trouble(_) | Notice::Foreign(..)) | None => None,

@@ -46,12 +46,12 @@ pub(crate) fn Compare(props: &CompareProps) -> Html {
         <>
             if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
             <h3 class="panel-title">{ "Another system" }</h3>
-            <p>{ "The second system gets the same network, clients and fault schedule, where it supports them." }</p>
+            <p>{ "The second system gets the same network, faults and common settings. The Metrics tab lists what still differs." }</p>
             <p class="button-row">{ for others.map(button) }</p>
             <h3 class="panel-title">{ "Same system, one setting changed" }</h3>
             <OneSetting forms={props.forms.clone()} intent={props.intent.clone()} />
             <h3 class="panel-title">{ "Many runs" }</h3>
-            <p>{ "A single run depends on its seed. Experiments compare cluster sizes or timeouts over many seeds." }</p>
+            <p>{ "A single run depends on its seed. The Metrics tab repeats a comparison with many seeds, and experiments do so for cluster sizes or timeouts." }</p>
             <p class="button-row">{ look::button(Action::Experiments, "", &props.intent) }</p>
         </>
     }

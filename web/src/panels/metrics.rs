@@ -1,13 +1,15 @@
 //! The Metrics tab: charts over time, and totals at the playhead. In a comparison the totals of
 //! both runs come first.
 
+use catalog::{MetricSpread, Seeds};
 use lab::{Difference, MetricRow, MetricTable};
-use yew::{Callback, Html, html};
+use yew::{Callback, Html, classes, html};
 
 use super::DrawerProps;
 use super::charts::Charts;
-use crate::intent::Intent;
-use crate::look::seconds;
+use crate::batch::BatchProgress;
+use crate::intent::{Intent, PairIntent};
+use crate::look::{ByAddress, seconds};
 
 /// The results of a comparison.
 #[derive(Clone, PartialEq)]
@@ -16,6 +18,26 @@ pub(crate) struct Compared {
     pub(crate) table: MetricTable,
     /// Where two runs of one system diverge, once that is known.
     pub(crate) difference: Option<Difference>,
+    /// The settings and faults in which they differ, once that is known.
+    pub(crate) differences: Option<Vec<(String, [String; 2])>>,
+    /// Both runs with many seeds, if the user asked for that.
+    pub(crate) seeds: Option<ByAddress<ManySeeds>>,
+}
+
+/// The metrics of two runs at one time, over many seeds.
+pub(crate) struct ManySeeds {
+    /// That time, in microseconds.
+    pub(crate) until_us: u64,
+    /// The seeds that were played.
+    pub(crate) progress: BatchProgress<Seeds>,
+    spreads: Vec<Vec<MetricSpread>>,
+}
+
+impl ManySeeds {
+    /// The results of these seeds.
+    pub(crate) fn new(until_us: u64, progress: BatchProgress<Seeds>) -> Self {
+        Self { until_us, spreads: progress.batch.spreads(&progress.outcomes), progress }
+    }
 }
 
 /// The tab.
@@ -23,11 +45,7 @@ pub(super) fn metrics(drawer: &DrawerProps) -> Html {
     let frame = &drawer.frame;
     html! {
         <div class="contents">
-            if let Some(Compared { table, difference }) = &drawer.compared {
-                { for difference.iter().map(|it| divergence(it, &drawer.intent)) }
-                { both("Totals", &table.names, &table.main) }
-                { both("Messages by type", &table.names, &table.kinds) }
-            }
+            { drawer.compared.as_ref().map(|it| comparison(it, frame.position.at_us, &drawer.intent)) }
             <Charts series={drawer.series.clone()} timeline={drawer.timeline.clone()} at_us={frame.position.at_us} intent={drawer.intent.clone()} />
             if drawer.compared.is_none() {
                 { totals("Totals", &frame.metrics.rows()) }
@@ -50,15 +68,55 @@ fn totals(title: &'static str, rows: &[MetricRow]) -> Html {
     }
 }
 
-fn both(title: &'static str, names: &[String; 2], lines: &[(String, [String; 2])]) -> Html {
+fn comparison(compared: &Compared, at_us: u64, intent: &Callback<Intent>) -> Html {
+    let Compared { table, difference, differences, seeds } = compared;
+    let seeds = seeds.as_deref().filter(|seeds| seeds.until_us == at_us);
+    let spreads = seeds.map_or(&[][..], |seeds| &seeds.spreads);
     html! {
-        <table class="table numbers compared">
+        <>
+            { for difference.iter().map(|it| divergence(it, intent)) }
+            { match differences.as_deref() {
+                None => Html::default(),
+                Some([]) => html! { <p class="difference" id="no-differences">{ "Both runs have the same common settings and the same faults." }</p> },
+                Some(lines) => both("differences", "Differences", &table.names, lines, &[]),
+            } }
+            <p class="difference many-seeds">
+                if let Some(seeds) = seeds {
+                    { seeds.progress.status() }
+                } else {
+                    <span>{ "These totals depend on the seed." }</span>
+                    <button type="button" id="run-seeds" class="button small" onclick={intent.reform(|_| Intent::Pair(PairIntent::Seeds))}>{ "Run many seeds" }</button>
+                }
+            </p>
+            if seeds.is_some() {
+                <p class="hint">{ "Below each total: the median over the seeds, with p10 to p90. A fault that names a node hits that node with every seed, whatever its role." }</p>
+            }
+            { both("compared", "Totals", &table.names, &table.main, spreads) }
+            { both("compared", "Messages by type", &table.names, &table.kinds, &[]) }
+        </>
+    }
+}
+
+/// A table with a column for each run. `spreads` has those of each run, or is empty.
+fn both(
+    class: &'static str,
+    title: &'static str,
+    names: &[String; 2],
+    lines: &[(String, [String; 2])],
+    spreads: &[Vec<MetricSpread>],
+) -> Html {
+    let cell = |label: &str, (side, value): (usize, &String)| {
+        let spread = spreads.get(side).and_then(|all| all.iter().find(|it| it.label == label));
+        html! { <td>{ value.clone() }{ spread.map(|it| html! { <small class="seed-spread">{ it.spread.shown(it.unit) }</small> }) }</td> }
+    };
+    html! {
+        <table class={classes!("table", "numbers", class)}>
             <thead><tr>
                 <th scope="col">{ title }</th>
                 { for names.iter().map(|name| html! { <th scope="col">{ name.clone() }</th> }) }
             </tr></thead>
             <tbody>{ for lines.iter().map(|(label, values)| html! {
-                <tr><th scope="row">{ label.clone() }</th>{ for values.iter().map(|value| html! { <td>{ value.clone() }</td> }) }</tr>
+                <tr><th scope="row">{ label.clone() }</th>{ for values.iter().enumerate().map(|value| cell(label, value)) }</tr>
             }) }</tbody>
         </table>
     }

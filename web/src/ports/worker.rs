@@ -1,11 +1,11 @@
-//! A model check or an experiment in a worker: the functions that `web/shell/search.js` calls there.
+//! A model check or a batch of runs in a worker: the functions that `web/shell/search.js` calls there.
 
 #![expect(unreachable_pub, reason = "whoever calls is JavaScript")]
 
 use std::cell::RefCell;
 
 use catalog::ModelCheck;
-use catalog::experiment::Slices;
+use catalog::slices::Slices;
 use wasm_bindgen::prelude::wasm_bindgen;
 
 thread_local! {
@@ -14,16 +14,17 @@ thread_local! {
 
 enum Work {
     Check(ModelCheck),
-    Experiment(Slices),
+    Batch(Slices),
 }
 
-/// Begins an experiment if the request begins with that word, see [`Slices::new`], or else a model check,
+/// Begins a batch if the first word is `experiment` or `seeds`, see [`Slices`], or else a model check,
 /// see [`ModelCheck::new`]. The error is a message for the user.
 #[wasm_bindgen]
 pub fn begin(request: &str) -> Result<(), String> {
-    WORK.set(Some(match request.strip_prefix("experiment\t") {
-        Some(request) => Work::Experiment(Slices::new(request)?),
-        None => Work::Check(ModelCheck::new(request)?),
+    WORK.set(Some(match request.split_once('\t') {
+        Some(("experiment", request)) => Work::Batch(Slices::experiment(request)?),
+        Some(("seeds", request)) => Work::Batch(Slices::seeds(request)?),
+        Some(_) | None => Work::Check(ModelCheck::new(request)?),
     }));
     Ok(())
 }
@@ -33,7 +34,7 @@ pub fn begin(request: &str) -> Result<(), String> {
 pub fn advance(states: u32) -> String {
     WORK.with_borrow_mut(|work| match work {
         Some(Work::Check(check)) => check.advance(states),
-        Some(Work::Experiment(experiment)) => experiment.advance(states),
+        Some(Work::Batch(batch)) => batch.advance(states),
         None => String::new(),
     })
 }

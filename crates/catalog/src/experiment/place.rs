@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use sim::delay::Delay;
 use sim::saved::{Action, SavedRun, Trigger};
 
 /// A placement of servers, with its latencies.
@@ -47,21 +48,48 @@ pub const PLACES: [Place; 3] = [
 ];
 
 impl Place {
+    /// The network of this name, or for `own` one with these latencies.
+    pub(super) fn read(name: &str, delay: &str, fsync: &str) -> Result<Self, String> {
+        if name == "own" {
+            return Self::own(delay, fsync);
+        }
+        let known = PLACES.into_iter().find(|known| known.name == name);
+        known.ok_or_else(|| {
+            format!("Unknown network “{name}” (choose from rack, zones, continents)")
+        })
+    }
+
     /// A network with custom latencies, in the syntax of a scenario file.
-    pub(super) fn own(delay: &str, fsync: &str) -> Result<Self, String> {
+    fn own(delay: &str, fsync: &str) -> Result<Self, String> {
         let [delay, fsync] = [(delay, "uniform 10ms 15ms"), (fsync, "uniform 1ms 2ms")]
             .map(|(text, usual)| if text.is_empty() { usual } else { text });
         for text in [delay, fsync] {
-            text.parse::<sim::delay::Delay>().map_err(|why| format!("“{text}”: {why}"))?;
+            text.parse::<Delay>().map_err(|why| format!("“{text}”: {why}"))?;
         }
         let delay = Cow::from(delay.to_owned());
         let (near, far, fsync) = (delay.clone(), delay, fsync.to_owned().into());
         Ok(Self { name: "", title: "Custom latencies", sites: 1, near, far, fsync })
     }
 
+    /// The median round trip between two sites, in microseconds.
+    pub(super) fn round_trip_us(&self) -> u64 {
+        2 * delay(&self.far).draw(u64::MAX / 2 + 1)
+    }
+
+    /// Its latencies, as a sentence.
+    pub(super) fn describe(&self) -> String {
+        let [near, far, fsync] = [&self.near, &self.far, &self.fsync].map(|it| delay(it).spoken());
+        match self.sites {
+            1 => format!("One-way latency is {near}, and an fsync takes {fsync}."),
+            sites => format!(
+                "Servers are spread evenly over {sites} zones. One-way latency is {near} within a \
+                 zone and {far} between zones, and an fsync takes {fsync}."
+            ),
+        }
+    }
+
     /// Applies these latencies to a run with this many servers.
     pub(super) fn apply(&self, run: &mut SavedRun, servers: u8) {
-        let delay = |text: &str| text.parse().expect("it was checked, or stands in this file");
         (run.network.delay, run.fsync) = (delay(&self.near), delay(&self.fsync));
         let pairs = (0..servers).flat_map(|one| (one + 1..servers).map(move |other| (one, other)));
         let apart = pairs.filter(|(one, other)| one % self.sites != other % self.sites);
@@ -70,4 +98,8 @@ impl Place {
             Action::new(Trigger::At(0), &words, "")
         }));
     }
+}
+
+fn delay(text: &str) -> Delay {
+    text.parse().expect("it was checked, or stands in this file")
 }

@@ -1,91 +1,156 @@
-//! How many servers? Clusters of several sizes under the same faults.
+//! How many servers? Clusters of several sizes under the same faults, and then a zone outage.
 
-use lab::{Rng, SystemEntry, Window};
+use lab::Rng;
 use sim::saved::{Action, SavedRun, Trigger};
 
-use super::{Cell, Experiment, Measure, Outcome, Place, Unit, opened, play_to, set};
+use super::{Experiment, Measure, Row, Setup};
+use crate::batch::{Outcome, Unit};
+use crate::settings::size_key;
+use crate::{metrics_at, opened};
 
 const SIZES: [u8; 5] = [3, 4, 5, 7, 9];
-/// How long a run is, and after what time faults begin.
-const RUN_US: u64 = 20_000_000;
+/// 3f + 1 for f from 1 to 4.
+const BYZANTINE_SIZES: [u8; 4] = [4, 7, 10, 13];
+/// When the outages of single servers begin and end.
 const FAULT_FREE_US: u64 = 2_000_000;
-/// How often each server fails in a run, and how long it stays down, in milliseconds.
+const RUN_US: u64 = 20_000_000;
+/// How often each server fails in that time, and for how long, in milliseconds.
 const OUTAGES: u64 = 2;
 const DOWN_MS: (u64, u64) = (1_000, 4_000);
+/// When the largest zone fails, and for how long.
+const ZONE_FROM_US: u64 = 25_000_000;
+const ZONE_US: u64 = 10_000_000;
+/// One server may fail while another one is down for maintenance.
+const TOLERATED_MIN: u64 = 2;
 
 const FACTORS: [Measure; 1] = [Measure { label: "Servers", name: "servers", unit: Unit::Number }];
-const MEASURES: [Measure; 5] = [
+const MEASURES: [Measure; 6] = [
     Measure { label: "Time with a leader", name: "with_leader_percent", unit: Unit::Permille },
     Measure { label: "Successful requests", name: "requests_answered", unit: Unit::Number },
     Measure { label: "Median latency", name: "answer_median_seconds", unit: Unit::Time },
     Measure { label: "p99 latency", name: "answer_p99_seconds", unit: Unit::Time },
     Measure { label: "Messages per request", name: "messages_per_answer", unit: Unit::Tenths },
+    Measure {
+        label: "Leader in a zone outage",
+        name: "zone_outage_with_leader_percent",
+        unit: Unit::Permille,
+    },
 ];
+const MESSAGES: usize = 4;
+const ZONE: usize = 5;
 
-pub(super) fn experiment(system: &SystemEntry, place: &Place) -> Result<Experiment, String> {
-    // The clients of the others ask only once, or only when told to.
-    if !system.has_leader || system.has_tree {
-        let title = system.title;
-        return Err(format!(
-            "This experiment needs clients that send requests continuously, which {title} does \
-             not have"
-        ));
+pub(super) fn design(setup: &Setup) -> Result<Experiment, String> {
+    let sizes: &[u8] = if size_key(setup.system) == "replicas" { &BYZANTINE_SIZES } else { &SIZES };
+    let has_zones = 1 < setup.place.sites;
+    let mut cells = Vec::new();
+    for &servers in sizes {
+        let mut run = SavedRun { until_us: RUN_US, ..setup.cluster(servers)? };
+        if has_zones {
+            run.until_us = ZONE_FROM_US + ZONE_US;
+            let zone = (1..=servers).step_by(setup.place.sites.into());
+            let crash = |nth| Action::new(Trigger::At(ZONE_FROM_US), &format!("crash s{nth}"), "");
+            run.script.extend(zone.map(crash));
+        }
+        cells.extend(setup.cell(vec![servers.into()], run, None));
     }
-    let cell = |servers: u8| {
-        let mut run = SavedRun::new(system.name);
-        set(&mut run, "clients", "2");
-        place.apply(&mut run, servers);
-        let opens = ["servers", "replicas"].into_iter().find_map(|key| {
-            let mut run = run.clone();
-            set(&mut run, key, &servers.to_string());
-            (system.open)(&run).ok().map(|_| run)
-        });
-        opens.map(|run| Cell { values: vec![servers.into()], run })
-    };
+    let mut assumptions = setup.assumptions();
+    assumptions.push(
+        "In 20 s each server fails twice for 1 to 4 s, by a crash, a process pause or a disk stall. \
+         That is far more often than in production, so compare the rows, not their absolute values."
+            .to_owned(),
+    );
+    let zone = "Afterwards the zone with the most servers fails for 10 s; only the last measure covers that.";
+    assumptions.extend(has_zones.then(|| zone.to_owned()));
+    assumptions.push(
+        "Recommended: the smallest cluster that tolerates two failures, so that one server can fail \
+         while another is in maintenance."
+            .to_owned(),
+    );
     Ok(Experiment {
         factors: &FACTORS,
-        measures: &MEASURES,
-        advice: "",
-        cells: SIZES.into_iter().filter_map(cell).collect(),
+        measures: if has_zones { &MEASURES } else { &MEASURES[..ZONE] },
+        assumptions,
+        csv_measures: ZONE,
+        cells,
         seeds: 1,
+        pause_us: setup.pause_us,
+        add_faults,
         probe,
-        advise: |_| {},
+        advise,
     })
 }
 
-fn probe(run: &SavedRun) -> Outcome {
-    let mut run = run.clone();
-    let size = run.config.iter().find(|it| it.key == "servers" || it.key == "replicas");
-    let servers = size.and_then(|size| size.value.parse().ok()).expect("each cell sets it");
-    add_outages(&mut run, servers);
-    let mut lab = opened(&run);
-    play_to(lab.as_mut(), RUN_US);
-    let metrics = lab.frame(Window::default()).metrics;
-    let sent: u64 = metrics.sent.iter().map(|(_, count)| u64::from(*count)).sum();
-    let answered = u64::from(metrics.requests.answered);
-    let with_leader = metrics.leader.map(|leader| 1_000 - leader.without_us * 1_000 / RUN_US);
-    vec![
-        with_leader,
-        Some(answered),
-        metrics.requests.median_us.map(u64::from),
-        metrics.requests.p99_us.map(u64::from),
-        (sent * 10).checked_div(answered),
-    ]
-}
-
-/// Lets each server crash and come back. When depends on the seed and on the server alone, so a larger
-/// cluster has the faults of a smaller one, and those of its further servers.
-fn add_outages(run: &mut SavedRun, servers: u8) {
+/// Lets each server fail and come back. How and when depends on the seed and on the server alone, so
+/// a larger cluster has the faults of a smaller one, and those of its further servers.
+fn add_faults(run: &mut SavedRun, values: &[u64]) {
     let part_ms = (RUN_US - FAULT_FREE_US) / OUTAGES / 1_000;
-    for server in 1..=servers {
-        let mut rng = Rng::new(run.seed * 100 + u64::from(server));
+    for server in 1..=values[0] {
+        let mut rng = Rng::new(run.seed * 100 + server);
         for nth in 0..OUTAGES {
             let down_ms = rng.between(DOWN_MS.0, DOWN_MS.1);
             let from_ms = FAULT_FREE_US / 1_000 + nth * part_ms + rng.below(part_ms - down_ms);
-            for (at_ms, verb) in [(from_ms, "crash"), (from_ms + down_ms, "restart")] {
-                let words = format!("{verb} s{server}");
+            let [fail, recover] = match rng.below(3) {
+                0 => [format!("crash s{server}"), format!("restart s{server}")],
+                1 => super::pause(server),
+                _ => super::stall(server, down_ms * 1_000),
+            };
+            for (at_ms, words) in [(from_ms, fail), (from_ms + down_ms, recover)] {
                 run.script.push(Action::new(Trigger::At(at_ms * 1_000), &words, ""));
             }
         }
     }
+    run.script.sort_by_key(|action| match action.trigger {
+        Trigger::At(us) => us,
+        Trigger::When(_) => u64::MAX,
+    });
+}
+
+fn probe(run: &SavedRun) -> Outcome {
+    let mut lab = opened(run);
+    let metrics = metrics_at(lab.as_mut(), RUN_US);
+    let answered = u64::from(metrics.requests.answered);
+    let with_leader = |without_us: u64, all_us: u64| 1_000 - without_us * 1_000 / all_us;
+    let mut outcome = vec![
+        metrics.leader.map(|leader| with_leader(leader.without_us, RUN_US)),
+        Some(answered),
+        metrics.requests.median_us.map(u64::from),
+        metrics.requests.p99_us.map(u64::from),
+        (u64::from(metrics.messages()) * 10).checked_div(answered),
+    ];
+    if RUN_US < run.until_us {
+        let [before, after] =
+            [ZONE_FROM_US, run.until_us].map(|us| metrics_at(lab.as_mut(), us).leader);
+        let without_us =
+            after.zip(before).map(|(after, before)| after.without_us - before.without_us);
+        outcome.push(without_us.map(|us| with_leader(us, ZONE_US)));
+    }
+    outcome
+}
+
+fn advise(_: &Experiment, rows: &mut [Row]) -> Option<String> {
+    let place = rows.iter().position(|row| TOLERATED_MIN <= row.tolerated)?;
+    rows[place].is_advised = true;
+    let (smallest, advised) = (&rows[0], &rows[place]);
+    let messages =
+        |row: &Row| row.spreads[MESSAGES].map(|spread| Unit::Tenths.shown(spread.median));
+    let cost = match messages(advised).zip(messages(smallest)) {
+        Some((more, fewer)) => {
+            format!(", at {more} messages per request against {fewer} with {}", smallest.values[0])
+        }
+        None => ", but too few requests succeed on this network to measure their cost".to_owned(),
+    };
+    // A cluster that keeps its quorum has a leader for most of the outage.
+    let survives = |row: &Row| Some(500 < row.spreads.get(ZONE).copied()??.median);
+    let zone = match survives(advised) {
+        None => "",
+        Some(true) => ", and they survive a zone outage",
+        Some(false) if rows.iter().any(|row| survives(row) == Some(true)) => {
+            ", but they do not survive a zone outage"
+        }
+        Some(false) => ", but no size survives the outage of its largest zone",
+    };
+    let (servers, tolerated) = (advised.values[0], advised.tolerated);
+    Some(format!(
+        "{servers} servers are the fewest that tolerate {tolerated} failures{cost}{zone}."
+    ))
 }

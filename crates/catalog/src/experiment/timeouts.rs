@@ -1,88 +1,197 @@
-//! Which timeouts? Heartbeats and election timeouts in one network, and a crash of the leader.
+//! Which timeouts? Short ones fail over quickly, but take a pause of the leader for a crash.
 
-use lab::{SystemEntry, Window};
+use lab::{SettingForm, spaced};
 use sim::saved::{Action, SavedRun, Trigger};
 
-use super::{Cell, Experiment, Measure, Outcome, Place, Row, Unit, opened, play_to, set};
+use super::{Cell, Experiment, Measure, Note, Row, Setup};
+use crate::batch::{Outcome, Unit};
+use crate::settings::{defaults, is_leader_timeout, set};
+use crate::{metrics_at, opened};
 
 const SERVERS: u8 = 5;
+/// The size of a cluster without heartbeats, which is that of PBFT.
+const REPLICAS: u8 = 4;
+const HEARTBEAT: &str = "heartbeat-interval";
 const HEARTBEATS_MS: [u64; 5] = [10, 25, 50, 100, 200];
 /// The shortest election timeouts. The longest are twice as long.
-const ELECTIONS_MS: [u64; 6] = [50, 100, 200, 400, 800, 1_600];
+const ELECTIONS_MS: [u64; 7] = [50, 100, 200, 400, 800, 1_000, 1_600];
+/// etcd's default election timeout and heartbeat interval.
+const ETCD_MS: (u64, u64) = (1_000, 100);
 /// No real network delivers everything: without losses, one heartbeat per timeout would do.
 const LOSS_PERMILLE: u16 = 10;
-/// When the leader crashes, and how long a run is.
-const CRASH_US: u64 = 6_000_000;
-const RUN_US: u64 = 16_000_000;
+/// The time for the first election, between two pauses, and for the failover.
+const START_US: u64 = 6_000_000;
+const GAP_US: u64 = 600_000;
+const FAILOVER_US: u64 = 8_000_000;
 
 const FACTORS: [Measure; 2] = [
     Measure { label: "Election timeout", name: "election_timeout_seconds", unit: Unit::Time },
     Measure { label: "Heartbeat interval", name: "heartbeat_seconds", unit: Unit::Time },
 ];
+const VIEW_FACTORS: [Measure; 1] = [Measure {
+    label: "View-change timeout",
+    name: "view_change_timeout_seconds",
+    unit: Unit::Time,
+}];
 const MEASURES: [Measure; 3] = [
     Measure { label: "Spurious elections", name: "elections_in_vain", unit: Unit::Number },
     Measure { label: "Failover time", name: "no_leader_seconds", unit: Unit::Time },
     Measure { label: "Messages per second", name: "messages_per_second", unit: Unit::Number },
 ];
+const VIEW_MEASURES: [Measure; 3] =
+    [Measure { label: "Spurious view changes", ..MEASURES[0] }, MEASURES[1], MEASURES[2]];
 
-pub(super) fn experiment(system: &SystemEntry, place: &Place) -> Result<Experiment, String> {
-    let mut cells = Vec::new();
-    for election in ELECTIONS_MS {
-        for heartbeat in HEARTBEATS_MS.into_iter().filter(|heartbeat| *heartbeat < election) {
-            let mut run = SavedRun::new(system.name);
-            place.apply(&mut run, SERVERS);
-            run.network.loss_permille = LOSS_PERMILLE;
-            run.script.push(Action::new(Trigger::At(CRASH_US), "crash leader", ""));
-            set(&mut run, "servers", &SERVERS.to_string());
-            set(&mut run, "election-timeout", &format!("{election}ms"));
-            set(&mut run, "heartbeat-interval", &format!("{heartbeat}ms"));
-            if (system.open)(&run).is_err() {
-                return Err(format!(
-                    "{} has no heartbeat interval and election timeout to configure",
-                    system.title
-                ));
-            }
-            let values = [election, heartbeat].map(|ms| ms * 1_000).into();
-            cells.push(Cell { values, run });
-        }
-    }
+pub(super) fn design(setup: &Setup) -> Result<Experiment, String> {
+    let forms = defaults(setup.system);
+    let has_heartbeat = forms.iter().any(|form| form.key == HEARTBEAT);
+    let servers = if has_heartbeat { SERVERS } else { REPLICAS };
+    let run = with_faults(setup.cluster(servers)?, servers, setup.pause_us);
+    let timeout = forms.iter().find(|form| is_leader_timeout(form));
+    let timeout = timeout.ok_or_else(|| setup.lacks("an election timeout"))?;
+    let cells = if has_heartbeat { grid(setup, &run, timeout) } else { list(setup, &run, timeout) };
+    let mut assumptions = setup.assumptions();
+    assumptions.extend([
+        format!(
+            "Each of {servers} servers has one process pause and one disk stall of {}, one at a \
+             time, and then the leader crashes. The network loses 1% of messages.",
+            spaced(setup.pause_us)
+        ),
+        match has_heartbeat {
+            true => format!(
+                "etcd's rules: an election timeout of at least 5 heartbeat intervals and 10 round \
+                 trips of {}, and a heartbeat interval of at least half a round trip.",
+                spaced(setup.place.round_trip_us())
+            ),
+            false => "The client timeout equals the view-change timeout.".to_owned(),
+        },
+        format!(
+            "Recommended: {}nothing spurious in 90% of runs, and a failover time within 1.5× of \
+             that of the shortest such timeout.",
+            if has_heartbeat { "within these rules, " } else { "" }
+        ),
+    ]);
     Ok(Experiment {
-        factors: &FACTORS,
-        measures: &MEASURES,
-        advice: "Recommended: at most one spurious election in 90% of runs, and a median failover \
-             time within 1.5× of the best such setting. The network loses 1% of messages.",
+        factors: if has_heartbeat { &FACTORS } else { &VIEW_FACTORS },
+        measures: if has_heartbeat { &MEASURES } else { &VIEW_MEASURES },
+        assumptions,
+        csv_measures: MEASURES.len(),
         cells,
         seeds: 1,
+        pause_us: setup.pause_us,
+        add_faults: |_, _| {},
         probe,
         advise,
     })
 }
 
+/// Pauses each server, then stalls the disk of each, then crashes the leader.
+fn with_faults(mut run: SavedRun, servers: u8, pause_us: u64) -> SavedRun {
+    let servers = 1..=u64::from(servers);
+    let stalls = servers.clone().map(|server| super::stall(server, pause_us));
+    let mut at_us = START_US;
+    for [begin, end] in servers.map(super::pause).chain(stalls) {
+        run.script.push(Action::new(Trigger::At(at_us), &begin, ""));
+        run.script.push(Action::new(Trigger::At(at_us + pause_us), &end, ""));
+        at_us += pause_us + GAP_US;
+    }
+    run.script.push(Action::new(Trigger::At(at_us), "crash leader", ""));
+    run.network.loss_permille = LOSS_PERMILLE;
+    run.until_us = at_us + FAILOVER_US;
+    run
+}
+
+/// Each election timeout with each shorter heartbeat interval that the system accepts.
+fn grid(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> Vec<Cell> {
+    let pairs =
+        ELECTIONS_MS.into_iter().flat_map(|it| HEARTBEATS_MS.map(|heartbeat| (it, heartbeat)));
+    let cell = |(election, heartbeat): (u64, u64)| {
+        let mut run = run.clone();
+        set(&mut run, HEARTBEAT, &format!("{heartbeat}ms"));
+        set(&mut run, &timeout.key, &format!("{election}ms"));
+        let values = [election, heartbeat].map(|ms| ms * 1_000);
+        let broken = broken_rule(values, setup.place.round_trip_us()).map(Note::Breaks);
+        let note = broken.or(((election, heartbeat) == ETCD_MS).then_some(Note::EtcdDefaults));
+        setup.cell(values.into(), run, note)
+    };
+    pairs.filter(|(election, heartbeat)| heartbeat < election).filter_map(cell).collect()
+}
+
+/// Each view-change timeout. Backups start their timers only when a client has timed out.
+fn list(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> Vec<Cell> {
+    let cell = |ms: u64| {
+        let mut run = run.clone();
+        [&timeout.key, "timeout"]
+            .into_iter()
+            .for_each(|key| set(&mut run, key, &format!("{ms}ms")));
+        setup.cell(vec![ms * 1_000], run, None)
+    };
+    ELECTIONS_MS.into_iter().filter_map(cell).collect()
+}
+
+/// etcd refuses to start if the first rule is broken. The others are in its tuning guide
+/// (<https://etcd.io/docs/v3.6/tuning/>).
+fn broken_rule([election, heartbeat]: [u64; 2], round_trip: u64) -> Option<&'static str> {
+    let rules = [
+        (5 * heartbeat <= election, "timeout under 5 heartbeats"),
+        (10 * round_trip <= election, "timeout under 10 round trips"),
+        (round_trip <= 2 * heartbeat, "heartbeat under half a round trip"),
+    ];
+    rules.into_iter().find(|(holds, _)| !holds).map(|(_, rule)| rule)
+}
+
 fn probe(run: &SavedRun) -> Outcome {
-    let mut lab = opened(run);
-    play_to(lab.as_mut(), CRASH_US - 1);
-    let before = lab.frame(Window::default()).metrics;
-    play_to(lab.as_mut(), RUN_US);
-    let after = lab.frame(Window::default()).metrics;
-    let timeline = lab.timeline(1);
-    let epochs = timeline.bands.iter().map(|band| band.epoch).max().unwrap_or(0);
-    let leaders = after.leader.zip(before.leader);
-    let sent: u64 = before.sent.iter().map(|(_, count)| u64::from(*count)).sum();
+    let (mut lab, crash_us) = (opened(run), run.until_us - FAILOVER_US);
+    let [start, before, after] =
+        [START_US - 1, crash_us - 1, run.until_us].map(|us| metrics_at(lab.as_mut(), us));
+    let sent = u64::from(before.messages() - start.messages());
     vec![
-        // Two are needed: at the start, and after the crash.
-        Some(epochs.saturating_sub(2)),
-        leaders.map(|(after, before)| after.without_us - before.without_us),
-        Some(sent * 1_000_000 / CRASH_US),
+        before
+            .leader
+            .zip(start.leader)
+            .map(|(before, start)| (before.elections - start.elections).into()),
+        after.leader.zip(before.leader).map(|(after, before)| after.without_us - before.without_us),
+        Some(sent * 1_000_000 / (crash_us - START_US)),
     ]
 }
 
-/// See the advice of the experiment.
-fn advise(rows: &mut [Row]) {
-    let fault_free = |row: &Row| row.spreads[0].is_some_and(|vain| vain.high <= 1);
-    let outage = |row: &Row| row.spreads[1].map(|outage| outage.median);
-    let best = rows.iter().filter(|row| fault_free(row)).filter_map(outage).min();
-    for row in rows {
-        let is_short = outage(row).zip(best).is_some_and(|(outage, best)| 2 * outage <= 3 * best);
-        row.is_advised = fault_free(row) && is_short;
+fn advise(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
+    let failover = |row: &Row| row.spreads[1].map(|spread| spread.median);
+    let is_safe = |row: &Row| {
+        !matches!(row.note, Some(Note::Breaks(_)))
+            && row.spreads[0].is_some_and(|spurious| spurious.high == 0)
+            && row.spreads[1].is_some_and(|failover| failover.high < FAILOVER_US)
+    };
+    let pause = spaced(experiment.pause_us);
+    let [timeout, spurious] =
+        [experiment.factors[0], experiment.measures[0]].map(|it| it.label.to_lowercase());
+    let rules = if experiment.factors == FACTORS { " within etcd's rules" } else { "" };
+    // Of equal timeouts, that with the longest heartbeat interval sends the fewest messages.
+    let safe = rows.iter().filter(|row| is_safe(row));
+    let Some(best) =
+        safe.min_by_key(|row| (row.values[0], std::cmp::Reverse(row.values.get(1)))).cloned()
+    else {
+        let longest = spaced(rows.last()?.values[0]);
+        return Some(format!(
+            "With pauses of {pause} on this network, no {timeout} up to {longest} avoids {spurious}{rules}."
+        ));
+    };
+    let best_us = failover(&best)?;
+    for row in rows.iter_mut() {
+        row.is_advised = is_safe(row) && failover(row).is_some_and(|us| 2 * us <= 3 * best_us);
     }
+    let time = |us: u64| Unit::Time.shown(us);
+    let heartbeat = best.values.get(1).map(|us| format!(" with {} heartbeats", time(*us)));
+    let etcd = rows.iter().find(|row| row.note == Some(Note::EtcdDefaults));
+    let etcd = match etcd.and_then(|row| Some((row, failover(row)?))) {
+        Some((row, _)) if row.values == best.values => ", and these are etcd's defaults".to_owned(),
+        Some((_, us)) => format!(", against {} with etcd's defaults", time(us)),
+        None => String::new(),
+    };
+    Some(format!(
+        "With pauses of {pause}, {} is the shortest {timeout} that avoids {spurious}{rules}; it \
+         fails over in {}{}{etcd}.",
+        time(best.values[0]),
+        time(best_us),
+        heartbeat.unwrap_or_default(),
+    ))
 }

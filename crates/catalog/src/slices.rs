@@ -1,12 +1,14 @@
-//! An experiment in slices, for the worker of the page, which `web/shell/search.js` drives like a model
+//! A batch of runs in slices, for the worker of the page, which `web/shell/search.js` drives like a model
 //! check. What it answers is text with tabs between the parts.
 
-use super::{Experiment, Outcome};
+use crate::batch::{Batch, Outcome};
+use crate::experiment::Experiment;
+use crate::seeds::Seeds;
 
-/// An experiment in progress.
-#[derive(Debug)]
+/// A batch in progress.
+#[expect(missing_debug_implementations, reason = "the batch is behind a trait")]
 pub struct Slices {
-    experiment: Experiment,
+    batch: Box<dyn Batch>,
     next: usize,
 }
 
@@ -15,8 +17,13 @@ const EFFORT: u32 = 500;
 
 impl Slices {
     /// Begins an experiment; see [`Experiment::read`] for the request.
-    pub fn new(request: &str) -> Result<Self, String> {
-        Ok(Self { experiment: Experiment::read(request)?, next: 0 })
+    pub fn experiment(request: &str) -> Result<Self, String> {
+        Ok(Self { batch: Box::new(Experiment::read(request)?), next: 0 })
+    }
+
+    /// Begins to play runs with many seeds; see [`Seeds::request`].
+    pub fn seeds(request: &str) -> Result<Self, String> {
+        Ok(Self { batch: Box::new(Seeds::read(request)?), next: 0 })
     }
 
     /// Plays one run, or several if the effort is large. The answer has the parts of a model check:
@@ -24,15 +31,15 @@ impl Slices {
     /// outcomes, which [`outcomes`] reads.
     pub fn advance(&mut self, effort: u32) -> String {
         let runs = usize::try_from(effort / EFFORT).unwrap_or(1).max(1);
-        let last = (self.next + runs).min(self.experiment.runs());
+        let last = (self.next + runs).min(self.batch.runs());
         let line = |nth| {
-            let values = self.experiment.play(nth).into_iter();
+            let values = self.batch.play(nth).into_iter();
             let values = values.map(|value| value.map_or("-".to_owned(), |it| it.to_string()));
             format!("{nth} {}", values.collect::<Vec<_>>().join(" "))
         };
         let lines: Vec<String> = (self.next..last).map(line).collect();
         self.next = last;
-        let all = self.experiment.runs();
+        let all = self.batch.runs();
         let end = if last == all { "complete" } else { "" };
         format!("{last}\t{all}\t\t\t{end}\t{}", lines.join("\n"))
     }

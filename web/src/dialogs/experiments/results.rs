@@ -1,0 +1,141 @@
+//! The results of an experiment: its conclusion, its tables and its assumptions.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use catalog::batch::Spread;
+use catalog::experiment::{Experiment, Measure, Note, Row};
+use scene::shapes::number;
+use sim::saved::file;
+use yew::{Callback, Html, MouseEvent, classes, html};
+
+use crate::intent::Intent;
+use crate::look::real;
+
+const OPEN_HINT: &str = "Open a run with this result";
+
+/// The rows of an experiment, and the means to open their runs.
+pub(super) struct Tables<'a> {
+    pub(super) experiment: &'a Rc<Experiment>,
+    pub(super) rows: &'a [Row],
+    pub(super) intent: &'a Callback<Intent>,
+}
+
+impl Tables<'_> {
+    /// The rows with a small chart in each cell.
+    pub(super) fn all(&self) -> Html {
+        let Experiment { factors, measures, .. } = **self.experiment;
+        let highest = |nth: usize| {
+            let spreads = self.rows.iter().filter_map(|row| row.spreads[nth]);
+            spreads.map(|spread| spread.high).max().unwrap_or(0).max(1)
+        };
+        let tops: Vec<u64> = (0..measures.len()).map(highest).collect();
+        let heading = |it: &Measure| html! { <th scope="col">{ it.label }</th> };
+        html! {
+            <div class="table-room" role="region" aria-label="Results" tabindex="0">
+                <table class="table trial">
+                    <caption>{ "Medians, with a line from p10 to p90. Select a value to open its run." }</caption>
+                    <thead><tr>
+                        { for factors.iter().map(heading) }
+                        if self.experiment.varies_tolerance() { <th scope="col">{ "Failures tolerated" }</th> }
+                        { for measures.iter().map(heading) }
+                        <th scope="col">{ "Remarks" }</th>
+                    </tr></thead>
+                    <tbody>{ for self.rows.iter().map(|row| self.line(row, &tops)) }</tbody>
+                </table>
+            </div>
+        }
+    }
+
+    fn line(&self, row: &Row, tops: &[u64]) -> Html {
+        let values = row.values.iter().zip(self.experiment.factors);
+        let spreads = row.spreads.iter().zip(self.experiment.measures).zip(tops);
+        html! {
+            <tr class={classes!(row.is_advised.then_some("is-advised"))}>
+                { for values.map(|(value, factor)| html! { <th scope="row">{ factor.unit.shown(*value) }</th> }) }
+                if self.experiment.varies_tolerance() { <td>{ row.tolerated }</td> }
+                { for spreads.map(|((spread, measure), top)| html! {
+                    <td>{ spread.map(|spread| self.cell(&spread, measure, *top)) }</td>
+                }) }
+                <td class="trial-remarks">{ row.remarks() }</td>
+            </tr>
+        }
+    }
+
+    fn cell(&self, spread: &Spread, measure: &Measure, top: u64) -> Html {
+        let x = |value: u64| 100.0 * real(value) / real(top);
+        let (low, high) = (x(spread.low), x(spread.high));
+        let title = format!("{}. {OPEN_HINT}", spread.shown(measure.unit));
+        html! {
+            <button type="button" class="trial-cell" {title} onclick={self.opener(spread)}>
+                { measure.unit.shown(spread.median) }
+                <svg viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true" focusable="false">
+                    <rect class="trial-median" width={number(x(spread.median))} height="6" />
+                    <rect class="trial-spread" x={number(low)} y="2" width={number((high - low).max(0.5))} height="2" />
+                </svg>
+            </button>
+        }
+    }
+
+    /// A grid of two factors, which sets the second measure against the first.
+    pub(super) fn region(&self) -> Html {
+        let Experiment { factors: [down, across], measures: [spurious, measure, ..], .. } =
+            **self.experiment
+        else {
+            return Html::default();
+        };
+        let side =
+            |place: usize| self.rows.iter().map(|row| row.values[place]).collect::<BTreeSet<u64>>();
+        let columns = side(1);
+        let cell = |values: [u64; 2]| match self.rows.iter().find(|row| row.values == values) {
+            Some(row) => self.region_cell(row, measure),
+            None => html! { <td></td> },
+        };
+        let caption = format!(
+            "{} and {}. Recommended settings are outlined; those that break etcd's rules are struck out.",
+            measure.label,
+            spurious.label.to_lowercase()
+        );
+        html! {
+            <div class="table-room" role="region" aria-label="Recommended settings" tabindex="0">
+                <table class="table region">
+                    <caption>{ caption }</caption>
+                    <thead><tr>
+                        <th scope="col">{ format!("{} ↓ {} →", down.label, across.label) }</th>
+                        { for columns.iter().map(|value| html! { <th scope="col">{ across.unit.shown(*value) }</th> }) }
+                    </tr></thead>
+                    <tbody>{ for side(0).into_iter().map(|value| html! {
+                        <tr>
+                            <th scope="row">{ down.unit.shown(value) }</th>
+                            { for columns.iter().map(|column| cell([value, *column])) }
+                        </tr>
+                    }) }</tbody>
+                </table>
+            </div>
+        }
+    }
+
+    fn region_cell(&self, row: &Row, measure: &Measure) -> Html {
+        let [Some(spurious), Some(spread), ..] = row.spreads[..] else {
+            return html! { <td></td> };
+        };
+        let breaks_rule = matches!(row.note, Some(Note::Breaks(_)));
+        let title =
+            row.note.map_or(OPEN_HINT.to_owned(), |_| format!("{OPEN_HINT} ({})", row.remarks()));
+        html! {
+            <td class={classes!(row.is_advised.then_some("is-advised"), breaks_rule.then_some("breaks-rule"))}>
+                <button type="button" class="trial-cell" {title} onclick={self.opener(&spread)}>
+                    <span>{ measure.unit.shown(spread.median) }</span>
+                    if 0 < spurious.median { <small class="region-spurious">{ format!(" {} spurious", spurious.median) }</small> }
+                    if row.note == Some(Note::EtcdDefaults) { <small>{ " etcd's defaults" }</small> }
+                </button>
+            </td>
+        }
+    }
+
+    /// Opens the run that gave the median.
+    fn opener(&self, spread: &Spread) -> Callback<MouseEvent> {
+        let (experiment, nth) = (Rc::clone(self.experiment), spread.median_run);
+        self.intent.reform(move |_| Intent::Open(file::write(&experiment.run(nth))))
+    }
+}
