@@ -4,8 +4,11 @@ mod ahead;
 mod choices;
 mod news;
 mod scenario;
+mod steps;
 
 use std::fmt;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 use scene::{ActorId, Folding, Scene, Tone, TreeDrawing, Window};
 use serde::Serialize;
@@ -18,6 +21,7 @@ pub use choices::{
 };
 pub use news::{Followed, News, Outlook};
 pub use scenario::{Scenario, Shows};
+pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission};
 
 use crate::metrics::{Histogram, Metrics, Series};
 use crate::system_entry::Flaw;
@@ -62,6 +66,11 @@ pub trait Simulation {
     fn story(&mut self, lines_max: usize) -> Story;
     /// The same of one node alone.
     fn story_of(&mut self, node: ActorId, lines_max: usize) -> Story;
+    /// These steps, as far as they have been played, recorded by replay. The playhead does not
+    /// move. Asking for a range that continues the last one costs only the new steps.
+    fn steps(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>>;
+    /// How many of the steps played so far are at or before this time.
+    fn steps_until(&self, at_us: u64) -> u64;
     /// Everything about the selected thing.
     fn inspect(&mut self, what: &Selection) -> Inspection;
     /// Actions on the selected thing, or on the leader when nothing is selected. For a node the

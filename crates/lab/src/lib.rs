@@ -23,10 +23,11 @@ pub mod tree;
 
 pub use contract::{
     Asks, Band, Branch, Change, Fact, FactGroup, FaultLine, Followed, Frame, Goal, Inspection,
-    InvariantState, InvariantStatus, Mark, MarkKind, MenuAction, MenuGroup, Narration, News,
-    NextPausePoint, OpenError, OpensAt, Outlook, Plan, PlanState, Position, Progress, Recorded,
-    Refused, Scenario, Selection, SettingForm, SettingKind, Shows, Simulation, Skipped, Stop,
-    Story, StoryLine, Timeline, Travel, TreeLook, TreeView, ViolationReport,
+    InvariantState, InvariantStatus, LaneBar, LaneState, Mark, MarkKind, MenuAction, MenuGroup,
+    Narration, News, NextPausePoint, OpenError, OpensAt, Outlook, Plan, PlanState, Position,
+    Progress, Recorded, Refused, Scenario, Selection, SettingForm, SettingKind, Shows, Simulation,
+    Skipped, StepInput, StepRecord, Stop, Story, StoryLine, Timeline, Transmission, Travel,
+    TreeLook, TreeView, ViolationReport,
 };
 pub use difference::{Difference, first_difference};
 pub use metrics::{

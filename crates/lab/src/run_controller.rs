@@ -9,7 +9,7 @@ use sim::saved::{Expect, Moment, RecordedDigest, SavedRun};
 use sim::{Checkpoints, Setup, Step, Steps, Trace, World};
 use verify::{Named, Plan, Run, Turn};
 
-use crate::contract::{Goal, MarkKind, OpenError, Position, Progress, Simulation, Stop, Travel};
+use crate::contract::{Goal, MarkKind, OpenError, Position, Progress, Stop, Travel};
 use crate::metrics::{Counts, Recorder};
 use crate::system_view::SystemView;
 
@@ -28,6 +28,7 @@ mod narration;
 mod offers;
 mod pause_points;
 mod record;
+mod replay;
 mod sentences;
 mod story;
 mod view;
@@ -37,6 +38,7 @@ use self::goal::End;
 use self::marks::{chosen_mark, code, more_important};
 use self::narration::Narrator;
 use self::pause_points::PausePoint;
+use self::replay::Replay;
 
 /// A run of one system, with its history.
 pub struct RunController<S: SystemView> {
@@ -58,6 +60,7 @@ pub struct RunController<S: SystemView> {
     pause_points: Vec<PausePoint>,
     event_log: EventLog<S>,
     told_from: u64,
+    replay: Option<Replay<S>>,
     narrator: Narrator,
     /// The last single step, by its number: what happened in it.
     stepped: Option<(u64, String)>,
@@ -91,7 +94,7 @@ struct SavedBranch {
 /// Opens a saved run of this system at its start.
 pub fn open<N: Named<Subject: SystemView>>(
     saved: &SavedRun,
-) -> Result<Box<dyn Simulation>, OpenError> {
+) -> Result<Box<dyn crate::Simulation>, OpenError> {
     Ok(Box::new(RunController::<N::Subject>::open_as(N::WHICH, saved)?))
 }
 
@@ -150,6 +153,7 @@ impl<S: SystemView> RunController<S> {
             pause_points: Vec::new(),
             event_log: EventLog::default(),
             told_from: 0,
+            replay: None,
             narrator: Narrator::default(),
             stepped: None,
             redo: Vec::new(),
@@ -292,6 +296,7 @@ impl<S: SystemView> RunController<S> {
     /// Ends the current branch here, because later steps belong to another plan.
     fn cut_after(&mut self, steps: u64, at: Micros) {
         self.trail.truncate(steps);
+        self.replay = None;
         self.checkpoints.truncate(steps);
         self.pause_points.truncate(self.run.pause_points().len());
         self.epochs.retain(|epoch| epoch.step <= steps);

@@ -167,6 +167,11 @@ impl<P: Process> Host<P> {
         self.outbox.len() as u64
     }
 
+    /// The sends that wait for the disk, in order: receiver, message, and the write before it.
+    pub fn held(&self) -> impl Iterator<Item = (NodeId, &P::Message, WriteId)> {
+        self.outbox.iter().map(|it| (it.to, &it.message, it.after))
+    }
+
     /// Makes every write up to this one durable.
     pub(crate) fn settle(&mut self, write: WriteId) {
         while self.written.front().is_some_and(|written| written.write <= write) {

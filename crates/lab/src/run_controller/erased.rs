@@ -1,5 +1,8 @@
 //! Implements [`Simulation`]: each call is one call of [`RunController`].
 
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
 use protocol::Micros;
 use scene::{ActorId, Window};
 use sim::saved::SavedRun;
@@ -7,8 +10,8 @@ use sim::saved::SavedRun;
 use super::{End, RunController};
 use crate::contract::{
     Change, Followed, Frame, Inspection, MenuAction, MenuGroup, Narration, NextPausePoint, OpensAt,
-    Outlook, Position, Progress, Recorded, Refused, Selection, SettingForm, Simulation, Story,
-    Timeline, Travel, TreeLook, TreeView,
+    Outlook, Position, Progress, Recorded, Refused, Selection, SettingForm, Simulation, StepRecord,
+    Story, Timeline, Travel, TreeLook, TreeView,
 };
 use crate::metrics::{Histogram, Series};
 use crate::system_view::SystemView;
@@ -87,6 +90,14 @@ impl<S: SystemView> Simulation for RunController<S> {
 
     fn story_of(&mut self, node: ActorId, lines_max: usize) -> Story {
         self.tell_story(Some(node), lines_max)
+    }
+
+    fn steps(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
+        self.replayed(range)
+    }
+
+    fn steps_until(&self, at_us: u64) -> u64 {
+        self.trail.until(Micros(at_us))
     }
 
     fn inspect(&mut self, what: &Selection) -> Inspection {

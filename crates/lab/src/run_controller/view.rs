@@ -114,12 +114,6 @@ impl<S: SystemView> RunController<S> {
             let dial = Dial { name, armed_us: armed.armed.0, due_us: armed.due.0 };
             S::is_dial(armed.timer).then_some(dial)
         });
-        let life = match (host.is_up() || host.boots == 0, host.paused) {
-            (false, _) if host.lost.is_some() => Life::Gone,
-            (false, _) => Life::Crashed,
-            (true, true) => Life::Paused,
-            (true, false) => Life::Up,
-        };
         let status = S::status(world, node);
         let epoch = status.epoch.map(|epoch| epoch.to_string());
         let is_client = S::roster(world.config()).is_client(node);
@@ -131,7 +125,7 @@ impl<S: SystemView> RunController<S> {
             role: face.role,
             mark: face.mark.or_else(|| epoch.clone()).unwrap_or_default(),
             tone: face.tone.unwrap_or(status.tone()),
-            life,
+            life: life(host),
             caption: face.caption,
             dials: dials.collect(),
             votes: face.votes,
@@ -249,6 +243,15 @@ impl<S: SystemView> RunController<S> {
 }
 
 // The functions below do not depend on the system, so they are compiled once.
+
+pub(super) fn life<P: protocol::Process>(host: &sim::Host<P>) -> Life {
+    match (host.is_up() || host.boots == 0, host.paused) {
+        (false, _) if host.lost.is_some() => Life::Gone,
+        (false, _) => Life::Crashed,
+        (true, true) => Life::Paused,
+        (true, false) => Life::Up,
+    }
+}
 
 fn link(active_faults: &ActiveFaults, now: Micros, a: NodeId, b: NodeId) -> Option<Link> {
     let (from, to, state) = match (active_faults.blocks(a, b, now), active_faults.blocks(b, a, now))

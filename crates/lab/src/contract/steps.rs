@@ -1,0 +1,124 @@
+//! Past steps of a run as plain data: the input of the sequence diagram and of "Why?".
+
+use std::rc::Rc;
+
+use scene::{ActorId, Life, Tally, Tone};
+use sim::Loss;
+
+use super::MarkKind;
+use crate::metrics::RequestEvent;
+use crate::system_view::{MessageView, NoteText};
+
+/// One step: its input, the step that caused it, and its effects.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StepRecord {
+    /// Its number, counted from 1.
+    pub step: u64,
+    /// Its time, in microseconds.
+    pub at_us: u64,
+    /// The node that ran or stopped. None for a network fault or a lost message.
+    pub node: Option<ActorId>,
+    /// Its input.
+    pub input: StepInput,
+    /// The step that sent its message, set its timer, or made the last write of its fsync. None if
+    /// there is none, or if it is earlier than the replayed steps.
+    pub parent: Option<u64>,
+    /// The messages that left, including those that had waited for this fsync.
+    pub sends: Vec<Rc<Transmission>>,
+    /// The messages that were lost.
+    pub losses: Vec<(Rc<Transmission>, Loss)>,
+    /// The notes of the node, worded against the state after this step. Silent ones are left out.
+    pub notes: Vec<(NoteText, Option<MarkKind>)>,
+    /// What a client reported, by the number of its request.
+    pub requests: Vec<(u64, RequestEvent)>,
+    /// The quorum that the node is collecting after this step.
+    pub tally: Option<Tally>,
+    /// The invariants that this step violated: name and evidence.
+    pub violations: Vec<(&'static str, String)>,
+    /// The state of every node after this step. Steps share it until it changes.
+    pub lanes: Rc<[LaneState]>,
+    /// The blocked links after this step, as sender and receiver.
+    pub cuts: Rc<[(ActorId, ActorId)]>,
+}
+
+/// The input of a step.
+#[derive(Clone, Debug, PartialEq)]
+pub enum StepInput {
+    /// A node starts for the first time.
+    Start,
+    /// A message is due. It is delivered unless it is among the losses of the step.
+    Message(Rc<Transmission>),
+    /// A timer expires.
+    Timer {
+        /// Its name.
+        name: &'static str,
+        /// Whether it is a timeout, as opposed to a routine tick.
+        is_timeout: bool,
+    },
+    /// An fsync completes, which began at this time.
+    Synced(u64),
+    /// A node detects that its connection to this peer is broken.
+    Closed(ActorId),
+    /// A node receives a command, given as it is typed.
+    Command(String),
+    /// A fault is injected or healed.
+    Fault {
+        /// The command: `crash s1`.
+        words: String,
+        /// The same as a sentence.
+        sentence: String,
+        /// Whether it heals.
+        heals: bool,
+    },
+}
+
+/// A message on the wire.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Transmission {
+    /// Its name in commands: `s1>s2#3`.
+    pub id: String,
+    /// The sender.
+    pub from: ActorId,
+    /// The receiver.
+    pub to: ActorId,
+    /// When it left, in microseconds.
+    pub sent_us: u64,
+    /// When it was due at that time, in microseconds.
+    pub due_us: u64,
+    /// The step in which it left. None if that is earlier than the replayed steps.
+    pub sent_in: Option<u64>,
+    /// The step that produced it: earlier than `sent_in` if it waited for an fsync.
+    pub made_in: Option<u64>,
+    /// Its kind, as it is typed. Empty if it never left, because its connection was broken.
+    pub kind: &'static str,
+    /// Its appearance.
+    pub view: MessageView,
+}
+
+/// The state of a node that its lane shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LaneState {
+    /// Whether it runs.
+    pub life: Life,
+    /// Its role, term, lock or lease.
+    pub bar: Option<LaneBar>,
+}
+
+/// A state that lasts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LaneBar {
+    /// Its name: `leader, term 3`.
+    pub label: String,
+    /// The meaning of its colour.
+    pub tone: Tone,
+    /// Whether it is a privilege, such as leadership or a lock.
+    pub is_strong: bool,
+}
+
+impl StepRecord {
+    /// The message that this step delivered.
+    pub fn delivered(&self) -> Option<&Rc<Transmission>> {
+        let StepInput::Message(message) = &self.input else { return None };
+        self.losses.iter().all(|(lost, _)| lost.id != message.id).then_some(message)
+    }
+}

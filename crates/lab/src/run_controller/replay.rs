@@ -1,0 +1,330 @@
+//! Replays past steps on a copy of a checkpoint and records them, so that normal play pays nothing
+//! for views that nobody has open.
+
+use std::collections::{BTreeMap, VecDeque};
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+use protocol::{NodeId, WriteId};
+use scene::{ActorId, Life, PacketKind, Tone};
+use sim::{Choice, Event, Fault, PacketId, Step, World, touched};
+use verify::Run;
+
+use super::RunController;
+use super::view::life;
+use crate::contract::{LaneBar, LaneState, StepInput, StepRecord, Transmission};
+use crate::status::Role;
+use crate::system_view::{MessageView, NodeView, SystemView, Weight};
+
+/// Records beyond this number are dropped once a request no longer covers them.
+const KEPT: u64 = 8_192;
+/// A replay begins at a multiple of this, so that stepping back rarely starts another one.
+const ALIGNED: u64 = 128;
+
+/// A copy of the run, with the records of its latest steps.
+///
+/// Invariant: `records` are consecutive and end with the last step of `run`.
+pub(super) struct Replay<S: SystemView> {
+    run: Run<S>,
+    records: VecDeque<Rc<StepRecord>>,
+    in_flight: BTreeMap<PacketId, Rc<Transmission>>,
+    nodes: Vec<Pending>,
+    lanes: Rc<[LaneState]>,
+    cuts: Rc<[(ActorId, ActorId)]>,
+}
+
+/// The steps behind what a node is waiting for.
+#[derive(Default)]
+struct Pending {
+    timers: BTreeMap<&'static str, u64>,
+    writes: BTreeMap<WriteId, u64>,
+    /// For each send that waits for the disk, in order: its write and its step.
+    sends: VecDeque<(WriteId, Option<u64>)>,
+}
+
+impl<S: SystemView> RunController<S> {
+    /// See [`Simulation::steps`](crate::Simulation::steps).
+    pub(super) fn replayed(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>> {
+        let (first, last) = ((*range.start()).max(1), (*range.end()).min(self.trail.len()));
+        if last < first {
+            return Vec::new();
+        }
+        let is_near = |it: &Replay<S>| it.first() <= first && first <= it.last() + ALIGNED;
+        let kept = self.replay.take().filter(is_near);
+        let mut replay = kept.unwrap_or_else(|| self.replay_from((first - 1) / ALIGNED * ALIGNED));
+        let mut events = Vec::new();
+        while replay.last() < last {
+            let step = replay.run.step(&self.plan, World::<S>::TIME_MAX, &mut events);
+            let step = step.expect("the steps of the trail can be replayed");
+            let record = replay.record(self, &step, &events);
+            replay.records.push_back(Rc::new(record));
+        }
+        while replay.first() < first && replay.first() + KEPT < replay.last() {
+            replay.records.pop_front();
+        }
+        let wanted = replay.records.iter().filter(|it| (first..=last).contains(&it.step));
+        let wanted = wanted.cloned().collect();
+        self.replay = Some(replay);
+        wanted
+    }
+
+    fn replay_from(&self, steps: u64) -> Replay<S> {
+        let (_, (run, _)) = self.checkpoints.before(steps).expect("the start is always kept");
+        let (mut run, mut events) = (run.clone(), Vec::new());
+        while run.world().steps() < steps {
+            let step = run.step(&self.plan, World::<S>::TIME_MAX, &mut events);
+            step.expect("the steps of the trail can be replayed");
+        }
+        let world = run.world();
+        let in_flight =
+            world.packets().map(|(id, _)| (id, self.transmission(world, id, None, None)));
+        let pending = |host: &sim::Host<S::Node>| Pending {
+            sends: host.held().map(|(_, _, write)| (write, None)).collect(),
+            ..Pending::default()
+        };
+        Replay {
+            records: VecDeque::new(),
+            in_flight: in_flight.collect(),
+            nodes: world.hosts().map(|(_, host)| pending(host)).collect(),
+            lanes: lanes(&run),
+            cuts: cuts(world),
+            run,
+        }
+    }
+
+    fn transmission(
+        &self,
+        world: &World<S>,
+        id: PacketId,
+        sent_in: Option<u64>,
+        made_in: Option<u64>,
+    ) -> Rc<Transmission> {
+        let packet = world.packet(id);
+        let unsent = || MessageView {
+            letter: ' ',
+            kind: PacketKind::Request,
+            tone: Tone::Plain,
+            label: "A message on a broken connection".to_owned(),
+            tag: String::new(),
+        };
+        Rc::new(Transmission {
+            id: self.packet_name(id),
+            from: id.from().0,
+            to: id.to().0,
+            sent_us: packet.map_or(world.now(), |it| it.sent).0,
+            due_us: packet.map_or(world.now(), |it| it.due).0,
+            sent_in,
+            made_in,
+            kind: packet.map_or("", |it| S::kind(&it.message)),
+            view: packet.map_or_else(unsent, |it| S::message_view(&it.message)),
+        })
+    }
+}
+
+impl<S: SystemView> Replay<S> {
+    fn last(&self) -> u64 {
+        self.run.world().steps()
+    }
+
+    fn first(&self) -> u64 {
+        self.records.front().map_or(self.last() + 1, |it| it.step)
+    }
+
+    /// Records the step that `run` has just made.
+    fn record(
+        &mut self,
+        owner: &RunController<S>,
+        step: &Step<S::Node>,
+        events: &[Event<S::Node>],
+    ) -> StepRecord {
+        let (input, parent) = self.input(owner, &step.choice, events);
+        let violations = self.run.violations().iter().filter(|it| it.step == self.last());
+        let mut record = StepRecord {
+            step: self.last(),
+            at_us: step.at.0,
+            node: None,
+            input,
+            parent,
+            sends: Vec::new(),
+            losses: Vec::new(),
+            notes: Vec::new(),
+            requests: Vec::new(),
+            tally: None,
+            violations: violations.map(|it| (it.invariant.name, it.words.clone())).collect(),
+            lanes: Rc::clone(&self.lanes),
+            cuts: Rc::clone(&self.cuts),
+        };
+        let mut released = VecDeque::new();
+        for event in events {
+            self.take_in(owner, event, &mut released, &mut record);
+        }
+        let node =
+            record.delivered().map(|it| NodeId(it.to)).or_else(|| actor(&step.choice, events));
+        record.node = node.map(|node| node.0);
+        if matches!(step.choice, Choice::Fault(_)) {
+            (self.lanes, self.cuts) = (lanes(&self.run), cuts(self.run.world()));
+        }
+        if let Some(node) = node {
+            self.after_step_of(node, &mut record);
+        }
+        StepRecord { lanes: Rc::clone(&self.lanes), cuts: Rc::clone(&self.cuts), ..record }
+    }
+
+    fn input(
+        &mut self,
+        owner: &RunController<S>,
+        choice: &Choice<S::Node>,
+        events: &[Event<S::Node>],
+    ) -> (StepInput, Option<u64>) {
+        let arrival = |id: &PacketId| {
+            let message = self.in_flight.get(id).expect("a message that is due is in flight");
+            (StepInput::Message(Rc::clone(message)), message.sent_in)
+        };
+        match choice {
+            Choice::Start(_) => (StepInput::Start, None),
+            Choice::Deliver(id) => arrival(id),
+            Choice::Close(_, peer) => (StepInput::Closed(peer.0), None),
+            Choice::Command(..) => (StepInput::Command(owner.words_of(choice)), None),
+            Choice::Expire(node, timer) => {
+                let (name, is_timeout) = (S::timer(*timer), S::is_dial(*timer));
+                (StepInput::Timer { name, is_timeout }, self.pending(*node).timers.remove(name))
+            }
+            Choice::Sync(node) => {
+                let Some(Event::Synced { write, began, .. }) = events.first() else {
+                    unreachable!("a sync reports itself first")
+                };
+                (StepInput::Synced(began.0), self.pending(*node).writes.get(write).copied())
+            }
+            Choice::Fault(fault) => {
+                if let Fault::DeliverNow(id) = &**fault {
+                    return arrival(id);
+                }
+                let (words, sentence) = (owner.words_of(choice), owner.sentence(choice));
+                (StepInput::Fault { words, sentence, heals: fault.heals() }, None)
+            }
+        }
+    }
+
+    /// `released` has the steps that produced the next sends, if those waited for an fsync.
+    fn take_in(
+        &mut self,
+        owner: &RunController<S>,
+        event: &Event<S::Node>,
+        released: &mut VecDeque<Option<u64>>,
+        record: &mut StepRecord,
+    ) {
+        let step = record.step;
+        match event {
+            Event::Sent(id) => self.send(owner, *id, released, record),
+            Event::Lost { packet, why } => {
+                if !self.in_flight.contains_key(packet) {
+                    self.send(owner, *packet, released, record);
+                }
+                record.losses.extend(self.in_flight.remove(packet).map(|lost| (lost, *why)));
+            }
+            Event::Wrote { node, write } => _ = self.pending(*node).writes.insert(*write, step),
+            Event::Synced { node, write, .. } => {
+                let Pending { writes, sends, .. } = self.pending(*node);
+                writes.retain(|it, _| write < it);
+                let free = sends.iter().take_while(|(after, _)| after <= write).count();
+                released.extend(sends.drain(..free).map(|(_, step)| step));
+            }
+            Event::TimerSet { node, timer, .. } => {
+                self.pending(*node).timers.insert(S::timer(*timer), step);
+            }
+            Event::Output { output, .. } => record.requests.extend(S::request(output)),
+            Event::Note { node, note } => {
+                let text = S::say(self.run.world(), *node, note);
+                record.notes.extend((text.weight != Weight::Silent).then(|| (text, S::mark(note))));
+            }
+            Event::Stopped(node) => *self.pending(*node) = Pending::default(),
+            Event::TimerCancelled { .. } | Event::Started(_) => {}
+        }
+    }
+
+    fn send(
+        &mut self,
+        owner: &RunController<S>,
+        id: PacketId,
+        released: &mut VecDeque<Option<u64>>,
+        record: &mut StepRecord,
+    ) {
+        let here = Some(record.step);
+        let made_in = match id.copy() {
+            0 => released.pop_front().unwrap_or(here),
+            _ => self.in_flight.get(&id.with_copy(0)).map_or(here, |original| original.made_in),
+        };
+        let message = owner.transmission(self.run.world(), id, here, made_in);
+        self.in_flight.insert(id, Rc::clone(&message));
+        record.sends.push(message);
+    }
+
+    fn after_step_of(&mut self, node: NodeId, record: &mut StepRecord) {
+        let (world, at) = (self.run.world(), usize::from(node.0));
+        let host = world.host(node).expect("every node has a machine");
+        let sends = &mut self.nodes[at].sends;
+        let new = host.held().skip(sends.len()).map(|(_, _, write)| (write, Some(record.step)));
+        sends.extend(new);
+        if record.delivered().is_some() {
+            self.in_flight.retain(|id, _| id.to() != node || world.packet(*id).is_some());
+        }
+        let view = S::node_view(world, self.run.seen(), node);
+        let lane = lane(world, node, &view);
+        if self.lanes[at] != lane {
+            Rc::make_mut(&mut self.lanes)[at] = lane;
+        }
+        record.tally = view.tally;
+    }
+
+    fn pending(&mut self, node: NodeId) -> &mut Pending {
+        &mut self.nodes[usize::from(node.0)]
+    }
+}
+
+/// The node that ran or stopped in a step that delivered no message.
+fn actor<P: protocol::Process>(choice: &Choice<P>, events: &[Event<P>]) -> Option<NodeId> {
+    match choice {
+        Choice::Start(node)
+        | Choice::Sync(node)
+        | Choice::Expire(node, _)
+        | Choice::Close(node, _)
+        | Choice::Command(node, _) => Some(*node),
+        Choice::Fault(fault) if matches!(**fault, Fault::Duplicate(_) | Fault::Replay(..)) => None,
+        Choice::Deliver(_) | Choice::Fault(_) => touched(events),
+    }
+}
+
+fn lanes<S: SystemView>(run: &Run<S>) -> Rc<[LaneState]> {
+    let world = run.world();
+    world
+        .hosts()
+        .map(|(node, _)| lane(world, node, &S::node_view(world, run.seen(), node)))
+        .collect()
+}
+
+/// A lock or a lease comes before a role.
+fn lane<S: SystemView>(world: &World<S>, node: NodeId, view: &NodeView) -> LaneState {
+    let life = life(world.host(node).expect("every node has a machine"));
+    let status = S::status(world, node);
+    let held = view.gauge.filter(|gauge| gauge.tone != Tone::Plain).map(|gauge| {
+        let label = if view.headline.is_empty() { &view.role } else { &view.headline };
+        LaneBar { label: label.clone(), tone: gauge.tone, is_strong: true }
+    });
+    let role = || {
+        let (name, epoch) = (S::texts(world.config()).epoch_name, status.epoch?);
+        Some(LaneBar {
+            label: format!("{}, {name} {epoch}", view.role),
+            tone: view.tone.unwrap_or(status.tone()),
+            is_strong: matches!(status.role, Role::Leader | Role::LeaderElect),
+        })
+    };
+    LaneState { life, bar: held.or_else(role).filter(|_| matches!(life, Life::Up | Life::Paused)) }
+}
+
+fn cuts<S: SystemView>(world: &World<S>) -> Rc<[(ActorId, ActorId)]> {
+    let nodes = || (0..S::nodes(world.config())).map(NodeId);
+    let pairs = nodes().flat_map(|from| nodes().map(move |to| (from, to)));
+    let blocked = pairs
+        .filter(|(from, to)| from != to && world.active_faults().blocks(*from, *to, world.now()));
+    blocked.map(|(from, to)| (from.0, to.0)).collect()
+}
