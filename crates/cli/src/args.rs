@@ -11,7 +11,7 @@ use sim::saved::duration::parse_us;
 use crate::Failure;
 use crate::batch;
 use crate::check_history::{self, Asked};
-use crate::draw::{Drawing, theme};
+use crate::draw::{self, Drawing, theme};
 use crate::experiment::{self, ExperimentOptions};
 use crate::fuzz::Fuzz;
 use crate::metrics::MetricsFormat;
@@ -173,8 +173,9 @@ Prints the run in a link as a scenario file (docs/scenario.md).
 
 const DRAW: &str = "\
 Usage: synod draw FILE|LINK [--at TIME] [-o OUT.svg] [--theme NAME] [--size WIDTHxHEIGHT] [--logs]
+       synod draw FILE|LINK --view sequence [--format NAME] [--from TIME] [--to TIME] [-o OUT]
 
-Draws the cluster as the page does, as a self-contained SVG file.
+Draws the cluster or the sequence diagram as the page does, as a self-contained file.
 
   --at TIME            simulated time, such as 2s or 583ms (default: the shared moment, else the
                        end of the run)
@@ -183,6 +184,9 @@ Draws the cluster as the page does, as a self-contained SVG file.
   --size WIDTHxHEIGHT  layout size, from 240x180 to 4000x3000 (default: 960x600, or 640x400 for
                        projector)
   --logs               include the table of logs, ballots or certificates
+  --view NAME          cluster or sequence (default: cluster)
+  --format NAME        svg, mermaid or shiviz, for a sequence diagram (default: svg)
+  --from, --to TIME    the range of a sequence diagram (default: the whole run)
 ";
 
 const SCENARIOS: &str = "\
@@ -339,11 +343,20 @@ impl Operands {
             Arg::Long("max-states") if topic == Some(Topic::CheckHistory) => {
                 self.bound = Some(words.value()?.parse_with(read_bound)?);
             }
-            Arg::Long("at") if topic == Some(Topic::Draw) => {
+            Arg::Long("at" | "to") if topic == Some(Topic::Draw) => {
                 self.drawing.at_us = Some(words.value()?.parse_with(read_time)?);
             }
             Arg::Long("out") | Arg::Short('o') if topic == Some(Topic::Draw) => {
                 self.drawing.out = Some(words.value()?);
+            }
+            Arg::Long("from") if topic == Some(Topic::Draw) => {
+                self.drawing.from_us = Some(words.value()?.parse_with(read_time)?);
+            }
+            Arg::Long("view") if topic == Some(Topic::Draw) => {
+                self.drawing.view = words.value()?.parse_with(draw::view)?;
+            }
+            Arg::Long("format") if topic == Some(Topic::Draw) => {
+                self.drawing.format = words.value()?.parse_with(draw::format)?;
             }
             Arg::Long("theme") if topic == Some(Topic::Draw) => {
                 self.drawing.theme = words.value()?.parse_with(theme)?;

@@ -269,7 +269,15 @@ fn shown(scene: &Scene) -> String {
     format!("{}.", all.join(", "))
 }
 
-fn document((width, height): (f64, f64), theme: &Theme, shown: &str, body: &str) -> String {
+/// A line of text as an element.
+pub fn text(at: Point, face: Face, anchor: Anchor, colour: &'static str, words: &str) -> String {
+    let mut element = String::new();
+    write_text(&mut element, at, Type::of(face, anchor, colour), words);
+    element
+}
+
+/// An SVG document with this title around these elements.
+pub fn document((width, height): (f64, f64), theme: &Theme, shown: &str, body: &str) -> String {
     let scaled = |side: f64| number(side * f64::from(theme.scale));
     let (wide, high) = (scaled(width), scaled(height));
     let (width, height) = (number(width), number(height));

@@ -37,6 +37,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("verify", &["protocol", "sim"]),
     ("scene", &[]),
     ("lab", &["protocol", "sim", "verify", "scene"]),
+    ("sequence", &["sim", "scene", "lab"]),
     // How clients of the store are told of, for each system that replicates it.
     ("lab-store", &["store", "verify"]),
     ("raft-view", &["protocol", "raft", "sim", "verify", "scene", "lab"]),
@@ -78,7 +79,7 @@ const ARROWS: &[(&str, &[&str])] = &[
             "sim",
         ],
     ),
-    ("cli", &["catalog", "lab", "page-server", "scene", "sim"]),
+    ("cli", &["catalog", "lab", "page-server", "scene", "sequence", "sim"]),
     ("web", &["catalog", "lab", "scene", "sim"]),
     // It measures the engine from outside, so it may name all of it.
     ("bench", &["protocol", "raft", "kv", "sim", "verify", "scene", "lab", "lab-raft", "catalog"]),

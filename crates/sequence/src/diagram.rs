@@ -1,0 +1,277 @@
+//! The content of a diagram, in simulated time.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use lab::{LaneBar, MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight};
+use scene::{ActorId, Group, Life, Scene};
+use sim::Loss;
+
+/// Consecutive steps of a run as lanes, arrows, spans and marks. It grows by [`Diagram::push`].
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Diagram {
+    /// The nodes, from top to bottom.
+    pub lanes: Vec<Lane>,
+    /// The messages, in the order in which they first appear.
+    pub arrows: Vec<Arrow>,
+    /// The states that last, in the order of their starts.
+    pub spans: Vec<Span>,
+    /// The instant events, in order.
+    pub marks: Vec<Mark>,
+    /// The steps themselves.
+    pub steps: Vec<Rc<StepRecord>>,
+    in_flight: BTreeMap<String, usize>,
+    open: BTreeMap<Track, usize>,
+}
+
+/// The line of a node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Lane {
+    /// The node.
+    pub node: ActorId,
+    /// Its name.
+    pub name: String,
+}
+
+/// A message.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Arrow {
+    /// The message as it was sent.
+    pub message: Rc<Transmission>,
+    /// None while it is in flight.
+    pub end: Option<End>,
+}
+
+/// The delivery or the loss of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct End {
+    /// The step.
+    pub step: u64,
+    /// Its time, in microseconds.
+    pub at_us: u64,
+    /// None if it was delivered.
+    pub loss: Option<Loss>,
+}
+
+/// A state that lasts.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Span {
+    /// Its node. None if it concerns the network.
+    pub node: Option<ActorId>,
+    /// The step at which it begins.
+    pub step: u64,
+    /// Its start, in microseconds.
+    pub from_us: u64,
+    /// Its end. None while it lasts.
+    pub to_us: Option<u64>,
+    /// Its kind.
+    pub kind: SpanKind,
+}
+
+/// Kinds of spans.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SpanKind {
+    /// A role, a term, a lock or a lease.
+    Bar(LaneBar),
+    /// The node is crashed, paused or gone.
+    Stopped(Life),
+    /// Messages wait for an fsync.
+    Fsync,
+    /// A client's request of this number is pending.
+    Request(u64),
+    /// These links are blocked.
+    Partition(Rc<[(ActorId, ActorId)]>),
+}
+
+/// What a span that has not ended belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Track {
+    Bar(ActorId),
+    Life(ActorId),
+    Request(ActorId, u64),
+    Network,
+}
+
+/// An instant event.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mark {
+    /// Its node. None if it concerns all.
+    pub node: Option<ActorId>,
+    /// Its step.
+    pub step: u64,
+    /// Its time, in microseconds.
+    pub at_us: u64,
+    /// Its kind.
+    pub shape: MarkShape,
+    /// A few words beside it. May be empty.
+    pub label: String,
+    /// The event in a sentence.
+    pub text: String,
+}
+
+/// Kinds of marks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MarkShape {
+    /// A timeout.
+    Timeout,
+    /// A commit.
+    Commit,
+    /// Any other meaningful decision of a node.
+    Decision,
+    /// A fault.
+    Fault,
+    /// The end of a fault.
+    Healed,
+    /// A violation of an invariant.
+    Violation,
+}
+
+impl Diagram {
+    /// An empty diagram for the nodes of this scene: tier by tier, or else clients first.
+    pub fn new(scene: &Scene) -> Self {
+        let tier = |node| scene.tiers.iter().position(|tier| tier.actors.contains(&node));
+        let mut actors: Vec<_> = scene.actors.iter().collect();
+        actors.sort_by_key(|actor| (tier(actor.id), actor.group != Group::Client));
+        let lanes = actors.iter().map(|actor| Lane { node: actor.id, name: actor.name.clone() });
+        Self { lanes: lanes.collect(), ..Self::default() }
+    }
+
+    /// The name of a node.
+    pub fn name(&self, node: ActorId) -> &str {
+        self.lanes.iter().find(|lane| lane.node == node).map_or("", |lane| &lane.name)
+    }
+
+    /// The time of its first step, in microseconds.
+    pub fn from_us(&self) -> u64 {
+        self.steps.first().map_or(0, |it| it.at_us)
+    }
+
+    /// Adds the step after the last one.
+    pub fn push(&mut self, record: Rc<StepRecord>) {
+        for message in &record.sends {
+            self.in_flight.insert(message.id.clone(), self.arrows.len());
+            self.arrows.push(Arrow { message: Rc::clone(message), end: None });
+        }
+        let lost = record.losses.iter().map(|(message, why)| (message, Some(*why)));
+        for (message, loss) in record.delivered().map(|it| (it, None)).into_iter().chain(lost) {
+            let end = Some(End { step: record.step, at_us: record.at_us, loss });
+            match self.in_flight.remove(&message.id) {
+                Some(at) => self.arrows[at].end = end,
+                None => self.arrows.push(Arrow { message: Rc::clone(message), end }),
+            }
+        }
+        self.push_spans(&record);
+        self.push_marks(&record);
+        self.steps.push(record);
+    }
+
+    fn push_spans(&mut self, record: &StepRecord) {
+        if self.steps.last().is_none_or(|last| !Rc::ptr_eq(&last.lanes, &record.lanes)) {
+            for (node, lane) in (0..).zip(record.lanes.iter()) {
+                self.set(Track::Bar(node), lane.bar.clone().map(SpanKind::Bar), record);
+                let stopped = (lane.life != Life::Up).then_some(SpanKind::Stopped(lane.life));
+                self.set(Track::Life(node), stopped, record);
+            }
+        }
+        let cuts = (!record.cuts.is_empty()).then(|| SpanKind::Partition(Rc::clone(&record.cuts)));
+        self.set(Track::Network, cuts, record);
+        let Some(node) = record.node else { return };
+        if matches!(record.lanes[usize::from(node)].life, Life::Crashed | Life::Gone) {
+            let requests =
+                self.open.range(Track::Request(node, 0)..=Track::Request(node, u64::MAX));
+            for track in requests.map(|(track, _)| *track).collect::<Vec<_>>() {
+                self.set(track, None, record);
+            }
+        }
+        for (number, event) in &record.requests {
+            let pending = (*event == RequestEvent::Asked).then_some(SpanKind::Request(*number));
+            self.set(Track::Request(node, *number), pending, record);
+        }
+        if let StepInput::Synced(from_us) = record.input
+            && record.sends.iter().any(|it| it.made_in != it.sent_in)
+        {
+            let (step, to_us) = (record.step, Some(record.at_us));
+            self.spans.push(Span { node: Some(node), step, from_us, to_us, kind: SpanKind::Fsync });
+        }
+    }
+
+    /// Ends the span of a track and begins another, unless nothing changes.
+    fn set(&mut self, track: Track, kind: Option<SpanKind>, record: &StepRecord) {
+        if self.open.get(&track).map(|at| &self.spans[*at].kind) == kind.as_ref() {
+            return;
+        }
+        if let Some(at) = self.open.remove(&track) {
+            self.spans[at].to_us = Some(record.at_us);
+        }
+        let node = match track {
+            Track::Bar(node) | Track::Life(node) | Track::Request(node, _) => Some(node),
+            Track::Network => None,
+        };
+        if let Some(kind) = kind {
+            self.open.insert(track, self.spans.len());
+            self.spans.push(Span {
+                node,
+                step: record.step,
+                from_us: record.at_us,
+                to_us: None,
+                kind,
+            });
+        }
+    }
+
+    fn push_marks(&mut self, record: &StepRecord) {
+        let (step, at_us) = (record.step, record.at_us);
+        let mut marks = Vec::new();
+        let meaningful = record.notes.iter().filter(|(note, _)| note.weight == Weight::Meaningful);
+        let commit = record.notes.iter().find(|(_, mark)| *mark == Some(MarkKind::Commit));
+        if let StepInput::Fault { words, sentence, heals } = &record.input {
+            let shape = if *heals { MarkShape::Healed } else { MarkShape::Fault };
+            marks.push((None, shape, words.clone(), sentence.clone()));
+        } else if let Some(((note, _), node)) =
+            commit.or(meaningful.into_iter().next()).zip(record.node)
+        {
+            let (shape, label) = match record.input {
+                _ if commit.is_some() => (MarkShape::Commit, String::new()),
+                StepInput::Timer { name, is_timeout: true } => {
+                    (MarkShape::Timeout, format!("{name} timer"))
+                }
+                _ => (MarkShape::Decision, String::new()),
+            };
+            marks.push((Some(node), shape, label, format!("{} {}", self.name(node), note.text)));
+        }
+        for (name, evidence) in &record.violations {
+            let label = format!("{name} violated");
+            marks.push((
+                None,
+                MarkShape::Violation,
+                label.clone(),
+                format!("{label}: {evidence}."),
+            ));
+        }
+        let mark = |(node, shape, label, text)| Mark { node, step, at_us, shape, label, text };
+        self.marks.extend(marks.into_iter().map(mark));
+    }
+}
+
+impl Arrow {
+    /// Its short label, or the long one of a heartbeat.
+    pub fn label(&self) -> &str {
+        let view = &self.message.view;
+        if view.tag.is_empty() { &view.label } else { &view.tag }
+    }
+
+    /// The message and its fate in a sentence.
+    pub fn text(&self, diagram: &Diagram) -> String {
+        let fate = match self.end.map(|end| end.loss) {
+            None => "in flight",
+            Some(None) => "delivered",
+            Some(Some(Loss::Chance)) => "lost in the network",
+            Some(Some(Loss::Cut)) => "lost in the partition",
+            Some(Some(Loss::Down)) => "lost because the receiver was down",
+            Some(Some(Loss::Dropped)) => "dropped",
+            Some(Some(Loss::Broken)) => "lost with its connection",
+        };
+        let [from, to] = [self.message.from, self.message.to].map(|node| diagram.name(node));
+        format!("{} from {from} to {to}: {fate}.", self.label())
+    }
+}

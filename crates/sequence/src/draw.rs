@@ -1,0 +1,259 @@
+//! Lays a diagram out: lanes from top to bottom, time from left to right.
+//!
+//! A young run fills the width. As it grows it zooms out, down to [`UNIT_MIN`], and then scrolls.
+
+mod arrows;
+mod marks;
+mod phases;
+mod spans;
+
+use std::collections::BTreeSet;
+
+use scene::layout::Anchor;
+use scene::measure::{Face, width};
+use scene::svg::Theme;
+use scene::{ActorId, Point, Rect, Tone, within};
+use sim::saved::SavedRun;
+use sim::saved::duration::show_us;
+
+use crate::axis::{Axis, Scale, ratio};
+use crate::diagram::{Diagram, SpanKind};
+use crate::drawing::{Drawing, Item, Pen, Target};
+use crate::filter::Filter;
+
+/// The width of one network latency, in CSS pixels, before the reader zooms.
+const UNIT_MIN: f64 = 44.0;
+const UNIT_MAX: f64 = 200.0;
+/// The margins around the lanes: names, headings, the playhead, times.
+const LEFT: f64 = 52.0;
+const TOP: f64 = 26.0;
+const RIGHT: f64 = 22.0;
+const BOTTOM: f64 = 20.0;
+
+/// How a diagram is shown.
+#[derive(Clone, Debug, PartialEq)]
+pub struct View {
+    /// Width and height, in CSS pixels.
+    pub size: (f64, f64),
+    /// The playhead, at or after the last step of the diagram.
+    pub now_us: u64,
+    /// A typical network latency, which is the unit of the time axis.
+    pub latency_us: u64,
+    /// The time scale.
+    pub scale: Scale,
+    /// The reader's zoom, as a factor.
+    pub zoom: f64,
+    /// How far the reader has scrolled into the past, in CSS pixels.
+    pub pan: f64,
+    /// What is hidden.
+    pub filter: Filter,
+    /// If set, arrows that end in other steps, and their marks, are faint.
+    pub highlight: Option<BTreeSet<u64>>,
+    /// The selected arrow or mark.
+    pub selected: Option<Target>,
+}
+
+impl View {
+    /// The default view of this run.
+    pub fn new(size: (f64, f64), now_us: u64, saved: &SavedRun) -> Self {
+        let latency_us = saved.network.delay.draw(u64::MAX / 2);
+        let (scale, filter) = Default::default();
+        Self {
+            size,
+            now_us,
+            latency_us,
+            scale,
+            zoom: 1.0,
+            pan: 0.0,
+            filter,
+            highlight: None,
+            selected: None,
+        }
+    }
+
+    fn axis(&self, diagram: &Diagram) -> Axis {
+        let from_us = diagram.from_us();
+        let arrows = diagram.arrows.iter().filter(|arrow| self.filter.shows(arrow));
+        let arrows = arrows.flat_map(|it| [Some(it.message.sent_us), it.end.map(|end| end.at_us)]);
+        let marks = diagram.marks.iter().filter(|it| self.filter.has_lane(it.node));
+        let spans = diagram.spans.iter();
+        let spans = spans.filter(|it| self.filter.has_lane(it.node) && it.kind != SpanKind::Fsync);
+        let spans = spans.flat_map(|it| [Some(it.from_us), it.to_us]);
+        let times = arrows.chain(spans).flatten().chain(marks.map(|it| it.at_us));
+        let times = times.filter(|at_us| from_us < *at_us).chain([from_us, self.now_us]);
+        Axis::new(times.collect(), self.latency_us, self.scale)
+    }
+}
+
+/// The size at which the whole diagram is legible.
+pub(crate) fn natural_size(diagram: &Diagram, view: &View) -> (f64, f64) {
+    let lanes = diagram.lanes.iter().filter(|it| view.filter.has_lane(Some(it.node)));
+    let height = lanes.map(|_| 72.0).sum::<f64>() + TOP + BOTTOM;
+    (view.axis(diagram).length() * UNIT_MIN + LEFT + RIGHT + 1.0, height)
+}
+
+/// A drawing in progress.
+struct Sheet<'a> {
+    diagram: &'a Diagram,
+    view: &'a View,
+    theme: &'a Theme,
+    axis: Axis,
+    /// The x of the start of the axis, and the width of its unit.
+    origin: f64,
+    unit: f64,
+    /// The area of the lanes.
+    area: Rect,
+    lanes: Vec<ActorId>,
+    /// The room that labels have taken.
+    taken: Vec<Rect>,
+    /// Labels are painted last.
+    labels: Vec<Item>,
+    drawing: Drawing,
+}
+
+/// Lays the diagram out.
+pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
+    let area = Rect::new(
+        LEFT,
+        TOP,
+        (view.size.0 - LEFT - RIGHT).max(1.0),
+        (view.size.1 - TOP - BOTTOM).max(1.0),
+    );
+    let axis = view.axis(diagram);
+    let least = if view.scale == Scale::True { 0.0 } else { UNIT_MIN };
+    let unit = within(area.width / axis.length().max(1e-9), least, UNIT_MAX) * view.zoom;
+    let overflow = (axis.length() * unit - area.width).max(0.0);
+    let hidden_left = (overflow - view.pan).max(0.0);
+    let lanes = diagram.lanes.iter().map(|it| it.node).filter(|it| view.filter.has_lane(Some(*it)));
+    let mut sheet = Sheet {
+        diagram,
+        view,
+        theme,
+        axis,
+        origin: area.x - hidden_left,
+        unit,
+        area,
+        lanes: lanes.collect(),
+        taken: Vec::new(),
+        labels: Vec::new(),
+        drawing: Drawing { size: view.size, hidden_left, ..Drawing::default() },
+    };
+    let arrows = sheet.visible_arrows();
+    let phases = sheet.phases(&arrows);
+    sheet.lines();
+    sheet.spans();
+    sheet.arrows(&arrows);
+    sheet.marks();
+    sheet.arrow_labels(&arrows, &phases);
+    sheet.drawing.items.append(&mut sheet.labels);
+    sheet.frame();
+    sheet.drawing.hits.sort_by(|a, b| a.ends.0.x.total_cmp(&b.ends.0.x));
+    sheet.drawing
+}
+
+impl Sheet<'_> {
+    fn x(&self, at_us: u64) -> f64 {
+        self.origin + self.axis.at(at_us) * self.unit
+    }
+
+    /// The distance between two lanes.
+    fn pitch(&self) -> f64 {
+        self.area.height * ratio(1, self.lanes.len().max(1) as u64)
+    }
+
+    fn y(&self, node: ActorId) -> f64 {
+        let row = self.lanes.iter().position(|it| *it == node).unwrap_or_default();
+        self.area.y + self.pitch() * ratio(2 * row as u64 + 1, 2)
+    }
+
+    fn is_visible(&self, left: f64, right: f64) -> bool {
+        self.area.x - 0.5 <= right && left <= self.view.size.0
+    }
+
+    /// The colour of a line of this tone.
+    fn colour(&self, tone: Tone) -> &'static str {
+        Some(self.theme.fill(tone)).filter(|it| *it != self.theme.panel).unwrap_or(self.theme.soft)
+    }
+
+    /// The opacity of something that happened in this step.
+    fn opacity(&self, step: Option<u64>) -> f64 {
+        let is_other = |steps: &BTreeSet<u64>| !step.is_some_and(|it| steps.contains(&it));
+        if self.view.highlight.as_ref().is_some_and(is_other) { 0.2 } else { 1.0 }
+    }
+
+    fn line(&mut self, from: Point, to: Point, pen: Pen) {
+        self.drawing.items.push(Item::Line(from, to, pen));
+    }
+
+    fn block(&mut self, area: Rect, radius: f64, fill: Pen, edge: Option<Pen>) {
+        let radius = radius.min(area.height / 2.0).min(area.width / 2.0);
+        self.drawing.items.push(Item::Box { area, radius, fill, edge });
+    }
+
+    fn text(&mut self, at: Point, anchor: Anchor, face: Face, colour: &'static str, text: &str) {
+        self.drawing.items.push(Item::Text { at, anchor, face, colour, text: text.to_owned() });
+    }
+
+    /// Takes the room for a label, if it is free.
+    fn take(&mut self, area: Rect) -> bool {
+        let is_inside = self.area.x <= area.x && area.right() <= self.view.size.0;
+        let is_free = is_inside && !self.taken.iter().any(|it| it.overlaps(&area));
+        self.taken.extend(is_free.then_some(area));
+        is_free
+    }
+
+    /// Writes a text whose baseline begins here, if there is room.
+    fn label(&mut self, at: Point, face: Face, colour: &'static str, text: &str) -> bool {
+        let is_free = self.take(Rect::new(
+            at.x,
+            at.y - face.size(),
+            width(text, face) + 4.0,
+            face.size() + 2.0,
+        ));
+        if is_free {
+            self.labels.push(Item::Text {
+                at,
+                anchor: Anchor::Start,
+                face,
+                colour,
+                text: text.to_owned(),
+            });
+        }
+        is_free
+    }
+
+    fn lines(&mut self) {
+        for node in self.lanes.clone() {
+            let (y, pen) = (self.y(node), Pen::new(self.theme.faint, 1.0));
+            self.line(Point::new(self.area.x, y), Point::new(self.view.size.0, y), pen);
+        }
+    }
+
+    /// The names of the lanes, which cover what has scrolled out, the times, and the playhead.
+    fn frame(&mut self) {
+        let (theme, area) = (self.theme, self.area);
+        self.block(
+            Rect::new(0.0, 0.0, area.x - 6.0, self.view.size.1),
+            0.0,
+            Pen::fill(theme.paper, 1.0),
+            None,
+        );
+        for node in self.lanes.clone() {
+            let at = Point::new(area.x - 12.0, self.y(node) + 4.5);
+            self.text(at, Anchor::End, Face::Role, theme.ink, self.diagram.name(node));
+        }
+        let mut free = area.x - 1.0;
+        for (at_us, place) in self.axis.points().to_vec() {
+            let x = self.origin + place * self.unit;
+            if free <= x && x < area.right() - 40.0 {
+                let foot = Point::new(x, area.bottom());
+                self.line(foot, foot.moved(0.0, 14.0), Pen::new(theme.faint, 1.0));
+                let time = show_us(at_us - if 10_000 <= at_us { at_us % 1_000 } else { 0 });
+                self.text(foot.moved(4.0, 14.0), Anchor::Start, Face::Small, theme.soft, &time);
+                free = x + 110.0;
+            }
+        }
+        let x = self.x(self.view.now_us);
+        self.line(Point::new(x, area.y), Point::new(x, area.bottom()), Pen::new(theme.ink, 1.5));
+    }
+}

@@ -1,0 +1,73 @@
+//! Instant events: timeouts, commits, decisions, faults and violations.
+
+use scene::measure::{Face, clip, width};
+use scene::{Point, Rect};
+
+use super::Sheet;
+use crate::diagram::{Mark, MarkShape};
+use crate::drawing::{Hit, Item, Pen, Target};
+
+impl Sheet<'_> {
+    pub(super) fn marks(&mut self) {
+        for (index, mark) in self.diagram.marks.iter().enumerate() {
+            let (x, target) = (self.x(mark.at_us), Target::Mark(index));
+            if !self.is_visible(x, x) || !self.view.filter.has_lane(mark.node) {
+                continue;
+            }
+            let ends = match mark.node {
+                Some(node) => (Point::new(x, self.y(node)), Point::new(x, self.y(node))),
+                None => (Point::new(x, self.area.y), Point::new(x, self.area.bottom())),
+            };
+            if self.view.selected == Some(target) {
+                let around = Rect::square(ends.0, 10.0).joined(&Rect::square(ends.1, 10.0));
+                self.block(around, 10.0, Pen::fill(self.theme.ink, 0.25), None);
+            }
+            self.drawing.hits.push(Hit { target, ends });
+            self.mark(mark, ends);
+        }
+    }
+
+    fn mark(&mut self, mark: &Mark, (at, foot): (Point, Point)) {
+        let (theme, opacity) = (self.theme, self.opacity(Some(mark.step)));
+        let ink = Pen { opacity, ..Pen::new(theme.ink, 1.3) };
+        match mark.shape {
+            MarkShape::Decision => self.block(Rect::square(at, 2.8), 2.8, ink, None),
+            MarkShape::Commit => {
+                for (reach, pen) in
+                    [(8.5, Pen::fill(theme.paper, opacity)), (6.5, Pen::fill(theme.good, opacity))]
+                {
+                    let corners = [(0.0, -reach), (reach, 0.0), (0.0, reach), (-reach, 0.0)];
+                    self.drawing
+                        .items
+                        .push(Item::Polygon(corners.map(|(x, y)| at.moved(x, y)).to_vec(), pen));
+                }
+            }
+            MarkShape::Timeout => {
+                self.block(Rect::square(at, 6.0), 6.0, Pen::fill(theme.panel, 1.0), Some(ink));
+                self.line(at, at.moved(0.0, -4.0), ink);
+                self.line(at, at.moved(3.0, 0.0), ink);
+                if 34.0 < self.pitch() {
+                    let left = -width(&mark.label, Face::Small) - 2.0;
+                    self.label(at.moved(left, 17.0), Face::Small, theme.soft, &mark.label);
+                }
+            }
+            MarkShape::Fault => self.rule(mark, (at, foot), Pen::new(theme.warn, 1.0).dashed()),
+            MarkShape::Healed => self.rule(mark, (at, foot), Pen::new(theme.good, 1.0).dashed()),
+            MarkShape::Violation => self.rule(mark, (at, foot), Pen::new(theme.bad, 2.5)),
+        }
+    }
+
+    /// A line across all lanes, with its label on whichever side has room.
+    fn rule(&mut self, mark: &Mark, (top, foot): (Point, Point), pen: Pen) {
+        self.line(top, foot, pen);
+        let text = clip(mark.label.clone(), 40);
+        let before = -width(&text, Face::Tag) - 6.0;
+        let places = [
+            top.moved(4.0, 8.0),
+            top.moved(before, 8.0),
+            foot.moved(4.0, -3.0),
+            foot.moved(before, -3.0),
+        ];
+        _ = places.into_iter().any(|at| self.label(at, Face::Tag, pen.colour, &text));
+    }
+}

@@ -1,0 +1,64 @@
+//! Phases: stretches in which only one kind of message is sent get a band with a heading.
+
+use scene::measure::{Face, width};
+use scene::{Point, Rect};
+
+use super::Sheet;
+use super::arrows::Placed;
+use crate::drawing::Pen;
+
+/// A band with a heading.
+pub(super) struct Phase {
+    name: String,
+    left: f64,
+    right: f64,
+}
+
+impl Phase {
+    pub(super) fn covers(&self, placed: &Placed<'_>) -> bool {
+        (self.left..=self.right).contains(&placed.from.x)
+            && split_tag(&placed.arrow.message.view.tag).0 == self.name
+    }
+}
+
+/// The name of a message and the rest of its tag: `Accept(1.1, x)` is `Accept` and `1.1, x`.
+pub(super) fn split_tag(tag: &str) -> (&str, &str) {
+    match (tag.split_once('('), tag.split_once(' ')) {
+        (Some((name, rest)), _) if !name.contains(' ') => (name, rest.trim_end_matches(')')),
+        (_, Some(parts)) => parts,
+        (_, None) => (tag, ""),
+    }
+}
+
+impl Sheet<'_> {
+    /// Draws the bands whose heading fits, and returns them.
+    pub(super) fn phases(&mut self, arrows: &[Placed<'_>]) -> Vec<Phase> {
+        let mut all: Vec<Phase> = Vec::new();
+        for placed in arrows.iter().filter(|it| !it.arrow.message.view.tag.is_empty()) {
+            let (name, _) = split_tag(&placed.arrow.message.view.tag);
+            match all.last_mut() {
+                Some(last) if last.name == name && placed.from.x <= last.right => {
+                    last.right = last.right.max(placed.to.x);
+                }
+                last => {
+                    last.into_iter().for_each(|last| last.right = last.right.min(placed.from.x));
+                    all.push(Phase {
+                        name: name.to_owned(),
+                        left: placed.from.x,
+                        right: placed.to.x,
+                    });
+                }
+            }
+        }
+        let face = Face::Tag;
+        all.retain(|it| width(&it.name, face) + 10.0 <= it.right - it.left.max(self.area.x));
+        all.retain(|Phase { name, left, right }| {
+            let left = left.max(self.area.x);
+            let band = Rect::new(left + 1.0, 2.0, right - left - 2.0, self.area.bottom() - 2.0);
+            self.block(band, 6.0, Pen::fill(self.theme.hair, 0.6), None);
+            let at = Point::new(band.centre().x - width(name, face) / 2.0, 17.0);
+            self.label(at, face, self.theme.soft, name)
+        });
+        all
+    }
+}

@@ -1,0 +1,159 @@
+//! A diagram that is laid out: shapes in painting order, and what a pointer can hit.
+
+use std::fmt::Write as _;
+
+use scene::layout::Anchor;
+use scene::measure::Face;
+use scene::shapes::{number, points};
+use scene::svg::{Theme, document, text};
+use scene::{Point, Rect};
+
+/// The result of [`draw`](crate::draw).
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Drawing {
+    /// Width and height, in CSS pixels.
+    pub size: (f64, f64),
+    /// The shapes, from back to front.
+    pub items: Vec<Item>,
+    /// The arrows and marks that are visible, in order of time.
+    pub hits: Vec<Hit>,
+    /// How far the diagram reaches beyond the left edge, in CSS pixels.
+    pub hidden_left: f64,
+}
+
+/// A shape.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Item {
+    /// A straight line.
+    Line(Point, Point, Pen),
+    /// A filled polygon.
+    Polygon(Vec<Point>, Pen),
+    /// A filled box.
+    Box {
+        /// Its place.
+        area: Rect,
+        /// The radius of its corners.
+        radius: f64,
+        /// Its colour and opacity.
+        fill: Pen,
+        /// Its outline.
+        edge: Option<Pen>,
+    },
+    /// A line of text.
+    Text {
+        /// A point of its baseline.
+        at: Point,
+        /// Which point that is.
+        anchor: Anchor,
+        /// Its font.
+        face: Face,
+        /// Its colour.
+        colour: &'static str,
+        /// The text.
+        text: String,
+    },
+}
+
+/// The style of a line or a fill.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Pen {
+    /// A CSS colour.
+    pub colour: &'static str,
+    /// The width of a line.
+    pub width: f64,
+    /// From 0 to 1.
+    pub opacity: f64,
+    /// The length of its dashes and gaps. 0 for a solid line.
+    pub dash: f64,
+}
+
+impl Pen {
+    pub(crate) const fn new(colour: &'static str, width: f64) -> Self {
+        Self { colour, width, opacity: 1.0, dash: 0.0 }
+    }
+
+    pub(crate) const fn fill(colour: &'static str, opacity: f64) -> Self {
+        Self { colour, width: 0.0, opacity, dash: 0.0 }
+    }
+
+    pub(crate) const fn dashed(self) -> Self {
+        Self { dash: 4.0, ..self }
+    }
+}
+
+/// Something that can be selected.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Hit {
+    /// What it is.
+    pub target: Target,
+    /// Its ends, which are equal for a mark on a lane.
+    pub ends: (Point, Point),
+}
+
+/// A part of a [`Diagram`](crate::Diagram), by its index.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Target {
+    /// An arrow.
+    Arrow(usize),
+    /// A mark.
+    Mark(usize),
+}
+
+impl Drawing {
+    /// The nearest target within this distance. A mark wins over the arrows that meet at it.
+    pub fn hit(&self, at: Point, reach: f64) -> Option<Target> {
+        let distance = |hit: &Hit| {
+            let (from, to) = hit.ends;
+            let (dx, dy) = (to.x - from.x, to.y - from.y);
+            let along =
+                ((at.x - from.x) * dx + (at.y - from.y) * dy) / (dx * dx + dy * dy).max(1e-9);
+            let head_start = if from == to { 5.0 } else { 0.0 };
+            at.distance(from.toward(to, scene::within(along, 0.0, 1.0))) - head_start
+        };
+        let near = self.hits.iter().map(|hit| (distance(hit), hit.target));
+        near.filter(|(it, _)| *it <= reach).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, it)| it)
+    }
+}
+
+/// The drawing as an SVG document with this title.
+pub fn svg(drawing: &Drawing, theme: &Theme, title: &str) -> String {
+    let fill = |pen: &Pen| {
+        format!(
+            "fill=\"{}\" fill-opacity=\"{}\"",
+            pen.colour,
+            scene::shapes::decimal(pen.opacity, 2)
+        )
+    };
+    let stroke = |pen: &Pen| {
+        let [width, opacity, dash] = [pen.width, pen.opacity, pen.dash].map(number);
+        let colour = pen.colour;
+        format!(
+            "stroke=\"{colour}\" stroke-width=\"{width}\" stroke-opacity=\"{opacity}\" stroke-dasharray=\"{dash}\""
+        )
+    };
+    let mut body = String::new();
+    for item in &drawing.items {
+        let written = match item {
+            Item::Line(from, to, pen) => {
+                writeln!(body, "<polyline points=\"{}\" {}/>", points(&[*from, *to]), stroke(pen))
+            }
+            Item::Polygon(corners, pen) => {
+                writeln!(body, "<polygon points=\"{}\" {}/>", points(corners), fill(pen))
+            }
+            Item::Box { area, radius, fill: inside, edge } => {
+                let [x, y, width, height, radius] =
+                    [area.x, area.y, area.width, area.height, *radius].map(number);
+                let (inside, edge) = (fill(inside), edge.as_ref().map(stroke).unwrap_or_default());
+                writeln!(
+                    body,
+                    "<rect x=\"{x}\" y=\"{y}\" width=\"{width}\" height=\"{height}\" rx=\"{radius}\" {inside} {edge}/>"
+                )
+            }
+            Item::Text { at, anchor, face, colour, text: words } => {
+                body.write_str(&text(*at, *face, *anchor, colour, words))
+            }
+        };
+        written.expect("a string takes any text");
+    }
+    document(drawing.size, theme, title, &body)
+}

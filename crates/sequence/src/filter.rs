@@ -1,0 +1,67 @@
+//! Which lanes and arrows a diagram shows.
+
+use std::collections::BTreeSet;
+
+use scene::ActorId;
+
+use crate::diagram::{Arrow, Diagram, Span};
+
+/// The parts of a diagram that are hidden.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Filter {
+    /// Nodes without a lane.
+    pub hidden_nodes: BTreeSet<ActorId>,
+    /// Kinds of messages without arrows.
+    pub hidden_kinds: BTreeSet<&'static str>,
+    /// Whether heartbeats have arrows.
+    pub heartbeats: Heartbeats,
+    /// If set, only the messages that these steps produced have arrows.
+    pub made_in: Option<BTreeSet<u64>>,
+}
+
+/// Whether heartbeats and their replies have arrows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Heartbeats {
+    /// They have none.
+    #[default]
+    Folded,
+    /// They have faint ones.
+    Shown,
+}
+
+impl Filter {
+    /// Whether this arrow is drawn.
+    pub fn shows(&self, arrow: &Arrow) -> bool {
+        let message = &arrow.message;
+        let is_made = |steps: &BTreeSet<u64>| message.made_in.is_some_and(|it| steps.contains(&it));
+        (self.heartbeats == Heartbeats::Shown || !message.view.tag.is_empty())
+            && self.has_lane(Some(message.from))
+            && self.has_lane(Some(message.to))
+            && !self.hidden_kinds.contains(message.kind)
+            && self.made_in.as_ref().is_none_or(is_made)
+    }
+
+    /// Whether something of this node, or of all nodes, is drawn.
+    pub fn has_lane(&self, node: Option<ActorId>) -> bool {
+        node.is_none_or(|node| !self.hidden_nodes.contains(&node))
+    }
+}
+
+impl Diagram {
+    /// The steps that a client's request caused while it was pending, and its retries.
+    pub fn steps_of(&self, request: &Span) -> BTreeSet<u64> {
+        let mut caused = BTreeSet::from([request.step]);
+        let until = request.to_us.unwrap_or(u64::MAX);
+        for record in self.steps.iter().filter(|it| request.step < it.step && it.at_us <= until) {
+            let cause = record.delivered().map_or(record.parent, |message| message.made_in);
+            // Any message resets timers, so only the client's own timers belong to its request.
+            let is_timer = matches!(record.input, lab::StepInput::Timer { .. });
+            if cause.is_some_and(|it| caused.contains(&it))
+                && (!is_timer || record.node == request.node)
+            {
+                caused.insert(record.step);
+            }
+        }
+        caused
+    }
+}

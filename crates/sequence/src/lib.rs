@@ -1,0 +1,20 @@
+//! The sequence diagram of a run, derived from [`lab::StepRecord`]s.
+//!
+//! A [`Diagram`] has lanes, arrows, spans and marks in simulated time. [`draw`] lays it out as a
+//! [`Drawing`], which the page paints on a canvas and [`svg`] writes as a document.
+//!
+//! Invariant: no protocol is named here.
+
+mod axis;
+mod diagram;
+mod draw;
+mod drawing;
+mod export;
+mod filter;
+
+pub use axis::Scale;
+pub use diagram::{Arrow, Diagram, End, Lane, Mark, MarkShape, Span, SpanKind};
+pub use draw::{View, draw};
+pub use drawing::{Drawing, Hit, Item, Pen, Target, svg};
+pub use export::{Export, Format};
+pub use filter::{Filter, Heartbeats};
