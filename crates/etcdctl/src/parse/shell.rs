@@ -38,7 +38,7 @@ pub(super) fn unquoted(text: &str) -> impl Iterator<Item = (usize, char)> {
 
 /// The arguments of the program, and its standard input if there is any.
 pub(super) fn split(text: &str) -> Result<(Vec<String>, Option<String>), ParseError> {
-    let text = text.replace("\r\n", "\n").replace('⏎', "\n");
+    let text = text.replace("\r\n", "\n").replace('⏎', "\n").replace("\\\n", "");
     let text = text.trim();
     let text = text.strip_prefix('$').unwrap_or(text).trim_start();
     let end = unquoted(text).find(|&(at, c)| c == '\n' || text[at..].starts_with("<<"));
