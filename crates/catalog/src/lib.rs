@@ -29,6 +29,7 @@ pub use settings::size_key;
 pub static SYSTEMS: &[SystemEntry] = &[
     listed(lab_raft::ENTRY),
     listed(lab_zookeeper::ENTRY),
+    listed(lab_etcd::ENTRY),
     listed(lab_paxos::ENTRY),
     listed(lab_multipaxos::ENTRY),
     listed(lab_pbft::ENTRY),

@@ -1,0 +1,198 @@
+//! A client's command line: verbs for its recipes, and `etcdctl` for everything else.
+
+use std::rc::Rc;
+
+use etcd::{Action, AppConfig, Command, Exchange, Line};
+use etcdctl::{Invocation, ParseError, quote};
+use lab::kit::{self, Cluster, CommandLine, Config};
+use mvcc::Bytes;
+use protocol::NodeId;
+use scene::ConsolePanel;
+use sim::World;
+use sim::saved::check::TEXT_MAX;
+use verify::ActionError;
+
+use crate::nodes::{self, Nodes};
+use crate::system::Etcd;
+
+/// A saved action begins with the name of the client.
+const LINE_MAX: usize = TEXT_MAX - "c1 ".len();
+
+/// The verbs of the recipes, each with its arguments.
+const VERBS: [(&str, &str); 12] = [
+    ("acquire", ""),
+    ("campaign", ""),
+    ("write", ""),
+    ("proclaim", " VALUE"),
+    ("release", ""),
+    ("resign", ""),
+    ("observe", ""),
+    ("register", " [KEY VALUE]"),
+    ("deregister", ""),
+    ("discover", " [PREFIX]"),
+    ("connect", " MEMBER"),
+    ("interrupt", ""),
+];
+
+impl CommandLine for Etcd {
+    fn examples(&self) -> &'static [(&'static str, &'static str)] {
+        &[
+            ("put greeting hello", "Writes a key through the log"),
+            ("get greeting -w json", "Reads it, with its revisions"),
+            ("get greeting --consistency=s --endpoints=s2", "Reads the local copy of s2"),
+            ("del greeting", "Deletes it"),
+            (
+                "txn if create(\"a\") = \"0\" then put a 1 else get a",
+                "Creates a key only if it does not exist",
+            ),
+            ("watch \"\" --prefix", "Prints every change until you enter interrupt"),
+            ("lease grant 10", "Creates a lease. Attach a key with put a 1 --lease=ID"),
+            ("lease list", "Lists the leases"),
+            ("compaction 2", "Discards the history before revision 2"),
+            ("lock mutex", "Waits for a lock, and holds it until you enter release"),
+            ("elect primary me", "Campaigns, and leads until you enter resign"),
+            ("endpoint status -w table", "Shows the term, index and role of each member"),
+            ("member list", "Lists the members with their ids"),
+            ("move-leader 2", "Transfers the leadership to s2"),
+            ("register", "Registers the client under a lease in services/"),
+            ("discover", "Lists services/, then watches it"),
+            ("interrupt", "Stops the newest running command, as Ctrl-C does"),
+        ]
+    }
+
+    fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
+        &[
+            ("acquire", "Acquire", "Waits for the lock"),
+            ("campaign", "Campaign", "Campaigns in the election"),
+            ("write", "Write", "Writes to the storage with the fencing token"),
+            ("release", "Release", "Releases the lock, resigns, or stops waiting"),
+            ("interrupt", "Interrupt", "Stops the newest running command, as Ctrl-C does"),
+        ]
+    }
+
+    fn is_verbatim(&self) -> bool {
+        true
+    }
+
+    fn parse(
+        &self,
+        config: &Config,
+        node: NodeId,
+        text: &str,
+    ) -> Result<Box<kit::Message>, ActionError> {
+        if !config.roster.is_client(node) {
+            let why =
+                "Only clients take commands. To choose a member, enter c1 get a --endpoints s2";
+            return Err(ActionError::Never(why.to_owned()));
+        }
+        let command = config.command(Command::App(action(config, text)?));
+        let line = self.print(config, &command);
+        if LINE_MAX < line.chars().count() {
+            Err(ActionError::Never(format!("A command has at most {LINE_MAX} characters")))
+        } else if line.contains(char::is_control) {
+            let why = r#"Enter a line break in a transaction, as in txn then put a "1\n2""#;
+            Err(ActionError::Never(why.to_owned()))
+        } else {
+            Ok(command)
+        }
+    }
+
+    fn print(&self, config: &Config, command: &kit::Message) -> String {
+        let Command::App(action) = command.get() else {
+            unreachable!("`parse` gives only actions")
+        };
+        let word = |bytes: &Bytes| quote(&String::from_utf8_lossy(bytes)).into_owned();
+        match action {
+            Action::Acquire => "acquire".to_owned(),
+            Action::Campaign => "campaign".to_owned(),
+            Action::Write => "write".to_owned(),
+            Action::Proclaim(value) => format!("proclaim {}", word(value)),
+            Action::Release => "release".to_owned(),
+            Action::Observe => "observe".to_owned(),
+            Action::Register(None) => "register".to_owned(),
+            Action::Register(Some((key, value))) => {
+                format!("register {} {}", word(key), word(value))
+            }
+            Action::Deregister => "deregister".to_owned(),
+            Action::Discover(prefix) => format!("discover {}", word(prefix)),
+            Action::Connect(member) => format!("connect {}", config.roster.name(*member)),
+            Action::Interrupt => "interrupt".to_owned(),
+            Action::Console(line) => line.to_string(),
+        }
+    }
+
+    fn refusal(
+        &self,
+        world: &World<Cluster>,
+        node: NodeId,
+        command: &kit::Message,
+    ) -> Option<String> {
+        let Command::App(action) = command.get() else { return None };
+        let why = world.node(node)?.app()?.refusal(action)?;
+        Some(format!("{} {why}", world.name(node)))
+    }
+}
+
+fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
+    let first = text.split_whitespace().next().unwrap_or_default();
+    let Some((verb, operands)) = VERBS.into_iter().find(|(verb, _)| *verb == first) else {
+        return etcdctl(config, text);
+    };
+    let usage = || ActionError::Never(format!("Usage: {verb}{operands}"));
+    let words = shlex::split(text).ok_or_else(usage)?;
+    Ok(match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+        ["acquire"] => Action::Acquire,
+        ["campaign"] => Action::Campaign,
+        ["write"] => Action::Write,
+        ["proclaim", value] => Action::Proclaim(value.into()),
+        ["release" | "resign"] => Action::Release,
+        ["observe"] => Action::Observe,
+        ["register"] => Action::Register(None),
+        ["register", key, value] if !key.is_empty() => {
+            Action::Register(Some((key.into(), value.into())))
+        }
+        ["deregister"] => Action::Deregister,
+        ["discover"] => Action::Discover(AppConfig::SERVICES.into()),
+        ["discover", prefix] if !prefix.starts_with('-') => Action::Discover(prefix.into()),
+        ["connect", name] => {
+            let mut members = nodes::config(config).member.ids().iter();
+            let member = members.find(|member| config.roster.name(*member) == name);
+            Action::Connect(
+                member.ok_or_else(|| ActionError::Absent(format!("Unknown member {name}")))?,
+            )
+        }
+        ["interrupt"] => Action::Interrupt,
+        _ => return Err(usage()),
+    })
+}
+
+/// A line that `etcdctl` rejects gets its error without being sent, so the run stays as it was.
+fn etcdctl(config: &Config, text: &str) -> Result<Action, ActionError> {
+    let invocation = Invocation::parse(text).map_err(|error| {
+        ActionError::Never(match &error {
+            ParseError::Usage(why) if why.starts_with("unknown command") => {
+                let verbs = VERBS.map(|(verb, _)| verb).join(", ");
+                format!("{error}. Enter help for its commands, or one of {verbs}")
+            }
+            ParseError::Usage(_) | ParseError::Unsupported(_) => error.to_string(),
+        })
+    })?;
+    let line = Line::new(nodes::config(config), invocation).map_err(ActionError::Absent)?;
+    Ok(Action::Console(Rc::new(line)))
+}
+
+/// The transcript of a client's console.
+pub(crate) fn console(world: &World<Cluster>, id: NodeId) -> ConsolePanel {
+    let exchange = |exchange: &Exchange| {
+        let text = [&*exchange.printed().out, &exchange.printed().err].concat();
+        let output = text.strip_suffix('\n').unwrap_or_default().to_owned();
+        let is_pending = text.is_empty() && exchange.awaits_reply();
+        (exchange.line().to_string(), (!is_pending).then_some(output))
+    };
+    let app = world.node(id).and_then(etcd::Node::app);
+    ConsolePanel {
+        actor: id.0,
+        prompt: "$ etcdctl".to_owned(),
+        exchanges: app.into_iter().flat_map(etcd::App::console).map(exchange).collect(),
+    }
+}

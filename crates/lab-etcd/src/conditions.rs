@@ -1,0 +1,81 @@
+//! What a script can wait for, and the role words. `docs/systems/etcd.md` lists them.
+
+use std::rc::Rc;
+
+use etcd::{Note, Phase};
+use lab::kit::{self, Cluster, Config, Fields, RoleWord, Test};
+use mvcc::Bytes;
+use protocol::NodeId;
+use sim::World;
+
+use crate::nodes::Nodes;
+use crate::notes;
+use crate::system::{Etcd, SPEC};
+
+pub(crate) const ROLE_WORDS: &[RoleWord] = &[
+    raft_view::candidate::<Etcd>(),
+    RoleWord {
+        word: "holder",
+        find: |world| world.contenders().find(|(_, it)| it.phase().holds()).map(|(id, _)| id),
+    },
+];
+
+/// An example of each fact of [`script_facts`].
+pub(crate) const SCRIPT_FACTS: &[&str] =
+    &["holds", "waits", "registered", "answered", "watches s1"];
+
+pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
+    let Some(app) = world.app(id) else { return Fields::new() };
+    let phase = app.contender().map(etcd::Contender::phase);
+    let flags = [
+        ("holds", phase.is_some_and(Phase::holds)),
+        ("waits", matches!(phase, Some(Phase::Waiting(_)))),
+        ("registered", app.registration().is_some_and(|it| it.lease().is_some())),
+        ("answered", app.console().next_back().is_some_and(|it| !it.awaits_reply())),
+    ];
+    let flags = flags.into_iter().filter(|(_, holds)| *holds).map(|(key, _)| (key, String::new()));
+    let serving =
+        world.members().filter(|(_, it)| it.watchers().iter().any(|it| it.caller.client == id));
+    flags.chain(serving.map(|(member, _)| ("watches", world.name(member)))).collect()
+}
+
+/// Parses the conditions that are no facts about a client.
+pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Test, String>> {
+    if let Some(test) = raft_view::condition::<Etcd>(config, text) {
+        return Some(Ok(test));
+    }
+    let words: Vec<&str> = text.split_whitespace().collect();
+    let member = |name| raft_view::server_named::<Etcd>(config, name).ok();
+    Some(Ok(match words[..] {
+        ["event", code] => return Some(event(None, code)),
+        [name, "event", code] => return Some(event(Some(config.roster.node(name)?), code)),
+        [name, "revision", revision] => {
+            let (id, revision): (_, u64) = (member(name)?, revision.parse().ok()?);
+            Rc::new(move |world, _| {
+                world.member(id).is_some_and(|it| revision <= it.store().revision())
+            })
+        }
+        [name, verb @ ("has" | "lacks"), key] => {
+            let (id, key, is_wanted) = (member(name)?, Bytes::from(key), verb == "has");
+            Rc::new(move |world, _| {
+                world.member(id).is_some_and(|it| it.store().get(&key).is_some() == is_wanted)
+            })
+        }
+        _ => return None,
+    }))
+}
+
+/// Holds in a step in which a node, or this one, makes a note with this code.
+fn event(node: Option<NodeId>, code: &str) -> Result<Test, String> {
+    let mut codes = SPEC.sentences.notes().filter_map(|pattern| pattern.split(' ').next());
+    let code = codes.find(|known| *known == code).ok_or_else(|| {
+        format!(
+            "Unknown event “{code}”: enter the code of a note in a trace, such as lease_expired"
+        )
+    })?;
+    Ok(Rc::new(move |world, events| {
+        kit::notes::<Note>(events).any(|(by, note)| {
+            node.is_none_or(|node| node == by) && notes::data(world.config(), note).code == code
+        })
+    }))
+}

@@ -1,0 +1,61 @@
+//! The metrics of the store. The common request metrics count all calls but keep-alives.
+
+use etcd::{CallId, ClientNote, ClientOutput, MemberNote, Note, Output, WatchResponse};
+use lab::kit::{self, Node};
+use lab::{Counter, RequestEvent};
+use sim::Event;
+
+pub(crate) const ALL: &[Counter] = &[
+    Counter::total(
+        "forwarded_proposals",
+        "Forwarded proposals",
+        "Proposals that followers sent on to the leader",
+    ),
+    Counter::total("lease_renewals", "Lease renewals", "Keep-alives that a leader accepted"),
+    Counter::total("leases_expired", "Expired leases", "Lease countdowns that ended on a leader"),
+    Counter::total("watch_events", "Watch events", "Events that members sent to watchers"),
+    Counter::total("watches_resumed", "Resumed watches", "Watch streams that clients opened again"),
+    Counter::total(
+        "endpoint_switches",
+        "Endpoint switches",
+        "Failovers of clients to the next member",
+    ),
+];
+
+pub(crate) fn count(events: &[Event<Node>], totals: &mut [u64]) {
+    let [forwarded, renewals, expired, sent, resumed, switches] = totals else {
+        unreachable!("there is one total for each counter");
+    };
+    for (_, note) in kit::notes::<Note>(events) {
+        if let Note::Member(note) = note {
+            *forwarded += u64::from(matches!(note, MemberNote::ForwardedProposal { .. }));
+            *renewals += u64::from(matches!(note, MemberNote::Renewed { .. }));
+            *expired += u64::from(matches!(note, MemberNote::Expired(_)));
+            if let MemberNote::Notified { response: WatchResponse::Events(events), .. } = note {
+                *sent += events.len() as u64;
+            }
+        } else if let Note::Client(note) = note {
+            *resumed += u64::from(matches!(note, ClientNote::Watching { is_resumed: true, .. }));
+            *switches += u64::from(matches!(note, ClientNote::FailedOver { .. }));
+        }
+    }
+}
+
+pub(crate) fn request(output: &Output) -> Option<(u64, RequestEvent)> {
+    let Output::Client(output) = output else { return None };
+    let (call, event) = match output {
+        ClientOutput::Invoked(call) => (call, RequestEvent::Asked),
+        ClientOutput::Completed { call, result: Ok(_) } => (call, RequestEvent::Answered),
+        ClientOutput::Completed { call, result: Err(failure) } if failure.is_indeterminate() => {
+            (call, RequestEvent::Unknown)
+        }
+        ClientOutput::Completed { call, .. } => (call, RequestEvent::Refused),
+        ClientOutput::Watching { .. }
+        | ClientOutput::Watched { .. }
+        | ClientOutput::LeaseLost(_) => {
+            return None;
+        }
+    };
+    let number = u64::from(call.serial.incarnation) << 32 | u64::from(call.serial.number);
+    (call.id != CallId::KEEP_ALIVE).then_some((number, event))
+}

@@ -1,0 +1,68 @@
+//! How nodes look. A colour is a term, as in Raft.
+
+mod client;
+
+use etcd::Member;
+use lab::NodeView;
+use lab::kit::Cluster;
+use protocol::NodeId;
+use scene::measure::clip;
+use scene::{Shape, StateLine, Tone};
+use sim::World;
+use storage::Fencing;
+
+use crate::nodes::Nodes;
+use crate::observed::Observed;
+use crate::system::Etcd;
+
+pub(crate) use client::{Activity, activity, contests};
+
+/// The longest line of state beside a node, in characters.
+const STATE_MAX: usize = 20;
+
+pub(crate) fn node_view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeView {
+    if world.config().roster.is_client(id) {
+        client::view(world, observed, id)
+    } else if world.etcd().storage_id() == Some(id) {
+        of_storage(world, id)
+    } else {
+        let view = raft_view::node_view::<Etcd>(world, id);
+        match world.member(id) {
+            Some(member) => of_member(member, view),
+            None => view,
+        }
+    }
+}
+
+/// The revision takes the place of Raft's commit index, which the logs show.
+fn of_member(member: &Member, mut view: NodeView) -> NodeView {
+    view.state.retain(|line| !line.text.starts_with("commit"));
+    if member.is_blocked() {
+        view.state = vec![StateLine::strong("waits for its disk", Tone::Doubt)];
+    }
+    let revision = format!("revision {}", member.store().revision());
+    view.caption = format!("{revision} · {}", view.caption);
+    view.state.insert(0, StateLine::plain(revision));
+    view
+}
+
+fn of_storage(world: &World<Cluster>, id: NodeId) -> NodeView {
+    let last = world.storage(id).last();
+    let written = last
+        .map_or("no write yet".to_owned(), |it| format!("last write: {}", world.name(it.client)));
+    let fencing = match (world.etcd().storage, last.and_then(|write| write.fence)) {
+        (Some(Fencing::On), Some(token)) => format!("needs token ≥ {token}"),
+        (Some(Fencing::On), None) => "fencing on".to_owned(),
+        (Some(Fencing::Off) | None, _) => "fencing off".to_owned(),
+    };
+    NodeView {
+        shape: Some(Shape::Card),
+        caption: format!("{written} · {fencing}"),
+        state: vec![line(written, Tone::Plain), line(fencing, Tone::Plain)],
+        ..NodeView::plain("Storage")
+    }
+}
+
+fn line(text: String, tone: Tone) -> StateLine {
+    StateLine { text: clip(text, STATE_MAX), tone, is_strong: tone != Tone::Plain }
+}

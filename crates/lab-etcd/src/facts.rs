@@ -1,0 +1,113 @@
+//! The state of each node, for the inspector and for traces.
+
+use etcd::{App, Cache, Member, Node};
+use lab::kit::{Cluster, Fields, facts};
+use lab::{FactGroup, spaced};
+use protocol::NodeId;
+use sim::World;
+
+use crate::nodes::Nodes;
+use crate::system::Etcd;
+use crate::words;
+
+/// The most items of a list that a fact names.
+const LISTED_MAX: usize = 8;
+
+pub(crate) fn of_node(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
+    if world.etcd().member.ids().contains(id) {
+        let (subtitle, raft) = raft_view::facts::<Etcd>(world, id);
+        let store = world.member(id).map(|member| facts("Store", of_member(world, id, member)));
+        return (subtitle, store.into_iter().chain(raft).collect());
+    }
+    match world.node(id).and_then(Node::app) {
+        Some(app) => (
+            "An application with an etcdctl console".to_owned(),
+            vec![facts("Client", of_client(world, app)), facts("Recipes", of_recipes(app))],
+        ),
+        None if world.config().roster.is_client(id) => {
+            ("Down: its memory is lost".to_owned(), Vec::new())
+        }
+        None => {
+            let last = world.storage(id).last();
+            let fields = vec![
+                ("Last writer", list(last.map(|write| world.name(write.client)))),
+                ("Fencing token", list(last.and_then(|write| write.fence))),
+            ];
+            ("The resource that the lock protects".to_owned(), vec![facts("On disk", fields)])
+        }
+    }
+}
+
+fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
+    let mut items = items.into_iter();
+    let named: Vec<String> = items.by_ref().take(LISTED_MAX).map(|it| it.to_string()).collect();
+    match items.count() {
+        _ if named.is_empty() => "none".to_owned(),
+        0 => named.join("; "),
+        more => format!("{}; {more} more", named.join("; ")),
+    }
+}
+
+fn of_member(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields {
+    let (store, names) = (member.store(), |node| world.name(node));
+    let leases = store.leases().map(|(lease, it)| {
+        let left = world
+            .lease_left(id, lease)
+            .map(|left| format!(", {} left", spaced(left.0 / 100_000 * 100_000)));
+        format!("{lease}: TTL {} s{}", it.ttl, left.unwrap_or_default())
+    });
+    let watches = member
+        .watchers()
+        .iter()
+        .map(|it| format!("{} on {}", names(it.caller.client), words::keys(&it.watch.keys)));
+    let pending = member
+        .pending()
+        .map(|(caller, it)| format!("{} of {}", words::request(it, &names), names(caller.client)));
+    vec![
+        ("Revision", store.revision().to_string()),
+        ("Compacted revision", list(Some(store.compacted()).filter(|it| 0 < *it))),
+        ("Keys", store.keys().len().to_string()),
+        ("Leases", list(leases)),
+        ("Watches", list(watches)),
+        ("Pending requests", list(pending)),
+    ]
+}
+
+fn of_client(world: &World<Cluster>, app: &App) -> Fields {
+    let (client, names) = (app.client(), |node| world.name(node));
+    let watches = client.watches().iter().map(|open| {
+        let from = if open.watch.start == 0 {
+            "now".to_owned()
+        } else {
+            format!("revision {}", open.watch.start)
+        };
+        let member = open.stream.map_or("no member".to_owned(), |(member, _)| names(member));
+        format!("{} from {from}, on {member}", words::keys(&open.watch.keys))
+    });
+    vec![
+        ("Endpoint", names(client.endpoint())),
+        (
+            "Open requests",
+            list(client.calls().map(|(call, _)| words::request(&call.request, &names))),
+        ),
+        ("Watches", list(watches)),
+        ("Leases kept alive", list(client.leases())),
+    ]
+}
+
+fn of_recipes(app: &App) -> Fields {
+    let contender = app.contender();
+    let cached = app.discovery().into_iter().flat_map(Cache::entries);
+    vec![
+        ("Lock or election key", list(contender.and_then(|it| it.key()).map(words::text))),
+        ("Fencing token", list(contender.and_then(etcd::Contender::revision))),
+        ("Last bid", list(app.ending().map(|ending| words::ending(ending).1))),
+        (
+            "Observed leader",
+            list(app.observer().and_then(Cache::oldest).map(|kv| words::text(&kv.value))),
+        ),
+        ("Registered key", list(app.registration().map(|it| words::text(it.key())))),
+        ("Cache", list(cached.map(|kv| words::key_value(&kv.key, &kv.value)))),
+        ("Cache revision", list(app.discovery().and_then(Cache::revision))),
+    ]
+}

@@ -1,0 +1,20 @@
+//! The etcd lab: settings, console, captions, picture, invariants and scenarios, described with
+//! [`lab::kit`]. Start at `system.rs`. Everything about Raft itself comes from [`raft_view`].
+
+mod commands;
+mod conditions;
+mod counters;
+mod depict;
+mod facts;
+mod message;
+mod nodes;
+mod notes;
+mod observed;
+mod scenarios;
+mod settings;
+mod system;
+mod tree;
+mod words;
+
+pub use scenarios::{ENTRY, SCENARIOS, first};
+pub use system::Etcd;

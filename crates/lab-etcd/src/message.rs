@@ -1,0 +1,193 @@
+//! The kinds of messages, their appearance and their fields.
+
+use etcd::{Config, Message, Request, Response, WatchResponse};
+use lab::kit::{Data, Datum};
+use lab::{MessageView, data};
+use mvcc::Error;
+use protocol::NodeId;
+use raft_view::HasRaft;
+use scene::measure::clip;
+use scene::{PacketKind, Tone};
+use storage::Outcome;
+
+use crate::system::Etcd;
+use crate::words;
+
+/// The longest tag, in characters.
+const TAG_MAX: usize = 24;
+
+const OF_MEMBERS: [&str; 6] =
+    ["propose", "forward", "forward-reply", "connected", "reply", "watch-response"];
+const OF_CLIENTS: [&str; 5] = ["connect", "request", "watch", "cancel-watch", "write"];
+const OF_STORAGE: [&str; 1] = ["write-reply"];
+
+/// All kinds, under the names that a user types: `lose propose 1000`.
+pub(crate) const KINDS: &[&str] = &{
+    let parts: [&[&str]; 4] = [raft_view::KINDS, &OF_MEMBERS, &OF_CLIENTS, &OF_STORAGE];
+    let mut all =
+        [""; raft_view::KINDS.len() + OF_MEMBERS.len() + OF_CLIENTS.len() + OF_STORAGE.len()];
+    let (mut part, mut filled) = (0, 0);
+    while part < parts.len() {
+        all.split_at_mut(filled).1.split_at_mut(parts[part].len()).0.copy_from_slice(parts[part]);
+        filled += parts[part].len();
+        part += 1;
+    }
+    all
+};
+
+pub(crate) const fn kind(message: &Message) -> &'static str {
+    match message {
+        Message::Raft(message) => raft_view::kind(message),
+        Message::Propose(_) => "propose",
+        Message::Forward(..) => "forward",
+        Message::Forwarded(..) => "forward-reply",
+        Message::Connect => "connect",
+        Message::Connected => "connected",
+        Message::Request(..) => "request",
+        Message::Reply(..) => "reply",
+        Message::Watch(..) => "watch",
+        Message::CancelWatch(_) => "cancel-watch",
+        Message::Watched(..) => "watch-response",
+        Message::Write(_) => "write",
+        Message::Written(..) => "write-reply",
+    }
+}
+
+pub(crate) fn sends(config: &Config, node: NodeId, kind: &str) -> bool {
+    if config.member.ids().contains(node) {
+        OF_MEMBERS.contains(&kind) || raft_view::sends(&config.member.raft, kind)
+    } else if config.storage_id() == Some(node) {
+        OF_STORAGE.contains(&kind)
+    } else {
+        OF_CLIENTS.contains(&kind) && (kind != "write" || config.storage.is_some())
+    }
+}
+
+/// Requests name only members, whose names follow from their numbers.
+fn request_text(request: &Request) -> String {
+    words::request(request, &|member| format!("s{}", member.0 + 1))
+}
+
+fn result_text(result: Result<&Response, &Error>) -> (PacketKind, String) {
+    match result {
+        Ok(response) => (PacketKind::Granted, words::response(response)),
+        Err(error) => (PacketKind::Refused, words::error(*error).to_owned()),
+    }
+}
+
+fn watch_text(response: &WatchResponse) -> (PacketKind, String) {
+    match response {
+        WatchResponse::Created(_) => (PacketKind::Granted, "watch created".to_owned()),
+        WatchResponse::Events(events) => (PacketKind::Request, words::events(events)),
+        WatchResponse::Progress(revision) => {
+            (PacketKind::Granted, format!("progress, rev {revision}"))
+        }
+        WatchResponse::Compacted(revision) => {
+            (PacketKind::Refused, format!("compacted at rev {revision}"))
+        }
+        WatchResponse::Cancelled(error) => {
+            (PacketKind::Refused, format!("cancelled: {}", words::error(*error)))
+        }
+    }
+}
+
+pub(crate) fn view(message: &Message) -> MessageView {
+    use PacketKind::{Granted, Refused, Request};
+    let (letter, (kind, label)) = match message {
+        Message::Raft(message) => return raft_view::message_view::<Etcd>(message),
+        Message::Propose(op) => ('F', (Request, format!("Propose({})", Etcd::op_cell(op)))),
+        Message::Forward(_, request) => ('F', (Request, request_text(request))),
+        Message::Forwarded(_, result) => ('F', result_text(result.as_deref())),
+        Message::Connect => ('C', (Request, "connect".to_owned())),
+        Message::Connected => ('C', (Granted, "connected".to_owned())),
+        Message::Request(_, request) => ('Q', (Request, request_text(request))),
+        Message::Reply(_, result) => ('Q', result_text(result.as_deref().map(|it| &it.response))),
+        Message::Watch(_, watch) => {
+            let from =
+                if watch.start == 0 { String::new() } else { format!(" --rev {}", watch.start) };
+            ('W', (Request, format!("watch {}{from}", words::keys(&watch.keys))))
+        }
+        Message::CancelWatch(_) => ('W', (Request, "cancel watch".to_owned())),
+        Message::Watched(_, response) => ('W', watch_text(response)),
+        Message::Write(write) => {
+            let token = write.fence.map(|fence| format!(", token {fence}"));
+            ('D', (Request, format!("write{}", token.unwrap_or_default())))
+        }
+        Message::Written(_, Outcome::Accepted) => ('D', (Granted, "written".to_owned())),
+        Message::Written(_, Outcome::Rejected { .. }) => ('D', (Refused, "stale token".to_owned())),
+    };
+    let is_background =
+        matches!(message, Message::Connect | Message::Connected | Message::CancelWatch(_));
+    let is_event = matches!(message, Message::Watched(_, WatchResponse::Events(_)));
+    MessageView {
+        letter,
+        kind,
+        tone: if is_event { Tone::Doubt } else { Tone::Plain },
+        tag: if is_background { String::new() } else { clip(label.clone(), TAG_MAX) },
+        label,
+    }
+}
+
+fn result_data(result: Result<&Response, &Error>) -> Data {
+    match result {
+        Ok(response) => data! { response: words::response(response) },
+        Err(error) => data! { error: error.text() },
+    }
+}
+
+/// The fields of a message on a watch stream.
+pub(crate) fn watch_data(response: &WatchResponse) -> Data {
+    match response {
+        WatchResponse::Created(revision) => data! { response: "created", revision: *revision },
+        WatchResponse::Events(events) => data! {
+            response: "events",
+            revision: events.last().map(mvcc::Event::revision),
+            events: events.chunks(1).map(words::events).collect::<Datum>(),
+        },
+        WatchResponse::Progress(revision) => data! { response: "progress", revision: *revision },
+        WatchResponse::Compacted(revision) => data! { response: "compacted", revision: *revision },
+        WatchResponse::Cancelled(error) => data! { response: "cancelled", error: error.text() },
+    }
+}
+
+pub(crate) fn data(from: NodeId, message: &Message) -> Data {
+    let (name, fields) = match message {
+        Message::Raft(it) => {
+            (raft_view::message_name(it), raft_view::message_data::<Etcd>(from, it))
+        }
+        Message::Propose(op) => ("Propose", Etcd::op_data(op)),
+        Message::Forward(caller, request) => {
+            ("Forward", data! { client: caller.client, request: request_text(request) })
+        }
+        Message::Forwarded(caller, result) => (
+            "ForwardReply",
+            [data! { client: caller.client }, result_data(result.as_deref())].concat(),
+        ),
+        Message::Connect => ("Connect", Data::new()),
+        Message::Connected => ("Connected", Data::new()),
+        Message::Request(serial, request) => {
+            ("Request", data! { id: serial.number, request: request_text(request) })
+        }
+        Message::Reply(serial, result) => {
+            let revision = result.as_ref().ok().map(|reply| reply.header.revision);
+            let result = result_data(result.as_deref().map(|reply| &reply.response));
+            ("Reply", [data! { id: serial.number, revision: revision }, result].concat())
+        }
+        Message::Watch(serial, watch) => (
+            "Watch",
+            data! {
+                id: serial.number, keys: words::keys(&watch.keys), start_revision: watch.start,
+                require_leader: watch.require_leader,
+            },
+        ),
+        Message::CancelWatch(serial) => ("CancelWatch", data! { id: serial.number }),
+        Message::Watched(serial, response) => {
+            ("WatchResponse", [data! { id: serial.number }, watch_data(response)].concat())
+        }
+        Message::Write(write) => ("Write", data! { token: write.fence }),
+        Message::Written(write, outcome) => {
+            ("WriteReply", data! { token: write.fence, accepted: *outcome == Outcome::Accepted })
+        }
+    };
+    [data! { type: name }, fields].concat()
+}

@@ -1,0 +1,129 @@
+//! Typed access to the nodes of a world, and to the Raft in its members.
+
+use etcd::{
+    App, Client, Config, Contender, Disk, Member, MemberNote, Message, Node, Note, Op, Output,
+};
+use lab::data;
+use lab::kit::{self, Cluster, Data};
+use mvcc::LeaseId;
+use protocol::{Micros, NodeId, NodeSet};
+use raft::{Entry, Index, Raft};
+use raft_view::HasRaft;
+use sim::{Host, World};
+use storage::Storage;
+
+use crate::system::Etcd;
+use crate::words;
+
+/// The configuration that the nodes boot with.
+pub(crate) fn config(config: &kit::Config) -> &Config {
+    config.nodes()
+}
+
+/// A world of this system. A node that is down has no process.
+pub(crate) trait Nodes {
+    fn etcd(&self) -> &Config;
+    fn machine(&self, id: NodeId) -> &Host<kit::Node>;
+    /// The time left until a deadline on this node's monotonic clock.
+    fn time_until(&self, id: NodeId, deadline: Micros) -> Micros;
+
+    fn node(&self, id: NodeId) -> Option<&Node> {
+        self.machine(id).process.as_deref().map(kit::Value::get)
+    }
+
+    fn member(&self, id: NodeId) -> Option<&Member> {
+        self.node(id)?.member()
+    }
+
+    /// The running members and spares.
+    fn members(&self) -> impl Iterator<Item = (NodeId, &Member)> {
+        self.etcd().member.ids().iter().filter_map(|id| Some((id, self.member(id)?)))
+    }
+
+    fn client(&self, id: NodeId) -> Option<&Client> {
+        self.node(id)?.client()
+    }
+
+    fn app(&self, id: NodeId) -> Option<&App> {
+        self.node(id)?.app()
+    }
+
+    /// The running clients that hold or wait for a lock or the leadership.
+    fn contenders(&self) -> impl Iterator<Item = (NodeId, &Contender)> {
+        self.etcd().client_ids().iter().filter_map(|id| Some((id, self.app(id)?.contender()?)))
+    }
+
+    /// The state of the storage node; while it is down, that on its disk.
+    fn storage(&self, id: NodeId) -> Storage {
+        if let Some(Node::Storage(_, storage)) = self.node(id) {
+            *storage
+        } else {
+            self.machine(id).disk.content::<Disk>().map(|disk| disk.storage).unwrap_or_default()
+        }
+    }
+
+    /// The time that a lease has left on this member, if the member counts it down.
+    fn lease_left(&self, id: NodeId, lease: LeaseId) -> Option<Micros> {
+        Some(self.time_until(id, self.member(id)?.lease_deadline(lease)?))
+    }
+}
+
+impl Nodes for World<Cluster> {
+    fn etcd(&self) -> &Config {
+        config(self.config())
+    }
+
+    fn machine(&self, id: NodeId) -> &Host<kit::Node> {
+        self.host(id).expect("every node has a machine")
+    }
+
+    fn time_until(&self, id: NodeId, deadline: Micros) -> Micros {
+        Micros(deadline.0.saturating_sub(self.machine(id).clocks.at(self.now()).monotonic.0))
+    }
+}
+
+impl HasRaft for Etcd {
+    type Op = Op;
+
+    fn servers(kit: &kit::Config) -> NodeSet {
+        config(kit).member.ids()
+    }
+
+    fn raft_config(kit: &kit::Config) -> &raft::Config {
+        &config(kit).member.raft
+    }
+
+    fn raft(node: &Node) -> Option<&Raft<Op>> {
+        node.member().map(Member::raft)
+    }
+
+    fn disk(disk: &Disk) -> Option<&raft::Disk<Op>> {
+        Some(&disk.raft)
+    }
+
+    fn raft_message(message: &Message) -> Option<&raft::Message<Op>> {
+        if let Message::Raft(message) = message { Some(message) } else { None }
+    }
+
+    fn raft_note(note: &Note) -> Option<&raft::Note> {
+        if let Note::Member(MemberNote::Raft(note)) = note { Some(note) } else { None }
+    }
+
+    fn applied(output: &Output) -> Option<(Index, &Entry<Op>)> {
+        if let Output::Applied(it) = output { Some((it.index, &it.entry)) } else { None }
+    }
+
+    fn op_text(op: &Op) -> String {
+        words::store_request(&op.request)
+    }
+
+    fn op_cell(op: &Op) -> String {
+        words::cell(&op.request)
+    }
+
+    fn op_data(op: &Op) -> Data {
+        let (etcd::Origin::Client(etcd::Caller { client: origin, .. })
+        | etcd::Origin::Leader(origin)) = op.origin;
+        data! { origin: origin, request: Self::op_text(op) }
+    }
+}

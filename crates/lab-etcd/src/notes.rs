@@ -1,0 +1,50 @@
+//! Notes as data. A trace writes it, and `notes.txt` has a sentence for each, with its reason and
+//! source. Other programs read codes and fields: once published, each keeps its meaning.
+
+mod app;
+mod client;
+mod member;
+
+use etcd::{CallId, ClientNote, MemberNote, Note, WatchResponse};
+use lab::kit::{Config, NoteData};
+use lab::{MarkKind, data};
+use storage::Outcome;
+
+use crate::message::watch_data;
+use crate::words;
+
+pub(crate) use member::add_context;
+
+pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
+    match note {
+        Note::Member(note) => member::data(config, note),
+        Note::Client(note) => client::data(config, note),
+        Note::App(note) => app::data(note),
+        Note::Storage(write, Outcome::Accepted) => {
+            NoteData::new("write_accepted", data! { client: write.client, token: write.fence })
+        }
+        Note::Storage(write, Outcome::Rejected { highest }) => NoteData::new(
+            "write_rejected",
+            data! { client: write.client, token: write.fence, highest: *highest },
+        ),
+    }
+}
+
+/// A note about a message on a watch stream.
+fn of_stream(code: &'static str, keys: &mvcc::KeyRange, response: &WatchResponse) -> NoteData {
+    let fields = [data! { keys: words::keys(keys) }, watch_data(response)].concat();
+    let summary =
+        if let WatchResponse::Events(it) = response { Some(words::events(it)) } else { None };
+    NoteData { code, fields, more: data! { summary: summary } }
+}
+
+pub(crate) fn mark(note: &Note) -> Option<MarkKind> {
+    if let Note::Member(MemberNote::Raft(note)) = note {
+        return raft_view::mark(note);
+    }
+    let is_request = matches!(
+        note,
+        Note::Client(ClientNote::Sent { call, is_retry: false, .. }) if call.id != CallId::KEEP_ALIVE
+    );
+    is_request.then_some(MarkKind::Request)
+}

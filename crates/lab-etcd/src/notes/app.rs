@@ -1,0 +1,62 @@
+//! The notes of the recipes and of the console as data.
+
+use etcd::{AppNote, Purpose};
+use lab::data;
+use lab::kit::NoteData;
+
+use crate::words::{self, text};
+
+const fn goal(purpose: Purpose) -> &'static str {
+    match purpose {
+        Purpose::Lock => "lock",
+        Purpose::Election => "election",
+    }
+}
+
+pub(super) fn data(note: &AppNote) -> NoteData {
+    let (code, fields) = match note {
+        AppNote::Contending { purpose, name } => {
+            ("contending", data! { purpose: goal(*purpose), name: text(name) })
+        }
+        AppNote::SessionOpened { lease, ttl } => {
+            ("session_opened", data! { lease: lease.to_string(), ttl: *ttl })
+        }
+        AppNote::Enqueued { key, revision } => {
+            ("enqueued", data! { key: text(key), revision: *revision })
+        }
+        AppNote::Waiting { key, start } => ("waiting", data! { key: text(key), start: *start }),
+        AppNote::Woken { key, revision } => {
+            ("woken", data! { key: text(key), revision: *revision })
+        }
+        AppNote::Checking { key } => ("checking", data! { key: text(key) }),
+        AppNote::Acquired { purpose, key, revision } => {
+            ("acquired", data! { purpose: goal(*purpose), key: text(key), revision: *revision })
+        }
+        AppNote::Proclaimed { key, value, is_leased } => {
+            ("proclaimed", data! { key: text(key), value: text(value), leased: *is_leased })
+        }
+        AppNote::Writing { fence } => ("writing", data! { token: *fence }),
+        AppNote::Ended { purpose, ending, was_holder } => {
+            let ending = words::ending(*ending).0;
+            ("ended", data! { purpose: goal(*purpose), ending: ending, holder: *was_holder })
+        }
+        AppNote::Observed(leader) => {
+            ("observed", data! { leader: leader.as_ref().map(|kv| text(&kv.value)) })
+        }
+        AppNote::Registered { key, lease } => {
+            ("registered", data! { key: text(key), lease: lease.to_string() })
+        }
+        AppNote::Deregistered { key } => ("deregistered", data! { key: text(key) }),
+        AppNote::Listed { count, revision, is_serializable } => {
+            ("listed", data! { count: *count, revision: *revision, serializable: *is_serializable })
+        }
+        AppNote::Discovered { key, value } => {
+            ("discovered", data! { key: text(key), value: text(value) })
+        }
+        AppNote::Forgotten { key } => ("forgotten", data! { key: text(key) }),
+        AppNote::Started { key } => ("pod_started", data! { key: text(key) }),
+        AppNote::Stopped { key } => ("pod_stopped", data! { key: text(key) }),
+        AppNote::Printed { line, .. } => ("printed", data! { command: line.to_string() }),
+    };
+    NoteData::new(code, fields)
+}

@@ -1,0 +1,44 @@
+//! The notes of a client as data.
+
+use etcd::{Call, CallId, ClientNote};
+use lab::data;
+use lab::kit::{Config, Data, NoteData};
+
+use super::of_stream;
+use crate::words;
+
+pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
+    let with_call = |call: &Call, fields: Data| {
+        let request = words::request(&call.request, &|node| config.roster.name(node));
+        let background = [CallId::WORKLOAD, CallId::KEEP_ALIVE].contains(&call.id);
+        [data! { id: call.serial.number, request: request, background: background }, fields]
+            .concat()
+    };
+    let (code, fields) = match note {
+        ClientNote::Sent { call, member, is_retry } => {
+            ("sent", with_call(call, data! { member: *member, retry: *is_retry }))
+        }
+        ClientNote::Completed { call, result: Ok(reply) } => {
+            let (response, revision) = (words::response(&reply.response), reply.header.revision);
+            ("completed", with_call(call, data! { response: response, revision: revision }))
+        }
+        ClientNote::Completed { call, result: Err(failure) } => {
+            let unknown = failure.is_indeterminate() && !call.request.is_repeatable();
+            ("failed", with_call(call, data! { error: words::failure(*failure), unknown: unknown }))
+        }
+        ClientNote::FailedOver { from, to, why } => {
+            ("failed_over", data! { from: *from, to: *to, why: words::failure(*why) })
+        }
+        ClientNote::Watching { keys, start, member, is_resumed } => (
+            "watch_requested",
+            data! { keys: words::keys(keys), start: *start, member: *member, resumed: *is_resumed },
+        ),
+        ClientNote::Watched { keys, response } => {
+            return of_stream("watch_received", keys, response);
+        }
+        ClientNote::LeaseLost { lease, is_confirmed } => {
+            ("lease_lost", data! { lease: lease.to_string(), confirmed: *is_confirmed })
+        }
+    };
+    NoteData::new(code, fields)
+}

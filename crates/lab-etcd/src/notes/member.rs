@@ -1,0 +1,105 @@
+//! The notes of a member as data.
+
+use etcd::{MemberNote, Note, Op, Request};
+use lab::kit::{Cluster, Config, Data, Datum, NoteData};
+use lab::{data, spaced};
+use mvcc::{Error, Response};
+use protocol::NodeId;
+use raft_view::HasRaft;
+use sim::World;
+
+use super::of_stream;
+use crate::nodes::Nodes;
+use crate::system::Etcd;
+use crate::words;
+
+pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
+    let text = |request: &Request| words::request(request, &|node| config.roster.name(node));
+    let with_op = |op: &Op, fields: Data| [Etcd::op_data(op), fields].concat();
+    let (code, fields) = match note {
+        MemberNote::Raft(note) => return raft_view::note::<Etcd>(config, note),
+        MemberNote::Proposed { op, index } => ("proposed", with_op(op, data! { index: index.0 })),
+        MemberNote::ForwardedProposal { op, leader } => {
+            ("forwarded_proposal", with_op(op, data! { leader: *leader }))
+        }
+        MemberNote::Dropped(op) => ("dropped_proposal", Etcd::op_data(op)),
+        MemberNote::ForwardedRequest { client, request, leader } => (
+            "forwarded_request",
+            data! { client: *client, request: text(request), leader: *leader },
+        ),
+        MemberNote::AwaitsLeader { client, request } => {
+            ("awaits_leader", data! { client: *client, request: text(request) })
+        }
+        MemberNote::Applied { index, op, result } => {
+            let fields = with_op(op, [data! { index: index.0 }, effect(op, result)].concat());
+            ("applied", fields)
+        }
+        MemberNote::Replied { client, request, result, revision } => {
+            let fields = data! {
+                client: *client, request: text(request), read: read_mode(request),
+                response: result.as_ref().ok().map(words::response),
+                error: result.as_ref().err().map(|error| words::error(*error)),
+                revision: *revision,
+            };
+            ("replied", fields)
+        }
+        MemberNote::Blocked => ("blocked", Data::new()),
+        MemberNote::Unblocked => ("unblocked", Data::new()),
+        MemberNote::Promoted { leases, extension } => {
+            let fields = data! { leases: *leases, extension_us: extension.0 };
+            let more = data! { extension: spaced(extension.0) };
+            return NoteData { code: "leases_restarted", fields, more };
+        }
+        MemberNote::Demoted { leases } => ("leases_stopped", data! { leases: *leases }),
+        MemberNote::Renewed { lease, ttl } => {
+            ("lease_renewed", data! { lease: lease.to_string(), ttl: *ttl })
+        }
+        MemberNote::Expired(lease) => ("lease_expired", data! { lease: lease.to_string() }),
+        MemberNote::WatchOpened { client, keys, start } => {
+            ("watch_opened", data! { client: *client, keys: words::keys(keys), start: *start })
+        }
+        MemberNote::Notified { client, keys, response } => {
+            let mut note = of_stream("watch_sent", keys, response);
+            note.fields.push(("client", (*client).into()));
+            return note;
+        }
+    };
+    NoteData::new(code, fields)
+}
+
+fn read_mode(request: &Request) -> Option<&'static str> {
+    let Request::Store(request) = request else { return None };
+    let mode = if request.is_serializable() { "serializable" } else { "linearizable" };
+    request.is_read_only().then_some(mode)
+}
+
+/// What an entry did to the store.
+fn effect(op: &Op, result: &Result<Response, Error>) -> Data {
+    let response = match result {
+        Ok(response) => response,
+        Err(error) => return data! { error: words::error(*error) },
+    };
+    let fields = match (&op.request, response) {
+        (_, Response::Txn(txn)) => data! { succeeded: txn.succeeded },
+        (_, Response::DeleteRange(delete)) => data! { deleted: delete.deleted },
+        (_, Response::LeaseGrant { id, ttl, .. }) => data! { granted: id.to_string(), ttl: *ttl },
+        (mvcc::Request::LeaseRevoke(lease), _) => data! { revoked: lease.to_string() },
+        (mvcc::Request::Compact(revision), _) => data! { compacted: *revision },
+        (mvcc::Request::LeaseCheckpoint(leases), _) => {
+            let one = |(lease, left): &(mvcc::LeaseId, u64)| match left {
+                0 => format!("the full TTL for lease {lease}"),
+                _ => format!("{left} s for lease {lease}"),
+            };
+            data! { remaining: leases.iter().map(one).collect::<Datum>() }
+        }
+        _ => Data::new(),
+    };
+    [data! { revision: response.revision() }, fields].concat()
+}
+
+/// All members apply each entry; only the leader's sentence is narrated.
+pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, more: &mut Data) {
+    if matches!(note, Note::Member(MemberNote::Applied { .. })) {
+        more.extend(data! { leads: world.member(node).is_some_and(|it| it.raft().leads()) });
+    }
+}

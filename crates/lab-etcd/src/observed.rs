@@ -1,0 +1,81 @@
+//! What the picture needs of the past, and the world forgets.
+
+use std::borrow::Cow;
+
+use etcd::{CallId, ClientNote, MemberNote, Note, Response, WatchResponse};
+use lab::kit::{self, Seen};
+use mvcc::LeaseId;
+use protocol::{NodeId, SortedMap};
+use sim::Event;
+
+/// Older leases lose only the line to their client.
+const GRANTS_MAX: usize = 64;
+
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Observed {
+    /// The latest grants, each with the client that asked for it.
+    grants: Vec<(LeaseId, NodeId)>,
+    /// The latest reply or event of each client, since its start.
+    received: SortedMap<NodeId, ClientNote>,
+    /// The number of events that members have sent to watchers.
+    pub(crate) events_sent: u64,
+}
+
+impl Observed {
+    pub(crate) fn of(seen: &Seen) -> Cow<'_, Self> {
+        seen.own.get().map_or_else(Cow::default, Cow::Borrowed)
+    }
+
+    pub(crate) fn take_in(own: &mut kit::Memo, events: &[Event<kit::Node>]) {
+        for event in events {
+            if let Event::Stopped(node) = event {
+                own.change::<Self>().received.remove(*node);
+            }
+        }
+        for (node, note) in kit::notes(events) {
+            if let Note::Member(MemberNote::Notified {
+                response: WatchResponse::Events(sent),
+                ..
+            }) = note
+            {
+                own.change::<Self>().events_sent += sent.len() as u64;
+            } else if let Note::Client(note) = note
+                && is_shown(note)
+            {
+                own.change::<Self>().receive(node, note);
+            }
+        }
+    }
+
+    fn receive(&mut self, client: NodeId, note: &ClientNote) {
+        if let ClientNote::Completed { result: Ok(reply), .. } = note
+            && let Response::Store(mvcc::Response::LeaseGrant { id, .. }) = reply.response
+        {
+            if self.grants.len() == GRANTS_MAX {
+                self.grants.remove(0);
+            }
+            self.grants.push((id, client));
+        }
+        self.received.insert(client, note.clone());
+    }
+
+    /// The client that was granted this lease.
+    pub(crate) fn grantee(&self, lease: LeaseId) -> Option<NodeId> {
+        self.grants.iter().rfind(|(id, _)| *id == lease).map(|(_, client)| *client)
+    }
+
+    pub(crate) fn received(&self, client: NodeId) -> Option<&ClientNote> {
+        self.received.get(client)
+    }
+}
+
+fn is_shown(note: &ClientNote) -> bool {
+    matches!(note, ClientNote::Completed { call, .. } if call.id != CallId::KEEP_ALIVE)
+        || matches!(
+            note,
+            ClientNote::Watched {
+                response: WatchResponse::Events(_) | WatchResponse::Compacted(_),
+                ..
+            }
+        )
+}

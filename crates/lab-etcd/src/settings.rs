@@ -1,0 +1,287 @@
+//! All settings, in the order of the form, and the configuration that they make.
+
+use std::rc::Rc;
+
+use etcd::{AppConfig, ClientConfig, Config, Form, MemberConfig, Mix, Recipe, Workload};
+use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
+use protocol::Micros;
+use storage::Fencing;
+
+const MEMBERS_MAX: u64 = 9;
+const SECOND: u64 = 1_000_000;
+const MINUTE: u64 = 60 * SECOND;
+const SWITCH: Values = Values::Choice(&[("on", "On"), ("off", "Off")]);
+
+pub(crate) const SETTINGS: &[SettingSpec] = &[
+    SettingSpec::new(
+        "servers",
+        "Members",
+        Values::Number(1, MEMBERS_MAX),
+        "3",
+        "An even number tolerates no more crashes than the odd number below it",
+    ),
+    SettingSpec::new(
+        "spare",
+        "Spare servers",
+        Values::Number(0, MEMBERS_MAX - 1),
+        "0",
+        "Servers that run but are not members until you add them with “member add”",
+    ),
+    SettingSpec::new(
+        "clients",
+        "Clients",
+        Values::Number(0, 6),
+        "3",
+        "Each has an etcdctl console and can run the recipes. c1 connects to s1 first, c2 to s2, and so on",
+    ),
+    SettingSpec::new(
+        "heartbeat-interval",
+        "Heartbeat interval",
+        Values::Duration(1_000, 10 * SECOND),
+        "100ms",
+        "The length of a tick, and the time between heartbeats (etcd documentation, Tuning)",
+    ),
+    SettingSpec::new(
+        "election-timeout",
+        "Election timeout",
+        Values::Duration(5_000, 50 * SECOND),
+        "1s",
+        "At least five heartbeat intervals. Each timeout is a random number of ticks, less than twice this value",
+    ),
+    SettingSpec::new(
+        "pre-vote",
+        "PreVote",
+        SWITCH,
+        "on",
+        "A member checks that it could win before it increases its term. The default is on from etcd 3.5, and off in 3.4",
+    ),
+    SettingSpec::new(
+        "snapshot-count",
+        "Snapshot count",
+        Values::Number(1, 100_000),
+        "100000",
+        "The number of applied entries between snapshots. The log then keeps half that many entries, where etcd keeps 5000",
+    ),
+    SettingSpec::new(
+        "auto-compaction-retention",
+        "Auto-compaction retention",
+        Values::NumberOrOff(1, 100_000),
+        "off",
+        "The number of revisions to keep. The leader compacts the history when it is twice as long",
+    ),
+    SettingSpec::new(
+        "lease-checkpoint-interval",
+        "Lease checkpoint interval",
+        Values::DurationOr("off", SECOND, 60 * MINUTE),
+        "off",
+        "How often the leader writes the remaining TTL of each lease to the log. etcd uses 5 min if checkpoints are enabled",
+    ),
+    SettingSpec::new(
+        "watch-progress-notify-interval",
+        "Progress notification interval",
+        Values::Duration(100_000, 60 * MINUTE),
+        "10min",
+        "How often a member reports its revision to watches that ask for it",
+    ),
+    SettingSpec::new(
+        "timeout",
+        "Client timeout",
+        Values::Duration(1_000, 10 * MINUTE),
+        "5s",
+        "How long a request may take with all its attempts, like --command-timeout of etcdctl",
+    ),
+    SettingSpec::new(
+        "failover-after",
+        "Endpoint timeout",
+        Values::Duration(10_000, 10 * MINUTE),
+        "1s",
+        "How long a client waits for a connection, a read or a keep-alive before it tries the next member",
+    ),
+    SettingSpec::new(
+        "think",
+        "Think time",
+        Values::DurationOr("off", 1_000, MINUTE),
+        "off",
+        "The mean time between the requests of the workload. If off, there is no workload",
+    ),
+    SettingSpec::new(
+        "workload",
+        "Workload",
+        Values::Choice(&[
+            ("kv", "Puts, gets, deletes and transactions"),
+            ("writes", "Puts"),
+            ("mixed", "Also ranges, leases, compactions and a watch"),
+        ]),
+        "kv",
+        "The requests that clients send by themselves, if they have a think time",
+    ),
+    SettingSpec::new(
+        "recipe",
+        "Recipe",
+        Values::Choice(&[
+            ("none", "None"),
+            ("lock", "All clients contend for a lock"),
+            ("election", "All clients campaign in an election"),
+            ("discovery", "c1 discovers the other clients"),
+        ]),
+        "none",
+        "The recipe that clients start by themselves. Commands can start any recipe",
+    ),
+    SettingSpec::new(
+        "recipe-delay",
+        "Recipe delay",
+        Values::Duration(1_000, MINUTE),
+        "1s",
+        "A client waits for one to two times this duration before it starts the recipe, or starts it again",
+    ),
+    SettingSpec::new(
+        "contention",
+        "Locks and elections",
+        Values::Choice(&[
+            ("queue", "A queue of keys, as in etcd's client"),
+            ("single-key", "One key for all"),
+        ]),
+        "queue",
+        "In a queue each client waits for the key before its own. With one key, all try again when it is deleted",
+    ),
+    SettingSpec::new(
+        "session-ttl",
+        "Session TTL in seconds",
+        Values::Number(1, 3_600),
+        "10",
+        "The TTL of the lease of a recipe. etcd raises it to one and a half election timeouts",
+    ),
+    SettingSpec::new(
+        "work",
+        "Work time",
+        Values::DurationOr("off", 1_000, 10 * MINUTE),
+        "off",
+        "How long a holder works before it writes to the storage node and releases. If off, it waits for your commands",
+    ),
+    SettingSpec::new(
+        "report-interval",
+        "Health report interval",
+        Values::DurationOr("off", 10_000, 10 * MINUTE),
+        "off",
+        "How often a holder rewrites its key. It steps down if that write fails",
+    ),
+    SettingSpec::new(
+        "storage",
+        "Storage node",
+        Values::Choice(&[
+            ("none", "None"),
+            ("unfenced", "Accepts every write"),
+            ("fenced", "Rejects stale fencing tokens"),
+        ]),
+        "none",
+        "The resource that a lock protects. The fencing token is the create revision of the holder's key",
+    ),
+    SettingSpec::new(
+        "list-consistency",
+        "Discovery reads",
+        Values::Choice(&[("linearizable", "Linearizable"), ("serializable", "Serializable")]),
+        "linearizable",
+        "How discovery lists the keys before it watches them. A serializable read may be stale",
+    ),
+    SettingSpec::new(
+        "require-leader",
+        "Watches require a leader",
+        SWITCH,
+        "on",
+        "A member cancels the watches of the recipes after three election timeouts without a leader",
+    ),
+];
+
+pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
+    let member = member(settings)?;
+    let mix = match settings.text("workload") {
+        "writes" => Mix::Writes,
+        "mixed" => Mix::Everything,
+        _ => Mix::KeyValue,
+    };
+    let client = ClientConfig {
+        timeout: duration(settings, "timeout"),
+        failover_after: duration(settings, "failover-after"),
+        workload: settings.us("think").map(|think| Workload { think: Micros(think), mix }),
+        ..ClientConfig::new(member.ids())
+    };
+    let storage = match settings.text("storage") {
+        "fenced" => Some(Fencing::On),
+        "unfenced" => Some(Fencing::Off),
+        _ => None,
+    };
+    Ok(Config {
+        member: Rc::new(member),
+        client: Rc::new(client),
+        clients: count(settings, "clients"),
+        storage,
+        app: app(settings),
+    })
+}
+
+fn count(settings: &Settings, key: &str) -> u8 {
+    settings.number(key).try_into().expect("its limit is small")
+}
+
+fn duration(settings: &Settings, key: &str) -> Micros {
+    Micros(settings.us(key).expect("it is always a duration"))
+}
+
+fn member(settings: &Settings) -> Result<MemberConfig, String> {
+    let (members, spare) = (count(settings, "servers"), count(settings, "spare"));
+    if MEMBERS_MAX < u64::from(members + spare) {
+        return Err(format!(
+            "Settings “servers” and “spare”: enter at most {MEMBERS_MAX} servers in all"
+        ));
+    }
+    let heartbeat = duration(settings, "heartbeat-interval");
+    let election = duration(settings, "election-timeout");
+    if election.0 < 5 * heartbeat.0 {
+        return Err(format!(
+            "Setting “election-timeout”: enter at least {}, which is five times “heartbeat-interval”, as etcd requires",
+            lab::spaced(5 * heartbeat.0)
+        ));
+    }
+    let raft = raft::Config {
+        pre_vote: settings.is_on("pre-vote"),
+        snapshot_count: settings.count("snapshot-count"),
+        ..MemberConfig::raft(members, heartbeat, election)
+    };
+    Ok(MemberConfig {
+        spare,
+        checkpoint_interval: settings.us("lease-checkpoint-interval").map(Micros),
+        retention: settings.count("auto-compaction-retention"),
+        progress_interval: duration(settings, "watch-progress-notify-interval"),
+        ..MemberConfig::new(raft)
+    })
+}
+
+fn app(settings: &Settings) -> AppConfig {
+    AppConfig {
+        recipe: match settings.text("recipe") {
+            "lock" => Some(Recipe::Lock),
+            "election" => Some(Recipe::Election),
+            "discovery" => Some(Recipe::Discovery),
+            _ => None,
+        },
+        think: duration(settings, "recipe-delay"),
+        form: if settings.text("contention") == "queue" { Form::Queue } else { Form::SingleKey },
+        ttl: settings.number("session-ttl"),
+        work: settings.us("work").map(Micros),
+        report_interval: settings.us("report-interval").map(Micros),
+        serializable_list: settings.text("list-consistency") == "serializable",
+        require_leader: settings.is_on("require-leader"),
+    }
+}
+
+pub(crate) fn roster(config: &Config) -> Roster {
+    let storage = NodeGroup {
+        prefix: "db",
+        title: "Storage",
+        zone: Zone::Cards,
+        votes: false,
+        ..NodeGroup::servers(config.storage.is_some().into())
+    };
+    let members = NodeGroup { title: "Members", ..NodeGroup::servers(config.member.count()) };
+    Roster::new(vec![members, storage, NodeGroup::clients(config.clients)])
+}

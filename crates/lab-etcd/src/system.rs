@@ -1,0 +1,248 @@
+//! etcd in the traits of the kit.
+
+use std::hash::Hasher;
+
+use etcd::{AppTimer, ClientTimer, Disk, MemberTimer, Message, Node, Timer};
+use lab::kit::{
+    self, Cluster, CommandLine, Config, Data, Description, Fields, LeaderElection, Memo, NoteData,
+    Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences, Settings, Spec, SystemRef,
+    Test, TimerSpec,
+};
+use lab::{
+    Epoch, Fact, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Role, Status,
+    Texts,
+};
+use protocol::{Micros, NodeId, NodeSet};
+use raft_view::HasRaft;
+use scene::{Panel, Window};
+use sim::{Event, Link, World};
+use verify::{Monitor, Named};
+
+use crate::nodes::{self, Nodes};
+use crate::observed::Observed;
+use crate::{commands, conditions, counters, depict, facts, message, notes, settings, tree};
+
+/// An etcd cluster, its clients, and the storage node that their lock protects.
+#[derive(Clone, Debug, Default)]
+pub struct Etcd;
+
+impl Named for Etcd {
+    type Subject = Cluster;
+    const WHICH: SystemRef = &Self;
+}
+
+pub(crate) const SPEC: Spec = Spec {
+    name: "etcd",
+    title: "etcd",
+    texts: Texts {
+        epoch_name: "term",
+        roles: Texts::LEADER_ROLES,
+        depends_on_wall_clock: false,
+        wall_clock: "This has no effect: Raft's ticks and the countdowns of leases use the monotonic \
+            clock (etcd lessor)",
+        slow_disk: "A commit needs only the disks of a majority, but a member sends no heartbeats \
+            while an fsync takes longer than a tick (etcd documentation, Tuning)",
+        assumptions: &[Texts::STABLE_STORAGE],
+        counters: counters::ALL,
+    },
+    lost_disk: raft_view::LOST_DISK,
+    settings: settings::SETTINGS,
+    kinds: message::KINDS,
+    role_words: conditions::ROLE_WORDS,
+    script_facts: conditions::SCRIPT_FACTS,
+    sentences: Sentences {
+        files: &[include_str!("notes.txt"), raft_view::SENTENCES],
+        of_flaws: &[],
+    },
+};
+
+const fn raft_timer(timer: raft::Timer) -> Timer {
+    Timer::Member(MemberTimer::Raft(timer))
+}
+
+impl Protocol for Etcd {
+    type Node = Node;
+    type Config = etcd::Config;
+
+    const TIMERS: &'static [TimerSpec<Timer>] = &[
+        TimerSpec::dial("election", raft_timer(raft::Timer::Election)),
+        TimerSpec::hidden("heartbeat", raft_timer(raft::Timer::Heartbeat)),
+        TimerSpec::hidden("quorum", raft_timer(raft::Timer::Quorum)),
+        TimerSpec::dial("transfer", raft_timer(raft::Timer::Transfer)),
+        TimerSpec::hidden("first-tick", Timer::Member(MemberTimer::FirstTick)),
+        TimerSpec::hidden("lease", Timer::Member(MemberTimer::Lease)),
+        TimerSpec::hidden("checkpoint", Timer::Member(MemberTimer::Checkpoint)),
+        TimerSpec::hidden("request", Timer::Member(MemberTimer::Request)),
+        TimerSpec::dial("no-leader", Timer::Member(MemberTimer::NoLeader)),
+        TimerSpec::hidden("progress", Timer::Member(MemberTimer::Progress)),
+        TimerSpec::hidden("connect", Timer::Client(ClientTimer::Connect)),
+        TimerSpec::dial("call", Timer::Client(ClientTimer::Call)),
+        TimerSpec::hidden("keep-alive", Timer::Client(ClientTimer::KeepAlive)),
+        TimerSpec::hidden("session", Timer::Client(ClientTimer::Session)),
+        TimerSpec::hidden("think", Timer::Client(ClientTimer::Think)),
+        TimerSpec::hidden("recipe", Timer::App(AppTimer::Start)),
+        TimerSpec::dial("work", Timer::App(AppTimer::Work)),
+        TimerSpec::hidden("write", Timer::App(AppTimer::Write)),
+        TimerSpec::hidden("report", Timer::App(AppTimer::Report)),
+    ];
+
+    fn build(settings: &mut Settings) -> Result<(Roster, Self::Config), String> {
+        let config = settings::read(settings)?;
+        Ok((settings::roster(&config), config))
+    }
+
+    fn boot(config: &Self::Config, node: NodeId, disk: &Disk, incarnation: u32) -> Node {
+        Node::boot(config, node, disk, incarnation)
+    }
+
+    fn view(node: &Node, mut hasher: &mut dyn Hasher) {
+        node.view(&mut hasher);
+    }
+}
+
+impl Description for Etcd {
+    fn spec(&self) -> &'static Spec {
+        &SPEC
+    }
+
+    fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
+        raft_view::monitors::<Self>()
+    }
+
+    fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
+        raft_view::broken_assumption::<Self>(world)
+    }
+
+    fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
+        if world.config().roster.is_client(node) {
+            Status::new(Role::Client)
+        } else if world.etcd().storage_id() == Some(node) {
+            Status::new(if world.node(node).is_some() { Role::Other } else { Role::Down })
+        } else {
+            raft_view::status::<Self>(world, node)
+        }
+    }
+
+    fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
+        raft_view::quorums::<Self>(world)
+    }
+
+    fn kind(&self, message: &kit::Message) -> &'static str {
+        message::kind(message.get())
+    }
+
+    fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool {
+        message::sends(nodes::config(config), node, kind)
+    }
+
+    fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
+        !config.roster.is_client(low) && nodes::config(config).storage_id() != Some(high)
+    }
+
+    fn link(&self, _: &Config, _: NodeId, _: NodeId) -> Link {
+        Link::Stream
+    }
+
+    fn peer_timeout(&self, config: &Config) -> Option<Micros> {
+        Some(nodes::config(config).member.election_timeout())
+    }
+
+    fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
+        conditions::script_facts(world, node)
+    }
+
+    fn condition(&self, config: &Config, words: &str) -> Option<Result<Test, String>> {
+        conditions::parse(config, words)
+    }
+
+    fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
+        counters::request(output.get())
+    }
+
+    fn count(&self, _: &World<Cluster>, _: &Seen, events: &[Event<kit::Node>], totals: &mut [u64]) {
+        counters::count(events, totals);
+    }
+
+    fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+        Some(self)
+    }
+
+    fn log(&self) -> Option<&dyn ReplicatedLog> {
+        Some(self)
+    }
+
+    fn command_line(&self) -> Option<&dyn CommandLine> {
+        Some(self)
+    }
+}
+
+impl LeaderElection for Etcd {
+    fn elects_leader(&self, note: &kit::Note) -> bool {
+        matches!(Self::raft_note(note.get()), Some(raft::Note::Won { .. }))
+    }
+}
+
+impl ReplicatedLog for Etcd {
+    fn committed(&self, node: &kit::Node) -> Option<u64> {
+        Self::raft(node.get()).map(|raft| raft.commit().0)
+    }
+}
+
+impl Presentation for Etcd {
+    fn message_view(&self, message: &kit::Message) -> MessageView {
+        message::view(message.get())
+    }
+
+    fn message_data(&self, from: NodeId, message: &kit::Message) -> Data {
+        message::data(from, message.get())
+    }
+
+    fn message_facts(&self, config: &Config, from: NodeId, message: &kit::Message) -> Vec<Fact> {
+        if let Message::Raft(message) = message.get() {
+            return raft_view::message_facts::<Self>(config, from, message);
+        }
+        kit::listed(&self.message_data(from, message), &|node| config.roster.name(node))
+    }
+
+    fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
+        notes::data(config, note.get())
+    }
+
+    fn add_context(&self, world: &World<Cluster>, node: NodeId, note: &kit::Note, more: &mut Data) {
+        notes::add_context(world, node, note.get(), more);
+    }
+
+    fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
+        notes::mark(note.get())
+    }
+
+    fn watch(&self, own: &mut Memo, _: &World<Cluster>, events: &[Event<kit::Node>]) {
+        Observed::take_in(own, events);
+    }
+
+    fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView {
+        depict::node_view(world, &Observed::of(seen), node)
+    }
+
+    fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
+        facts::of_node(world, node)
+    }
+
+    fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {
+        let consoles = world.etcd().client_ids().iter().map(|id| commands::console(world, id));
+        let panels = [
+            Panel::Tree(tree::panel(world, &Observed::of(seen), window.tree_of)),
+            Panel::Log(raft_view::log_panel::<Self>(world, window.log_first)),
+            Panel::Quorum(raft_view::quorum_panel::<Self>(world)),
+        ];
+        panels.into_iter().chain(consoles.map(Panel::Console)).collect()
+    }
+
+    fn narrate(&self, world: &World<Cluster>) -> Narration {
+        raft_view::narrate::<Self>(world)
+    }
+
+    fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {
+        raft_view::epoch::<Self>(world)
+    }
+}

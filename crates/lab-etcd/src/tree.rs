@@ -1,0 +1,77 @@
+//! The keys of one member under their prefixes, beside the clients that own and watch them.
+//!
+//! etcd's key space is flat. The prefixes are those that end a key's last `/`, and those that a
+//! client watches. Siblings are in the order of their creation, which is the order of a queue.
+
+mod cards;
+mod clients;
+mod outline;
+
+use etcd::Member;
+use lab::kit::Cluster;
+use protocol::NodeId;
+use scene::{TreePanel, TreeShape, TreeStyle};
+use sim::World;
+
+use crate::depict;
+use crate::nodes::Nodes;
+use crate::observed::Observed;
+use cards::Cards;
+use outline::Outline;
+
+const STYLE: TreeStyle = TreeStyle {
+    is_list: true,
+    with_logs: true,
+    shapes: &[(TreeShape::Dashed, "has a lease"), (TreeShape::Dotted, "not a key")],
+    numbered: "",
+    ringed: "the holder's key",
+    gauge: "TTL left on the leader",
+    news: "event",
+    holder: "member",
+};
+
+/// The tree of this member if it runs, else of the member with the highest revision.
+pub(crate) fn panel(world: &World<Cluster>, observed: &Observed, of: Option<u8>) -> TreePanel {
+    let rank = |(id, it): &(NodeId, &Member)| {
+        (
+            Some(id.0) == of,
+            it.store().revision(),
+            it.raft().term(),
+            it.raft().leads(),
+            u8::MAX - id.0,
+        )
+    };
+    let empty = TreePanel {
+        style: &STYLE,
+        title: "Keys".to_owned(),
+        about: "No member is running.".to_owned(),
+        of: 0,
+        holders: world.members().map(|(id, _)| id.0).collect(),
+        nodes: Vec::new(),
+        watchers: clients::cards(world, observed),
+        watches: Vec::new(),
+        told: observed.events_sent,
+    };
+    let Some((id, shown)) = world.members().max_by_key(rank) else { return empty };
+    let arrows = clients::arrows(world);
+    let cards = Cards::new(world, observed, shown);
+    let outline = Outline::new(shown.store(), cards.other_stores(), &arrows);
+    TreePanel {
+        title: format!("Keys on {}", world.name(id)),
+        about: about(world, shown),
+        of: id.0,
+        nodes: outline.rows().iter().map(|row| cards.of(row)).collect(),
+        watches: arrows.iter().filter_map(|arrow| arrow.placed(&outline)).collect(),
+        ..empty
+    }
+}
+
+fn about(world: &World<Cluster>, shown: &Member) -> String {
+    let store = shown.store();
+    let compacted = match store.compacted() {
+        0 => String::new(),
+        revision => format!(", compacted at {revision}"),
+    };
+    let revision = format!("Revision {}{compacted}.", store.revision());
+    [vec![revision], depict::contests(world)].concat().join(" ")
+}

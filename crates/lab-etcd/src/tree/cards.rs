@@ -1,0 +1,175 @@
+//! The card of each row of the key tree.
+
+use etcd::Member;
+use lab::kit::Cluster;
+use mvcc::{Bytes, Event, KeyRange, KeyValue, LeaseId, Store};
+use protocol::{Digest, NodeId};
+use scene::{Gauge, Tone, TreeChange, TreeNode, TreeShape};
+use sim::World;
+
+use super::outline::{Row, Subject};
+use crate::nodes::Nodes;
+use crate::observed::Observed;
+use crate::words;
+
+/// A TTL can be centuries, but the numbers of a frame must stay exact in JavaScript.
+const GAUGE_US_MAX: u64 = 1 << 52;
+
+pub(super) struct Cards<'a> {
+    world: &'a World<Cluster>,
+    observed: &'a Observed,
+    store: &'a Store,
+    /// The running members that are at another revision.
+    others: Vec<(NodeId, &'a Store)>,
+    /// The member whose countdowns are shown.
+    lessor: Option<NodeId>,
+}
+
+impl<'a> Cards<'a> {
+    pub(super) fn new(
+        world: &'a World<Cluster>,
+        observed: &'a Observed,
+        shown: &'a Member,
+    ) -> Self {
+        let (store, members) = (shown.store(), shown.raft().configuration().members());
+        let stores = world.members().map(|(id, member)| (id, member.store()));
+        let differs = |(id, it): &(NodeId, &Store)| {
+            members.contains(*id) && it.revision() != store.revision()
+        };
+        let primaries = world.members().filter(|(_, member)| member.is_primary());
+        let lessor = primaries.max_by_key(|(id, it)| (*id == shown.raft().id(), it.raft().term()));
+        Self {
+            world,
+            observed,
+            store,
+            others: stores.filter(differs).collect(),
+            lessor: lessor.map(|(id, _)| id),
+        }
+    }
+
+    pub(super) fn other_stores(&self) -> impl Iterator<Item = &'a Store> {
+        self.others.iter().map(|(_, store)| *store)
+    }
+
+    pub(super) fn of(&self, row: &Row) -> TreeNode {
+        let (path, card) = match &row.subject {
+            Subject::Key(key) => (key.to_string(), self.key(key, row.deletion.as_ref())),
+            Subject::Prefix(prefix) => {
+                (format!("{prefix}*"), self.range(&KeyRange::prefix(prefix.clone())))
+            }
+            Subject::Range(keys) => (words::keys(keys), self.range(keys)),
+            Subject::Lease(id) => {
+                let card = not_a_key(format!("lease {id}"), "no keys".to_owned());
+                (card.name.clone(), self.leased(*id, card))
+            }
+        };
+        let mut id = Digest::default();
+        id.text(&path);
+        id.word(u64::from(matches!(row.subject, Subject::Key(_))));
+        TreeNode { id: id.value() >> 12, path, parent: row.parent, ..card }
+    }
+
+    fn range(&self, keys: &KeyRange) -> TreeNode {
+        not_a_key(words::keys(keys), words::count(self.store.keys_in(keys).count(), "key"))
+    }
+
+    fn key(&self, key: &Bytes, deletion: Option<&Event>) -> TreeNode {
+        let card = match (self.store.get(key), deletion) {
+            (Some(kv), _) => self.present(kv),
+            (None, Some(event)) => self.deleted(event),
+            (None, None) => not_a_key(words::text(key), "does not exist".to_owned()),
+        };
+        TreeNode { differs: self.differences(key), ..card }
+    }
+
+    fn present(&self, kv: &KeyValue) -> TreeNode {
+        let is_latest = kv.mod_revision == self.store.revision();
+        let is_held = self.world.contenders().any(|(_, it)| {
+            it.phase().holds()
+                && (it.key(), it.revision()) == (Some(&kv.key), Some(kv.create_revision))
+        });
+        let card = TreeNode {
+            ringed: is_held,
+            tone: if is_held { Tone::Good } else { Tone::Plain },
+            name: words::key_value(&kv.key, &kv.value),
+            badge: format!("rev {}", kv.mod_revision),
+            words: format!("version {} · created at rev {}", kv.version, kv.create_revision),
+            change: match (is_latest, kv.version) {
+                (true, 1) => TreeChange::New,
+                (true, _) => TreeChange::Changed,
+                (false, _) => TreeChange::None,
+            },
+            facts: vec![
+                fact("value", &kv.value),
+                fact("create_revision", &kv.create_revision),
+                fact("mod_revision", &kv.mod_revision),
+                fact("version", &kv.version),
+            ],
+            ..TreeNode::default()
+        };
+        let Some(lease) = kv.lease else { return card };
+        self.leased(
+            lease,
+            TreeNode { shape: TreeShape::Dashed, words: format!("lease {lease}"), ..card },
+        )
+    }
+
+    fn deleted(&self, event: &Event) -> TreeNode {
+        let lease = event.prev_kv.as_ref().and_then(|kv| kv.lease);
+        let value = event.prev_kv.as_ref().map_or(&event.kv.value, |kv| &kv.value);
+        TreeNode {
+            name: words::key_value(&event.kv.key, value),
+            badge: format!("rev {}", event.revision()),
+            shape: if lease.is_some() { TreeShape::Dashed } else { TreeShape::Solid },
+            tone: Tone::Bad,
+            owner: lease.and_then(|lease| self.owner(lease)),
+            change: TreeChange::Gone,
+            ..TreeNode::default()
+        }
+    }
+
+    /// Adds the countdown of a lease to a card, and the line to its client.
+    fn leased(&self, id: LeaseId, mut card: TreeNode) -> TreeNode {
+        let ttl = self.store.lease(id).map_or(0, |lease| lease.ttl);
+        card.facts.extend([fact("lease", &id), fact("granted TTL", &format!("{ttl} s"))]);
+        let Some(lessor) = self.lessor else {
+            card.words.push_str(" · no leader counts it down");
+            return TreeNode { owner: self.owner(id), ..card };
+        };
+        let left = self.world.lease_left(lessor, id).map_or(0, |left| left.0);
+        let gauge = Gauge {
+            label: "expires in",
+            full_us: (ttl * 1_000_000).min(GAUGE_US_MAX),
+            due_us: self.world.now().0 + left.min(GAUGE_US_MAX),
+            tone: Tone::Plain,
+        };
+        TreeNode { gauge: Some(gauge), owner: self.owner(id), ..card }
+    }
+
+    fn owner(&self, lease: LeaseId) -> Option<u32> {
+        Some(self.world.etcd().client_place(self.observed.grantee(lease)?).into())
+    }
+
+    /// The members that have this key at another revision, or not at all.
+    fn differences(&self, key: &Bytes) -> String {
+        let revision = |store: &Store| store.get(key).map(|kv| kv.mod_revision);
+        let others = self.others.iter().filter(|(_, it)| revision(it) != revision(self.store));
+        let words = others.map(|(id, other)| {
+            let name = self.world.name(*id);
+            match revision(other) {
+                Some(revision) => format!("rev {revision} on {name}"),
+                None if other.revision() < self.store.revision() => format!("not on {name} yet"),
+                None => format!("deleted on {name}"),
+            }
+        });
+        words.collect::<Vec<_>>().join(" · ")
+    }
+}
+
+fn not_a_key(name: String, words: String) -> TreeNode {
+    TreeNode { name, words, shape: TreeShape::Dotted, ..TreeNode::default() }
+}
+
+fn fact(label: &str, value: &dyn ToString) -> (String, String) {
+    (label.to_owned(), value.to_string())
+}

@@ -1,0 +1,202 @@
+//! Requests, replies and events in the words of `etcdctl`, short enough for a sentence.
+
+use etcd::{Ending, Failure, Request, Response};
+use lab::kit::Names;
+use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Txn};
+use scene::measure::clip;
+
+/// The longest key or value in a sentence, in characters.
+const TEXT_MAX: usize = 28;
+/// The longest text in a cell of the log.
+const CELL_MAX: usize = 18;
+
+/// `1 key`, `2 keys`.
+pub(crate) fn count(count: impl TryInto<u64>, noun: &str) -> String {
+    let count = count.try_into().unwrap_or(u64::MAX);
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
+/// A key or a value.
+pub(crate) fn text(bytes: &Bytes) -> String {
+    if bytes.is_empty() { "\"\"".to_owned() } else { clip(bytes.to_string(), TEXT_MAX) }
+}
+
+/// The prefix that all keys of this range have, if the range is exactly those keys.
+pub(crate) fn prefix(keys: &KeyRange) -> Option<Bytes> {
+    if *keys == KeyRange::all() {
+        return Some(Bytes::default());
+    }
+    (*keys == KeyRange::prefix(keys.key.clone())).then(|| keys.key.clone())
+}
+
+/// `color`, `app/*` or `[a, c)`.
+pub(crate) fn keys(keys: &KeyRange) -> String {
+    match prefix(keys) {
+        Some(prefix) => format!("{}*", clip(prefix.to_string(), TEXT_MAX)),
+        None if keys.end.is_empty() => text(&keys.key),
+        None if keys.is_open_ended() => format!("[{}, ∞)", text(&keys.key)),
+        None => format!("[{}, {})", text(&keys.key), text(&keys.end)),
+    }
+}
+
+/// `color = blue`, or only the key if its value is empty.
+pub(crate) fn key_value(key: &Bytes, value: &Bytes) -> String {
+    if value.is_empty() { text(key) } else { format!("{} = {}", text(key), text(value)) }
+}
+
+fn put(put: &Put) -> String {
+    let value = if put.value.is_empty() { String::new() } else { format!(" {}", text(&put.value)) };
+    format!("put {}{value}", text(&put.key))
+}
+
+/// A transaction is named by what it does first if it succeeds.
+fn txn(txn: &Txn) -> String {
+    match txn.success.first() {
+        None => "txn".to_owned(),
+        Some(Op::Put(put)) => format!("txn: put {}", text(&put.key)),
+        Some(op @ (Op::Range(_) | Op::DeleteRange(_))) => {
+            format!("txn: {}", store_request(&op.clone().into()))
+        }
+    }
+}
+
+pub(crate) fn store_request(request: &mvcc::Request) -> String {
+    use mvcc::Request::{
+        Compact, DeleteRange, LeaseCheckpoint, LeaseGrant, LeaseRevoke, Put, Range, Txn,
+    };
+    match request {
+        Range(range) if 0 < range.revision => {
+            format!("get {} --rev {}", keys(&range.keys), range.revision)
+        }
+        Range(range) => format!("get {}", keys(&range.keys)),
+        Put(it) => put(it),
+        DeleteRange(delete) => format!("del {}", keys(&delete.keys)),
+        Txn(it) => txn(it),
+        Compact(revision) => format!("compaction {revision}"),
+        LeaseGrant { ttl, .. } => format!("lease grant {ttl}"),
+        LeaseRevoke(lease) => format!("lease revoke {lease}"),
+        LeaseCheckpoint(_) => "lease checkpoint".to_owned(),
+    }
+}
+
+/// A request in a cell of the log.
+pub(crate) fn cell(request: &mvcc::Request) -> String {
+    let text = if let mvcc::Request::Put(put) = request {
+        key_value(&put.key, &put.value).replacen(" = ", "=", 1)
+    } else {
+        let whole = store_request(request);
+        whole.trim_start_matches("lease ").replacen("txn: put", "txn", 1)
+    };
+    clip(text, CELL_MAX)
+}
+
+pub(crate) fn request(request: &Request, names: Names<'_>) -> String {
+    match request {
+        Request::Store(request) => store_request(request),
+        Request::LeaseKeepAlive(lease) => format!("keep-alive {lease}"),
+        Request::LeaseTimeToLive(lease) => format!("lease timetolive {lease}"),
+        Request::LeaseLeases => "lease list".to_owned(),
+        Request::MemberList => "member list".to_owned(),
+        Request::MemberAdd(node) => format!("member add {}", names(*node)),
+        Request::MemberAddLearner(node) => format!("member add {} --learner", names(*node)),
+        Request::MemberPromote(node) => format!("member promote {}", names(*node)),
+        Request::MemberRemove(node) => format!("member remove {}", names(*node)),
+        Request::Status => "endpoint status".to_owned(),
+        Request::MoveLeader(node) => format!("move-leader {}", names(*node)),
+    }
+}
+
+fn range(range: &RangeResponse) -> String {
+    match &range.kvs[..] {
+        [] => "no key".to_owned(),
+        [KeyValue { key, value, .. }] => key_value(key, value),
+        kvs => count(kvs.len(), "key"),
+    }
+}
+
+pub(crate) fn response(response: &Response) -> String {
+    use mvcc::Response::{
+        Compact, DeleteRange, LeaseCheckpoint, LeaseGrant, LeaseRevoke, Put, Range, Txn,
+    };
+    match response {
+        Response::Store(Range(it)) => range(it),
+        Response::Store(Put(put)) => format!("OK, rev {}", put.revision),
+        Response::Store(DeleteRange(delete)) => format!("{} deleted", delete.deleted),
+        Response::Store(Txn(txn)) => {
+            format!("{}, rev {}", if txn.succeeded { "SUCCESS" } else { "FAILURE" }, txn.revision)
+        }
+        Response::Store(Compact(_)) => "compacted".to_owned(),
+        Response::Store(LeaseGrant { id, ttl, .. }) => format!("lease {id}, TTL {ttl} s"),
+        Response::Store(LeaseRevoke(_)) => "revoked".to_owned(),
+        Response::LeaseKeepAlive(0) | Response::LeaseTimeToLive(None) => "lease expired".to_owned(),
+        Response::LeaseKeepAlive(ttl) => format!("TTL {ttl} s"),
+        Response::LeaseTimeToLive(Some(lease)) => format!("{} s remaining", lease.remaining),
+        Response::LeaseLeases(leases) => count(leases.len(), "lease"),
+        Response::Members(members) => count(members.members().count(), "member"),
+        Response::Status(status) => format!("Raft index {}", status.commit.0),
+        Response::Store(LeaseCheckpoint(_)) | Response::MoveLeader => "OK".to_owned(),
+    }
+}
+
+/// An error without the name of its package.
+pub(crate) fn error(error: mvcc::Error) -> &'static str {
+    error.text().trim_start_matches("etcdserver: ").trim_start_matches("mvcc: ")
+}
+
+pub(crate) fn failure(failure: Failure) -> &'static str {
+    match failure {
+        Failure::Etcd(it) => error(it),
+        Failure::DeadlineExceeded => "deadline exceeded",
+        Failure::Unavailable => "connection lost",
+    }
+}
+
+/// A failure beside a node, in at most 20 characters.
+pub(crate) fn brief(it: Failure) -> &'static str {
+    use mvcc::Error::{Compacted, FutureRevision, LeaseNotFound, Timeout, TimeoutLeaderFailure};
+    match it {
+        Failure::Etcd(Compacted) => "revision compacted",
+        Failure::Etcd(FutureRevision) => "future revision",
+        Failure::Etcd(LeaseNotFound) => "lease not found",
+        Failure::Etcd(Timeout | TimeoutLeaderFailure) => "request timed out",
+        Failure::Etcd(_) | Failure::DeadlineExceeded | Failure::Unavailable => {
+            Some(failure(it)).filter(|text| text.len() <= 20).unwrap_or("request refused")
+        }
+    }
+}
+
+/// The end of a bid: its code in traces, and its words beside a node.
+pub(crate) const fn ending(ending: Ending) -> (&'static str, &'static str) {
+    match ending {
+        Ending::Released => ("released", "released"),
+        Ending::SessionExpired => ("session_expired", "session expired"),
+        Ending::KeyLost => ("key_lost", "key was deleted"),
+        Ending::Fenced => ("fenced", "write rejected"),
+        Ending::WriteTimedOut => ("write_timed_out", "write timed out"),
+        Ending::ReportFailed => ("report_failed", "stepped down"),
+        Ending::Refused(_) => ("refused", "request refused"),
+    }
+}
+
+/// `PUT color = blue`, `DELETE color` or `3 events`.
+pub(crate) fn events(events: &[Event]) -> String {
+    let [Event { kind, kv, .. }] = events else { return count(events.len(), "event") };
+    match kind {
+        EventKind::Put => format!("PUT {}", key_value(&kv.key, &kv.value)),
+        EventKind::Delete => format!("DELETE {}", text(&kv.key)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_range_is_a_key_a_prefix_or_an_interval() {
+        let between = KeyRange { key: "a".into(), end: "c".into() };
+        let ranges =
+            [KeyRange::key("a"), KeyRange::prefix("a/"), KeyRange::all(), KeyRange::from_key("a")];
+        let shown: Vec<String> = ranges.iter().chain([&between]).map(keys).collect();
+        assert_eq!(shown, ["a", "a/*", "*", "[a, ∞)", "[a, c)"]);
+    }
+}
