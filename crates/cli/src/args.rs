@@ -14,6 +14,7 @@ use crate::check_history::{self, Asked};
 use crate::draw::{self, Drawing, theme};
 use crate::experiment::{self, ExperimentOptions};
 use crate::fuzz::Fuzz;
+use crate::memory::MemoryLimit;
 use crate::metrics::MetricsFormat;
 use crate::model_check::{self, ModelCheck, ModelCheckOptions};
 use crate::model_check_help;
@@ -75,6 +76,8 @@ pub(crate) struct Wanted {
     pub(crate) history: Option<OsString>,
     /// File for the metrics, and its format.
     pub(crate) metrics: Option<(OsString, MetricsFormat)>,
+    /// The run stops early if it takes more.
+    pub(crate) max_memory: MemoryLimit,
 }
 
 /// A command that has a help text.
@@ -141,7 +144,7 @@ Exit status: 0 on success, 1 if an invariant was violated, 2 if the arguments or
 
 const RUN: &str = "\
 Usage: synod run FILE|LINK [--until TIME] [--seed NUMBER] [--seeds NUMBER] [--trace OUT.jsonl]
-                 [--history OUT.jsonl] [--metrics OUT.csv|OUT.prom]
+                 [--history OUT.jsonl] [--metrics OUT.csv|OUT.prom] [--max-memory MB]
 
 Runs a scenario and reports its digest, invariants, plan, alerts, metrics and link. For a comparison
 it reports both runs and how they differ, but writes output files only for the first.
@@ -155,6 +158,8 @@ it reports both runs and how they differ, but writes output files only for the f
   --history OUT.jsonl  write the client history (docs/history.md)
   --metrics OUT        write metrics over time, with etcd's names (docs/metrics.md): in the
                        Prometheus text format if OUT ends in .prom or .txt, otherwise as CSV
+  --max-memory MB      stop early at this much memory, and report the run so far (default: 2048).
+                       The exit status is then 2, unless an invariant was violated
 
 One of the output files may be - for standard output. The report then goes to standard error.
 ";
@@ -288,6 +293,7 @@ struct Operands {
     history: Option<OsString>,
     metrics: Option<OsString>,
     model: Option<Model>,
+    max_memory: MemoryLimit,
     bound: Option<Bound>,
     search: ModelCheckOptions,
     port: Option<u16>,
@@ -339,6 +345,9 @@ impl Operands {
             }
             Arg::Long("model") if topic == Some(Topic::CheckHistory) => {
                 self.model = Some(words.value()?.parse_with(read_model)?);
+            }
+            Arg::Long("max-memory") if matches!(topic, Some(Topic::Run | Topic::History)) => {
+                self.max_memory = words.value()?.parse()?;
             }
             Arg::Long("max-states") if topic == Some(Topic::CheckHistory) => {
                 self.bound = Some(words.value()?.parse_with(read_bound)?);
@@ -426,15 +435,33 @@ impl Operands {
                          output",
                     ));
                 }
-                let Self { until_us, seed, seed_count: seeds, trace, history, metrics, .. } = self;
+                let Self {
+                    until_us,
+                    seed,
+                    seed_count: seeds,
+                    trace,
+                    history,
+                    metrics,
+                    max_memory,
+                    ..
+                } = self;
                 let format = MetricsFormat::of;
                 let metrics = metrics.map(|out| (out.clone(), format(&out)));
-                Ok(Command::Run(Wanted { run, until_us, seed, seeds, trace, history, metrics }))
+                Ok(Command::Run(Wanted {
+                    run,
+                    until_us,
+                    seed,
+                    seeds,
+                    trace,
+                    history,
+                    metrics,
+                    max_memory,
+                }))
             }
             Topic::History => {
                 let (run, history) = (run.ok_or_else(needed)?, self.history);
                 let history = Some(history.unwrap_or_else(|| "-".into()));
-                let Self { until_us, seed, .. } = self;
+                let Self { until_us, seed, max_memory, .. } = self;
                 Ok(Command::Run(Wanted {
                     run,
                     until_us,
@@ -443,6 +470,7 @@ impl Operands {
                     trace: None,
                     history,
                     metrics: None,
+                    max_memory,
                 }))
             }
             Topic::Link => Ok(Command::Link { run: run.ok_or_else(needed)?, base: self.base }),

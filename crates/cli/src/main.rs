@@ -2,7 +2,8 @@
 //!
 //! It plays runs, turns files into links and back, draws runs, writes traces, looks for violations
 //! of invariants, checks histories, and replays recordings of real servers. Exit status: 0 on
-//! success, 1 if an invariant was violated, 2 if the arguments or the run are wrong.
+//! success, 1 if an invariant was violated, 2 if the arguments or the run are wrong, or the run
+//! exceeds its memory limit.
 //!
 //! Left out: animated pictures.
 
@@ -18,6 +19,7 @@ mod check_history;
 mod draw;
 mod experiment;
 mod fuzz;
+mod memory;
 mod metrics;
 mod model_check;
 mod model_check_help;
@@ -65,9 +67,11 @@ fn carry_out(command: &Command) -> Result<u8, Failure> {
             } else {
                 report::report_both(&played, second.as_ref(), &mut out)?;
             }
-            let has_violation =
-                played.has_violation() || second.is_some_and(|it| it.has_violation());
-            return Ok(u8::from(has_violation));
+            let all = || std::iter::once(&played).chain(&second);
+            if all().any(play::Played::has_violation) {
+                return Ok(1);
+            }
+            return Ok(if all().any(|it| it.stopped_at.is_some()) { 2 } else { 0 });
         }
         Command::Link { run, base } => {
             let (saved, second) = source::open_both(run)?;

@@ -10,6 +10,7 @@ use lab::{Alert, Frame, OpensAt, Simulation, Stop, Travel};
 use sim::saved::SavedRun;
 
 use crate::args::Wanted;
+use crate::memory::MemoryLimit;
 use crate::{BUILD, Failure, batch, source};
 
 /// A run that was played.
@@ -30,6 +31,8 @@ pub(crate) struct Played {
     pub(crate) spreads: Option<(usize, Vec<MetricSpread>)>,
     /// The link that opens it there, if the run fits into one.
     pub(crate) link: Option<String>,
+    /// The memory limit, if the run stopped there before its end.
+    pub(crate) stopped_at: Option<MemoryLimit>,
 }
 
 impl Played {
@@ -41,8 +44,8 @@ impl Played {
 
 /// Length of a run that sets none: 10 s.
 pub(crate) const UNTIL_US: u64 = 10_000_000;
-/// Number of steps between two checks for the end.
-pub(crate) const STEPS: u32 = 1_000_000;
+/// Number of steps between two checks for the end and of the memory.
+pub(crate) const STEPS: u32 = 10_000;
 
 /// Plays a run, and writes its trace, its history and its metrics if they are wanted. The second run of
 /// a comparison is played, too.
@@ -72,14 +75,14 @@ fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
     };
     let mut lab = (entry.open)(&saved).map_err(|why| Failure::Run(why.to_string()))?;
     // The shared moment has a recorded digest, which tells whether this version plays the same run.
-    if let (Some(moment), End::Time(us)) = (saved.moment, end)
-        && moment.at_us <= us
-    {
-        play_to(lab.as_mut(), End::Moment(moment));
-    }
-    play_to(lab.as_mut(), end);
+    let shared = saved.moment.filter(|it| matches!(end, End::Time(us) if it.at_us <= us));
+    let (mut stages, is_exceeded) =
+        (shared.map(End::Moment).into_iter().chain([end]), wanted.max_memory.watch());
+    let is_complete = stages.all(|end| play_to(lab.as_mut(), end, &is_exceeded));
+    let stopped_at = (!is_complete).then_some(wanted.max_memory);
     let ended = lab.saved(OpensAt::Moment);
     let until_us = lab.position().at_us;
+    let end = stopped_at.and(ended.moment).map_or(end, End::Moment);
     let played = Played {
         title: saved.title.clone(),
         system: entry.title,
@@ -89,6 +92,7 @@ fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
         spreads: wanted.seeds.map(|seeds| (seeds, spreads(&saved, until_us, seeds))),
         link: source::link(&ended),
         saved: ended,
+        stopped_at,
     };
     if let Some((mut out, format)) = metrics {
         format.write(lab.as_ref(), &mut out)?;
@@ -128,14 +132,16 @@ fn settle(saved: &mut SavedRun, wanted: &Wanted) -> End {
     }
 }
 
-fn play_to(lab: &mut dyn Simulation, end: End) {
+/// Returns false if it gives up at the memory limit.
+fn play_to(lab: &mut dyn Simulation, end: End, is_exceeded: &dyn Fn() -> bool) -> bool {
     loop {
         let progress = match end {
             End::Time(us) => lab.advance(us, STEPS),
             End::Moment(_) => lab.travel(Travel::Moment, STEPS),
         };
         match progress.stop {
-            Stop::Reached | Stop::Quiet | Stop::TimedOut => return,
+            Stop::Reached | Stop::Quiet | Stop::TimedOut => return true,
+            Stop::Budget if is_exceeded() => return false,
             Stop::Budget | Stop::Violation | Stop::PausePoint => {}
         }
     }

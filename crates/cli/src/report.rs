@@ -51,6 +51,12 @@ fn report(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{title} ({}, seed {})", played.system, played.seed)?;
     let steps = position.step;
     writeln!(out, "Ran to {} in {steps} steps.", show_us(position.at_us))?;
+    if let Some(limit) = played.stopped_at {
+        writeln!(
+            out,
+            "The run stopped early at the {limit} memory limit; raise it with --max-memory."
+        )?;
+    }
     writeln!(out, "{}", played.frame.narration.headline)?;
     writeln!(out, "Digest {}", position.digest)?;
     if let Some(flaw) = played.frame.flaw {
@@ -93,6 +99,9 @@ fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     }
     for assumption in invariants.iter().take(1).flat_map(|it| &it.assumptions).filter(is_shared) {
         writeln!(out, "  All assume: {assumption}")?;
+    }
+    for unchecked in &played.frame.unchecked {
+        writeln!(out, "  Not checked: {unchecked}")?;
     }
     if let Some(violation) = &played.frame.violation {
         let at = show_us(violation.at_us);

@@ -351,3 +351,14 @@ fn a_picture_of_paxos_has_its_ballots_in_place_of_logs() {
         assert!(with.out.contains(words) && !without.out.contains(words), "{words}");
     }
 }
+
+#[test]
+fn a_run_stops_at_its_memory_limit_with_the_result_so_far() {
+    let day = "lab = 'raft'\nuntil = '1440min'";
+    let said = synod(&["run", "-", "--max-memory", "1", "--history", "-"], day);
+    assert_eq!(said.status, 2, "{}", said.err);
+    assert!(said.err.contains("stopped early at the 1 MB memory limit"), "{}", said.err);
+    assert!(said.err.contains("holds    Election Safety") && said.out.contains(r#""type":"ok""#));
+    let refused = synod(&["run", "-", "--max-memory", "1GB"], day);
+    assert!(refused.status == 2 && refused.err.contains("a whole number of megabytes"));
+}

@@ -1,4 +1,5 @@
-//! Every scenario and comparison of release `c6335ca` plays as it did in that release.
+//! Every scenario and comparison of release `c6335ca` plays as it did in that release, unless it
+//! is listed as corrected.
 //!
 //! `compatibility/c6335ca.jsonl` was written by that release's `synod`. Each line has a scenario's
 //! `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`), and the exit `status` and
@@ -11,6 +12,16 @@ use crate::common::synod;
 
 const FIXTURES: &str = include_str!("compatibility/c6335ca.jsonl");
 
+/// The scenarios that a correction has changed, each with its digest now and the reason.
+const CORRECTED: &[(&str, &str, &str)] = &[
+    ("new-members", "780fe237bd847a01", MEMBERS_ON_DISK),
+    ("members-at-once", "7f48331277764423", MEMBERS_ON_DISK),
+];
+
+/// In the release, members that restarted had forgotten the change, and needed the retired ones.
+pub(crate) const MEMBERS_ON_DISK: &str =
+    "a Multi-Paxos server saves a checkpoint when new members take over";
+
 /// Runs the link or file that `source` returns for each fixture, and compares the results.
 fn assert_results_unchanged(source: impl Fn(&Value) -> String) {
     let mut differences = Vec::new();
@@ -20,7 +31,10 @@ fn assert_results_unchanged(source: impl Fn(&Value) -> String) {
         let digests: Vec<&str> =
             run.out.lines().filter_map(|line| line.strip_prefix("Digest ")).collect();
         let actual = json!([run.status, digests]);
-        let expected = json!([fixture["status"], fixture["digests"]]);
+        let corrected = CORRECTED.iter().find(|(name, ..)| fixture["name"] == *name);
+        let digests =
+            corrected.map_or(fixture["digests"].clone(), |(_, digest, _)| json!([digest]));
+        let expected = json!([fixture["status"], digests]);
         if actual != expected {
             let name = &fixture["name"];
             differences.push(format!("{name}: expected {expected}, got {actual} {}", run.err));

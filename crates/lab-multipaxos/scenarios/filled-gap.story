@@ -8,8 +8,8 @@
 63ms  s1 crashes; its disk survives.
 63ms  s2 receives the command “prepare”.
 63ms s2 sends Prepare for ballot 2.2, covering all slots from 1.
-64ms s2 promises ballot 2.2 and reports that it accepted y=2 for slot 2.
-74ms s3 promises ballot 2.2 and reports that it accepted y=2 for slot 2.
+64ms s2 promises ballot 2.2 and reports that it accepted y=2 for slot 2 in ballot 1.1.
+74ms s3 promises ballot 2.2 and reports that it accepted y=2 for slot 2 in ballot 1.1.
 85ms s2 becomes the leader in ballot 2.2 with promises from s2 and s3.
 85ms s2 fills the gap in slot 1 with a no-op.
 85ms s2 adopts y=2 for slot 2, because s2 accepted it in ballot 1.1.

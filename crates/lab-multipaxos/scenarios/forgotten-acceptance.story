@@ -14,5 +14,4 @@
 102ms  Invariant violated. Safe proposals: x=2 for slot 1 in ballot 2.3 was accepted, although a lower ballot may have chosen another value
 122ms s3 learns that x=2 is chosen for slot 1: s2 and s3 accepted it in ballot 2.3.
 122ms  Invariant violated. Agreement: Both x=1 and x=2 are chosen for slot 1
-132ms  Invariant violated. Linearizability: c2's put x 2 succeeded, which is not linearizable
 digest fcfd74c18ce8f3b1

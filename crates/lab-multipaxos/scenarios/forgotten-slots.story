@@ -21,5 +21,4 @@
 270ms  Invariant violated. Safe proposals: x=9 for slot 1 in ballot 2.2 was accepted, although a lower ballot may have chosen another value
 290ms s2 learns that x=9 is chosen for slot 1: s2 and s3 accepted it in ballot 2.2.
 290ms  Invariant violated. Agreement: Both x=1 and x=9 are chosen for slot 1
-300ms  Invariant violated. Linearizability: c2's put x 9 succeeded, which is not linearizable
 digest 5cb91d7da3055cc2

@@ -13,6 +13,5 @@
 92ms s1 learns that x=1 is chosen for slot 1: s1 and s3 accepted it in ballot 1.1.
 94ms s2 learns that x=2 is chosen for slot 1: s2 and s3 accepted it in ballot 2.2.
 94ms  Invariant violated. Agreement: Both x=1 and x=2 are chosen for slot 1
-104ms  Invariant violated. Linearizability: c2's put x 2 succeeded, which is not linearizable
 131ms s1 abandons ballot 1.1, because s3 has promised ballot 2.2.
 digest 0bfcf34e8c237187

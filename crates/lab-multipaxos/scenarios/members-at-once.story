@@ -9,21 +9,19 @@
 53ms  The network now drops all “accept” messages from s3.
 53ms  s3 receives the command “prepare”.
 53ms s3 sends Prepare for ballot 2.3, covering all slots from 1.
-54ms s3 promises ballot 2.3 and reports that it accepted members s1,s4,s5 for slot 1.
+54ms s3 promises ballot 2.3 and reports that it accepted members s1,s4,s5 for slot 1 in ballot 1.1.
 63ms s4 executes slot 1: members s1,s4,s5.
 63ms s5 executes slot 1: members s1,s4,s5.
-64ms s2 promises ballot 2.3 and reports that it accepted members s1,s4,s5 for slot 1.
+64ms s2 promises ballot 2.3 and reports that it accepted members s1,s4,s5 for slot 1 in ballot 1.1.
 75ms s3 becomes the leader in ballot 2.3 with promises from s2 and s3.
 75ms s3 adopts members s1,s4,s5 for slot 1, because s3 accepted it in ballot 1.1.
 75ms  The network stops dropping “accept” messages from s3.
 75ms  c2 receives the command “put x 2 to s3”.
-94ms s1 learns that x=1 is chosen for slot 2: s1 and s4 accepted it in ballot 1.1.
+95ms s1 learns that x=1 is chosen for slot 2: s1 and s4 accepted it in ballot 1.1.
 106ms s3 learns that x=2 is chosen for slot 2: s2 and s3 accepted it in ballot 2.3.
 106ms  Invariant violated. Agreement: Both x=1 and x=2 are chosen for slot 2
 196ms s3 learns that members s1,s4,s5 is chosen for slot 1: s2 and s3 accepted it in ballot 2.3.
 196ms s3 executes slot 1: members s1,s4,s5.
 196ms s3 steps down, because it is not a member from slot 2.
 206ms s2 executes slot 1: members s1,s4,s5.
-206ms  Invariant violated. Linearizability: c2's put x 2 succeeded, which is not linearizable
-370.181ms s2 times out and sends Prepare for ballot 3.2, covering all slots from 3.
-digest 6819c6e66821a1d0
+digest 7f48331277764423

@@ -15,5 +15,5 @@
 116ms s1 steps down, because it is not a member from slot 5.
 126ms  s4 receives the command “prepare”.
 126ms s4 sends Prepare for ballot 2.4, covering all slots from 6.
-148ms s4 becomes the leader in ballot 2.4 with promises from s2 and s4.
-digest a76803681628e931
+149ms s4 becomes the leader in ballot 2.4 with promises from s2 and s4.
+digest 780fe237bd847a01

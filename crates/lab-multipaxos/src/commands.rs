@@ -1,8 +1,9 @@
 //! The commands that nodes accept.
 
-use lab::kit::{self, CommandLine, Config};
-use multipaxos::Command;
+use lab::kit::{self, Cluster, CommandLine, Config};
+use multipaxos::{Command, Node, Role};
 use protocol::{NodeId, NodeSet};
+use sim::{Choice, Step, World};
 use store::{ClientCommand, Operation};
 use verify::ActionError;
 
@@ -56,6 +57,21 @@ impl CommandLine for MultiPaxos {
             }
         }
     }
+}
+
+/// Why a node would ignore or reject a command.
+pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    let Choice::Command(node, command) = &step.choice else { return None };
+    let why = match (world.process(*node)?.get(), command.get()) {
+        (Node::Client(client), Command::Client(_)) if client.is_full() => lab_store::QUEUE_FULL,
+        (Node::Server(server), Command::Members(_))
+            if !matches!(server.role(), Role::Leading(_)) =>
+        {
+            "is not the leader"
+        }
+        (_, _) => return None,
+    };
+    Some(format!("{} {why}", world.name(*node)))
 }
 
 fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {

@@ -4,15 +4,16 @@
 
 mod clients;
 
-use lab::kit::{BOUNDED_DRIFT, Cluster, Invariant, Memory, Node, excess_drift, invariant};
+use lab::kit::{Cluster, Invariant, Memory, Node, excess_drift, invariant};
 use lab_paxos::quorums::{INTERSECTION, disjoint};
 use multipaxos::{Config, Message, Note, Output, Proposal, Slot, State, Value};
 use paxos::Ballot;
 use protocol::{Log, NodeId, NodeSet, SortedMap};
+use rpds::RedBlackTreeMap;
 use sim::{Event, World, touched};
-use store::ClientOutput;
+use store::{ClientOutput, How};
 
-use crate::note::short;
+use crate::note::{describe, short};
 use crate::system::{disk, nodes, server};
 use clients::Clients;
 
@@ -62,7 +63,14 @@ pub(crate) const ALL: &[Invariant<Past>] = &[
         "Each operation appears to take effect atomically between its request and its reply",
         "Herlihy and Wing 1990",
     )
-    .assuming(BOUNDED_DRIFT, |_, past| past.excess_drift.clone()),
+    .assuming(
+        "Quorums intersect, reads are not local, and clock drift stays within its bound",
+        |_, past| {
+            past.local_read
+                .clone()
+                .or_else(|| past.disjoint.clone().or_else(|| past.excess_drift.clone()))
+        },
+    ),
 ];
 
 /// The invariants.
@@ -91,7 +99,7 @@ pub(crate) struct Past {
     /// The acceptances that have not been sent yet.
     unsent: Vec<(NodeId, Proposal)>,
     /// The proposals for each slot that some server has not executed yet.
-    proposals: SortedMap<Slot, Proposals>,
+    proposals: RedBlackTreeMap<Slot, Proposals>,
     /// Every server has executed the slots up to here.
     done: Slot,
     /// The highest ballot that each acceptor has promised.
@@ -103,6 +111,10 @@ pub(crate) struct Past {
     excess_drift: Option<String>,
     /// How the quorums of some slot can be disjoint, if they can.
     disjoint: Option<String>,
+    /// The server that answered each client's last local read.
+    read_at: SortedMap<NodeId, NodeId>,
+    /// Who served the local read that violated linearizability, if one did.
+    local_read: Option<String>,
 }
 
 /// The accepted proposals of a slot.
@@ -187,6 +199,8 @@ impl Past {
             self.promise(*acceptor, *ballot);
         } else if let Note::CountedAccepted { acceptor, ballot, slot, .. } = note {
             self.accept(world, *acceptor, *ballot, *slot);
+        } else if let Note::Read { client, how: How::Local, .. } = note {
+            self.read_at.insert(*client, node);
         } else if let Note::Executed { slot, value: Value::Request(request), .. } = note
             && let Some(first) = self.clients.first_slot(request).filter(|first| first < slot)
         {
@@ -214,19 +228,33 @@ impl Past {
             Output::Installed { slot } => {
                 self.executed.insert(node, *slot);
             }
-            Output::Client(ClientOutput::Invoked(request)) => self.clients.invoke(request),
+            Output::Client(ClientOutput::Invoked(request)) => {
+                self.read_at.remove(node);
+                self.clients.invoke(request);
+            }
             Output::Client(ClientOutput::Answered { serial, answer }) => {
-                if let Some(words) = self.clients.answer(node, *serial, *answer, config) {
-                    let name = world.name(node);
-                    self.report(Property::Clients, || {
-                        format!("{name}'s {words}, which is not linearizable")
-                    });
+                if let Some(words) = self.clients.answer(node, *serial, *answer) {
+                    self.report_answer(world, node, &words);
                 }
             }
             Output::Client(ClientOutput::Failed { .. } | ClientOutput::Unknown { .. }) => {
                 self.clients.give_up(node);
             }
         }
+    }
+
+    /// Reports a reply that is not linearizable. One that a local read explains gives way to one
+    /// that it does not explain.
+    fn report_answer(&mut self, world: &World<Cluster>, client: NodeId, words: &str) {
+        let name = world.name(client);
+        let server = self.read_at.get(client).map(|server| world.name(*server));
+        if server.is_none() && self.local_read.take().is_some() {
+            self.violations.remove(Property::Clients);
+        }
+        if !self.violations.contains(Property::Clients) {
+            self.local_read = server.map(|server| lab_store::local_read(&server, &name));
+        }
+        self.report(Property::Clients, || format!("{name}'s {words}, which is not linearizable"));
     }
 
     fn promise(&mut self, acceptor: NodeId, ballot: Ballot) {
@@ -244,15 +272,18 @@ impl Past {
         if slot <= self.done {
             return;
         }
-        if !self.proposals.contains(slot) {
+        if !self.proposals.contains_key(&slot) {
             let config = nodes(world.config());
             let members = self.state.members_of(slot, config);
             let promises_needed = config.quorums.promises(members);
             self.proposals
-                .insert(slot, Proposals { members, promises_needed, accepted: Vec::new() });
-            self.disjoint = self.disjoint.take().or_else(|| disjoint(config.quorums, members));
+                .insert_mut(slot, Proposals { members, promises_needed, accepted: Vec::new() });
+            self.disjoint = self
+                .disjoint
+                .take()
+                .or_else(|| disjoint(&world.config().roster, config.quorums, members));
         }
-        let proposals = self.proposals.entry(slot);
+        let proposals = self.proposals.get_mut(&slot).expect("it has just been inserted");
         proposals.add(acceptor, &proposal);
         let other = proposals.other_value().map(describe);
         let is_unsafe = proposals.unsafe_one().map(describe);
@@ -273,8 +304,10 @@ impl Past {
     }
 
     fn choose(&mut self, world: &World<Cluster>, slot: Slot, value: &Value) {
+        let config = || Config { flaw: None, ..nodes(world.config()).clone() };
         if let Some(before) = self.chosen_for(slot) {
             if before != *value {
+                self.clients.execute(value, &config());
                 self.report(Property::Agreement, || {
                     let (one, other) = (short(&before), short(value));
                     format!("Both {one} and {other} are chosen for slot {}", slot.0)
@@ -294,12 +327,10 @@ impl Past {
             });
         }
         self.ahead.insert(slot, value.clone());
-        let config = Config { flaw: None, ..nodes(world.config()).clone() };
+        let config = config();
         while let Some(value) = self.ahead.remove(Slot(self.chosen.len() + 1)) {
             self.state.execute(&value, &config);
-            if let Value::Request(request) = &value {
-                self.clients.execute(request, &self.state);
-            }
+            self.clients.execute(&value, &config);
             self.chosen.push(value);
         }
     }
@@ -309,15 +340,13 @@ impl Past {
         let executed = |node| server(world, node).map_or(Slot(0), |it| it.replica().executed());
         let done = config.servers.iter().map(executed).min().unwrap_or_default();
         if self.done < done {
+            for slot in self.done.0 + 1..=done.0 {
+                self.proposals.remove_mut(&Slot(slot));
+            }
             self.done = done;
-            self.proposals.retain(|slot, _| done < slot);
             self.unsent.retain(|(_, it)| done < it.slot);
         }
     }
-}
-
-fn describe(it: &Proposal) -> String {
-    format!("{} for slot {} in ballot {}", short(&it.value), it.slot.0, it.ballot)
 }
 
 impl Proposals {

@@ -1,12 +1,12 @@
 //! The kind, appearance and fields of each message.
 
 use lab::MessageView;
-use lab::kit::{MessageText, fill};
+use lab::kit::{Fields, MessageText, fill};
 use multipaxos::{Message, Promise};
 use scene::PacketKind::{Granted, Refused, Request};
 use store::{Answer, Outcome};
 
-use crate::note::{ballot, list, slot, tone, value};
+use crate::note::{ballot, list, reports, slot, tone, value};
 use crate::tag::{reply, tag};
 
 /// The kinds of messages, as scripts name them: `lose promise 1000`.
@@ -54,9 +54,9 @@ pub(crate) fn text(message: &Message) -> MessageText {
             ('P', Request, Some(*it), label, vec![ballot(*it), slot(*from)])
         }
         Message::Promise(Promise { ballot: it, dropped, accepted }) => {
-            let reports = accepted.iter().map(|it| (it.slot, &it.value));
+            let values = accepted.iter().map(|it| (it.slot, &it.value));
             let fields =
-                vec![ballot(*it), ("accepted", list(reports)), ("dropped", dropped.0.to_string())];
+                vec![ballot(*it), ("accepted", list(values)), ("dropped", dropped.0.to_string())];
             ('P', Granted, Some(*it), "Promise {ballot}, accepted {accepted}", fields)
         }
         Message::Accept(it) => {
@@ -98,9 +98,15 @@ pub(crate) fn text(message: &Message) -> MessageText {
             ('L', Granted, None, "Checkpoint after slot {slot}", vec![slot(state.executed())])
         }
     };
-    let label = fill(template, &fields);
+    let label = fill(template, &[words(message), fields.clone()].concat());
     let view = MessageView { letter, kind, tone: tone(about), label, tag: tag(message) };
     MessageText { view, fields }
+}
+
+/// The fields that people read in more detail than a trace has them.
+pub(crate) fn words(message: &Message) -> Fields {
+    let Message::Promise(promise) = message else { return Fields::new() };
+    vec![("accepted", reports(&promise.accepted))]
 }
 
 /// A client message. Its fields have the wording of traces, so its label is not made from them.

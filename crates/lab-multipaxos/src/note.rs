@@ -3,7 +3,7 @@
 
 use lab::MarkKind;
 use lab::kit::{Data, Datum, Fields, Roster};
-use multipaxos::{BallotReason, LostRequest, Note, Slot, Value, ValueSource};
+use multipaxos::{BallotReason, LostRequest, Note, Proposal, Slot, Value, ValueSource};
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet};
 use scene::Tone;
@@ -47,6 +47,16 @@ pub(crate) fn list<'a>(values: impl Iterator<Item = (Slot, &'a Value)>) -> Strin
     let all: Vec<String> =
         values.map(|(slot, value)| format!("{} for slot {}", short(value), slot.0)).collect();
     if all.is_empty() { "nothing".to_owned() } else { all.join(", ") }
+}
+
+/// The reports of a promise: `x=7 for slot 3 in ballot 1.2`; `nothing` for none.
+pub(crate) fn reports(accepted: &[Proposal]) -> String {
+    let all: Vec<String> = accepted.iter().map(describe).collect();
+    if all.is_empty() { "nothing".to_owned() } else { all.join(", ") }
+}
+
+pub(crate) fn describe(it: &Proposal) -> String {
+    format!("{} for slot {} in ballot {}", short(&it.value), it.slot.0, it.ballot)
 }
 
 fn higher(it: Ballot) -> Field {
@@ -102,7 +112,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
         Note::AskedNewMembers { ballot: it, members } => {
             ("asked-new-members", vec![quorum(*members), ballot(*it)])
         }
-        Note::Leads { ballot: it, quorum: who, last } => {
+        Note::Leads { ballot: it, quorum: who, last, .. } => {
             ("leads", vec![ballot(*it), quorum(*who), slot(last.next())])
         }
         Note::Proposed { proposal: it, source } => {
@@ -232,6 +242,10 @@ pub(crate) fn wording(roster: &Roster, note: &Note) -> Data {
     if let Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. } = note
     {
         vec![("have", (*have).into()), ("need", (*need).into())]
+    } else if let Note::Promised { accepted, .. } = note {
+        vec![("reports", reports(accepted).into())]
+    } else if let Note::Leads { is_member: false, .. } = note {
+        vec![("outsider", "yes".into())]
     } else if let Note::LostSlot { goes, .. } = note {
         let next = match goes {
             LostRequest::Again => "proposes it again".to_owned(),

@@ -12,13 +12,14 @@ use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, S
 use multipaxos::{Disk, Node, Note, Output, Server, Timer};
 use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
-use sim::World;
+use sim::{Step, World};
 use store::{ClientOutput, ClientTimer};
 use verify::linear::Heard;
 use verify::{Monitor, Named};
 
 use crate::{
-    ballots, checks, depict, facts, flaws, invariants, message, note, panels, settings, status,
+    ballots, checks, commands, depict, facts, flaws, invariants, message, note, panels, settings,
+    status,
 };
 
 /// Servers that agree on a sequence of requests, and their clients.
@@ -140,6 +141,10 @@ impl Description for MultiPaxos {
         status::script_facts(world, node)
     }
 
+    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+        commands::ignores(world, step)
+    }
+
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
         let Output::Client(output) = output.get() else { return None };
         let (serial, event) = match output {
@@ -195,6 +200,10 @@ impl Presentation for MultiPaxos {
 
     fn message_data(&self, _: NodeId, message: &kit::Message) -> Data {
         texts(message::text(message.get()).fields)
+    }
+
+    fn message_words(&self, message: &kit::Message) -> Fields {
+        message::words(message.get())
     }
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {

@@ -1,18 +1,17 @@
 //! The commands that nodes accept.
 
-use lab::kit::{self, CommandLine, Config};
+use lab::SystemView;
+use lab::kit::{self, Cluster, CommandLine, Config};
 use paxos::Command;
 use protocol::NodeId;
+use sim::{Choice, Step, World};
 use verify::ActionError;
 
 use crate::system::{Paxos, nodes};
 
 impl CommandLine for Paxos {
     fn examples(&self) -> &'static [(&'static str, &'static str)] {
-        &[
-            ("propose x", "asks a proposer to propose this value"),
-            ("propose x to s1", "sends the request to this proposer first"),
-        ]
+        &[("propose x", "asks a proposer to propose this value; add “to” and a name to choose it")]
     }
 
     fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
@@ -51,6 +50,26 @@ impl CommandLine for Paxos {
             }
         }
     }
+}
+
+/// Why a server would not ask for the chosen value.
+pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    let node = match &step.choice {
+        Choice::Command(node, command) if matches!(command.get(), Command::Ask) => *node,
+        Choice::Expire(node, timer) if Cluster::timer(*timer) == "ask" => *node,
+        Choice::Command(..)
+        | Choice::Expire(..)
+        | Choice::Start(_)
+        | Choice::Deliver(_)
+        | Choice::Sync(_)
+        | Choice::Close(..)
+        | Choice::Fault(_) => return None,
+    };
+    let why = match world.process(node)?.get::<paxos::Node>().server()?.learner() {
+        None => "is not a learner",
+        Some(learner) => learner.chosen().map(|_| "already knows the chosen value")?,
+    };
+    Some(format!("{} {why}", world.name(node)))
 }
 
 fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {

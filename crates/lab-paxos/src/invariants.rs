@@ -17,7 +17,7 @@ pub(crate) const ALL: &[Invariant<Past>] = &[
     invariant(agreement, "Agreement", "Only one value is chosen", "Paxos Made Simple §2.1")
         .assuming(quorums::INTERSECTION, |world, _| {
             let config = nodes(world.config());
-            quorums::disjoint(config.quorums, config.acceptors)
+            quorums::disjoint(&world.config().roster, config.quorums, config.acceptors)
         }),
     invariant(validity, "Validity", "Only a proposed value is chosen", "Paxos Made Simple §2.1"),
     invariant(

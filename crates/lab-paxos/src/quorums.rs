@@ -1,6 +1,6 @@
 //! The settings for flexible quorums, and their assumption. Multi-Paxos uses them too.
 
-use lab::kit::{SettingSpec, Settings, Values};
+use lab::kit::{Roster, SettingSpec, Settings, Values};
 use paxos::Quorums;
 use protocol::NodeSet;
 
@@ -49,12 +49,12 @@ pub fn read(settings: &Settings) -> Result<Quorums, String> {
 }
 
 /// How these sizes violate [`INTERSECTION`], if they do.
-pub fn disjoint(quorums: Quorums, acceptors: NodeSet) -> Option<String> {
+pub fn disjoint(roster: &Roster, quorums: Quorums, acceptors: NodeSet) -> Option<String> {
     (!quorums.intersect(acceptors)).then(|| {
         let (first, second) = (quorums.promises(acceptors), quorums.acceptances(acceptors));
         format!(
-            "Quorums of {first} and {second} among {} acceptors can be disjoint",
-            acceptors.count()
+            "Quorums of {first} and {second} among the acceptors {} can be disjoint",
+            roster.names(acceptors.iter())
         )
     })
 }

@@ -12,11 +12,11 @@ use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, S
 use paxos::{Disk, Learning, Node, Output, Timer};
 use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
-use sim::{Event, World};
+use sim::{Event, Step, World};
 use verify::{Monitor, Named};
 
 use crate::invariants::Past;
-use crate::{ballots, depict, facts, flaws, invariants, message, note, settings, status};
+use crate::{ballots, commands, depict, facts, flaws, invariants, message, note, settings, status};
 
 /// Servers that choose one value, and clients that propose values.
 #[derive(Debug)]
@@ -134,6 +134,10 @@ impl Description for Paxos {
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
         status::script_facts(world, node)
+    }
+
+    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+        commands::ignores(world, step)
     }
 
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {

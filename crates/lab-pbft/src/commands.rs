@@ -1,12 +1,13 @@
 //! The commands that nodes accept.
 
-use lab::kit::{self, CommandLine, Config};
+use lab::kit::{self, Cluster, CommandLine, Config};
 use protocol::NodeId;
+use sim::{Choice, Step, World};
 use verify::ActionError;
 
 use crate::behaviours;
 use crate::service::{Store, operation};
-use crate::system::{Pbft, nodes};
+use crate::system::{Pbft, adversary, nodes};
 
 type Command = pbft::Command<Store>;
 
@@ -51,6 +52,20 @@ impl CommandLine for Pbft {
         let Command::Byzantine(behaviour) = command.get() else { return None };
         Some(format!("turns Byzantine: it {}", behaviours::summary(*behaviour)))
     }
+}
+
+/// Why a replica would ignore a command.
+pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+    let Choice::Command(node, command) = &step.choice else { return None };
+    let now = adversary(world, *node).and_then(pbft::Adversary::behaviour);
+    let why = match command.get() {
+        Command::Honest if now.is_none() => "already follows the protocol",
+        Command::Byzantine(wanted) if now == Some(*wanted) => "already behaves this way",
+        Command::Honest | Command::Byzantine(_) | Command::Request(_) | Command::ChangeView => {
+            return None;
+        }
+    };
+    Some(format!("{} {why}", world.name(*node)))
 }
 
 fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {

@@ -30,9 +30,9 @@ pub(crate) enum Rule {
     Votes,
 }
 
-/// A place that all replicas must fill alike: the rule that says so, then a number or a timestamp,
-/// then a view or a client, and the replica if each has a place of its own.
-type Place = (Rule, u64, u64, NodeId);
+/// A place that all replicas must fill alike: the rule that says so, the client or replica if each
+/// has places of its own, a number or a timestamp, and a view.
+type Place = (Rule, NodeId, u64, u64);
 
 /// What a replica has in a place.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -94,7 +94,8 @@ fn overfull_log(world: &World<Cluster>, node: NodeId) -> Option<String> {
 }
 
 impl Past {
-    /// Places that are further back are forgotten, so that a long run takes no more memory.
+    /// Places that are further back are forgotten, so that a long run takes no more memory. Each
+    /// client counts for itself, because it has its own timestamps (Castro and Liskov §4.1).
     const KEPT: u64 = 200;
 
     pub(crate) fn of(rule: Rule) -> Self {
@@ -121,7 +122,7 @@ impl Past {
 
     /// Compares what a replica has in a place with what the first one had there.
     fn compare(&mut self, config: &Config, place: Place, node: NodeId, has: Content) {
-        let (rule, number, ..) = place;
+        let (rule, owner, number, _) = place;
         if !self.keeps(rule) {
             return;
         }
@@ -133,7 +134,7 @@ impl Past {
             let words = conflict(config, place, (by, first), (node, has));
             self.violate(rule, words);
         }
-        let begin = |number| (rule, number, 0, NodeId(0));
+        let begin = |number| (rule, owner, number, 0);
         let old = begin(0)..begin(number.saturating_sub(Self::KEPT));
         while let Some(place) = self.first.range(old.clone()).next().map(|(place, _)| *place) {
             self.first.remove_mut(&place);
@@ -144,14 +145,14 @@ impl Past {
     fn count(&mut self, config: &Config, vote: &Signed<Prepare>) {
         let (node, Proposal { view, number, digest }) = (vote.signer(), vote.0);
         if !self.byzantine.contains(node) {
-            let place = (Rule::Votes, number.0, view.0, node);
+            let place = (Rule::Votes, node, number.0, view.0);
             self.compare(config, place, node, Content::Digest(digest));
         }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "few notes matter to an invariant")]
     fn on_note(&mut self, config: &Config, node: NodeId, note: &Note) {
-        let common = |rule, number: Number, view| (rule, number.0, view, NodeId(0));
+        let common = |rule, number: Number, view| (rule, NodeId(0), number.0, view);
         let (place, has) = match note {
             Note::BecameByzantine { .. } => {
                 self.byzantine.insert(node);
@@ -198,7 +199,7 @@ impl Past {
                 if !self.byzantine.contains(node) =>
             {
                 let it = it.filter(|_| *is_first);
-                let place = (Rule::Order, number.0, 0, NodeId(0));
+                let place = (Rule::Order, NodeId(0), number.0, 0);
                 self.compare(config, place, node, Content::Request(it));
                 if let Some((client, timestamp)) = it {
                     let place = of_request(Rule::Once, client, timestamp);
@@ -262,29 +263,26 @@ impl Past {
 }
 
 const fn of_request(rule: Rule, client: NodeId, timestamp: Timestamp) -> Place {
-    (rule, timestamp.0, client.0 as u64, NodeId(0))
+    (rule, client, timestamp.0, 0)
 }
 
 /// The violation in words, when two replicas have different contents in one place.
 fn conflict(
     config: &Config,
-    (rule, number, scope, _): Place,
+    (rule, owner, number, view): Place,
     (one, first): (NodeId, Content),
     (other, second): (NodeId, Content),
 ) -> String {
     let (one, other) = (config.roster.name(one), config.roster.name(other));
     let (first, second) = (first.words(config), second.words(config));
-    let request = || {
-        let client = u8::try_from(scope).expect("it is the client of a request");
-        request(config, NodeId(client), Timestamp(number))
-    };
+    let request = || request(config, owner, Timestamp(number));
     let at = format!("sequence number {number}");
     match rule {
         Rule::Votes => {
-            format!("{other} sent PREPARE for both {first} and {second} at {at} in view {scope}")
+            format!("{other} sent PREPARE for both {first} and {second} at {at} in view {view}")
         }
         Rule::Certificates => {
-            format!("{one} prepared {first} and {other} prepared {second} at {at} in view {scope}")
+            format!("{one} prepared {first} and {other} prepared {second} at {at} in view {view}")
         }
         Rule::Agreement => {
             format!("{one} committed {first} and {other} committed {second} at {at}")

@@ -12,14 +12,14 @@ use lab::{FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, S
 use pbft::Timer;
 use protocol::{Micros, NodeId, NodeSet};
 use scene::{Panel, Shape, Window};
-use sim::World;
+use sim::{Step, World};
 use verify::linear::Heard;
 use verify::{Monitor, Named};
 
 use crate::service::Store;
 use crate::{
-    certificates, checks, depict, facts, flaws, invariants, message, note, note_context, settings,
-    status, trace,
+    certificates, checks, commands, depict, facts, flaws, invariants, message, note, note_context,
+    settings, status, trace,
 };
 
 /// The replicas of a key-value store, some of which may be Byzantine, and its clients.
@@ -157,6 +157,10 @@ impl Description for Pbft {
 
     fn script_facts(&self, world: &World<Cluster>, node: NodeId) -> Fields {
         status::script_facts(world, node)
+    }
+
+    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+        commands::ignores(world, step)
     }
 
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {

@@ -5,15 +5,15 @@ use std::hash::Hasher;
 use kv::{ClientTimer, Disk, How, Message, Node, Note, Output, Request, ServerNote, Timer};
 use lab::kit::{
     self, Cluster, CommandLine, Config, Data, Description, Fuzzing, LeaderElection, Memo,
-    ModelChecking, Protocol, ReplicatedLog, Roster, Sentences, Settings, Spec, SystemRef, Test,
-    TimerSpec,
+    ModelChecking, Protocol, ReplicatedLog, Roster, Seen, Sentences, Settings, Spec, SystemRef,
+    Test, TimerSpec,
 };
 use lab::{RequestEvent, Role, Status, Texts};
 use protocol::{Micros, NodeId, NodeSet};
 use raft::{Entry, Index, Raft};
 use raft_view::HasRaft;
 use sim::saved::Setting;
-use sim::{Event, World};
+use sim::{Choice, Event, Step, World};
 use verify::linear::{Ending, Heard};
 use verify::{ChangeSet, Monitor, Named};
 
@@ -146,6 +146,18 @@ impl Description for RaftKv {
 
     fn monitors(&self, config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         monitors::all(ClusterConfig::of(config))
+    }
+
+    fn unchecked(&self, config: &Config, seen: &Seen) -> Vec<&'static str> {
+        monitors::unchecked(ClusterConfig::of(config), seen.own.get())
+    }
+
+    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+        let Choice::Command(node, _) = step.choice else {
+            return raft_view::ignores_timeout::<Self>(world, step);
+        };
+        let is_full = world.process(node)?.get::<Node>().client()?.is_full();
+        is_full.then(|| format!("{} {}", world.name(node), lab_store::QUEUE_FULL))
     }
 
     fn changes(

@@ -4,6 +4,16 @@
 use store::{Answer, ClientOutput, Operation as Asked, Word};
 use verify::linear::{Ending, Heard, Key, Operation, Value};
 
+/// Why a client drops a command, as the rest of a sentence that begins with its name.
+pub const QUEUE_FULL: &str = "cannot queue more than 16 commands";
+
+/// The broken assumption behind a stale local read, in a sentence.
+pub fn local_read(server: &str, client: &str) -> String {
+    format!(
+        "Local reads may be stale: {server} answered {client} from its own state, without asking a quorum (Raft thesis §6.4)."
+    )
+}
+
 /// An event of an operation, as a client of the store reports it.
 pub fn heard(output: &ClientOutput) -> Option<Heard> {
     match output {

@@ -12,7 +12,7 @@ use zab::{GaveUp, Note as ZabNote, Refusal};
 use zookeeper::{Change, ClientNote, LockKind, Lost, Note, Sequential, ServerNote, TxnBody};
 
 use crate::content::{at, event, op, outcome, session, txn, vote};
-use crate::system::{client, server};
+use crate::system::server;
 use crate::words;
 
 /// The kind of mark that a note gets on the timeline, if any.
@@ -59,13 +59,12 @@ pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, mor
             let what = found.map_or(String::new(), |it| format!(" ({})", words::body(&it.body)));
             more.push(("what", what.into()));
         }
-        Note::Client(ClientNote::WatchesBefore { .. }) => {
-            let lock_kind = || Some(client(world, node)?.recipe()?.contender()?.lock_kind);
-            let name = lock_kind().map(|lock_kind| match lock_kind {
+        Note::Client(ClientNote::WatchesBefore { lock_kind, .. }) => {
+            let name = match lock_kind {
                 LockKind::Herd => "herd",
                 LockKind::ReadLock => "read",
                 LockKind::Leader | LockKind::Lock | LockKind::WriteLock => "one",
-            });
+            };
             more.push(("manner", name.into()));
         }
         _ => {}
@@ -281,7 +280,7 @@ fn of_client(note: &ClientNote) -> Parts {
         ClientNote::WatchedAgain { seen } => ("watched_again", data! { zxid: at(*seen) }),
         ClientNote::LookedForOwn { guid } => ("looked_for_own", data! { guid: &**guid }),
         ClientNote::FoundOwn { path } => ("found_own", data! { path: path.as_str() }),
-        ClientNote::WatchesBefore { own, before } => {
+        ClientNote::WatchesBefore { own, before, .. } => {
             let more = data! { has: own.name(), on: before.name() };
             let fields = data! { own: own.as_str(), before: before.as_str() };
             return ("watches_before", fields, more);

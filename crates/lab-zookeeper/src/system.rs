@@ -13,7 +13,7 @@ use lab::{
 };
 use protocol::{Micros, NodeId, NodeSet, Process};
 use scene::{Panel, Window};
-use sim::{Event, Host, Link, World};
+use sim::{Choice, Event, Host, Link, Step, World};
 use verify::{Monitor, Named};
 use zab::ServerState;
 use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, ServerTimer, Timer};
@@ -194,6 +194,12 @@ impl Description for ZooKeeper {
 
     fn condition(&self, config: &Config, words: &str) -> Option<Result<Test, String>> {
         Some(conditions::read(config, words))
+    }
+
+    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+        let Choice::Command(node, command) = &step.choice else { return None };
+        let why = client(world, *node)?.ignores(command.get())?;
+        Some(format!("{} {why}", world.name(*node)))
     }
 
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {

@@ -243,6 +243,8 @@ pub struct Frame {
     /// The invariants of the system, and whether they hold.
     #[serde(rename = "lamps")]
     pub invariants: Vec<InvariantStatus>,
+    /// The guarantees that they do not cover in this run, each with the reason.
+    pub unchecked: Vec<&'static str>,
     /// The bug injected in this run, if any.
     pub flaw: Option<&'static Flaw>,
     /// The faults in force, and how to end them.
@@ -343,7 +345,7 @@ pub enum PlanState {
     Waits(String),
     /// It happened at this time, in microseconds.
     Done(u64),
-    /// It could not happen, and why.
+    /// It could not happen, or its node ignored or rejected it; and why.
     Refused(String),
 }
 

@@ -20,6 +20,7 @@ mod erased;
 mod event_log;
 mod fault_context;
 mod goal;
+mod ignored;
 mod inbox;
 mod inspect;
 mod marks;
@@ -131,7 +132,7 @@ impl<S: SystemView> RunController<S> {
         }
         let mut checkpoints = Checkpoints::new(Self::CHECKPOINT_EVERY, Self::CHECKPOINTS_MAX);
         let counts = Counts::new::<S>(run.world().config());
-        checkpoints.offer(0, || (run.clone(), counts.clone()));
+        checkpoints.offer(0, 1, || (run.clone(), counts.clone()));
         let recorded_digest = |number: usize| {
             let known = saved.digests.iter().find(|mark| usize::from(mark.before) == number);
             known.map(|mark| mark.digest)
@@ -241,7 +242,14 @@ impl<S: SystemView> RunController<S> {
             }
         }
         let (run, counts) = (&self.run, &self.counts);
-        self.checkpoints.offer(number, || (run.clone(), counts.clone()));
+        self.checkpoints.offer(number, self.checkpoint_weight(), || (run.clone(), counts.clone()));
+    }
+
+    /// The size of a checkpoint now, in those of a small cluster. Nodes keep state about each
+    /// other, and every checkpoint has a copy of all messages that wait.
+    fn checkpoint_weight(&self) -> usize {
+        let nodes = usize::from(S::nodes(self.world().config()));
+        1 + nodes * nodes / 64 + self.world().in_flight() / 256
     }
 
     /// Logs the events of a step for the story, and returns its most important mark.
@@ -259,13 +267,14 @@ impl<S: SystemView> RunController<S> {
         };
         let violations = self.run.violations().iter().filter(|violation| violation.step == number);
         let violation = violations.min_by_key(|violation| violation.invariant.name != expected);
-        if chosen || violation.is_some() {
+        let ignored = self.ignored_just_now(&step.choice);
+        if chosen || violation.is_some() || ignored.is_some() {
             mark = more_important(mark, chosen_mark(&step.choice));
             mark = more_important(mark, violation.map(|_| MarkKind::Violation));
             let broken = violation
                 .map(|violation| format!("{}: {}", violation.invariant.name, violation.words));
             let chosen = chosen.then(|| step.choice.clone());
-            extras = Some(Box::new(StepExtras { chosen, broken }));
+            extras = Some(Box::new(StepExtras { chosen, ignored, broken }));
         }
         self.event_log.push(number, step.at, extras);
         mark

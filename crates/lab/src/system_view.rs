@@ -102,6 +102,11 @@ pub trait SystemView: Subject {
         _totals: &mut [u64],
     ) {
     }
+    /// The guarantees that no invariant of this run checks and that its clients may have lost, each
+    /// with the reason.
+    fn unchecked(_: &World<Self>, _: &Self::ObservedState) -> Vec<&'static str> {
+        Vec::new()
+    }
     /// A note in a sentence.
     fn say(world: &World<Self>, node: NodeId, note: &NoteOf<Self>) -> NoteText;
     /// The narration when only the current state is known.

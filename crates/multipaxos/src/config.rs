@@ -22,7 +22,7 @@ pub struct Config {
     /// paper (3).
     pub window: u64,
     /// The number of executed slots after which a server saves a checkpoint and drops what it knows
-    /// of them (PMMC 4.2). None if it never does.
+    /// of them (PMMC 4.2). None if it does so only when new members take over.
     pub checkpoint_every: Option<u64>,
     /// The time without a leader after which a server starts a ballot.
     pub election: Span,

@@ -22,9 +22,13 @@ impl Server {
     /// is needed only if no member knows enough to lead.
     pub(crate) fn wait_for_leader(&self, out: &mut impl Effects<Node>) {
         let Span { min, max } = self.config.election;
-        let is_member = self.replica.state().members_ahead(&self.config).contains(self.id);
         let longer = Span { min: max, max: Micros(2 * max.0) };
-        out.set_timer(Timer::Election, if is_member { Span { min, max } } else { longer });
+        out.set_timer(Timer::Election, if self.is_member() { Span { min, max } } else { longer });
+    }
+
+    /// True if it is an acceptor of some slot within the next window.
+    fn is_member(&self) -> bool {
+        self.replica.state().members_ahead(&self.config).contains(self.id)
     }
 
     pub(crate) fn time_out(&mut self, out: &mut impl Effects<Node>) {
@@ -88,8 +92,8 @@ impl Server {
         let role = mem::replace(&mut self.role, Role::Following { leader: None });
         let Role::Preparing(promises) = role else { return };
         let (ballot, quorum, last) = (promises.ballot(), promises.acceptors(), promises.last());
-        out.note(Note::Leads { ballot, quorum, last });
-        let executed = self.replica.executed();
+        let (executed, is_member) = (self.replica.executed(), self.is_member());
+        out.note(Note::Leads { ballot, quorum, last: last.max(executed), is_member });
         self.role = Role::Leading(Leadership {
             promises,
             next: executed.next(),
@@ -189,15 +193,15 @@ impl Server {
         }
     }
 
-    /// Stops leading, because it is no longer a member (3). If no member can take over, it may lead
-    /// again.
+    /// Stops leading if it does, and lets the members time out first, because it is no longer one of
+    /// them (3). If no member can take over, it may lead again.
     pub(crate) fn resign(&mut self, out: &mut impl Effects<Node>) {
         if let Role::Leading(leading) = &self.role {
             let ballot = leading.promises.ballot();
             out.note(Note::Resigned { ballot, from: self.replica.executed() });
             self.stop_leading(None, out);
-            self.wait_for_leader(out);
         }
+        self.wait_for_leader(out);
     }
 
     /// The time until which no other server can lead, by its own clock. None without a lease.

@@ -30,9 +30,10 @@ impl Server {
     /// Executes every slot that it can. That answers clients, and makes room in the window.
     pub(crate) fn execute(&mut self, out: &mut impl Effects<Node>) {
         let before = self.replica.executed();
-        let (mut members_change, mut is_removed) = (false, false);
+        let (mut members_change, mut hands_over, mut is_removed) = (false, false, false);
         while let Some(value) = self.replica.execute(&self.config, out) {
             members_change |= matches!(value, Value::Members(_));
+            hands_over |= self.replica.state().changes().contains(self.replica.executed().next());
             is_removed |= self.replica.state().has_removed(self.id);
         }
         if self.replica.executed() == before {
@@ -41,7 +42,10 @@ impl Server {
         if let Role::Leading(leading) = &mut self.role {
             leading.open.retain(|slot, _| !self.replica.knows(slot));
         }
-        if let Some(checkpoint) = self.replica.save_checkpoint(&self.config) {
+        // The old members may be switched off from now on. Without a checkpoint, a server that
+        // restarts would need them to learn the members again.
+        if hands_over || self.replica.is_checkpoint_due(&self.config) {
+            let checkpoint = self.replica.save_checkpoint();
             out.note(Note::SavedCheckpoint { slot: checkpoint.executed() });
             self.write_checkpoint(checkpoint, out);
         }

@@ -32,7 +32,7 @@ pub enum Note {
     /// A leader asked new members for the promise that their slots need (3).
     AskedNewMembers { ballot: Ballot, members: NodeSet },
     /// This quorum promised, so the server leads. All slots after `last` are free (3).
-    Leads { ballot: Ballot, quorum: NodeSet, last: Slot },
+    Leads { ballot: Ballot, quorum: NodeSet, last: Slot, is_member: bool },
     /// A leader proposed a value for a slot (2.2, phase 2a).
     Proposed { proposal: Proposal, source: ValueSource },
     /// A leader lets values wait, because it may propose no slot after this one yet (3).

@@ -96,14 +96,16 @@ impl Replica {
         Some(value)
     }
 
-    /// Saves a checkpoint if enough slots are executed since the last one (PMMC 4.2).
-    pub(crate) fn save_checkpoint(&mut self, config: &Config) -> Option<Rc<State>> {
-        let every = config.checkpoint_every?;
-        if self.executed() < self.checkpoint.executed().after(every) {
-            return None;
-        }
+    /// True if enough slots are executed since the last checkpoint (PMMC 4.2).
+    pub(crate) fn is_checkpoint_due(&self, config: &Config) -> bool {
+        let due = config.checkpoint_every.map(|every| self.checkpoint.executed().after(every));
+        due.is_some_and(|due| due <= self.executed())
+    }
+
+    /// Saves its state as a checkpoint.
+    pub(crate) fn save_checkpoint(&mut self) -> Rc<State> {
         self.set_checkpoint(Rc::new(self.state.clone()));
-        Some(Rc::clone(&self.checkpoint))
+        Rc::clone(&self.checkpoint)
     }
 
     /// Continues from the checkpoint of another server.

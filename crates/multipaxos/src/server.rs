@@ -44,7 +44,7 @@ impl Server {
         Self {
             config,
             id,
-            round: disk.round,
+            round: disk.round.max(disk.acceptor.promised().map_or(0, |ballot| ballot.round)),
             role: Role::Following { leader: None },
             acceptor: disk.acceptor.clone(),
             grant: None,

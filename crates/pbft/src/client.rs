@@ -1,5 +1,6 @@
 //! A client: sends one request at a time, and accepts an answer that f + 1 replicas give (4.1).
 
+use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -24,6 +25,8 @@ pub struct Client<S: Service> {
     /// The timestamp of its last request.
     timestamp: Timestamp,
     open: Option<Rc<Signed<Request<S::Operation>>>>,
+    /// The operations that wait for the open request to end.
+    queue: VecDeque<S::Operation>,
     /// Its last request that was answered, and the answer.
     last: Option<Answered<S>>,
     /// The replies to the open request, one of each replica.
@@ -33,10 +36,14 @@ pub struct Client<S: Service> {
 }
 
 impl<S: Service> Client<S> {
+    /// The most operations that it queues.
+    const QUEUE_MAX: usize = 16;
+
     /// Starts a client, which has used this timestamp last.
     pub(crate) fn boot(config: Rc<Config>, id: NodeId, timestamp: Timestamp) -> Self {
         let (replies, views) = (SortedMap::default(), SortedMap::default());
-        Self { config, key: Key::of(id), timestamp, open: None, last: None, replies, views }
+        let (key, queue) = (Key::of(id), VecDeque::new());
+        Self { config, key, timestamp, open: None, queue, last: None, replies, views }
     }
 
     /// The request that it waits for an answer to.
@@ -63,7 +70,8 @@ impl<S: Service> Client<S> {
 
     /// See [`Node::view`].
     pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
-        (&self.key, self.timestamp, &self.open, &self.replies, &self.views).hash(hasher);
+        (&self.key, self.timestamp, &self.open, &self.queue, &self.replies, &self.views)
+            .hash(hasher);
     }
 
     pub(crate) fn step(&mut self, input: Input<Node<S>>, out: &mut impl Effects<Node<S>>) {
@@ -98,7 +106,11 @@ impl<S: Service> Client<S> {
 
     fn request(&mut self, operation: S::Operation, out: &mut impl Effects<Node<S>>) {
         if let Some(open) = &self.open {
-            out.note(Note::StillWaits { timestamp: open.timestamp });
+            if self.queue.len() < Self::QUEUE_MAX {
+                self.queue.push_back(operation);
+            } else {
+                out.note(Note::StillWaits { timestamp: open.timestamp });
+            }
             return;
         }
         let (timestamp, primary) = (self.timestamp.next(), self.primary());
@@ -148,6 +160,9 @@ impl<S: Service> Client<S> {
         out.note(Note::AcceptedAnswer { answer: answer.clone(), by });
         out.output(Output::Answered(self.timestamp, answer));
         out.cancel_timer(Timer::Answer);
-        self.think(out);
+        match self.queue.pop_front() {
+            Some(operation) => self.request(operation, out),
+            None => self.think(out),
+        }
     }
 }

@@ -78,6 +78,15 @@ impl<S: Service> Replica<S> {
         }
     }
 
+    /// A new view gets the full timeout, also at a replica that enters it without having asked for
+    /// it (4.5.2).
+    pub(crate) fn stop_watching_request(&mut self, out: &mut impl Effects<Node<S>>) {
+        if matches!(self.watch, Some(Watch::Request(..))) {
+            self.watch = None;
+            out.cancel_timer(Timer::View);
+        }
+    }
+
     pub(crate) fn time_out(&mut self, out: &mut impl Effects<Node<S>>) {
         if let Some(watch) = self.watch.take() {
             self.change_view(self.view.next(), ViewChangeReason::TimedOut(watch), out);

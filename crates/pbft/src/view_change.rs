@@ -145,6 +145,7 @@ impl<S: Service> Replica<S> {
         out: &mut impl Effects<Node<S>>,
     ) {
         self.view = new_view.view;
+        self.stop_watching_request(out);
         self.new_view = Some(Rc::clone(new_view));
         self.view_changes.retain(|_, one| new_view.view < one.view);
         self.slots.values_mut().for_each(|slot| slot.proposed = None);

@@ -36,6 +36,6 @@ pub use messages::{entry_data, message_data, message_name};
 pub use monitors::{Changes, LEADERSHIP, LOG, OUTPUT, ServerLog, monitors, touched_server};
 pub use narration::narrate;
 pub use notes::{SENTENCES, mark, note};
-pub use offers::admin_offers;
+pub use offers::{admin_offers, ignores_timeout};
 pub use quorum::{quorum_panel, quorums};
 pub use status::{candidate, epoch, status};

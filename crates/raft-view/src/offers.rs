@@ -1,13 +1,13 @@
-//! The admin commands that concern a server, as menu entries.
+//! The admin commands that concern a server, as menu entries, and why a timeout may do nothing.
 
-use lab::kit::{Cluster, offer};
-use lab::{MenuAction, MenuGroup};
+use lab::kit::{Cluster, Node, offer};
+use lab::{MenuAction, MenuGroup, SystemView};
 use protocol::NodeId;
-use raft::Change;
-use sim::World;
+use raft::{Abstention, Change};
+use sim::{Choice, Step, World};
 
 use crate::admin::{Admin, bad_change};
-use crate::has_raft::{HasRaft, leader, may_change};
+use crate::has_raft::{HasRaft, leader, may_change, server};
 
 /// The menu entries. The system's command line must accept [`Admin::words`].
 pub fn admin_offers<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> MenuGroup {
@@ -20,6 +20,20 @@ pub fn admin_offers<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> MenuGro
         "Recovers from the permanent loss of a majority. Entries that only other servers had are lost, even committed ones, and those servers must not rejoin (etcd, --force-new-cluster)",
     ));
     MenuGroup { title: "Cluster".to_owned(), offers }
+}
+
+/// Why a server would start no election in this step, if that expires the timer named `election`.
+pub fn ignores_timeout<T: HasRaft>(world: &World<Cluster>, step: &Step<Node>) -> Option<String> {
+    let Choice::Expire(node, timer) = step.choice else { return None };
+    let raft = server::<T>(world, node).filter(|_| Cluster::timer(timer) == "election")?;
+    let why = match raft.abstention(world.host(node)?.clocks.at(step.at))? {
+        Abstention::JustStarted => {
+            "it has just started, and a leader may still hold a lease (Raft thesis §6.4.1)"
+        }
+        Abstention::NoVoter => "it is not a voter (Raft thesis §4.2.1)",
+        Abstention::Lease => "the lease of its leader has not expired (Raft thesis §6.4.1)",
+    };
+    Some(format!("{} starts no election: {why}", world.name(node)))
 }
 
 /// The admin commands that the leader can get about this server.

@@ -14,6 +14,17 @@ use crate::reads::Reads;
 use crate::server::{Output, Raft, Role, Timer};
 use crate::tally::{Tally, Verdict, Vote};
 
+/// Why a server starts no election when its timer expires.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Abstention {
+    /// It may have acknowledged a lease before it restarted (thesis 6.4.1).
+    JustStarted,
+    /// It is not a voter, and no election needs it.
+    NoVoter,
+    /// The timer is early. The leader's lease counts on this server not to vote, even for itself.
+    Lease,
+}
+
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     pub(crate) fn start(&mut self, now: Now, out: &mut impl Effects<Self>) {
         if let Some(drift) = self.config.lease_drift_permille {
@@ -93,28 +104,40 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.follow(out);
     }
 
-    /// Handles the election timeout: campaigns, or first asks whether it could win.
-    pub(crate) fn time_out(&mut self, now: Now, out: &mut impl Effects<Self>) {
-        let needed = std::mem::take(&mut self.needed);
-        let reason = if self.configuration().is_voter(self.id) {
+    /// Why it would not campaign if its election timer expired now.
+    pub fn abstention(&self, now: Now) -> Option<Abstention> {
+        if self.is_silent(now) {
+            Some(Abstention::JustStarted)
+        } else if self.campaign_reason() == CampaignReason::Needed && !self.needed {
+            Some(Abstention::NoVoter)
+        } else {
+            (self.takes_leases() && self.hears_leader(now)).then_some(Abstention::Lease)
+        }
+    }
+
+    fn campaign_reason(&self) -> CampaignReason {
+        if self.configuration().is_voter(self.id) {
             CampaignReason::TimedOut
         } else if self.may_campaign() {
             CampaignReason::Leaving
         } else {
             CampaignReason::Needed
-        };
-        if self.is_silent(now) || (reason == CampaignReason::Needed && !needed) {
-            // Otherwise it would send clients to a leader that is long gone (thesis 6.2).
-            self.leader = None;
-            self.wait_for_leader(out);
-        } else if self.takes_leases() && self.hears_leader(now) {
-            // The timer was early. The leader's lease counts on this server not to vote, even for
-            // itself.
-            self.wait_for_leader(out);
-        } else if self.config.pre_vote {
-            self.pre_campaign(reason, out);
-        } else {
-            self.ask_for_votes(reason, out);
+        }
+    }
+
+    /// Handles the election timeout: campaigns, or first asks whether it could win.
+    pub(crate) fn time_out(&mut self, now: Now, out: &mut impl Effects<Self>) {
+        let (abstention, reason) = (self.abstention(now), self.campaign_reason());
+        self.needed = false;
+        match abstention {
+            Some(Abstention::JustStarted | Abstention::NoVoter) => {
+                // Otherwise it would send clients to a leader that is long gone (thesis 6.2).
+                self.leader = None;
+                self.wait_for_leader(out);
+            }
+            Some(Abstention::Lease) => self.wait_for_leader(out),
+            None if self.config.pre_vote => self.pre_campaign(reason, out),
+            None => self.ask_for_votes(reason, out),
         }
     }
 

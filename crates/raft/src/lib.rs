@@ -46,6 +46,7 @@ mod transfer;
 
 pub use config::Config;
 pub use configuration::{BadChange, Change, Configuration, Counting};
+pub use election::Abstention;
 pub use flaw::Flaw;
 pub use membership::{Effective, Membership};
 pub use message::{

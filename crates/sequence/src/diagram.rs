@@ -269,6 +269,7 @@ impl Arrow {
             Some(Some(Loss::Cut)) => "lost in the partition",
             Some(Some(Loss::Down)) => "lost because the receiver was down",
             Some(Some(Loss::Dropped)) => "dropped",
+            Some(Some(Loss::Overflow)) => "lost at a full buffer",
             Some(Some(Loss::Broken)) => "lost with its connection",
         };
         let [from, to] = [self.message.from, self.message.to].map(|node| diagram.name(node));

@@ -61,6 +61,7 @@ impl<P: Process> Engine<P> {
     fn check_awake(&self, node: NodeId) -> Result<(), Refused> {
         let host = self.host(node).ok_or(Refused::NoNode)?;
         match (host.is_up(), host.paused) {
+            (false, _) if host.boots == 0 => Err(Refused::NotStarted),
             (false, _) => Err(Refused::Down),
             (true, true) => Err(Refused::Paused),
             (true, false) => Ok(()),

@@ -352,7 +352,7 @@ impl dyn FaultContext {
         self.check_disk_kept(node)?;
         self.lost_disk(node).ok_or(Refused::NoDisk)?;
         // A node that never started has nothing to lose, and would then start without a disk.
-        if self.known(node)?.has_booted { Ok(()) } else { Err(Refused::Down) }
+        if self.known(node)?.has_booted { Ok(()) } else { Err(Refused::NotStarted) }
     }
 
     fn check_disk_kept(&self, node: NodeId) -> Result<(), Refused> {
@@ -374,7 +374,11 @@ impl dyn FaultContext {
     }
 
     fn check_up(&self, node: NodeId) -> Result<(), Refused> {
-        if self.known(node)?.is_up { Ok(()) } else { Err(Refused::Down) }
+        match self.known(node)? {
+            Machine { is_up: true, .. } => Ok(()),
+            Machine { has_booted: true, .. } => Err(Refused::Down),
+            Machine { .. } => Err(Refused::NotStarted),
+        }
     }
 
     fn check_link(&self, a: NodeId, b: NodeId) -> Result<(), Refused> {

@@ -114,7 +114,8 @@ impl<P: Process> Clone for Engine<P> {
 }
 
 impl<P: Process> Engine<P> {
-    /// The most messages in flight at once. Further ones are lost.
+    /// With this many messages in flight, further ones are lost if their link has a backlog, as at a
+    /// full socket buffer.
     pub const PACKETS_MAX: usize = 100_000;
     /// The longest run: 24 hours.
     pub const TIME_MAX: Micros = Micros(24 * 3_600 * 1_000_000);
@@ -208,6 +209,11 @@ impl<P: Process> Engine<P> {
     pub fn packets(&self) -> impl Iterator<Item = (PacketId, &Packet<P::Message>)> {
         self.reads.network();
         self.packets.iter()
+    }
+
+    /// How many messages are in flight.
+    pub fn in_flight(&self) -> usize {
+        self.packets.len()
     }
 
     /// The message of this name, if it is in flight.

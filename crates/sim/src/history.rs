@@ -138,34 +138,35 @@ impl Steps {
 }
 
 /// Copies of a value at evenly spaced steps of a run. Their number has a limit, so the gaps between
-/// them grow with the run.
+/// them grow with the run. A large copy has a weight, and counts as that many.
 #[derive(Clone, Debug)]
 pub struct Checkpoints<T> {
     every: u64,
     most: usize,
     list: Vec<(u64, T)>,
+    /// One for each copy.
+    weights: Vec<usize>,
 }
 
 impl<T: Clone> Checkpoints<T> {
     /// Keeps a copy every so many steps. When there are more than `most`, every second one is
     /// dropped, and new ones come half as often.
     pub const fn new(every: u64, most: usize) -> Self {
-        Self { every, most, list: Vec::new() }
+        Self { every, most, list: Vec::new(), weights: Vec::new() }
     }
 
-    /// Offers the state after so many steps. It is kept if the last copy is far enough back.
-    pub fn offer(&mut self, steps: u64, state: impl FnOnce() -> T) {
+    /// Offers the state after so many steps. It is kept if the last copy is far enough back:
+    /// the usual gap times the weight, which is at least 1.
+    pub fn offer(&mut self, steps: u64, weight: usize, state: impl FnOnce() -> T) {
         let last = self.list.last().map(|(at, _)| *at);
-        if last.is_some_and(|last| steps < last + self.every) {
+        if last.is_some_and(|last| steps < last + self.every * weight as u64) {
             return;
         }
         self.list.push((steps, state()));
-        if self.list.len() > self.most {
-            let mut keep = false;
-            self.list.retain(|_| {
-                keep = !keep;
-                keep
-            });
+        self.weights.push(weight);
+        if self.weights.iter().sum::<usize>() > self.most {
+            drop_every_second(&mut self.list);
+            drop_every_second(&mut self.weights);
             self.every *= 2;
         }
     }
@@ -179,6 +180,7 @@ impl<T: Clone> Checkpoints<T> {
     /// Forgets every state after so many steps.
     pub fn truncate(&mut self, steps: u64) {
         self.list.retain(|(at, _)| *at <= steps);
+        self.weights.truncate(self.list.len());
     }
 
     /// The number of copies.
@@ -190,6 +192,14 @@ impl<T: Clone> Checkpoints<T> {
     pub const fn is_empty(&self) -> bool {
         self.list.is_empty()
     }
+}
+
+fn drop_every_second<T>(list: &mut Vec<T>) {
+    let mut keep = false;
+    list.retain(|_| {
+        keep = !keep;
+        keep
+    });
 }
 
 fn position(number: u64) -> usize {
@@ -231,10 +241,19 @@ mod tests {
     }
 
     #[test]
+    fn heavy_checkpoints_are_further_apart_and_fewer() {
+        let mut kept = Checkpoints::new(10, 40);
+        (0..=100).for_each(|steps| kept.offer(steps, 5, || ()));
+        assert_eq!((kept.len(), kept.before(99).unwrap().0), (3, 50));
+        (101..=10_000).for_each(|steps| kept.offer(steps, 5, || ()));
+        assert!((4..=8).contains(&kept.len()), "{}", kept.len());
+    }
+
+    #[test]
     fn checkpoints_thin_out_and_stay_in_reach() {
         let mut kept = Checkpoints::new(10, 8);
         for steps in 0..=1_000 {
-            kept.offer(steps, || steps);
+            kept.offer(steps, 1, || steps);
         }
         assert!(kept.len() <= 8);
         for steps in 0..=1_000 {

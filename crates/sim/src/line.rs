@@ -10,6 +10,8 @@ use crate::engine::Engine;
 use crate::packet::PacketState;
 
 /// The inputs that have come and are not handled yet, in order.
+///
+/// Invariant: `done` never falls from one input to the next.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Line {
     inputs: VecDeque<Waiting>,
@@ -45,8 +47,9 @@ impl Line {
 
     /// When this input came, if it is in line and done at that time.
     pub(crate) fn came(&self, due: Due, done: Micros) -> Option<Micros> {
-        let found = self.inputs.iter().find(|one| one.due == due.packed() && one.done == done);
-        found.map(|one| one.came)
+        let first = self.inputs.partition_point(|one| one.done < done);
+        let mut then = self.inputs.range(first..).take_while(|one| one.done == done);
+        then.find(|one| one.due == due.packed()).map(|one| one.came)
     }
 
     /// Removes an input that is handled, or no longer waits.
@@ -54,7 +57,11 @@ impl Line {
         if self.inputs.is_empty() {
             return;
         }
-        self.inputs.retain(|one| one.due != due.packed());
+        // A message is in line once at most, and mostly first.
+        let is_message = matches!(due, Due::Deliver(_));
+        if self.inputs.pop_front_if(|one| is_message && one.due == due.packed()).is_none() {
+            self.inputs.retain(|one| one.due != due.packed());
+        }
     }
 
     /// Removes all inputs, in order.

@@ -1,6 +1,7 @@
 //! Messages in flight.
 
 use std::cell::Cell;
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Index;
 
@@ -95,9 +96,13 @@ pub struct Packet<M> {
 /// the place of the name that was found last, since most messages are looked up again at once. A
 /// known fingerprint is that of the packet in its slot: a new packet, or mutable access to one,
 /// clears it.
+///
+/// A long list of names moves to `older`, so that a backlog does not slow down other messages. No
+/// name is in both.
 #[derive(Debug)]
 pub(crate) struct Packets<M> {
     names: Vec<(u64, u32)>,
+    older: BTreeMap<u64, u32>,
     last: Lately,
     slots: Vec<Option<Packet<M>>>,
     fingerprints: Vec<Cell<Option<u64>>>,
@@ -119,6 +124,7 @@ impl<M: Clone> Clone for Packets<M> {
     fn clone(&self) -> Self {
         Self {
             names: self.names.clone(),
+            older: self.older.clone(),
             last: self.last.clone(),
             slots: self.slots.clone(),
             fingerprints: self.fingerprints.clone(),
@@ -127,8 +133,9 @@ impl<M: Clone> Clone for Packets<M> {
     }
 
     fn clone_from(&mut self, from: &Self) {
-        let Self { names, last, slots, fingerprints, free } = from;
+        let Self { names, older, last, slots, fingerprints, free } = from;
         self.names.clone_from(names);
+        self.older.clone_from(older);
         self.last.clone_from(last);
         self.slots.clone_from(slots);
         self.fingerprints.clone_from(fingerprints);
@@ -137,6 +144,10 @@ impl<M: Clone> Clone for Packets<M> {
 }
 
 impl<M> Packets<M> {
+    const NAMES_MAX: usize = 1_024;
+    /// A link with this many older messages has a backlog.
+    const BACKLOG: usize = 64;
+
     fn find(&self, id: PacketId) -> Result<usize, usize> {
         let (name, last) = (id.packed(), self.last.0.get());
         if self.names.get(last).is_some_and(|(there, _)| *there == name) {
@@ -148,7 +159,11 @@ impl<M> Packets<M> {
     }
 
     fn slot(&self, id: PacketId) -> Option<usize> {
-        Some(self.names[self.find(id).ok()?].1 as usize)
+        let slot = match self.find(id) {
+            Ok(at) => self.names[at].1,
+            Err(_) => *self.older.get(&id.packed())?,
+        };
+        Some(slot as usize)
     }
 
     pub(crate) fn get(&self, id: PacketId) -> Option<&Packet<M>> {
@@ -162,44 +177,64 @@ impl<M> Packets<M> {
     }
 
     pub(crate) fn contains(&self, id: PacketId) -> bool {
-        self.find(id).is_ok()
+        self.slot(id).is_some()
+    }
+
+    pub(crate) fn has_backlog(&self, from: NodeId, to: NodeId) -> bool {
+        let [first, last] = [0, u32::MAX].map(|nth| PacketId::new(from, to, nth).packed());
+        self.older.range(first..=last).nth(Self::BACKLOG).is_some()
     }
 
     pub(crate) fn insert(&mut self, id: PacketId, packet: Packet<M>) {
-        let at = match self.find(id) {
-            Ok(at) => {
-                let slot = self.names[at].1 as usize;
-                self.slots[slot] = Some(packet);
-                self.fingerprints[slot].set(None);
-                return;
-            }
-            Err(at) => at,
+        let at = match (self.find(id), self.older.get(&id.packed())) {
+            (Ok(at), _) => return self.put(self.names[at].1, packet),
+            (Err(_), Some(slot)) => return self.put(*slot, packet),
+            (Err(at), None) => at,
         };
         let slot = self.free.pop().unwrap_or_else(|| {
             self.slots.push(None);
             self.fingerprints.push(Cell::new(None));
             u32::try_from(self.slots.len() - 1).expect("the number of messages has a cap")
         });
+        self.put(slot, packet);
+        self.names.insert(at, (id.packed(), slot));
+        if self.names.len() > Self::NAMES_MAX {
+            self.older.extend(self.names.drain(..));
+        }
+    }
+
+    fn put(&mut self, slot: u32, packet: Packet<M>) {
         self.slots[slot as usize] = Some(packet);
         self.fingerprints[slot as usize].set(None);
-        self.names.insert(at, (id.packed(), slot));
     }
 
     pub(crate) fn remove(&mut self, id: PacketId) -> Option<Packet<M>> {
-        let at = self.find(id).ok()?;
-        let (_, slot) = self.names.remove(at);
+        let slot = match self.find(id) {
+            Ok(at) => self.names.remove(at).1,
+            Err(_) => self.older.remove(&id.packed())?,
+        };
         self.free.push(slot);
         self.slots[slot as usize].take()
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = (PacketId, &Packet<M>)> {
-        self.names.iter().filter_map(|(name, slot)| {
-            Some((PacketId::unpacked(*name), self.slots[*slot as usize].as_ref()?))
+        let (mut newer, mut older) =
+            (self.names.iter().copied().peekable(), self.older().peekable());
+        let names = std::iter::from_fn(move || {
+            let is_first = |old: &(u64, u32)| newer.peek().is_none_or(|new| old < new);
+            older.next_if(is_first).or_else(|| newer.next())
+        });
+        names.filter_map(|(name, slot)| {
+            Some((PacketId::unpacked(name), self.slots[slot as usize].as_ref()?))
         })
     }
 
-    pub(crate) const fn len(&self) -> usize {
-        self.names.len()
+    fn older(&self) -> impl Iterator<Item = (u64, u32)> {
+        self.older.iter().map(|(name, slot)| (*name, *slot))
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.names.len() + self.older.len()
     }
 
     /// The fingerprint of each message, computed by `of` if it is not known.
@@ -207,10 +242,10 @@ impl<M> Packets<M> {
         &self,
         of: impl Fn(PacketId, &Packet<M>) -> u64,
     ) -> impl Iterator<Item = u64> {
-        self.names.iter().filter_map(move |(name, slot)| {
-            let (packet, known) = (&self.slots[*slot as usize], &self.fingerprints[*slot as usize]);
+        self.names.iter().copied().chain(self.older()).filter_map(move |(name, slot)| {
+            let (packet, known) = (&self.slots[slot as usize], &self.fingerprints[slot as usize]);
             if known.get().is_none() {
-                known.set(packet.as_ref().map(|packet| of(PacketId::unpacked(*name), packet)));
+                known.set(packet.as_ref().map(|packet| of(PacketId::unpacked(name), packet)));
             }
             known.get()
         })
@@ -221,6 +256,7 @@ impl<M> Default for Packets<M> {
     fn default() -> Self {
         Self {
             names: Vec::new(),
+            older: BTreeMap::new(),
             last: Lately::default(),
             slots: Vec::new(),
             fingerprints: Vec::new(),
@@ -251,6 +287,29 @@ pub enum PacketState {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_backlog_keeps_the_order_of_names() {
+        let id = |nth: u32| PacketId::new(NodeId(0), NodeId(1 + u8::from(nth % 3 == 1)), nth);
+        let (at, state) = (Micros(0), PacketState::Flying);
+        let (mut packets, mut expected) = (Packets::default(), BTreeMap::new());
+        for message in 1..3_000 {
+            packets.insert(
+                id(message),
+                Packet { message, sent: at, due: at, will_be_lost: false, state },
+            );
+            expected.insert(id(message), message);
+            if message % 7 == 0 {
+                let gone = id(message / 2);
+                assert_eq!(packets.remove(gone).map(|it| it.message), expected.remove(&gone));
+            }
+        }
+        assert_eq!((packets.len(), packets[id(1)].message), (expected.len(), 1));
+        assert!(packets.iter().map(|(id, packet)| (id, packet.message)).eq(expected));
+        assert!(
+            packets.has_backlog(NodeId(0), NodeId(1)) && !packets.has_backlog(NodeId(1), NodeId(0))
+        );
+    }
 
     #[test]
     fn packing_keeps_a_name_and_its_order() {

@@ -19,6 +19,8 @@ pub enum Refused {
     NoSync,
     /// The node is down.
     Down,
+    /// The node has not started yet.
+    NotStarted,
     /// The node runs already.
     Up,
     /// The node is paused.
@@ -72,6 +74,7 @@ impl fmt::Display for Refused {
             Self::NoTimer => "That timer is not set",
             Self::NoSync => "No fsync is in progress",
             Self::Down => "The node is down",
+            Self::NotStarted => "The node has not started yet",
             Self::Up => "The node is already running",
             Self::Paused => "The node is paused",
             Self::NotPaused => "The node is not paused",

@@ -52,7 +52,7 @@ impl Streams {
 }
 
 impl<P: Process> Engine<P> {
-    fn is_stream(&self, one: NodeId, other: NodeId) -> bool {
+    pub(crate) fn is_stream(&self, one: NodeId, other: NodeId) -> bool {
         self.has_streams && one != other && self.hooks.link(one, other) == Link::Stream
     }
 
@@ -139,7 +139,9 @@ impl<P: Process> Engine<P> {
     /// Takes a message off its stream. If the next one has waited for its turn, it arrives now.
     fn leave_stream(&mut self, id: PacketId) {
         let Some(queue) = self.streams.queues.get_mut(&(id.from(), id.to())) else { return };
-        queue.retain(|known| *known != id);
+        if queue.pop_front_if(|first| *first == id).is_none() {
+            queue.retain(|known| *known != id);
+        }
         let next = queue.front().copied();
         if queue.is_empty() {
             self.streams.queues.remove(&(id.from(), id.to()));

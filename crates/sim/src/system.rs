@@ -192,4 +192,6 @@ pub enum Loss {
     Dropped,
     /// The stream that it was on broke.
     Broken,
+    /// Too many messages were waiting on its link.
+    Overflow,
 }

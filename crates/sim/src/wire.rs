@@ -27,6 +27,13 @@ impl<P: Process> Engine<P> {
             events.push(Event::Lost { packet: id, why: Loss::Broken });
             return;
         }
+        if self.packets.len() >= Self::PACKETS_MAX && self.packets.has_backlog(from, to) {
+            events.push(Event::Lost { packet: id, why: Loss::Overflow });
+            if self.is_stream(from, to) {
+                self.break_stream(from, to, events);
+            }
+            return;
+        }
         let twice = self.draw_duplicate(id);
         if self.dooms_stream(id, twice) {
             self.launch(id, message, Micros(0), events);
@@ -62,8 +69,7 @@ impl<P: Process> Engine<P> {
         let due = Micros(self.now.0 + travel + extra.0);
         let loss = u64::from(self.setup.network.loss_permille);
         let will_be_lost = loss > 0 && up_to(999, draw(seed, Purpose::Loss, id.packed(), 0)) < loss
-            || self.loses_kind(id, &message)
-            || self.packets.len() >= Self::PACKETS_MAX;
+            || self.loses_kind(id, &message);
         let due = self.line_up_in_stream(id, due);
         let state = PacketState::Flying;
         let packet = Packet { message, sent: self.now, due, will_be_lost, state };

@@ -4,7 +4,7 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-use protocol::{Effects, Input, Micros, NodeId, Now, Process, Span};
+use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, Process, Span};
 
 use crate::client_io::{ClientCommand, ClientOutput, ClientTimer};
 use crate::forward::NoRecord;
@@ -33,6 +33,20 @@ pub enum Phase {
     },
 }
 
+/// What a client has tried since its last answer, until it has tried every server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+struct Round {
+    /// The number of timeouts, up to [`Self::PATIENCE`].
+    timeouts: u8,
+    /// The servers that were silent, or redirected it after the first timeout.
+    tried: NodeSet,
+}
+
+impl Round {
+    /// An election explains fewer timeouts than this.
+    const PATIENCE: u8 = 4;
+}
+
 /// A client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
@@ -41,6 +55,7 @@ pub struct Client {
     serial: Serial,
     phase: Phase,
     favourite: NodeId,
+    round: Round,
     queue: VecDeque<ClientCommand>,
     last: Option<(Operation, Option<Outcome>)>,
     session: Option<SessionId>,
@@ -56,7 +71,8 @@ impl Client {
         let favourite = *workload.servers.first().expect("a cluster has a server");
         let serial = Serial(incarnation << 20);
         let (phase, queue) = (Phase::Idle, VecDeque::new());
-        Self { id, workload, serial, phase, favourite, queue, last: None, session: None }
+        let round = Round::default();
+        Self { id, workload, serial, phase, favourite, round, queue, last: None, session: None }
     }
 
     /// Its current activity.
@@ -84,13 +100,18 @@ impl Client {
         self.queue.len() as u64
     }
 
+    /// True if it would drop a further command.
+    pub fn is_full(&self) -> bool {
+        Self::QUEUE_MAX <= self.queue.len()
+    }
+
     /// Hashes the part of its state that a search compares.
     pub fn view(&self, hasher: &mut impl Hasher) {
         if let Phase::Asking { request, server, attempts, in_doubt } = &self.phase {
             (request.operation, server, attempts, in_doubt).hash(hasher);
         }
         // The serial number counts, because an answer to an earlier request may still be in flight.
-        (self.serial, self.favourite, &self.queue, self.session).hash(hasher);
+        (self.serial, self.favourite, self.round, &self.queue, self.session).hash(hasher);
     }
 
     fn start(&self, out: &mut impl Effects<Self>) {
@@ -100,7 +121,7 @@ impl Client {
     fn command(&mut self, command: ClientCommand, out: &mut impl Effects<Self>) {
         if self.phase == Phase::Idle {
             self.ask(command, out);
-        } else if self.queue.len() < Self::QUEUE_MAX {
+        } else if !self.is_full() {
             self.queue.push_back(command);
         }
     }
@@ -135,6 +156,9 @@ impl Client {
             return;
         }
         let (request, attempts) = (Rc::clone(request), *attempts);
+        if matches!(outcome, Outcome::Applied(_) | Outcome::Read { .. }) {
+            self.round = Round::default();
+        }
         match outcome {
             Outcome::Applied(Answer::Registered(session)) => {
                 self.favourite = from;
@@ -163,7 +187,7 @@ impl Client {
             }
             Outcome::NotLeader(leader) => self.sent_on(from, leader, attempts, out),
             Outcome::Unknown if self.may_repeat(request.operation) => {
-                self.doubt_and_wait(from, out);
+                self.doubt_and_wait(self.after(from), out);
             }
             Outcome::Unknown => self.end_unknown(out),
         }
@@ -240,6 +264,9 @@ impl Client {
     ) {
         let to = leader.filter(|leader| *leader != by).unwrap_or_else(|| self.after(by));
         self.favourite = to;
+        if 0 < self.round.timeouts {
+            self.round.tried.insert(by);
+        }
         if asked >= self.workload.attempts {
             self.end_failed(out);
             return;
@@ -259,18 +286,35 @@ impl Client {
     fn timed_out(&mut self, out: &mut impl Effects<Self>) {
         let Phase::Asking { request, server, attempts, .. } = &self.phase else { return };
         let (operation, server, attempts) = (request.operation, *server, *attempts);
-        self.favourite = self.after(server);
+        self.favourite = self.after_timeout(server);
         if self.may_repeat(operation) && attempts < self.workload.attempts {
-            self.doubt_and_wait(server, out);
+            self.doubt_and_wait(self.favourite, out);
         } else {
             self.end_unknown(out);
         }
     }
 
+    /// The server to turn to when this one is silent: the next one. But redirects may keep leading
+    /// back to a silent server, so after some timeouts it prefers those that it has not heard from
+    /// or waited for (thesis 6.2).
+    fn after_timeout(&mut self, silent: NodeId) -> NodeId {
+        self.round.tried.insert(silent);
+        self.round.timeouts = Round::PATIENCE.min(self.round.timeouts + 1);
+        let in_turn = std::iter::successors(Some(self.after(silent)), |it| Some(self.after(*it)));
+        let mut others = in_turn.take(self.workload.servers.len());
+        match others.find(|server| !self.round.tried.contains(*server)) {
+            Some(untried) if self.round.timeouts == Round::PATIENCE => untried,
+            Some(_) => self.after(silent),
+            None => {
+                self.round = Round::default();
+                self.after(silent)
+            }
+        }
+    }
+
     /// Asks again. From now on the request can no longer be reported as failed, because it may have
     /// been applied.
-    fn doubt_and_wait(&mut self, asked: NodeId, out: &mut impl Effects<Self>) {
-        let next = self.after(asked);
+    fn doubt_and_wait(&mut self, next: NodeId, out: &mut impl Effects<Self>) {
         let Phase::Asking { in_doubt, attempts, .. } = &mut self.phase else { return };
         *in_doubt = true;
         let attempts = *attempts;

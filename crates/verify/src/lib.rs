@@ -4,6 +4,7 @@
 mod change_set;
 mod ddmin;
 pub mod fuzz;
+mod ignored;
 pub mod linear;
 mod monitor;
 mod plan;
@@ -13,6 +14,7 @@ mod run;
 pub mod search;
 
 pub use change_set::ChangeSet;
+pub use ignored::Ignored;
 pub use monitor::{Monitor, Property};
 pub use plan::{ActionError, BadPlan, Named, Plan, Subject};
 pub use random_faults::RandomFaults;

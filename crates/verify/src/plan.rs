@@ -5,7 +5,7 @@ use std::fmt;
 use protocol::{Micros, NodeId};
 use sim::fault_words::BadWords;
 use sim::saved::{Action, ClockMode, Intervention, SavedRun, Trigger};
-use sim::{Choice, Event, System, World};
+use sim::{Choice, Event, Step, System, World};
 
 use crate::change_set::ChangeSet;
 use crate::monitor::Monitor;
@@ -30,6 +30,11 @@ pub trait Subject: System {
     ) -> bool;
     /// Parses an action: `crash leader`. Roles are resolved now.
     fn choice(world: &World<Self>, words: &str) -> Result<Choice<Self::Node>, ActionError>;
+    /// Why a node would ignore this command or forced timeout, as a sentence without its full stop:
+    /// `c1 holds no lock`. It is needed where the node itself notes no reason.
+    fn ignores(_: &World<Self>, _: &Step<Self::Node>) -> Option<String> {
+        None
+    }
     /// One monitor for each property.
     fn monitors(config: &Self::Config) -> Vec<Box<dyn Monitor<Self>>>;
     /// Like [`Monitor::broken_assumption`], for the assumptions that all properties share.

@@ -9,6 +9,7 @@ use sim::saved::ClockMode;
 use sim::{Choice, Event, Step, World};
 
 use crate::change_set::ChangeSet;
+use crate::ignored::{Before, Ignored};
 use crate::monitor::{Monitor, Property, broken_assumption};
 use crate::plan::{ActionError, ParsedTrigger, Plan, Subject};
 
@@ -25,6 +26,7 @@ pub struct Run<S: Subject> {
     said: Micros,
     next_intervention: usize,
     skipped: Vec<SkippedIntervention>,
+    ignored: Vec<Ignored<S>>,
     pause_points: Vec<usize>,
     /// How many actions that only show text have happened.
     texts: usize,
@@ -79,7 +81,7 @@ pub enum ActionState {
     Ahead,
     /// It is due, but waits for this.
     Waits(String),
-    /// It happened at this time.
+    /// It was a step at this time. Its node may have ignored it: see [`Run::ignored`].
     Done(Micros),
     /// It could not happen, for this reason.
     Refused(String),
@@ -124,6 +126,7 @@ impl<S: Subject> Run<S> {
             said: Micros(0),
             next_intervention: 0,
             skipped: Vec::new(),
+            ignored: Vec::new(),
             pause_points: Vec::new(),
             texts: 0,
             idled: false,
@@ -164,6 +167,11 @@ impl<S: Subject> Run<S> {
     /// The interventions that were skipped.
     pub fn skipped(&self) -> &[SkippedIntervention] {
         &self.skipped
+    }
+
+    /// The actions and interventions that their nodes ignored or rejected, in order of time.
+    pub fn ignored(&self) -> &[Ignored<S>] {
+        &self.ignored
     }
 
     /// How many interventions have been made or skipped.
@@ -238,7 +246,7 @@ impl<S: Subject> Run<S> {
         events: &mut Vec<Event<S::Node>>,
     ) -> Result<Step<S::Node>, sim::Refused> {
         events.clear();
-        let step = self.make(step, events)?;
+        self.world.apply(&step, events)?;
         self.idled = false;
         self.watch(plan, events);
         Ok(step)
@@ -249,17 +257,30 @@ impl<S: Subject> Run<S> {
         self.next(plan, World::<S>::TIME_MAX).is_none()
     }
 
+    /// Makes the step of an intervention, or of the action with this index.
     fn make(
         &mut self,
         step: Step<S::Node>,
+        action: Option<usize>,
         events: &mut Vec<Event<S::Node>>,
     ) -> Result<Step<S::Node>, sim::Refused> {
+        let (before, first) = (Before::of(&self.world, &step), events.len());
         self.world.apply(&step, events)?;
+        let ignored =
+            before.and_then(|it| it.ignored(&self.world, &step, &events[first..], action));
+        self.ignored.extend(ignored);
         Ok(step)
     }
 
+    /// True if this step starts a node, and the action needs a node that has not started yet.
+    fn waits_for_start(&self, plan: &Plan<S>, number: usize, step: &Step<S::Node>) -> bool {
+        matches!(step.choice, Choice::Start(_))
+            && S::choice(&self.world, &plan.actions[number].words)
+                .is_ok_and(|choice| self.world.check(&choice) == Err(sim::Refused::NotStarted))
+    }
+
     /// Returns what is due first. At equal times, an intervention goes first if the world has
-    /// reached its place, then the script, then the clock.
+    /// reached its place, then the script, then the clock. An action waits for its node to start.
     fn next(&mut self, plan: &Plan<S>, until: Micros) -> Option<Next<S>> {
         let clock = self.world.next_due().filter(|step| match plan.clock {
             ClockMode::Runs => true,
@@ -267,8 +288,9 @@ impl<S: Subject> Run<S> {
         });
         let script = self.next_action(plan);
         let next = match (script, clock) {
-            (Some((number, at)), Some(step)) if step.at < at => {
-                let _ = number;
+            (Some((number, at)), Some(step))
+                if step.at < at || self.waits_for_start(plan, number, &step) =>
+            {
                 Some(Next::Clock(step))
             }
             (Some((number, at)), _) => Some(Next::Script(number, at)),
@@ -346,7 +368,7 @@ impl<S: Subject> Run<S> {
         let words = &plan.interventions[number].words;
         let made = S::choice(&self.world, words).map_err(ActionError::why);
         let made = made.and_then(|choice| {
-            self.make(Step { at, choice }, events).map_err(|refused| refused.to_string())
+            self.make(Step { at, choice }, None, events).map_err(|refused| refused.to_string())
         });
         match made {
             Ok(step) => Some(step),
@@ -371,8 +393,8 @@ impl<S: Subject> Run<S> {
             return None;
         }
         let made = S::choice(&self.world, words).and_then(|choice| {
-            let step = Step { at, choice };
-            self.make(step, events).map_err(|refused| ActionError::Never(refused.to_string()))
+            let made = self.make(Step { at, choice }, Some(number), events);
+            made.map_err(|refused| ActionError::Never(refused.to_string()))
         });
         let (state, step) = match made {
             Ok(step) => (ActionState::Done(at), Some(step)),

@@ -43,13 +43,25 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("raft-view", &["protocol", "raft", "sim", "verify", "scene", "lab"]),
     (
         "lab-raft",
-        &["protocol", "raft", "raft-view", "kv", "sim", "verify", "scene", "lab", "lab-store"],
+        &[
+            "rpds",
+            "protocol",
+            "raft",
+            "raft-view",
+            "kv",
+            "sim",
+            "verify",
+            "scene",
+            "lab",
+            "lab-store",
+        ],
     ),
     ("lab-zookeeper", &["protocol", "zab", "zookeeper", "sim", "verify", "scene", "lab"]),
     ("lab-paxos", &["protocol", "paxos", "sim", "verify", "scene", "lab"]),
     (
         "lab-multipaxos",
         &[
+            "rpds",
             "protocol",
             "paxos",
             "multipaxos",

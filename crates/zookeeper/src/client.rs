@@ -101,6 +101,27 @@ impl Client {
         self.pending.len() as u64
     }
 
+    /// Why a command would change nothing, as the rest of a sentence that begins with its name.
+    pub fn ignores(&self, command: &ClientCommand) -> Option<&'static str> {
+        let recipe = self.recipe();
+        match command {
+            ClientCommand::Begin(wanted) if recipe.is_some_and(|it| it.runs(wanted)) => {
+                Some("is already running this recipe")
+            }
+            ClientCommand::Release
+                if self.next_recipe.is_none() && recipe.is_none_or(Recipe::is_over) =>
+            {
+                Some("has nothing to release")
+            }
+            ClientCommand::Begin(_)
+            | ClientCommand::Release
+            | ClientCommand::Ask { .. }
+            | ClientCommand::Connect { .. }
+            | ClientCommand::Renew
+            | ClientCommand::Walk { .. } => None,
+        }
+    }
+
     pub(crate) fn start(&mut self, out: &mut impl Effects<Node>) {
         if self.config.connects == Connects::Always {
             self.connect(out);
@@ -304,6 +325,11 @@ impl Client {
                 self.send(&mut pending, out);
                 self.pending[nth] = pending;
             }
+        }
+        // A release that began without a server has just been sent, and must not be repeated.
+        let is_releasing = self.recipe.as_ref().is_some_and(|recipe| recipe.is_releasing());
+        if again && is_releasing && self.pending.iter().any(|it| self.is_recipes(&it.watcher)) {
+            return;
         }
         let cause = if again { Cause::Resumed(id) } else { Cause::Opened(id) };
         self.notify_recipe(&cause, out);

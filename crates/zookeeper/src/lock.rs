@@ -291,7 +291,12 @@ impl Contender {
             }
             Some(name) => {
                 let before = self.root.child(&name);
-                reaction.notes.push(ClientNote::WatchesBefore { own, before: before.clone() });
+                let lock_kind = self.lock_kind;
+                reaction.notes.push(ClientNote::WatchesBefore {
+                    own,
+                    before: before.clone(),
+                    lock_kind,
+                });
                 self.watch(before, flaw, reaction);
             }
             None if flaw == Some(Flaw::IgnoreOwner) => self.act(own, reaction),

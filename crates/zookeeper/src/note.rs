@@ -4,6 +4,7 @@ use protocol::NodeId;
 use zab::Zxid;
 
 use crate::code::Code;
+use crate::lock::LockKind;
 use crate::op::{Op, Outcome, WatchEvent};
 use crate::path::Path;
 use crate::tree::SessionId;
@@ -92,7 +93,7 @@ pub enum ClientNote {
     /// It found that node.
     FoundOwn { path: Path },
     /// It watches this node, which is before its own, and no other.
-    WatchesBefore { own: Path, before: Path },
+    WatchesBefore { own: Path, before: Path, lock_kind: LockKind },
     /// Its node belongs to another session, so it does not count.
     NotItsOwn { path: Path },
     /// It leads or holds the lock, because no node before its own blocks it.

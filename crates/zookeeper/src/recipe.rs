@@ -111,6 +111,14 @@ impl Recipe {
         }
     }
 
+    /// True if it has finished or released what it held, or is about to.
+    pub fn is_over(&self) -> bool {
+        match &self.running {
+            Running::Contender(contender) => contender.is_over(),
+            Running::Gatherer(gatherer) => gatherer.is_over(),
+        }
+    }
+
     /// True if it is releasing what it holds.
     pub fn is_releasing(&self) -> bool {
         match &self.running {

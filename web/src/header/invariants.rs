@@ -18,11 +18,12 @@ pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Ht
         _ => ("badge is-bad", "✗", format!("{} invariants violated", violated.len())),
     };
     let label = html! { <><span aria-hidden="true">{ sign }</span><span class="badge-text">{ text }</span></> };
-    menu.view("invariants", class, label, || invariants(all, intent))
+    menu.view("invariants", class, label, || invariants(frame, intent))
 }
 
 /// All invariants, violated ones first, so that they are seen without scrolling.
-fn invariants(invariants: &[InvariantStatus], intent: &Callback<Intent>) -> Html {
+fn invariants(frame: &Frame, intent: &Callback<Intent>) -> Html {
+    let invariants = &frame.invariants;
     let of = |state: InvariantState| invariants.iter().filter(move |it| it.state == state);
     let sorted = of(InvariantState::Violated).chain(of(InvariantState::Holds));
     let mut shared = invariants.first().map(|first| first.assumptions.clone()).unwrap_or_default();
@@ -31,6 +32,7 @@ fn invariants(invariants: &[InvariantStatus], intent: &Callback<Intent>) -> Html
         <section class="invariants" aria-label="Invariants">
             <p class="invariants-title">{ "Invariants, checked after every event" }</p>
             <ul class="invariant-list">{ for sorted.map(|it| invariant(it, &shared, intent)) }</ul>
+            { for frame.unchecked.iter().map(|it| html! { <p class="assumptions"><b>{ "Not checked: " }</b>{ *it }</p> }) }
             if !shared.is_empty() { { assumptions("Assumptions of all invariants", &shared) } }
         </section>
     }

@@ -3,14 +3,20 @@
 //!
 //! Writes take place in the order of their slots, so only the place of each read is open. Each gets
 //! the earliest one that fits, which leaves the most room for those that follow.
+//!
+//! If a bug chooses a second value for a slot, that takes the next place. Clients may not be able to
+//! tell, and then their history is still linearizable.
 
-use multipaxos::{Config, Slot, State};
+use multipaxos::{Config, Slot, State, Value};
 use protocol::{NodeId, SortedMap};
-use store::{Answer, How, Operation, Request, Serial, Word};
+use rpds::RedBlackTreeMap;
+use store::{Answer, Operation, Request, Serial, Word};
 
 /// The clients' requests and replies.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Clients {
+    /// The result of all chosen values in order.
+    state: State,
     /// The last operation of each client.
     asked: SortedMap<NodeId, Request>,
     /// The open operations: each takes place after this slot, or right after it if it reads.
@@ -19,8 +25,8 @@ pub(super) struct Clients {
     executed: SortedMap<NodeId, (Serial, Slot, Answer)>,
     /// The place of the latest operation that was answered.
     latest: Slot,
-    /// The values of keys, each with the slot since which the key has it.
-    values: Vec<(Slot, Word, Option<Word>)>,
+    /// The values of each key, by the slot since which the key has them.
+    values: RedBlackTreeMap<(Word, Slot), Option<Word>>,
 }
 
 impl Clients {
@@ -49,8 +55,10 @@ impl Clients {
         (*serial == request.serial).then_some(*slot)
     }
 
-    /// Takes in the next slot, which holds this request. `state` is the one after it.
-    pub(super) fn execute(&mut self, request: &Request, state: &State) {
+    /// Takes in the next chosen value.
+    pub(super) fn execute(&mut self, value: &Value, config: &Config) {
+        self.state.execute(value, config);
+        let (Value::Request(request), state) = (value, &self.state) else { return };
         let last = self.executed.get(request.client).map(|(serial, ..)| *serial);
         let Some(answer) = state.answer_to(request).filter(|_| last < Some(request.serial)) else {
             return;
@@ -60,14 +68,14 @@ impl Clients {
         if let Some(key) = request.operation.key()
             && self.value(key, slot) != state.machine().read(key)
         {
-            self.values.push((slot, key, state.machine().read(key)));
+            self.values.insert_mut((key, slot), state.machine().read(key));
+            self.forget(key);
         }
     }
 
     /// The value of a key after a slot.
     fn value(&self, key: Word, after: Slot) -> Option<Word> {
-        let known = |(slot, of, _): &&(Slot, Word, _)| *of == key && *slot <= after;
-        self.values.iter().rev().find(known).and_then(|(.., value)| *value)
+        self.values.range((key, Slot(0))..=(key, after)).next_back().and_then(|(_, value)| *value)
     }
 
     /// Records a reply. Returns its description if it is not linearizable.
@@ -76,12 +84,10 @@ impl Clients {
         client: NodeId,
         serial: Serial,
         answer: Answer,
-        config: &Config,
     ) -> Option<String> {
         let after = self.open.remove(client)?;
         let request = self.asked.get(client).filter(|request| request.serial == serial)?.clone();
         let place = match (request.operation, answer) {
-            (Operation::Get { .. }, _) if config.workload.reads == How::Local => return None,
             (Operation::Get { key }, Answer::Value(value)) => self.read_place(after, key, value),
             _ => self.executed.get(client).and_then(|(last, slot, given)| {
                 ((*last, *given) == (serial, answer) && after < *slot).then_some(*slot)
@@ -89,7 +95,6 @@ impl Clients {
         };
         let Some(place) = place else { return Some(answer.describe(request.operation)) };
         self.latest = self.latest.max(place);
-        self.forget();
         None
     }
 
@@ -98,17 +103,16 @@ impl Clients {
         if self.value(key, from) == value {
             return Some(from);
         }
-        let later = self.values.iter().filter(|(slot, of, _)| from < *slot && *of == key);
-        { later }.find(|(.., later)| *later == value).map(|(slot, ..)| *slot)
+        let mut later = self.values.range((key, from.next())..=(key, Slot(u64::MAX)));
+        later.find(|(_, later)| **later == value).map(|((_, slot), _)| *slot)
     }
 
-    /// Forgets values that no open or later read can return.
-    fn forget(&mut self) {
+    /// Forgets the values of a key that no open or later read can return.
+    fn forget(&mut self, key: Word) {
         let from = self.open.values().copied().min().unwrap_or(self.latest);
-        let old = self.values.iter().take_while(|(slot, ..)| *slot <= from).count();
-        let old: Vec<_> = self.values.drain(..old).collect();
-        let is_last = |at: usize| old[at + 1..].iter().all(|(_, key, _)| *key != old[at].1);
-        let kept = (0..old.len()).filter(|at| is_last(*at)).map(|at| old[at]);
-        self.values.splice(..0, kept.collect::<Vec<_>>());
+        let replaced = self.values.range((key, Slot(0))..=(key, from)).rev().skip(1);
+        for place in replaced.map(|(place, _)| *place).collect::<Vec<_>>() {
+            self.values.remove_mut(&place);
+        }
     }
 }

@@ -2,22 +2,22 @@
 //! of the log, however often it was sent or appended.
 
 use std::hash::{Hash, Hasher};
-use std::rc::Rc;
 
 use kv::{Command, Note, Serial, ServerNote};
 use lab::kit::{Cluster, Node, notes, outputs};
-use protocol::{NodeId, SortedMap};
+use protocol::NodeId;
 use raft::Index;
 use raft_view::{HasRaft, OUTPUT};
+use rpds::RedBlackTreeMap;
 use sim::{Event, World};
 use verify::{ChangeSet, Monitor, Property};
 
 use crate::system::RaftKv;
 
-/// The index at which each request took effect. Copies share the map until the next one.
+/// The index at which each request took effect.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ExactlyOnce {
-    done: Rc<SortedMap<(NodeId, Serial), Index>>,
+    done: RedBlackTreeMap<(NodeId, Serial), Index>,
 }
 
 impl ExactlyOnce {
@@ -27,10 +27,10 @@ impl ExactlyOnce {
             return None;
         }
         let request = (command.client, command.serial);
-        if let Some(first) = self.done.get(request) {
+        if let Some(first) = self.done.get(&request) {
             return Some(*first).filter(|first| *first != index);
         }
-        Rc::make_mut(&mut self.done).insert(request, index);
+        self.done.insert_mut(request, index);
         None
     }
 }

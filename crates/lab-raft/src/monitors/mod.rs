@@ -30,10 +30,26 @@ pub(crate) fn all(config: &ClusterConfig) -> Vec<Box<dyn Monitor<Cluster>>> {
     all
 }
 
+/// The guarantees that the settings give up, and that no monitor therefore checks.
+pub(crate) fn unchecked(config: &ClusterConfig, observed: Option<&Observed>) -> Vec<&'static str> {
+    let workload = &config.store.workload;
+    let stale = "Fresh reads, because local reads may be stale (Raft thesis §6.4)";
+    let twice = "Exactly once, because without sessions a duplicated request may be applied twice \
+        (Raft thesis §6.3)";
+    let may_repeat = !workload.sessions && observed.is_some_and(|it| it.has_duplicates);
+    (workload.reads == kv::How::Local)
+        .then_some(stale)
+        .into_iter()
+        .chain(may_repeat.then_some(twice))
+        .collect()
+}
+
 /// What is remembered of past steps beside the monitors.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Observed {
     changes: Changes<RaftKv>,
+    /// Whether the network has duplicated a message.
+    has_duplicates: bool,
     pub(crate) acked_writes: Rc<AckedWrites>,
 }
 
@@ -42,6 +58,8 @@ impl Observed {
     pub(crate) fn step(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
         let server = touched_server::<RaftKv>(world, events).map(|(_, raft)| raft);
         AckedWrites::observe(&mut self.acked_writes, server, events);
+        self.has_duplicates |=
+            events.iter().any(|it| matches!(it, Event::Sent(id) if 0 < id.copy()));
         self.changes.of_step(world, events)
     }
 }

@@ -19,8 +19,8 @@ pub(crate) enum Cause {
     /// The master that granted the lock has been replaced.
     Failover(NodeId),
     Console(NodeId),
-    /// The fencing token that was issued first, and the one issued later.
-    TokenRegressed(u64, u64),
+    /// The client that got a fencing token first, and the one that got a token later, with these.
+    TokenRegressed((NodeId, u64), (NodeId, u64)),
 }
 
 impl Cause {
@@ -57,9 +57,10 @@ impl Cause {
             Self::Console(id) => {
                 ("that clients follow the protocol", id, " changed the key from its console")
             }
-            Self::TokenRegressed(first, later) => {
+            Self::TokenRegressed((one, first), (other, later)) => {
+                let [one, other] = [one, other].map(|client| world.name(client));
                 return format!(
-                    "Fencing assumes increasing tokens, but INCR returned {later} after it had returned {first}."
+                    "Fencing assumes increasing tokens, but INCR returned {later} to {other} after it had returned {first} to {one}."
                 );
             }
         };

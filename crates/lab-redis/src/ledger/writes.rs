@@ -55,7 +55,8 @@ impl Writes {
 
         let (_, newer) = newer?;
         let cause = match write.fence.zip(newer.fence) {
-            Some((first, later)) => (later <= first).then_some(Cause::TokenRegressed(first, later)),
+            Some((first, later)) => (later <= first)
+                .then_some(Cause::TokenRegressed((write.client, first), (newer.client, later))),
             None => lease.late_write,
         };
         let (stale, later) = (world.name(write.client), world.name(newer.client));

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use protocol::{Micros, NodeId};
 use scene::{Panel, Scene, Window};
 use sim::saved::SavedRun;
-use sim::{Choice, Event, Link, System, World};
+use sim::{Choice, Event, Link, Step, System, World};
 use verify::linear::{HasHistory, Heard, Model};
 use verify::{ActionError, ChangeSet, Monitor, Subject};
 
@@ -129,6 +129,10 @@ impl Subject for Cluster {
 
     fn choice(world: &World<Self>, words: &str) -> Result<Choice<Node>, ActionError> {
         script::choice(world, words)
+    }
+
+    fn ignores(world: &World<Self>, step: &Step<Node>) -> Option<String> {
+        world.config().which.ignores(world, step)
     }
 
     fn monitors(config: &Config) -> Vec<Box<dyn Monitor<Self>>> {
@@ -259,6 +263,10 @@ impl SystemView for Cluster {
 
     fn elects_leader(config: &Config, note: &Note) -> bool {
         config.which.leader(config).is_some_and(|part| part.elects_leader(note))
+    }
+
+    fn unchecked(world: &World<Self>, seen: &Seen) -> Vec<&'static str> {
+        world.config().which.unchecked(world.config(), seen)
     }
 
     fn say(world: &World<Self>, node: NodeId, note: &Note) -> NoteText {

@@ -4,7 +4,7 @@ use std::fmt::Debug;
 
 use protocol::{Micros, NodeId, NodeSet, majority};
 use sim::saved::Setting;
-use sim::{Event, Link, World};
+use sim::{Event, Link, Step, World};
 use verify::linear::Heard;
 use verify::{ActionError, ChangeSet, Monitor};
 
@@ -70,6 +70,10 @@ pub trait Description: Adapter + Presentation + Debug {
         let (name, title, why) = (world.name(returned), spec.title, spec.lost_disk);
         Some(format!("{name} rejoined with an empty disk, which {title} does not tolerate. {why}."))
     }
+    /// See [`SystemView::unchecked`](crate::SystemView::unchecked).
+    fn unchecked(&self, _: &Config, _: &Seen) -> Vec<&'static str> {
+        Vec::new()
+    }
     /// The status of a node, running or not.
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status;
     /// Every set of nodes whose quorum may be needed for progress, with the size of that quorum.
@@ -109,6 +113,11 @@ pub trait Description: Adapter + Presentation + Debug {
     }
     /// Parses any other condition of a script. None if it may be a fact about a node.
     fn condition(&self, _: &Config, _words: &str) -> Option<Result<Test, String>> {
+        None
+    }
+
+    /// See [`Subject::ignores`](verify::Subject::ignores). The button for such a step is disabled.
+    fn ignores(&self, _: &World<Cluster>, _: &Step<Node>) -> Option<String> {
         None
     }
 

@@ -14,13 +14,18 @@ pub fn excess_drift<S: SystemView>(
     source: &str,
 ) -> Option<String> {
     let speeds = || {
-        let hosts = S::roster(world.config()).servers().filter_map(|node| world.host(node));
-        hosts.map(|host| 1_000_000_u64.saturating_add_signed(host.clocks.drift_ppm.into()))
+        S::roster(world.config()).servers().filter_map(|node| {
+            let drift = world.host(node)?.clocks.drift_ppm;
+            Some((1_000_000_u64.saturating_add_signed(drift.into()), node))
+        })
     };
-    let (slow, fast) = (speeds().min()?, speeds().max()?);
+    let ((slow, slowest), (fast, fastest)) = (speeds().min()?, speeds().max()?);
     (slow * (1_000 + permille) < fast * 1_000).then(|| {
         let actual = ((fast - slow) * 1_000).div_ceil(slow);
         let [bound, actual] = [permille, actual].map(|it| format!("{}.{}%", it / 10, it % 10));
-        format!("Clock drift exceeded its bound: {actual}, where leases allow {bound} ({source}).")
+        let [slowest, fastest] = [slowest, fastest].map(|node| world.name(node));
+        format!(
+            "Clock drift exceeded its bound: {fastest} ran {actual} faster than {slowest}, where leases allow {bound} ({source})."
+        )
     })
 }

@@ -4,7 +4,7 @@ use std::fmt;
 use std::rc::Rc;
 
 use protocol::{NodeId, Process};
-use sim::{Bridge, Choice, Event, Fault, World, fault_words};
+use sim::{Bridge, Choice, Event, Fault, Step, World, fault_words};
 use verify::ActionError;
 
 use super::{Cluster, CommandLine, Config, LeaderElection, Node, Roster, Timer, roles};
@@ -209,7 +209,10 @@ pub fn offer(
     help: &str,
 ) -> MenuAction {
     let refused = match choice(world, &words) {
-        Ok(choice) => world.check(&choice).err().map(|refused| refused.to_string()),
+        Ok(choice) => match world.check(&choice) {
+            Ok(()) => world.config().which.ignores(world, &Step { at: world.now(), choice }),
+            Err(refused) => Some(refused.to_string()),
+        },
         Err(ActionError::Waits(why) | ActionError::Absent(why) | ActionError::Never(why)) => {
             Some(why)
         }

@@ -206,7 +206,9 @@ impl dyn FaultContext {
         let split = if self.active_faults().partition.is_empty() {
             let halves = Fault::Partition(vec![set(&voters[..voters.len() / 2])]);
             let help = "Separates the first half of the servers from all other nodes";
-            self.offer("partition", "Partition into halves".to_owned(), halves, help)
+            let offer = self.offer("partition", "Partition into halves".to_owned(), halves, help);
+            let alone = (voters.len() < 2).then(|| "There is only one server to divide".to_owned());
+            MenuAction { disabled: alone.or(offer.disabled), ..offer }
         } else {
             let help = "Reconnects all groups";
             self.heals("partition", "Heal the partition".to_owned(), Fault::EndPartition, help)

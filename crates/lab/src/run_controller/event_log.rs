@@ -36,6 +36,8 @@ struct LoggedStep<S: SystemView> {
 pub(super) struct StepExtras<S: SystemView> {
     /// The choice of a person or the script, if any.
     pub(super) chosen: Option<Choice<S::Node>>,
+    /// Why the node ignored that choice, if it did and no meaningful note says so.
+    pub(super) ignored: Option<String>,
     /// The violation, if any.
     pub(super) broken: Option<String>,
 }
@@ -53,6 +55,7 @@ pub(super) struct LoggedEvent<'a, S: SystemView> {
 pub(super) enum EventKind<'a, S: SystemView> {
     Note(NodeId, &'a NoteOf<S>),
     Chosen(&'a Choice<S::Node>),
+    Ignored(&'a str),
     Lost(PacketId, Loss),
     Violation(&'a str),
 }
@@ -139,7 +142,10 @@ impl<S: SystemView> EventLog<S> {
         let logged = self.parts.iter().filter_map(move |part| Some(part.of(part.find(step)?)));
         logged.flatten().filter_map(|tale| match tale.what {
             EventKind::Note(node, note) => Some((node, note)),
-            EventKind::Chosen(_) | EventKind::Lost(..) | EventKind::Violation(_) => None,
+            EventKind::Chosen(_)
+            | EventKind::Ignored(_)
+            | EventKind::Lost(..)
+            | EventKind::Violation(_) => None,
         })
     }
 }
@@ -181,6 +187,7 @@ impl<S: SystemView> Part<S> {
         let end = self.steps.get(at + 1).map_or(self.events.len(), |next| next.first);
         let extras = logged.extras.as_deref();
         let chosen = extras.and_then(|extras| extras.chosen.as_ref()).map(EventKind::Chosen);
+        let ignored = extras.and_then(|extras| extras.ignored.as_deref()).map(EventKind::Ignored);
         let broken = extras.and_then(|extras| extras.broken.as_deref()).map(EventKind::Violation);
         let events = self.events[logged.first..end].iter().filter_map(|event| match event {
             Event::Note { node, note } => Some(EventKind::Note(*node, note)),
@@ -194,7 +201,7 @@ impl<S: SystemView> Part<S> {
             | Event::Started(_)
             | Event::Stopped(_) => None,
         });
-        let whats = chosen.into_iter().chain(events).chain(broken);
+        let whats = chosen.into_iter().chain(events).chain(ignored).chain(broken);
         whats.map(|what| LoggedEvent { step: logged.step, at: logged.at, what })
     }
 }

@@ -44,12 +44,16 @@ impl<S: SystemView> RunController<S> {
                 let rule = "Manual or scripted action".to_owned();
                 (String::new(), self.sentence(choice), rule, Weight::Meaningful)
             }
+            EventKind::Ignored(text) => {
+                (String::new(), (*text).to_owned(), String::new(), Weight::Meaningful)
+            }
             EventKind::Lost(id, why) => {
                 let rule = match why {
                     Loss::Chance => "Random message loss",
                     Loss::Cut => "The link was cut",
                     Loss::Down => "The receiver was down",
                     Loss::Broken => "The connection broke",
+                    Loss::Overflow => "Too many messages were waiting on the link",
                     Loss::Dropped => "Dropped by a manual or scripted action",
                 };
                 let text = format!("Message {} is lost.", fault_words::show_packet(*id, &name));

@@ -29,9 +29,10 @@ impl<S: SystemView> RunController<S> {
             position: self.where_it_is(),
             narration: self.narrate(),
             invariants: self.invariants(),
+            unchecked: S::unchecked(self.world(), self.run.seen()),
             flaw: S::flaw(self.world().config()),
             faults: self.fault_context().fault_lines(),
-            plan: plan_lines(&self.saved.script, self.run.actions()),
+            plan: self.with_ignored(plan_lines(&self.saved.script, self.run.actions())),
             pause_point: self.pause_point_here(),
             skipped: skipped_lines(self.run.skipped(), &self.plan.interventions),
             metrics: self.metrics(),
@@ -204,6 +205,10 @@ impl<S: SystemView> RunController<S> {
                 let headline = self.sentence(choice);
                 Some((logged.at, Narration { headline, ..Narration::default() }))
             }
+            EventKind::Ignored(text) => Some((
+                logged.at,
+                Narration { headline: (*text).to_owned(), ..Narration::default() },
+            )),
             EventKind::Violation(words) => {
                 let headline = "Invariant violated".to_owned();
                 let detail = format!("{words}.");

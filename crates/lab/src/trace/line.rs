@@ -203,5 +203,6 @@ pub(super) const fn loss(why: Loss) -> &'static str {
         Loss::Down => "down",
         Loss::Dropped => "dropped",
         Loss::Broken => "broken",
+        Loss::Overflow => "overflow",
     }
 }

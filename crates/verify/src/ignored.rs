@@ -1,0 +1,69 @@
+//! Finds the commands and forced timeouts that a node ignores or rejects.
+//!
+//! Such an action is still a step, so finding it changes no run.
+
+use protocol::NodeId;
+use sim::{Choice, Event, NoteOf, Step, World};
+
+use crate::plan::Subject;
+
+/// A command or a forced timeout that its node ignored or rejected.
+#[derive(Clone, Debug)]
+pub struct Ignored<S: Subject> {
+    /// The number of steps up to and with it.
+    pub step: u64,
+    /// Its index in the script. None for an intervention.
+    pub action: Option<usize>,
+    /// The node.
+    pub node: NodeId,
+    /// The reason, if [`Subject::ignores`] gave one.
+    pub why: Option<String>,
+    /// What the node noted in that step.
+    pub notes: Vec<NoteOf<S>>,
+}
+
+/// A node just before it gets a command or a forced timeout.
+pub(crate) struct Before<S: Subject> {
+    node: NodeId,
+    process: S::Node,
+    held_sends: u64,
+    why: Option<String>,
+}
+
+impl<S: Subject> Before<S> {
+    /// None for any other step, and if the node is down.
+    pub(crate) fn of(world: &World<S>, step: &Step<S::Node>) -> Option<Self> {
+        let (Choice::Command(node, _) | Choice::Expire(node, _)) = step.choice else { return None };
+        let (process, held_sends) = (world.process(node)?.clone(), world.host(node)?.held_sends());
+        Some(Self { node, process, held_sends, why: S::ignores(world, step) })
+    }
+
+    /// Judges the step after it was made. It was ignored if the system says so, or if it had no
+    /// effect besides notes.
+    pub(crate) fn ignored(
+        self,
+        world: &World<S>,
+        step: &Step<S::Node>,
+        events: &[Event<S::Node>],
+        action: Option<usize>,
+    ) -> Option<Ignored<S>> {
+        let Self { node, process, held_sends, why } = self;
+        let has_effect = events.iter().any(|event| is_effect::<S>(&step.choice, event))
+            || world.host(node)?.held_sends() != held_sends
+            || world.process(node) != Some(&process);
+        let notes = events.iter().filter_map(|event| {
+            if let Event::Note { note, .. } = event { Some(note.clone()) } else { None }
+        });
+        let ignored = Ignored { step: world.steps(), action, node, why, notes: notes.collect() };
+        (ignored.why.is_some() || !has_effect).then_some(ignored)
+    }
+}
+
+/// A timer that only starts again has had no effect.
+fn is_effect<S: Subject>(choice: &Choice<S::Node>, event: &Event<S::Node>) -> bool {
+    match (choice, event) {
+        (_, Event::Note { .. }) => false,
+        (Choice::Expire(_, expired), Event::TimerSet { timer, .. }) => timer != expired,
+        (_, _) => true,
+    }
+}
