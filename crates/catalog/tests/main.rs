@@ -4,6 +4,7 @@ mod alerts;
 mod assumptions;
 mod captions;
 mod comparison;
+mod conformance;
 mod experiment;
 mod gallery;
 mod glossary;

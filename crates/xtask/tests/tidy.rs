@@ -43,25 +43,13 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("raft-view", &["protocol", "raft", "sim", "verify", "scene", "lab"]),
     (
         "lab-raft",
-        &[
-            "rpds",
-            "protocol",
-            "raft",
-            "raft-view",
-            "kv",
-            "sim",
-            "verify",
-            "scene",
-            "lab",
-            "lab-store",
-        ],
+        &["protocol", "raft", "raft-view", "kv", "sim", "verify", "scene", "lab", "lab-store"],
     ),
     ("lab-zookeeper", &["protocol", "zab", "zookeeper", "sim", "verify", "scene", "lab"]),
     ("lab-paxos", &["protocol", "paxos", "sim", "verify", "scene", "lab"]),
     (
         "lab-multipaxos",
         &[
-            "rpds",
             "protocol",
             "paxos",
             "multipaxos",

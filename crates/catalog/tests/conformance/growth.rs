@@ -1,0 +1,115 @@
+//! Growth: under any lasting fault, a run ten times as long costs at most twelve times as much.
+//!
+//! Steps and allocated bytes stand for its time, and the peak of live bytes for its memory.
+
+use std::fmt;
+
+use allocation_counter::{AllocationInfo, measure};
+
+use super::faults::faults;
+use super::harness::{Deployment, Lab, SECOND, assert_all_systems};
+
+/// The short run ends after this many steps, or at `SHORT_US`.
+const SHORT_STEPS: u64 = 4_000;
+const SHORT_US: u64 = 600 * SECOND;
+
+/// The cost of a run from its start.
+#[derive(Clone, Copy)]
+struct Cost {
+    steps: u64,
+    allocated: u64,
+    peak: u64,
+}
+
+impl Cost {
+    fn of(steps: u64, bytes: AllocationInfo) -> Self {
+        Self { steps, allocated: bytes.bytes_total, peak: bytes.bytes_max }
+    }
+
+    fn is_within(self, times: u64, short: Self) -> bool {
+        self.steps <= times * short.steps
+            && self.allocated <= times * short.allocated
+            && self.peak <= times * short.peak
+    }
+}
+
+impl fmt::Display for Cost {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (allocated, peak) = (self.allocated / 1_000, self.peak / 1_000);
+        write!(f, "{} steps, {allocated} kB allocated, {peak} kB at the peak", self.steps)
+    }
+}
+
+/// The cost of a run with a lasting fault, and the time at which it ends.
+fn cost(begin: &dyn Fn() -> Lab, steps: u64, until_us: u64) -> (Cost, u64) {
+    let mut end = (0, 0);
+    let bytes = measure(|| {
+        let mut lab = begin();
+        lab.play(steps, until_us);
+        end = (lab.steps(), lab.now());
+    });
+    (Cost::of(end.0, bytes), end.1)
+}
+
+fn breach(begin: &dyn Fn() -> Lab, short_steps: u64) -> Option<String> {
+    let (short, us) = cost(begin, short_steps, SHORT_US);
+    let (long, _) = cost(begin, 12 * short.steps + 1, 10 * us);
+    (!long.is_within(12, short)).then(|| format!("{} ms: {short}; ten times: {long}", us / 1_000))
+}
+
+fn with_fault(deployment: &Deployment, words: &str) -> Lab {
+    let mut lab = deployment.warm();
+    lab.act(words);
+    lab
+}
+
+fn usual(system: &str) -> Deployment {
+    Deployment::usual(synod_catalog::find(system).expect("it is listed"))
+}
+
+#[test]
+fn a_run_ten_times_as_long_costs_at_most_twelve_times_as_much() {
+    assert_all_systems(|system| {
+        let mut breaches = Vec::new();
+        for (nth, deployment) in Deployment::all(system).iter().enumerate() {
+            let faults = faults(&mut deployment.warm()).into_iter();
+            for offer in faults.filter(|it| it.is_outage() || nth == 0 || test_tier::is_long()) {
+                let words = offer.action.words;
+                let why = breach(&|| with_fault(deployment, &words), SHORT_STEPS);
+                breaches.extend(why.map(|why| format!("{deployment}, “{words}”, {why}")));
+            }
+        }
+        breaches
+    });
+}
+
+#[test]
+fn the_contract_fails_for_a_load_that_rises() {
+    let rising = || {
+        let fields = "lab = 'raft'\nconfig = { think = '5ms' }";
+        Lab::open(&super::harness::scripted(
+            fields,
+            &[(1, "pause c1"), (1, "pause c2"), (5_000, "resume c1")],
+        ))
+    };
+    assert!(breach(&rising, 500).is_some());
+}
+
+#[test]
+fn ten_minutes_with_a_faulty_follower_take_little_memory() {
+    for (system, fault) in
+        [("multipaxos", "crash follower"), ("raft", "pause follower"), ("raft", "clog follower")]
+    {
+        let (cost, _) = cost(&|| with_fault(&usual(system), fault), u32::MAX.into(), 600 * SECOND);
+        println!("{system} {fault} {cost}");
+        assert!(cost.peak < 60_000_000, "{system}, “{fault}”: {cost}");
+    }
+}
+
+#[test]
+fn the_largest_pbft_cluster_takes_little_memory() {
+    let largest = usual("pbft").with("replicas", "13").with("clients", "4");
+    let (cost, _) = cost(&|| largest.open(), u32::MAX.into(), 10 * SECOND);
+    println!("pbft {cost}");
+    assert!(cost.peak < 25_000_000, "{cost}");
+}
