@@ -20,10 +20,9 @@ fn check(settings: &str) {
         );
         requests.last().map_or(0, |last| last.0 - crashed.0)
     };
-    let longest = (0..test_tier::pick(25, 400)).map(window).max().unwrap();
+    let longest = (0..test_tier::pick(25, 400)).map(window).max().expect("there are seeds");
     let percent = longest * 100 / bound;
     assert!(longest <= bound && 70 <= percent, "{longest} of {bound} µs: {settings}");
-    eprintln!("{percent}% {settings}");
 }
 
 #[test]

@@ -58,6 +58,13 @@ fn a_healed_fault_stops_excusing_a_stale_list() {
 }
 
 #[test]
+fn a_message_that_is_still_in_flight_excuses_a_stale_list() {
+    let clogged =
+        verdicts("discovery=watch poll-interval=60s", &[("clog r1 c1; crash i1", 10_000)]);
+    assert_eq!(clogged, ["Completeness: A message from r1 to c1 was delayed."]);
+}
+
+#[test]
 fn accuracy() {
     finds("wall-clock-expiry", "Accuracy", "", &[("jump r1 1min; timeout r1 eviction", 1_000)]);
     for backend in BACKENDS {

@@ -36,18 +36,19 @@ impl Check for Completeness {
         }
 
         let window = config.failure_window(Disturbances::latency_limit(config));
-        let excuse = self.disturbances.recent(world, window);
-        if self.has_reported && excuse.is_some() {
-            return None;
-        }
+
         let mut overdue = self.dead_since.iter().filter(|(_, since)| since.0 + window.0 < now.0);
         let (instance, caller) = overdue.find_map(|(instance, _)| {
             let uses =
                 |id: &NodeId| world.caller(*id).is_some_and(|it| it.targets().contains(instance));
-            Some((world.name(instance), world.name(config.caller_ids().iter().find(uses)?)))
+            Some((instance, config.caller_ids().iter().find(uses)?))
         })?;
-        self.has_reported = true;
-        let window = lab::spaced(window.0);
+        let excuse = self.disturbances.recent(world, window);
+        if std::mem::replace(&mut self.has_reported, true) && excuse.is_some() {
+            return None;
+        }
+        let (caller, instance, window) =
+            (world.name(caller), world.name(instance), lab::spaced(window.0));
         Some(Finding {
             text: format!(
                 "{caller} still lists {instance}, which has been down for more than {window}"

@@ -79,7 +79,8 @@ impl Disturbances {
         let found = of_machines(world)
             .or(found)
             .or(late.map(|(_, node)| Disturbance::SlowNode(node)))
-            .or_else(|| of_network(world, events))
+            .or_else(|| of_losses(world.registry(), events))
+            .or_else(|| of_delay(world, world.arrival()?))
             .or_else(|| of_leader(world));
         self.other = found.map(|it| (now, it)).or(self.other);
 
@@ -91,12 +92,20 @@ impl Disturbances {
 
     /// A disturbance that can still keep a dead instance in a list. After one, a restarted server
     /// may refuse reads for a TTL, and a caller may wait for a lost watch and try every server.
-    pub(super) fn recent(&self, world: &World<Cluster>, window: Micros) -> Option<Disturbance> {
+    ///
+    /// Only without one does it look at the messages in flight, which can be many.
+    pub(super) fn recent(&mut self, world: &World<Cluster>, window: Micros) -> Option<Disturbance> {
         let Config { ttl, poll_interval, registry_timeout, servers, .. } = *world.registry();
         let recovery = ttl.0 + 2 * poll_interval.0 + u64::from(servers) * registry_timeout.0;
         let within = |span: u64| move |(at, _): &(Micros, _)| world.now().0 <= at.0 + span;
         let suspension = self.suspension.filter(within(window.0));
-        suspension.or(self.other.filter(within(window.0 + recovery))).map(|(_, it)| it)
+        let known = suspension.or(self.other.filter(within(window.0 + recovery)));
+        known.map(|(_, it)| it).or_else(|| {
+            let delayed =
+                world.packets().find_map(|(id, packet)| of_delay(world, (id, packet.sent)))?;
+            self.other = Some((world.now(), delayed));
+            Some(delayed)
+        })
     }
 }
 
@@ -115,25 +124,26 @@ fn of_machines(world: &World<Cluster>) -> Option<Disturbance> {
     })
 }
 
+/// Whether a message is to a server, or from one to anything but an instance.
+fn concerns_lists(config: &Config, id: PacketId) -> bool {
+    let servers = config.server_ids();
+    servers.contains(id.to())
+        || servers.contains(id.from()) && !config.instance_ids().contains(id.to())
+}
+
 /// A lost heartbeat cannot keep an instance in a list, but a late one can.
-fn of_network(world: &World<Cluster>, events: Events<'_>) -> Option<Disturbance> {
-    let config = world.registry();
-    let (servers, instances) = (config.server_ids(), config.instance_ids());
-    let matters = |id: PacketId| {
-        servers.contains(id.to()) || servers.contains(id.from()) && !instances.contains(id.to())
-    };
-    let lost = events.iter().find_map(|event| {
+fn of_losses(config: &Config, events: Events<'_>) -> Option<Disturbance> {
+    events.iter().find_map(|event| {
         let Event::Lost { packet: id, .. } = event else { return None };
-        (matters(*id) && !instances.contains(id.from()))
-            .then(|| Disturbance::Unreachable(id.from(), id.to()))
-    });
-    lost.or_else(|| {
-        let limit = Disturbances::latency_limit(config);
-        let in_flight = world.packets().map(|(id, packet)| (id, packet.sent));
-        let mut all = world.arrival().into_iter().chain(in_flight);
-        let (id, _) = all.find(|(id, sent)| sent.0 + limit.0 < world.now().0 && matters(*id))?;
-        Some(Disturbance::SlowLink(id.from(), id.to()))
+        let matters = concerns_lists(config, *id) && !config.instance_ids().contains(id.from());
+        matters.then(|| Disturbance::Unreachable(id.from(), id.to()))
     })
+}
+
+fn of_delay(world: &World<Cluster>, (id, sent): (PacketId, Micros)) -> Option<Disturbance> {
+    let config = world.registry();
+    let is_late = sent.0 + Disturbances::latency_limit(config).0 < world.now().0;
+    (is_late && concerns_lists(config, id)).then(|| Disturbance::SlowLink(id.from(), id.to()))
 }
 
 /// Whether some etcd member knows no leader.

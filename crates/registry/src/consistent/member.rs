@@ -97,7 +97,7 @@ impl Member {
     fn translate(&self, note: &MemberNote) -> Option<Note> {
         let holder = |lease| self.table.iter().find(|(_, it)| it.1 == lease).map(|(id, _)| id);
         Some(if let MemberNote::Raft(note) = note {
-            Note::Raft(note.clone())
+            Note::Raft(*note)
         } else if let MemberNote::Renewed { lease, .. } = *note {
             ServerNote::Renewed(holder(lease)?).into()
         } else if let MemberNote::Expired(lease) = *note {
