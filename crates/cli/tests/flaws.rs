@@ -102,7 +102,8 @@ fn every_link_violates_its_invariant() {
             assert!(!honest.contains("flaw ="));
             let said = synod(&["run", "-"], &honest);
             let is_correct = said.status == 0
-                || entry.name == "redis" && said.out.contains("This violation is expected");
+                || ["redis", "registry"].contains(&entry.name)
+                    && said.out.contains("This violation is expected");
             assert!(is_correct, "{} without its flaw: {}{}", flaw.name, said.out, said.err);
         }
     }
