@@ -115,13 +115,13 @@ impl Member {
         self.driver.applied()
     }
 
-    /// Hashes the state that a model check compares: all but the numbers and times of writes, and
-    /// the times of messages.
+    /// Hashes the state that a model check compares: all but the numbers of writes.
     pub fn view(&self, hasher: &mut impl Hasher) {
-        self.driver.view(hasher);
-        (&self.pending, &self.lessor, &self.watchers, self.compacting).hash(hasher);
-        self.wal.backlog().hash(hasher);
-        self.heard.keys().for_each(|peer| peer.hash(hasher));
+        let Self { config: _, driver, wal, pending, timeout, lessor, watchers, heard, compacting } =
+            self;
+        driver.view(hasher);
+        wal.view(hasher);
+        (pending, timeout, lessor, watchers, heard, compacting).hash(hasher);
     }
 
     fn id(&self) -> NodeId {

@@ -1,9 +1,12 @@
 //! The entry of this lab in the catalog, and its scenario files.
 
 use lab::kit::AsFacts;
+use lab::search::ModelChecker;
 use lab::{Scenario, Shows, SystemEntry};
 use sim::saved::{Action, SavedRun, Trigger};
 
+use crate::flaws::FLAWS;
+use crate::fuzzing::FUZZER;
 use crate::system::{Etcd, SPEC};
 
 /// This lab in the catalog.
@@ -13,14 +16,14 @@ pub const ENTRY: SystemEntry = SystemEntry {
     open: lab::open::<Etcd>,
     first,
     scenarios: SCENARIOS,
-    flaws: &[],
+    flaws: FLAWS,
     sentences: SPEC.sentences,
     has_tree: true,
     has_leader: true,
-    fuzz: None,
-    search: None,
+    fuzz: Some(FUZZER),
+    search: Some(ModelChecker::of::<Etcd>()),
     trace: Some(lab::trace::write::<AsFacts<Etcd>>),
-    history: None,
+    history: Some(lab::history::write::<Etcd>),
     replay: None,
 };
 

@@ -7,6 +7,8 @@ use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
 use protocol::Micros;
 use storage::Fencing;
 
+use crate::flaws;
+
 const MEMBERS_MAX: u64 = 9;
 const SECOND: u64 = 1_000_000;
 const MINUTE: u64 = 60 * SECOND;
@@ -190,6 +192,13 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "on",
         "A member cancels the watches of the recipes after three election timeouts without a leader",
     ),
+    SettingSpec::new(
+        "flaw",
+        "Injected bug",
+        Values::Flaw(flaws::FLAWS),
+        "none",
+        "Disables one safeguard of a member, a client or a recipe to show why it is needed",
+    ),
 ];
 
 pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
@@ -203,6 +212,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         timeout: duration(settings, "timeout"),
         failover_after: duration(settings, "failover-after"),
         workload: settings.us("think").map(|think| Workload { think: Micros(think), mix }),
+        flaw: member.flaw,
         ..ClientConfig::new(member.ids())
     };
     let storage = match settings.text("storage") {
@@ -252,6 +262,7 @@ fn member(settings: &Settings) -> Result<MemberConfig, String> {
         checkpoint_interval: settings.us("lease-checkpoint-interval").map(Micros),
         retention: settings.count("auto-compaction-retention"),
         progress_interval: duration(settings, "watch-progress-notify-interval"),
+        flaw: settings.flaw().map(flaws::kind),
         ..MemberConfig::new(raft)
     })
 }

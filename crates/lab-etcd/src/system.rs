@@ -4,9 +4,9 @@ use std::hash::Hasher;
 
 use etcd::{AppTimer, ClientTimer, Disk, MemberTimer, Message, Node, Timer};
 use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, LeaderElection, Memo, NoteData,
-    Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences, Settings, Spec, SystemRef,
-    Test, TimerSpec,
+    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, LeaderElection, Memo,
+    ModelChecking, NoteData, Presentation, Protocol, ReplicatedLog, Roster, Seen, Sentences,
+    Settings, Spec, SystemRef, Test, TimerSpec,
 };
 use lab::{
     Epoch, Fact, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Role, Status,
@@ -16,11 +16,15 @@ use protocol::{Micros, NodeId, NodeSet};
 use raft_view::HasRaft;
 use scene::{Panel, Window};
 use sim::{Event, Link, World};
+use verify::linear::Heard;
 use verify::{Monitor, Named};
 
 use crate::nodes::{self, Nodes};
 use crate::observed::Observed;
-use crate::{commands, conditions, counters, depict, facts, message, notes, settings, tree};
+use crate::{
+    commands, conditions, counters, depict, facts, flaws, history, invariants, message, notes,
+    settings, tree,
+};
 
 /// An etcd cluster, its clients, and the storage node that their lock protects.
 #[derive(Clone, Debug, Default)]
@@ -52,7 +56,7 @@ pub(crate) const SPEC: Spec = Spec {
     script_facts: conditions::SCRIPT_FACTS,
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
-        of_flaws: &[],
+        of_flaws: flaws::NOTES,
     },
 };
 
@@ -106,7 +110,7 @@ impl Description for Etcd {
     }
 
     fn monitors(&self, _: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
-        raft_view::monitors::<Self>()
+        invariants::monitors()
     }
 
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
@@ -164,6 +168,22 @@ impl Description for Etcd {
     }
 
     fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
+        Some(self)
+    }
+
+    fn history_event(&self, output: &kit::Message) -> Option<Heard> {
+        if let etcd::Output::Client(output) = output.get() { history::heard(output) } else { None }
+    }
+
+    fn guarantees_linearizability(&self, _: &Config) -> bool {
+        true
+    }
+
+    fn fuzzing(&self) -> Option<&dyn Fuzzing> {
+        Some(self)
+    }
+
+    fn model_checking(&self) -> Option<&dyn ModelChecking> {
         Some(self)
     }
 

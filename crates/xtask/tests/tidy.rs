@@ -67,6 +67,8 @@ const ARROWS: &[(&str, &[&str])] = &[
         "lab-etcd",
         &[
             "protocol",
+            "kv",
+            "rpds",
             "raft",
             "mvcc",
             "etcd",

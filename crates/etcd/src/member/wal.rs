@@ -4,6 +4,8 @@
 //! lease timers and client connections run on. Here Raft is blocked once a write has taken longer
 //! than a tick; a faster disk works in parallel, as in thesis §10.2.1.
 
+use std::hash::{Hash, Hasher};
+
 use protocol::{Effects, Input, Micros, NodeId, Now, WriteId};
 
 use super::{Member, MemberNote};
@@ -27,8 +29,9 @@ impl Wal {
         self.backlog.is_some()
     }
 
-    pub(super) fn backlog(&self) -> Option<&[(NodeId, Message)]> {
-        self.backlog.as_deref()
+    pub(super) fn view(&self, hasher: &mut impl Hasher) {
+        let Self { synced: _, writing, backlog } = self;
+        (writing.map(|(_, since)| since), backlog).hash(hasher);
     }
 
     pub(super) fn defer(&mut self, from: NodeId, message: Message) {

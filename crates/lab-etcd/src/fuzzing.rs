@@ -1,0 +1,206 @@
+//! Fuzz runs: workloads, recipes and membership changes, with timers short enough for faults to
+//! outlast an election and a lease.
+
+mod progress;
+
+use lab::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, Fuzzer};
+use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
+use protocol::{Micros, NodeId, NodeSet, Span};
+use raft::Change;
+use sim::saved::Setting;
+use sim::{Event, World};
+use verify::Rng;
+
+use crate::nodes::{self, Nodes};
+use crate::system::Etcd;
+use progress::Progress;
+
+pub(crate) const FUZZER: Fuzzer =
+    Fuzzer { orders: true, ..Fuzzer::of::<Etcd>(FUZZ.goals, FUZZ.stalls) };
+
+type Choices = &'static [(&'static str, &'static [&'static str])];
+
+const WORKLOAD: Choices = &[("think", &["50ms", "200ms"]), ("workload", &["kv", "mixed", "mixed"])];
+const CONTEST: Choices = &[
+    ("recipe", &["lock", "lock", "election"]),
+    ("contention", &["queue", "queue", "single-key"]),
+    ("work", &["20ms", "200ms", "2s"]),
+    ("report-interval", &["off", "off", "300ms"]),
+    ("storage", &["none", "unfenced", "fenced"]),
+    ("think", &["off", "off", "500ms"]),
+    ("workload", &["mixed"]),
+];
+const DISCOVERY: Choices =
+    &[("recipe", &["discovery"]), ("list-consistency", &["linearizable", "serializable"])];
+
+const FUZZ: FuzzSpec = FuzzSpec {
+    settings: &[
+        ("servers", &["1", "2", "3", "3", "3", "3", "3", "5"]),
+        ("spare", &["0", "0", "0", "1"]),
+        ("clients", &["2", "3", "3"]),
+        ("heartbeat-interval", &["30ms"]),
+        ("election-timeout", &["150ms", "150ms", "300ms"]),
+        ("pre-vote", &["on", "on", "off"]),
+        ("snapshot-count", &["4", "20", "100000"]),
+        ("auto-compaction-retention", &["off", "off", "3", "20"]),
+        ("lease-checkpoint-interval", &["off", "1s"]),
+        ("watch-progress-notify-interval", &["500ms"]),
+        ("timeout", &["300ms", "1s", "1s", "6s"]),
+        ("failover-after", &["150ms", "300ms"]),
+        ("recipe-delay", &["20ms", "200ms"]),
+        ("session-ttl", &["1", "1", "2"]),
+        ("require-leader", &["on", "off"]),
+    ],
+    goals: &[
+        "forwarded_proposal",
+        "dropped_proposal",
+        "forwarded_request",
+        "awaits_leader",
+        "blocked",
+        "leases_restarted",
+        "lease_renewed",
+        "lease_expired",
+        "lease_lost",
+        "failed",
+        "failed_over",
+        "write_rejected",
+        "woken",
+        "proclaimed",
+        "observed",
+        "forgotten",
+    ],
+    stalls: progress::STALLS,
+    requests: &[
+        "put x 1",
+        "get x",
+        "del x",
+        "get x --prefix --consistency=s",
+        "lease grant 2",
+        "watch x",
+        "interrupt",
+        "release",
+        "write",
+        "observe",
+        "register",
+        "deregister",
+    ],
+    faults: &["client pause", "client isolation", "leader's disk hangs"],
+    faults_max: 300,
+    varies: |_| true,
+    ..FuzzSpec::DEFAULT
+};
+
+impl Fuzzing for Etcd {
+    fn fuzz_spec(&self) -> &'static FuzzSpec {
+        &FUZZ
+    }
+
+    /// Recovery may have to wait for client timeouts and for leases.
+    fn election_timeout(&self, config: &kit::Config) -> Span {
+        let config = nodes::config(config);
+        let Span { min, max } = config.member.raft.election;
+        Span { min, max: max.max(config.client.timeout).max(Micros(config.app.ttl * 1_000_000)) }
+    }
+
+    fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
+        let program = rng.one([WORKLOAD, WORKLOAD, CONTEST, CONTEST, DISCOVERY]);
+        kit::draw_settings(program.iter().chain(FUZZ.settings), rng)
+    }
+
+    fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String {
+        format!("timeout {} election", world.name(server))
+    }
+
+    fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
+        raft_view::deciding::<Self>(world)
+    }
+
+    /// A membership change that leaves a majority with disks, or a leadership transfer.
+    fn order(&self, world: &World<Cluster>, rng: &mut Rng, _: Option<NodeId>) -> Option<String> {
+        let (_, leader) = raft_view::leader::<Self>(world)?;
+        let (_, now) = leader.membership().latest();
+        let ids = world.etcd().member.ids();
+        let node = rng.pick(&ids.iter().collect::<Vec<_>>())?;
+        let (name, id) = (world.name(node), node.0 + 1);
+        let add = format!("member add {name} --peer-urls=http://{name}:2380");
+        let (change, command) = match (now.members().contains(node), rng.below(3)) {
+            (false, 0) => (Some(Change::AddLearner(node)), format!("{add} --learner")),
+            (false, _) => (Some(Change::Add(node)), add),
+            (true, 0) => (Some(Change::Remove(node)), format!("member remove {id}")),
+            (true, _) if now.is_voter(node) => (None, format!("move-leader {id}")),
+            (true, _) => (Some(Change::Promote(node)), format!("member promote {id}")),
+        };
+        let next = change.map_or(Ok(now), |change| now.after(change)).ok()?;
+        let with_disks = ids.iter().filter(|id| world.machine(*id).lost.is_none()).collect();
+        let client = kit::pick_node(world, rng, world.etcd().client_ids())?;
+        raft_view::decides(&[next], with_disks).then(|| format!("{client} {command}"))
+    }
+
+    /// A request to a named member is a put, which the progress check waits for.
+    fn fuzz_request(
+        &self,
+        world: &World<Cluster>,
+        rng: &mut Rng,
+        server: Option<NodeId>,
+    ) -> Option<String> {
+        let client = kit::pick_node(world, rng, world.etcd().client_ids())?;
+        Some(match server.filter(|server| world.etcd().member.ids().contains(*server)) {
+            Some(member) => format!("{client} put x 2 --endpoints={}:2379", world.name(member)),
+            None if rng.permille(500) => format!("{client} put x 3"),
+            None => format!("{client} {}", rng.pick(FUZZ.requests)?),
+        })
+    }
+
+    fn fault(
+        &self,
+        world: &World<Cluster>,
+        rng: &mut Rng,
+        index: usize,
+    ) -> Option<FaultWithRepair> {
+        let client = kit::pick_node(world, rng, world.etcd().client_ids())?;
+        let ms = rng.between(1, 3_000 * world.etcd().app.ttl);
+        let (now, repair) = match FUZZ.faults[index] {
+            "client pause" => (vec![format!("pause {client}")], format!("resume {client}")),
+            "client isolation" => (vec![format!("isolate {client}")], format!("heal {client}")),
+            _ => {
+                let leader = world.name(raft_view::leader::<Self>(world)?.0);
+                let write = format!("{client} put x 4 --endpoints={leader}:2379");
+                let hang = format!("fsync {leader} constant {ms}ms");
+                (vec![hang, write], format!("fsync {leader} normal"))
+            }
+        };
+        Some(FaultWithRepair { now, later: vec![(ms * 1_000, repair)] })
+    }
+
+    fn is_decisive(&self, note: &kit::Note) -> bool {
+        use etcd::{AppNote, MemberNote, Note};
+        match note.get() {
+            Note::Member(MemberNote::Raft(note)) => raft_view::is_decisive(note),
+            note => matches!(
+                note,
+                Note::Member(MemberNote::Expired(_))
+                    | Note::App(AppNote::Waiting { .. } | AppNote::Acquired { .. })
+            ),
+        }
+    }
+
+    fn works(&self, work: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
+        let progress = work.change::<Progress>();
+        progress.take_in(world, events);
+        progress.is_done(world)
+    }
+
+    fn attend(
+        &self,
+        memo: &mut Memo,
+        world: &World<Cluster>,
+        _: NodeSet,
+        events: &[Event<kit::Node>],
+    ) {
+        memo.change::<Progress>().take_in(world, events);
+    }
+
+    fn diagnose(&self, memo: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
+        memo.get().unwrap_or(&Progress::default()).diagnose(world, core)
+    }
+}

@@ -1,0 +1,156 @@
+//! The progress check of fuzz runs. A healthy majority must acknowledge a new write. Once every
+//! fault is healed, moreover, abandoned leases expire, watches catch up, and a contender wins.
+
+use etcd::{Caller, ClientOutput, MemberNote, Note, OpenWatch, Output, Request};
+use lab::fuzz::{Diagnosis, Expected, StallCause};
+use lab::kit::{Cluster, Node, notes, outputs};
+use mvcc::{LeaseId, Revision};
+use protocol::{NodeSet, SortedSet};
+use sim::{ActiveFaults, Event, World};
+
+use crate::nodes::Nodes;
+use crate::system::Etcd;
+
+/// The causes of a stall, in the order of [`Stall`].
+pub(super) const STALLS: &[StallCause] = &[
+    StallCause { name: "no write", words: "no new write is acknowledged", source: "Raft §5.3" },
+    StallCause {
+        name: "lease not revoked",
+        words: "a lease that nobody renews is not revoked",
+        source: "etcd API, Lease",
+    },
+    StallCause {
+        name: "watch behind",
+        words: "a watch does not catch up",
+        source: "etcd API guarantees",
+    },
+    StallCause {
+        name: "no holder",
+        words: "clients contend for a lock or the leadership, and none of them gets it",
+        source: "etcd, package concurrency",
+    },
+    StallCause {
+        name: "disruptive member",
+        words: "without pre-vote, a member outside the majority keeps deposing the leader",
+        source: "Raft thesis §9.6",
+    },
+    StallCause {
+        name: "leader partly connected",
+        words: "it follows an outside leader that commits no new entry in time",
+        source: "Howard and Abraham 2021",
+    },
+    StallCause {
+        name: "quorum lost by reconfiguration",
+        words: "a membership change that was in progress left it without a quorum",
+        source: "Raft §6",
+    },
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stall {
+    NoWrite,
+    LeaseNotRevoked,
+    WatchBehind,
+    NoHolder,
+    Disrupted,
+    OutsideLeader,
+    NoQuorum,
+}
+
+/// What has happened since the check began.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Progress {
+    /// The writes that began since then.
+    writes: SortedSet<Caller>,
+    /// The revision when the first of them was acknowledged.
+    written: Option<Revision>,
+    /// The leases that existed then, and have not been renewed since.
+    leases: Vec<LeaseId>,
+    /// The members that have led, and those that have campaigned.
+    leaders: NodeSet,
+    candidates: NodeSet,
+}
+
+fn leader(world: &World<Cluster>) -> Option<&etcd::Member> {
+    world.member(raft_view::leader::<Etcd>(world)?.0)
+}
+
+fn is_healed(world: &World<Cluster>) -> bool {
+    *world.active_faults() == ActiveFaults::default()
+        && world.hosts().all(|(_, host)| !host.paused && (host.is_up() || host.lost.is_some()))
+}
+
+impl Progress {
+    pub(super) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
+        for (client, output) in outputs(events) {
+            if let Output::Client(ClientOutput::Invoked(call)) = output
+                && matches!(&*call.request, Request::Store(it) if !it.is_read_only())
+            {
+                self.writes.insert(Caller { client, serial: call.serial }, ());
+            } else if let Output::Client(ClientOutput::Completed { call, result: Ok(reply) }) =
+                output
+                && self.written.is_none()
+                && self.writes.contains(Caller { client, serial: call.serial })
+            {
+                self.written = Some(reply.header.revision);
+                let leases = leader(world).into_iter().flat_map(|it| it.store().leases());
+                self.leases = leases.map(|(id, _)| id).collect();
+            }
+        }
+        for (node, note) in notes(events) {
+            if let Note::Member(MemberNote::Renewed { lease, .. }) = note {
+                self.leases.retain(|id| id != lease);
+            } else if let Note::Member(MemberNote::Raft(raft::Note::Heartbeat { .. })) = note {
+                self.leaders.insert(node);
+            } else if let Note::Member(MemberNote::Raft(raft::Note::Campaigned { .. })) = note {
+                self.candidates.insert(node);
+            }
+        }
+    }
+
+    pub(super) fn is_done(&self, world: &World<Cluster>) -> bool {
+        self.missing(world).is_none()
+    }
+
+    fn missing(&self, world: &World<Cluster>) -> Option<Stall> {
+        let Some(written) = self.written else { return Some(Stall::NoWrite) };
+        if !is_healed(world) {
+            return None;
+        }
+        let Some(leader) = leader(world) else { return Some(Stall::NoWrite) };
+        let store = leader.store();
+        if self.leases.iter().any(|id| store.lease(*id).is_some()) {
+            return Some(Stall::LeaseNotRevoked);
+        }
+        let apps = || world.etcd().client_ids().iter().filter_map(|id| world.app(id));
+        let watches = || apps().flat_map(|app| app.client().watches());
+        // A removed member goes on serving its watches, in silence.
+        let members = leader.raft().configuration().members();
+        if watches().any(|open| open.stream.is_some_and(|(at, _)| !members.contains(at))) {
+            return None;
+        }
+        let is_behind = |OpenWatch { watch, stream, is_created, .. }: &OpenWatch| {
+            let next = store.events(&watch.keys, watch.start).ok().and_then(|mut it| it.next());
+            stream.is_none() || !is_created || next.is_some_and(|it| it.revision() <= written)
+        };
+        if watches().any(is_behind) {
+            return Some(Stall::WatchBehind);
+        }
+        let holding = apps().filter_map(|app| Some(app.contender()?.phase().holds())).max();
+        (holding == Some(false)).then_some(Stall::NoHolder)
+    }
+
+    pub(super) fn diagnose(&self, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
+        let is_outside = |nodes: NodeSet| !nodes.without(core).is_empty();
+        let (stall, expected) = match self.missing(world) {
+            _ if !raft_view::deciding::<Etcd>(world)(core) => (Stall::NoQuorum, Expected::Always),
+            Some(stall) if stall != Stall::NoWrite => (stall, Expected::Never),
+            _ if is_outside(self.leaders) => (Stall::OutsideLeader, Expected::WhileBroken),
+            _ if is_outside(self.candidates) && !world.etcd().member.raft.pre_vote => {
+                (Stall::Disrupted, Expected::WhileBroken)
+            }
+            Some(_) | None => (Stall::NoWrite, Expected::Never),
+        };
+        Diagnosis { stall: stall as usize, expected }
+    }
+}

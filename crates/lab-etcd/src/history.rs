@@ -1,0 +1,72 @@
+//! The calls on single keys as a history (`docs/history.md`): put, get, delete, and a transaction
+//! that compares a value and sets it. The key-value model has no leases, ranges or revisions.
+
+use etcd::{Call, ClientOutput, Failure, Reply, Request, Response};
+use mvcc::{Bytes, Compare, KeyRange, Op, Put, Relation, Target, Txn};
+use verify::linear::{Ending, Heard, Key, Operation, Value};
+
+pub(crate) fn heard(output: &ClientOutput) -> Option<Heard> {
+    let (call, heard) = if let ClientOutput::Invoked(call) = output {
+        let (key, operation) = operation(call)?;
+        (call, Heard::Began(Key(value(key)), operation))
+    } else if let ClientOutput::Completed { call, result } = output {
+        operation(call)?;
+        (call, Heard::Ended(ending(result.as_deref())))
+    } else {
+        return None;
+    };
+    Some(Heard::OfCall(call.serial.number.into(), Box::new(heard)))
+}
+
+fn value(bytes: &Bytes) -> Value {
+    Value::from(bytes.to_string().as_str())
+}
+
+fn single(keys: &KeyRange) -> Option<&Bytes> {
+    keys.end.is_empty().then_some(&keys.key)
+}
+
+fn is_plain(put: &Put) -> bool {
+    put.lease.is_none() && !put.ignore_value && !put.ignore_lease
+}
+
+fn operation(call: &Call) -> Option<(&Bytes, Operation)> {
+    use mvcc::Request::{DeleteRange, Put, Range, Txn};
+    let Request::Store(request) = &*call.request else { return None };
+    if let Put(put) = request {
+        is_plain(put).then(|| (&put.key, Operation::Write(value(&put.value))))
+    } else if let Range(range) = request {
+        let is_current = range.revision == 0 && !range.keys_only;
+        Some((single(&range.keys).filter(|_| is_current)?, Operation::Read))
+    } else if let DeleteRange(delete) = request {
+        Some((single(&delete.keys)?, Operation::Write(Value::Null)))
+    } else if let Txn(txn) = request {
+        compare_and_set(txn)
+    } else {
+        None
+    }
+}
+
+fn compare_and_set(txn: &Txn) -> Option<(&Bytes, Operation)> {
+    let ([compare], [Op::Put(put)]) = (&txn.compare[..], &txn.success[..]) else { return None };
+    let Compare { keys, relation: Relation::Equal, target: Target::Value(from) } = compare else {
+        return None;
+    };
+    let only_reads = txn.failure.iter().all(|op| matches!(op, Op::Range(_)));
+    let operation = Operation::CompareAndSet { from: value(from), to: value(&put.value) };
+    (single(keys)? == &put.key && is_plain(put) && only_reads).then_some((&put.key, operation))
+}
+
+fn ending(result: Result<&Reply, &Failure>) -> Ending {
+    match result.map(|reply| &reply.response) {
+        Ok(Response::Store(mvcc::Response::Range(range))) => match range.kvs.first() {
+            // Its put is not in the history.
+            Some(kv) if kv.lease.is_some() => Ending::Info,
+            kv => Ending::Ok(Some(kv.map_or(Value::Null, |kv| value(&kv.value)))),
+        },
+        Ok(Response::Store(mvcc::Response::Txn(txn))) if !txn.succeeded => Ending::Fail,
+        Ok(_) => Ending::Ok(None),
+        Err(failure) if failure.is_indeterminate() => Ending::Info,
+        Err(_) => Ending::Fail,
+    }
+}

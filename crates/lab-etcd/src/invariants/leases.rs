@@ -1,0 +1,217 @@
+//! The invariants of leases: keys end with their lease, no lease ends early, and clients renew.
+
+use std::hash::{Hash, Hasher};
+
+use etcd::{ClientTimer, MemberNote, MemberTimer, Note, Op, Origin, Output, Request, Timer};
+use lab::kit::{Cluster, Node, notes, outputs};
+use mvcc::{KeyValue, LeaseId, Response, Store};
+use protocol::{Micros, NodeId, SortedMap};
+use raft::{Index, Term};
+use rpds::RedBlackTreeMap;
+use sim::{Event, World};
+
+use super::check::{Check, Finding};
+use crate::nodes::Nodes;
+use crate::system::Etcd;
+
+/// The lease that this entry revokes because it has expired.
+fn expiry(op: &Op) -> Option<(LeaseId, NodeId)> {
+    match (&op.request, op.origin) {
+        (mvcc::Request::LeaseRevoke(lease), Origin::Leader(leader)) => Some((*lease, leader)),
+        _ => None,
+    }
+}
+
+/// Checks the store of each member that has applied an entry.
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct LeaseIntegrity;
+
+fn orphan<'a>(store: &Store, mut kvs: impl Iterator<Item = &'a KeyValue>) -> Option<String> {
+    kvs.find_map(|KeyValue { key, lease, .. }| {
+        let id = (*lease)?;
+        let is_attached = store.lease(id).is_some_and(|it| it.keys().any(|known| known == key));
+        (!is_attached).then(|| format!("{key} names lease {id}, which does not have that key"))
+    })
+}
+
+impl Check for LeaseIntegrity {
+    fn observe(
+        &mut self,
+        world: &World<Cluster>,
+        events: &[Event<Node>],
+        found: &mut Vec<Finding>,
+    ) {
+        for (node, output) in outputs(events) {
+            let Output::Applied(applied) = output else { continue };
+            let (Some(op), store) = (&applied.entry.op, &applied.store) else { continue };
+            let wrong = if let mvcc::Request::LeaseRevoke(lease) = op.request {
+                orphan(store, store.keys().filter(|kv| kv.lease == Some(lease)))
+            } else {
+                let changed = store.events_at(store.revision()).iter();
+                orphan(store, changed.filter_map(|event| store.get(&event.kv.key)))
+            };
+            found.extend(wrong.map(|it| Finding::new(format!("On {}, {it}", world.name(node)))));
+        }
+    }
+}
+
+/// Measures leases in the world's time. A renewal counts if no later leader had taken over.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LeaseDuration {
+    /// The last entry that any member has applied, and its term.
+    applied: (Index, Term),
+    /// When each lease was granted or last renewed, and its TTL in seconds.
+    leases: RedBlackTreeMap<LeaseId, (Micros, u64)>,
+    /// When each member's lease timer is due.
+    timers: SortedMap<NodeId, Micros>,
+    /// The leases whose timer a person or a model check made expire before it was due.
+    forced: SortedMap<LeaseId, NodeId>,
+    /// A member whose clock has run fast.
+    fast: Option<NodeId>,
+}
+
+impl Hash for LeaseDuration {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.applied, &self.timers, &self.forced, self.fast).hash(hasher);
+        self.leases.iter().for_each(|lease| lease.hash(hasher));
+    }
+}
+
+impl LeaseDuration {
+    fn revoke(&mut self, world: &World<Cluster>, lease: LeaseId, op: &Op) -> Option<Finding> {
+        let (since, ttl) = *self.leases.get(&lease)?;
+        self.leases.remove_mut(&lease);
+        let forced = self.forced.remove(lease);
+        let (_, leader) = expiry(op)?;
+        let lasted_ms = (world.now().0 - since.0) / 1_000;
+        if ttl <= lasted_ms / 1_000 {
+            return None;
+        }
+        // A clock runs at most a tenth too fast.
+        let fast = self.fast.filter(|_| ttl <= (lasted_ms + 1) * 11 / 10_000);
+        let cause = forced
+            .map(|member| format!("{}'s lease timer was made to expire early.", world.name(member)))
+            .or_else(|| fast.map(|member| format!("{}'s clock ran fast.", world.name(member))));
+        let text = format!(
+            "{} revoked lease {lease} {lasted_ms} ms after its last renewal, but its TTL is {ttl} s",
+            world.name(leader)
+        );
+        Some(Finding::new(text).because(cause))
+    }
+
+    fn take_note(
+        &mut self,
+        world: &World<Cluster>,
+        node: NodeId,
+        note: &MemberNote,
+    ) -> Option<Finding> {
+        let now = world.now();
+        if let MemberNote::Renewed { lease, ttl } = *note
+            && self.applied.1 <= world.member(node)?.raft().term()
+        {
+            self.leases.insert_mut(lease, (now, ttl));
+        } else if let MemberNote::Expired(lease) = *note
+            && self.timers.get(node).is_some_and(|due| now < *due)
+        {
+            self.forced.insert(lease, node);
+        } else if let MemberNote::Applied { index, op, result: Ok(response) } = note
+            && self.applied.0 < *index
+        {
+            if let Response::LeaseGrant { id, ttl, .. } = *response {
+                let is_in_use = self.leases.contains_key(&id);
+                self.leases.insert_mut(id, (now, ttl));
+                return is_in_use.then(|| Finding::new(format!("Lease {id} was granted twice")));
+            } else if let mvcc::Request::LeaseRevoke(lease) = op.request {
+                return self.revoke(world, lease, op);
+            }
+        }
+        None
+    }
+}
+
+impl Check for LeaseDuration {
+    fn observe(
+        &mut self,
+        world: &World<Cluster>,
+        events: &[Event<Node>],
+        found: &mut Vec<Finding>,
+    ) {
+        if self.fast.is_none() && !self.leases.is_empty() {
+            let is_fast = |node: &NodeId| {
+                world.host(*node).is_some_and(|host| 0 < host.clocks.drift_ppm)
+                    && world.member(*node).is_some_and(etcd::Member::is_primary)
+            };
+            self.fast = sim::touched(events).filter(is_fast);
+        }
+        for (node, note) in notes(events) {
+            if let Note::Member(note) = note {
+                found.extend(self.take_note(world, node, note));
+            }
+        }
+        for event in events {
+            if let Event::TimerSet { node, timer, due } = event
+                && timer.get::<Etcd>() == Timer::Member(MemberTimer::Lease)
+            {
+                self.timers.insert(*node, *due);
+            } else if let Event::Output { output, .. } = event
+                && let Output::Applied(applied) = output.get()
+            {
+                self.applied = self.applied.max((applied.index, applied.entry.term));
+            }
+        }
+    }
+}
+
+/// Checks at each expiry that a client which still relies on the lease is trying to renew it.
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct LeaseRenewal;
+
+fn has_stopped_renewing(world: &World<Cluster>, node: NodeId, lease: LeaseId) -> bool {
+    let (Some(client), Some(host)) = (world.client(node), world.host(node)) else { return false };
+    let timer = Timer::Client(ClientTimer::KeepAlive);
+    client.leases().any(|kept| kept == lease)
+        && client.calls().all(|(call, _)| *call.request != Request::LeaseKeepAlive(lease))
+        && host.timers.iter().all(|armed| armed.timer.get::<Etcd>() != timer)
+}
+
+impl Check for LeaseRenewal {
+    fn observe(
+        &mut self,
+        world: &World<Cluster>,
+        events: &[Event<Node>],
+        found: &mut Vec<Finding>,
+    ) {
+        for (_, output) in outputs(events) {
+            let Output::Applied(applied) = output else { continue };
+            let Some((lease, _)) = applied.entry.op.as_ref().and_then(expiry) else { continue };
+            let clients = world.etcd().client_ids().iter();
+            for client in clients.filter(|client| has_stopped_renewing(world, *client, lease)) {
+                let name = world.name(client);
+                let text =
+                    format!("Lease {lease} expired: {name} relies on it, but no longer renews it");
+                found.push(Finding::new(text));
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use mvcc::{Put, Request};
+
+    use super::*;
+
+    #[test]
+    fn a_key_that_outlives_its_lease_is_found() {
+        let (mut store, id) = (Store::default(), LeaseId(7));
+        store.apply(&Request::LeaseGrant { id, ttl: 5 }).unwrap();
+        store.apply(&Request::Put(Put::new("a", "1").with_lease(id))).unwrap();
+        let before = store.clone();
+        assert_eq!(orphan(&before, before.keys()), None);
+        store.apply(&Request::LeaseRevoke(id)).unwrap();
+        assert_eq!(
+            orphan(&store, before.keys()).unwrap(),
+            "a names lease 7, which does not have that key"
+        );
+    }
+}

@@ -1,0 +1,214 @@
+//! The watch guarantees of etcd's API, as clients see them: across resumptions, every watch
+//! receives exactly the events of its keys from its start on, in order.
+//!
+//! A violation names the guarantee: ordered, unique, reliable, atomic, resumable or bookmarkable.
+
+use std::hash::{Hash, Hasher};
+
+use etcd::{CallId, ClientNote, ClientOutput, Note, Output, Watch, WatchResponse};
+use lab::kit::{Cluster, Node};
+use mvcc::{Event, EventKind, Revision};
+use protocol::{NodeId, SortedMap};
+use rpds::RedBlackTreeMap;
+use sim::World;
+
+use super::check::{Check, Committed, Finding};
+use crate::nodes::Nodes;
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct WatchGuarantees {
+    committed: Committed,
+    /// The events of all revisions, compacted or not.
+    history: RedBlackTreeMap<Revision, Vec<Event>>,
+    /// The last watch under each name. Its start is the next revision that it must receive.
+    watches: SortedMap<(NodeId, CallId), Watched>,
+}
+
+#[derive(Clone, Debug, Hash)]
+struct Watched {
+    watch: Watch,
+    /// Whether it has moved to another stream since its last event.
+    is_resumed: bool,
+}
+
+/// The history follows from the applied entries, which State Machine Safety remembers.
+impl Hash for WatchGuarantees {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (&self.committed, &self.watches).hash(hasher);
+    }
+}
+
+fn describe(event: &Event) -> String {
+    let kind = if event.kind == EventKind::Put { "put" } else { "delete" };
+    format!("the {kind} of {} at revision {}", event.kv.key, event.revision())
+}
+
+impl WatchGuarantees {
+    /// The events that a watch must receive next, up to a revision.
+    fn due<'a>(&'a self, watch: &'a Watch, last: Revision) -> impl Iterator<Item = &'a Event> {
+        let revisions = self.history.range(watch.start..).take_while(move |(at, _)| **at <= last);
+        revisions.flat_map(|(_, events)| events).filter(|event| watch.keys.contains(&event.kv.key))
+    }
+
+    /// The previous state is lost only at a compacted revision.
+    fn has_right_past(&self, watch: &Watch, got: &Event, due: &Event) -> bool {
+        let may_lack = !watch.prev_kv || due.revision() <= self.committed.store.compacted();
+        (watch.prev_kv && got.prev_kv == due.prev_kv) || (may_lack && got.prev_kv.is_none())
+    }
+
+    fn check_events(&self, watched: &Watched, events: &[Event]) -> Option<String> {
+        let Watched { watch, is_resumed } = watched;
+        let last = events.iter().map(Event::revision).max()?;
+        if let Some(old) = events.iter().find(|event| event.revision() < watch.start) {
+            return Some(format!(
+                "is not unique: it received {}, which it had passed",
+                describe(old)
+            ));
+        }
+        if !events.is_sorted_by_key(Event::revision) {
+            return Some("is not ordered: it received a later revision first".to_owned());
+        }
+        let is_same = |a: &Event, b: &Event| (a.kind, &a.kv) == (b.kind, &b.kv);
+        // A compacted revision keeps only the last event of each key, and may order them by key.
+        let mut unmatched: Vec<&Event> = self.due(watch, last).collect();
+        for got in events {
+            let Some(place) = unmatched.iter().position(|due| is_same(got, due)) else {
+                return Some(format!("received {}, which is not one of its events", describe(got)));
+            };
+            if !self.has_right_past(watch, got, unmatched.remove(place)) {
+                return Some(format!("received a wrong previous value with {}", describe(got)));
+            }
+        }
+        let is_covered = |due: &Event| {
+            due.revision() <= self.committed.store.compacted()
+                && events
+                    .iter()
+                    .any(|got| (got.revision(), &got.kv.key) == (due.revision(), &due.kv.key))
+        };
+        let missed = unmatched.into_iter().find(|due| !is_covered(due))?;
+        let guarantee = if events.iter().any(|got| got.revision() == missed.revision()) {
+            "atomic"
+        } else if *is_resumed {
+            "resumable"
+        } else {
+            "reliable"
+        };
+        Some(format!("is not {guarantee}: it missed {}", describe(missed)))
+    }
+
+    fn check(&self, watched: &Watched, response: &WatchResponse) -> Option<String> {
+        match *response {
+            WatchResponse::Events(ref events) => self.check_events(watched, events),
+            WatchResponse::Progress(revision) => {
+                let missed = describe(self.due(&watched.watch, revision).next()?);
+                Some(format!(
+                    "is not bookmarkable: it reached revision {revision} without {missed}"
+                ))
+            }
+            WatchResponse::Compacted(_) => {
+                let start = watched.watch.start;
+                (self.committed.store.compacted() <= start)
+                    .then(|| format!("was cancelled, but revision {start} is not compacted"))
+            }
+            WatchResponse::Created(_) | WatchResponse::Cancelled(_) => None,
+        }
+    }
+
+    fn receive(&mut self, name: (NodeId, CallId), response: &WatchResponse) -> Option<String> {
+        let wrong = self.check(self.watches.get(name)?, response);
+        let Watched { watch, is_resumed } = self.watches.get_mut(name)?;
+        match response {
+            WatchResponse::Created(revision) if watch.start == 0 => watch.start = revision + 1,
+            WatchResponse::Progress(revision) => watch.start = watch.start.max(revision + 1),
+            WatchResponse::Events(events) => {
+                (watch.start, *is_resumed) = (events.last()?.revision() + 1, false);
+            }
+            WatchResponse::Created(_)
+            | WatchResponse::Compacted(_)
+            | WatchResponse::Cancelled(_) => {}
+        }
+        wrong.map(|wrong| format!("of {} {wrong}", watch.keys.key))
+    }
+
+    fn apply(&mut self, applied: &etcd::Applied) {
+        if let Some(events @ [first, ..]) = self.committed.follow(applied) {
+            self.history.insert_mut(first.revision(), events.to_vec());
+        }
+    }
+}
+
+impl Check for WatchGuarantees {
+    fn observe(
+        &mut self,
+        world: &World<Cluster>,
+        events: &[sim::Event<Node>],
+        found: &mut Vec<Finding>,
+    ) {
+        for (client, note) in lab::kit::notes(events) {
+            if let Note::Client(ClientNote::Watching { keys, is_resumed: true, .. }) = note {
+                let open = world.client(client).map_or(&[][..], etcd::Client::watches);
+                for resumed in open.iter().filter(|open| open.watch.keys == *keys) {
+                    let watched = self.watches.get_mut((client, resumed.id));
+                    watched.into_iter().for_each(|watched| watched.is_resumed = true);
+                }
+            }
+        }
+        for (client, output) in lab::kit::outputs(events) {
+            if let Output::Applied(applied) = output {
+                self.apply(applied);
+            } else if let Output::Client(ClientOutput::Watching { id, watch }) = output {
+                let open = world.client(client).map_or(&[][..], etcd::Client::watches);
+                let is_open = |id| open.iter().any(|open| open.id == id);
+                self.watches.retain(|(node, id), _| node != client || is_open(id));
+                self.watches
+                    .insert((client, *id), Watched { watch: watch.clone(), is_resumed: false });
+            } else if let Output::Client(ClientOutput::Watched { id, response }) = output
+                && let Some(wrong) = self.receive((client, *id), response)
+            {
+                found.push(Finding::new(format!("{}'s watch {wrong}", world.name(client))));
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use mvcc::{KeyRange, Op, Put, Request, Store, Txn};
+
+    use super::*;
+
+    #[test]
+    fn each_broken_guarantee_is_named() {
+        let put = |key| Put::new(key, "1");
+        let both = Txn { success: vec![Op::Put(put("a")), Op::Put(put("b"))], ..Txn::default() };
+        let (mut store, mut checker) = (Store::default(), WatchGuarantees::default());
+        for request in [Request::Put(put("a")), Request::Put(put("b")), Request::Txn(both)] {
+            let revision = store.apply(&request).unwrap().revision();
+            checker.history.insert_mut(revision, store.events_at(revision).to_vec());
+        }
+        let all: Vec<Event> = checker.history.values().flatten().cloned().collect();
+        let events = |places: &[usize]| {
+            WatchResponse::Events(places.iter().map(|place| all[*place].clone()).collect())
+        };
+        let check = |start, keys, prev_kv, is_resumed, response| {
+            let watch = Watch { prev_kv, ..Watch::new(keys, start) };
+            checker.check(&Watched { watch, is_resumed }, &response).unwrap_or_default()
+        };
+        let every = KeyRange::all;
+        assert_eq!(check(2, every(), true, false, events(&[0, 1, 2, 3])), "");
+        assert_eq!(check(5, every(), true, false, WatchResponse::Progress(4)), "");
+        for (wrong, expected) in [
+            (check(3, every(), true, false, events(&[0, 1])), "not unique"),
+            (check(2, every(), true, false, events(&[1, 0])), "not ordered"),
+            (check(2, every(), true, false, events(&[1])), "not reliable"),
+            (check(2, every(), true, true, events(&[1])), "not resumable"),
+            (check(4, every(), true, false, events(&[2])), "not atomic"),
+            (check(2, every(), true, false, WatchResponse::Progress(3)), "not bookmarkable"),
+            (check(2, KeyRange::key("a"), true, false, events(&[0, 1])), "not one of its events"),
+            (check(4, every(), false, false, events(&[2, 3])), "wrong previous value"),
+            (check(2, every(), true, false, WatchResponse::Compacted(3)), "not compacted"),
+        ] {
+            assert!(wrong.contains(expected), "{expected}: {wrong}");
+        }
+    }
+}

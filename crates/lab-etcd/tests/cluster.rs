@@ -1,0 +1,122 @@
+//! Members and clients, tested on their own types: a run that takes commands as a person types them.
+
+mod failover;
+mod growth;
+mod invariants;
+mod leases;
+mod membership;
+mod requests;
+mod watches;
+
+use etcd::{ClientOutput, Failure, Member, Node, Output, Response, WatchResponse};
+use lab::kit::{self, Cluster};
+use protocol::{Micros, NodeId};
+use sim::delay::Delay;
+use sim::saved::{SavedRun, Setting};
+use sim::{Setup, Step, World};
+use synod_lab_etcd::Etcd;
+use verify::{Named, Plan, Run, Subject};
+
+/// Settings as in `servers=5 pre-vote=off`, on a fast network with fast disks.
+fn saved(settings: &str) -> SavedRun {
+    let mut run = SavedRun::new("etcd");
+    run.network.delay = Delay::Uniform { min_us: 100, max_us: 500 };
+    run.fsync = Delay::Uniform { min_us: 1_000, max_us: 2_000 };
+    for setting in settings.split_whitespace() {
+        let (key, value) = setting.split_once('=').expect("key=value");
+        run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
+    }
+    run
+}
+
+fn world(run: &SavedRun) -> World<Cluster> {
+    let config = Cluster::read(Etcd::WHICH, run).expect("the settings are valid");
+    World::new(config, Setup { network: run.network, fsync: run.fsync, seed: run.seed })
+}
+
+struct Test {
+    run: Run<Cluster>,
+    plan: Plan<Cluster>,
+    now: Micros,
+    outputs: Vec<ClientOutput>,
+}
+
+impl Test {
+    /// A cluster that `s1` leads.
+    fn new(settings: &str) -> Self {
+        let saved = saved(settings);
+        let world = world(&saved);
+        let plan = Plan::read(&saved, world.config()).expect("nothing is planned");
+        let run = Run::new(world, &plan);
+        let mut test = Self { run, plan, now: Micros(0), outputs: Vec::new() };
+        test.wait(110).act("timeout s1 election").wait(200);
+        test
+    }
+
+    fn record(&mut self, events: &[sim::Event<kit::Node>]) {
+        for (_, output) in kit::outputs(events) {
+            if let Output::Client(output) = output {
+                self.outputs.push(output.clone());
+            }
+        }
+    }
+
+    fn wait(&mut self, ms: u64) -> &mut Self {
+        self.now.0 += ms * 1_000;
+        let mut events = Vec::new();
+        while self.run.step(&self.plan, self.now, &mut events).is_some() {
+            self.record(&events);
+        }
+        self
+    }
+
+    /// Takes these actions, separated by semicolons, and waits 20 ms after each.
+    fn act(&mut self, actions: &str) -> &mut Self {
+        for action in actions.split("; ") {
+            let choice = Cluster::choice(self.run.world(), action).expect(action);
+            let (step, mut events) = (Step { at: self.now, choice }, Vec::new());
+            self.run.force(&self.plan, step, &mut events).expect(action);
+            self.record(&events);
+            self.wait(20);
+        }
+        self
+    }
+
+    /// The result of the last call; none while it is open.
+    fn result(&self) -> Option<Result<Response, Failure>> {
+        let last = self.outputs.iter().rev().find_map(|output| {
+            if let ClientOutput::Invoked(call) = output { Some(call) } else { None }
+        })?;
+        self.outputs.iter().rev().find_map(|output| {
+            let ClientOutput::Completed { call, result } = output else { return None };
+            (call == last).then(|| result.clone().map(|reply| reply.response.clone()))
+        })
+    }
+
+    /// The value that a `get` returns at once.
+    fn get(&mut self, command: &str) -> Option<String> {
+        let Some(Ok(Response::Store(mvcc::Response::Range(range)))) = self.act(command).result()
+        else {
+            panic!("{command}: {:?}", self.result());
+        };
+        range.kvs.first().map(|kv| kv.value.to_string())
+    }
+
+    /// The responses that all watches have received.
+    fn watched(&self) -> impl Iterator<Item = &WatchResponse> {
+        self.outputs.iter().filter_map(|output| {
+            if let ClientOutput::Watched { response, .. } = output { Some(response) } else { None }
+        })
+    }
+
+    /// The member with this number, from 1.
+    fn member(&self, number: u8) -> &Member {
+        let node = self.run.world().process(NodeId(number - 1)).expect("it runs");
+        node.get::<Node>().member().expect("it is a member")
+    }
+
+    /// The violated invariants, each with whether a broken assumption explains it.
+    fn violations(&self) -> Vec<(&str, bool)> {
+        self.run.violations().iter().map(|it| (it.invariant.name, it.is_expected())).collect()
+    }
+}

@@ -1,0 +1,73 @@
+//! Failover times agree with those of three real etcd 3.4.16 members, 200 samples for each setting.
+//!
+//! The method is that of the measurement: wait for a leader, then 2 s and a random 0 to 300 ms; kill
+//! it; stop the clock when a survivor wins; restart the killed member.
+
+use etcd::{MemberNote, Note};
+use lab::kit::{Cluster, notes};
+use protocol::{Micros, NodeId};
+use sim::{Step, World};
+use verify::{Rng, Subject};
+
+const SAMPLES: usize = 2_000;
+
+/// Plays until `until`, or until a member wins an election.
+fn next_winner(world: &mut World<Cluster>, until: Micros) -> Option<NodeId> {
+    while let Some(step) = world.next_due().filter(|step| step.at <= until) {
+        let mut events = Vec::new();
+        world.apply_due(&step, &mut events);
+        let has_won =
+            |note: &Note| matches!(note, Note::Member(MemberNote::Raft(raft::Note::Won { .. })));
+        if let Some((winner, _)) = notes(&events).find(|(_, note)| has_won(note)) {
+            return Some(winner);
+        }
+    }
+    None
+}
+
+fn act(world: &mut World<Cluster>, at: Micros, action: &str) {
+    let step = Step { at, choice: Cluster::choice(world, action).expect(action) };
+    world.apply(&step, &mut Vec::new()).expect(action);
+}
+
+/// The failover times in milliseconds, sorted.
+fn failovers(pre_vote: &str) -> Vec<u64> {
+    let mut world = super::world(&super::saved(&format!("clients=0 pre-vote={pre_vote}")));
+    let (mut rng, mut samples) = (Rng::new(1), Vec::new());
+    let elect = |world: &mut _| next_winner(world, Micros(u64::MAX)).expect("two members run");
+    let mut leader = elect(&mut world);
+    while samples.len() < SAMPLES {
+        let killed_at = Micros(world.now().0 + rng.between(2_000_000, 2_300_000));
+        assert_eq!(next_winner(&mut world, killed_at), None, "a restart disturbs nobody");
+        let name = world.name(leader);
+        act(&mut world, killed_at, &format!("crash {name}"));
+        leader = elect(&mut world);
+        let now = world.now();
+        samples.push((now.0 - killed_at.0) / 1_000);
+        act(&mut world, now, &format!("restart {name}"));
+    }
+    samples.sort_unstable();
+    samples
+}
+
+/// Returns the share of failovers above 2 s, in thousandths.
+fn compare(pre_vote: &str, real_median: u64, real_p90: u64) -> usize {
+    let samples = failovers(pre_vote);
+    let (median, p90) = (samples[SAMPLES / 2], samples[SAMPLES * 9 / 10]);
+    assert!(median.abs_diff(real_median) <= real_median / 10, "median {median} ms");
+    assert!(p90.abs_diff(real_p90) <= real_p90 / 10, "p90 {p90} ms");
+    let tail = samples.iter().filter(|ms| 2_000 < **ms).count() * 1_000 / SAMPLES;
+    eprintln!("pre-vote {pre_vote}: median {median} ms, p90 {p90} ms, {tail}‰ above 2 s");
+    tail
+}
+
+#[test]
+fn with_pre_vote_failover_is_within_a_tenth_of_etcd_and_has_no_tail() {
+    assert!(compare("on", 1_260, 1_641) < 15);
+}
+
+/// The real share is 18 of 200; the bounds are its 95% confidence interval.
+#[test]
+fn without_pre_vote_failover_is_within_a_tenth_of_etcd_and_has_its_tail() {
+    assert!((54..=139).contains(&compare("off", 1_220, 1_736)));
+}

@@ -1,0 +1,21 @@
+//! Under a lasting fault, steps grow linearly, and requests do not pile up.
+
+use super::Test;
+
+#[test]
+fn a_run_ten_times_as_long_has_at_most_twelve_times_the_steps() {
+    for fault in [
+        "crash s2; crash s3",
+        "pause s1",
+        "isolate s1",
+        "clog c1",
+        "fsync s1 constant 10min",
+        "flap s1 off 3s on 3s",
+    ] {
+        let mut test = Test::new("think=1s workload=mixed recipe=lock work=1s storage=fenced");
+        let short = test.act(fault).wait(30_000).run.world().steps();
+        let world = test.wait(270_000).run.world();
+        assert!(world.steps() <= 12 * short, "{fault}: {short}, {}", world.steps());
+        assert!(test.member(1).pending().count() <= 50, "{fault}");
+    }
+}

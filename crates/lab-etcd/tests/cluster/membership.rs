@@ -1,0 +1,49 @@
+//! Membership changes and leadership transfer, with etcd's checks.
+
+use etcd::{Failure, Response};
+use mvcc::Error;
+
+use super::Test;
+
+const ADD: &str = "c2 member add s4 --peer-urls=http://s4:2380";
+
+fn error(test: &mut Test, command: &str) -> Error {
+    let result = test.act(command).result();
+    let Some(Err(Failure::Etcd(error))) = result else { panic!("{command}: {result:?}") };
+    error
+}
+
+#[test]
+fn a_learner_catches_up_and_is_promoted() {
+    let mut test = Test::new("spare=2");
+    test.act(&format!("c1 put a 1; pause s4; {ADD} --learner"));
+    assert_eq!(error(&mut test, "c2 member promote 4"), Error::LearnerNotReady);
+    let second = "c2 member add s5 --peer-urls=http://s5:2380 --learner";
+    assert_eq!(error(&mut test, second), Error::TooManyLearners);
+    test.act("resume s4").wait(300);
+    assert_eq!(error(&mut test, "c2 get a --endpoints=s4:2379"), Error::NotSupportedForLearner);
+    assert_eq!(test.get("c2 get a --endpoints=s4:2379 --consistency=s").as_deref(), Some("1"));
+    let Some(Ok(Response::Members(members))) = test.act("c2 member promote 4").result() else {
+        panic!("{:?}", test.result());
+    };
+    assert_eq!(members.voters().count(), 4);
+    assert_eq!(error(&mut test, ADD), Error::PeerUrlExists);
+}
+
+#[test]
+fn a_change_that_would_endanger_the_quorum_is_refused() {
+    let mut test = Test::new("spare=1");
+    test.act("crash s3").wait(1_500);
+    assert_eq!(error(&mut test, ADD), Error::Unhealthy);
+    assert_eq!(error(&mut test, "c2 member remove 2"), Error::Unhealthy);
+    assert!(matches!(test.act("c2 member remove 3").result(), Some(Ok(_))));
+    assert_eq!(error(&mut test, "c2 member remove 3"), Error::MemberNotFound);
+}
+
+#[test]
+fn leadership_moves_only_to_a_voter() {
+    let mut test = Test::new("spare=1");
+    assert_eq!(error(&mut test, "c1 move-leader 4"), Error::BadLeaderTransferee);
+    assert_eq!(test.act("c3 move-leader 2").wait(200).result(), Some(Ok(Response::MoveLeader)));
+    assert!(test.member(2).raft().leads());
+}

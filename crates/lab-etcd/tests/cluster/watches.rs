@@ -1,0 +1,40 @@
+//! Watches: resumption, compaction, and the need for a leader.
+
+use etcd::WatchResponse;
+use mvcc::{Event, Revision};
+
+use super::Test;
+
+fn revisions(test: &Test) -> Vec<Revision> {
+    let events = test.watched().filter_map(|response| {
+        if let WatchResponse::Events(events) = response { Some(events) } else { None }
+    });
+    events.flatten().map(Event::revision).collect()
+}
+
+#[test]
+fn a_watch_resumes_on_another_member_without_a_gap() {
+    let mut test = Test::new("");
+    test.act("c3 discover k; c1 put k 1; isolate s3; c1 put k 2; crash s3; c1 put k 3").wait(100);
+    assert_eq!(revisions(&test), [2, 3, 4]);
+    assert_eq!((test.member(1).watchers().len(), test.violations()), (1, vec![]));
+}
+
+#[test]
+fn a_member_without_a_leader_keeps_a_watch_unless_it_requires_one() {
+    for (settings, expected) in [("require-leader=off", &[][..]), ("require-leader=on", &[2])] {
+        let mut test = Test::new(settings);
+        test.act("c3 discover k; cut s3 s1; cut s3 s2; c1 put k 1").wait(3_500);
+        assert!(revisions(&test).is_empty());
+        assert_eq!(revisions(test.wait(1_600)), expected);
+    }
+}
+
+#[test]
+fn a_snapshot_past_a_compaction_cancels_a_watch() {
+    let mut test = Test::new("snapshot-count=2");
+    test.act("c3 watch k; cut s3 s1; c1 put k 1; c1 put k 2; c1 put k 3; c1 compaction 4");
+    test.act("c1 put k 4; heal s3 s1").wait(300);
+    assert_eq!(test.watched().last(), Some(&WatchResponse::Compacted(4)));
+    assert_eq!((revisions(&test), test.violations()), (vec![], vec![]));
+}

@@ -1,0 +1,31 @@
+//! Fuzz runs violate nothing unexpectedly, and replay from their links.
+
+use lab::fuzz::Report;
+use lab::{Stop, Travel, Window};
+use sim::saved::link;
+use synod_lab_etcd::ENTRY;
+
+#[test]
+fn fuzz_runs_violate_nothing_unexpectedly_and_reach_every_goal() {
+    let fuzzer = ENTRY.fuzz.unwrap();
+    let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
+    for seed in 0..test_tier::pick(200, 20_000) {
+        let outcome = (fuzzer.play)(seed, None);
+        assert_eq!(outcome.found, None, "seed {seed}");
+        report.add(&outcome);
+    }
+    if test_tier::is_long() {
+        assert_eq!(report.missing(&fuzzer), [""; 0]);
+    }
+}
+
+#[test]
+fn a_fuzz_run_replays_from_its_link() {
+    for seed in 0..5 {
+        let outcome = (ENTRY.fuzz.unwrap().play)(seed, None);
+        let mut lab = (ENTRY.open)(&link::decode(&link::encode(&outcome.run)).unwrap()).unwrap();
+        while lab.travel(Travel::AfterStep(outcome.steps), u32::MAX).stop == Stop::Violation {}
+        let digest = lab.frame(Window::default()).position.digest;
+        assert_eq!(digest, format!("{:016x}", outcome.digest.value()), "seed {seed}");
+    }
+}
