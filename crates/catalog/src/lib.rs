@@ -15,7 +15,7 @@ mod seeds;
 mod settings;
 pub mod slices;
 
-use lab::{Metrics, Simulation, Stop, SystemEntry, Travel, Window};
+use lab::{Metrics, Scenario, Simulation, Stop, SystemEntry, Travel, Window};
 use sim::saved::SavedRun;
 
 pub use counterpart::{Counterpart, counterpart, to_anybody};
@@ -47,9 +47,31 @@ const fn listed(system: SystemEntry) -> SystemEntry {
     }
 }
 
-/// The system of this name.
+/// The system with this name or title, however it is spelled: `multipaxos`, `Multi-Paxos`.
 pub fn find(name: &str) -> Option<&'static SystemEntry> {
-    SYSTEMS.iter().find(|system| system.name.eq_ignore_ascii_case(name))
+    let singular =
+        |text: &str| letters(text).trim_start_matches("basic").trim_end_matches('s').to_owned();
+    let is_spelled =
+        |system: &&SystemEntry| [system.name, system.title].map(singular).contains(&singular(name));
+    SYSTEMS.iter().find(|system| system.name == name).or_else(|| SYSTEMS.iter().find(is_spelled))
+}
+
+/// All built-in scenarios and comparisons.
+pub fn scenarios() -> impl Iterator<Item = &'static Scenario> {
+    SYSTEMS.iter().flat_map(|system| system.scenarios).chain(COMPARISONS)
+}
+
+/// The scenario or comparison with this name or title, in any letter case.
+pub fn scenario(name: &str) -> Option<&'static Scenario> {
+    let name = letters(name);
+    let has_title = |it: &&Scenario| {
+        sim::saved::file::read(it.toml).is_ok_and(|run| letters(&run.title) == name)
+    };
+    scenarios().find(|it| letters(it.slug) == name).or_else(|| scenarios().find(has_title))
+}
+
+fn letters(text: &str) -> String {
+    text.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
 /// Opens a run that is known to be valid.

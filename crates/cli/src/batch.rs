@@ -1,50 +1,59 @@
-//! Plays a batch of runs on several threads.
+//! Plays many runs on several threads. The results come in order, whichever thread made them.
 
-use std::io::{self, IsTerminal, Write};
-use std::num::NonZero;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc;
-use std::thread;
+use std::ops::{ControlFlow, Range};
 
 use catalog::batch::{Batch, Outcome};
+use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
-/// The default number of threads.
-pub(crate) fn processors() -> usize {
-    thread::available_parallelism().map_or(1, NonZero::get)
+use crate::progress::Progress;
+
+/// Runs for each thread between two reports. More keep the threads busier, and waste more work
+/// after an early end.
+const CHUNK: usize = 32;
+
+/// The option `--jobs`.
+#[derive(Clone, Copy, Default, clap::Args)]
+pub(crate) struct Jobs {
+    /// Number of threads, which does not affect the results [default: one per CPU]
+    #[arg(long, value_name = "NUMBER", value_parser = read_jobs)]
+    jobs: Option<usize>,
 }
 
-/// The outcomes of all runs in the order of their numbers, whichever thread ran them.
-pub(crate) fn play(batch: &dyn Batch, jobs: usize) -> Vec<(usize, Outcome)> {
-    let (runs, next) = (batch.runs(), AtomicUsize::new(0));
-    let mut outcomes = thread::scope(|scope| {
-        let (sender, done) = mpsc::channel();
-        for _ in 0..jobs {
-            let (sender, next) = (sender.clone(), &next);
-            scope.spawn(move || {
-                loop {
-                    let nth = next.fetch_add(1, Ordering::Relaxed);
-                    if runs <= nth || sender.send((nth, batch.play(nth))).is_err() {
-                        return;
-                    }
-                }
-            });
+impl Jobs {
+    /// Passes the result for each number to `take`, until that breaks.
+    pub(crate) fn each<T: Send, B>(
+        self,
+        numbers: Range<u64>,
+        play: impl Fn(u64) -> T + Sync,
+        mut take: impl FnMut(T) -> ControlFlow<B>,
+    ) -> ControlFlow<B> {
+        let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs.unwrap_or(0)).build();
+        let pool = pool.expect("the system can start threads");
+        let size = CHUNK * pool.current_num_threads();
+        for start in numbers.clone().step_by(size) {
+            let chunk = start..numbers.end.min(start.saturating_add(size as u64));
+            let results: Vec<T> = pool.install(|| chunk.into_par_iter().map(&play).collect());
+            results.into_iter().try_for_each(&mut take)?;
         }
-        drop(sender);
-        let mut outcomes = Vec::new();
-        for outcome in done {
-            outcomes.push(outcome);
-            say_progress(outcomes.len(), runs);
-        }
-        outcomes
-    });
-    outcomes.sort_unstable_by_key(|(nth, _)| *nth);
-    outcomes
-}
-
-/// Errors are ignored: if standard error is closed, nobody reads the progress.
-fn say_progress(done: usize, runs: usize) {
-    let end = if done == runs { "\n" } else { "" };
-    if io::stderr().is_terminal() {
-        drop(io::stderr().lock().write_all(format!("\r{done} of {runs} runs{end}").as_bytes()));
+        ControlFlow::Continue(())
     }
+
+    /// The outcomes of all runs of a batch, with their numbers.
+    pub(crate) fn play(self, batch: &dyn Batch) -> Vec<(usize, Outcome)> {
+        let runs = batch.runs() as u64;
+        let (mut progress, mut outcomes) = (Progress::new(Some(runs)), Vec::new());
+        let play = |nth| batch.play(usize::try_from(nth).expect("it is below the number of runs"));
+        let ControlFlow::<std::convert::Infallible>::Continue(()) =
+            self.each(0..runs, play, |outcome| {
+                outcomes.push((outcomes.len(), outcome));
+                progress.set(outcomes.len() as u64, format!("{} of {runs} runs", outcomes.len()));
+                ControlFlow::Continue(())
+            });
+        outcomes
+    }
+}
+
+fn read_jobs(text: &str) -> Result<usize, &'static str> {
+    let jobs = text.parse().ok().filter(|jobs| (1..=256).contains(jobs));
+    jobs.ok_or("enter a whole number from 1 to 256")
 }

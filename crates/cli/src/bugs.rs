@@ -2,14 +2,17 @@
 //! `docs/flaws.md` for Raft, `docs/flaws-zookeeper.md` for ZooKeeper, and so on.
 
 use std::fmt::Write as _;
-use std::io::{self, Write};
+use std::io::Write;
+use std::ops::ControlFlow;
 
 use lab::Flaw;
-use lab::fuzz::Found;
+use lab::fuzz::{Found, Fuzzer, Outcome};
+use serde_json::json;
 use sim::saved::duration::show_us;
 
-use crate::fuzz::{Fuzz, each};
-use crate::{Failure, source};
+use crate::fuzz::{Fuzz, violation_json};
+use crate::progress::Progress;
+use crate::{Failure, output, source};
 
 /// A flaw, and the first seed whose run violates an invariant that the flaw should violate.
 struct Case {
@@ -31,52 +34,65 @@ const VARIED: &str = "shrinking also tries parts of the run with other seeds, at
                       with other settings.\n\
                       The link may then have another seed than the table.\n";
 
-/// Searches for every flaw. Returns true if one was not found.
-pub(crate) fn find_all(wanted: &Fuzz, out: &mut dyn Write) -> Result<bool, Failure> {
+/// Searches for every bug. Returns true if one was not found.
+pub(crate) fn find_all(
+    wanted: &Fuzz,
+    fuzzer: &Fuzzer,
+    out: &mut dyn Write,
+) -> Result<bool, Failure> {
+    let mut progress = Progress::new(None);
     let mut cases = Vec::new();
     for flaw in wanted.entry.flaws {
-        let case = Case { flaw, hit: search(wanted, flaw)? };
-        let said = match &case.hit {
-            Some(hit) => format!("{}: seed {}, {}\n", flaw.name, hit.seed, hit.found.invariant),
-            None => format!("{}: not found\n", flaw.name),
-        };
-        drop(io::stderr().lock().write_all(said.as_bytes()));
+        let case = Case { flaw, hit: search(wanted, fuzzer, flaw, &mut progress) };
+        progress.print(&match &case.hit {
+            Some(hit) => format!("{}: seed {}, {}", flaw.name, hit.seed, hit.found.invariant),
+            None => format!("{}: not found", flaw.name),
+        });
         cases.push(case);
     }
-    let document = document(wanted, &cases);
+    drop(progress);
+    let document = document(wanted, fuzzer, &cases);
     match &wanted.write {
-        Some(path) => std::fs::write(path, document)
-            .map_err(|why| Failure::Run(format!("Cannot write {}: {why}", path.display())))?,
+        Some(path) => output::write(path, &document)?,
+        None if wanted.json => {}
         None => out.write_all(document.as_bytes())?,
+    }
+    if wanted.json {
+        let found = |hit: &Hit| violation_json(hit.seed, &hit.found, Some(&hit.link));
+        let bugs = cases
+            .iter()
+            .map(|it| json!({ "name": it.flaw.name, "violation": it.hit.as_ref().map(found) }));
+        output::json(
+            &json!({ "system": wanted.entry.name, "bugs": bugs.collect::<Vec<_>>() }),
+            out,
+        )?;
     }
     Ok(cases.iter().any(|case| case.hit.is_none()))
 }
 
-fn search(wanted: &Fuzz, flaw: &'static Flaw) -> Result<Option<Hit>, Failure> {
-    let wanted = Fuzz { flaw: Some(flaw.name.to_owned()), ..wanted.clone() };
-    let mut first = None;
-    each(&wanted, &mut |outcome| {
-        let found = outcome.found.as_ref();
-        if found.is_some_and(|found| flaw.breaks.contains(&found.invariant)) {
-            first = Some(outcome.clone());
-        }
-        Ok(first.is_none())
-    })?;
-    let Some(outcome) = first else { return Ok(None) };
+fn search(wanted: &Fuzz, fuzzer: &Fuzzer, flaw: &Flaw, progress: &mut Progress) -> Option<Hit> {
+    let take = |outcome: Outcome| {
+        progress.set(outcome.seed, format!("{}: trying seed {}", flaw.name, outcome.seed));
+        let is_it =
+            outcome.found.as_ref().is_some_and(|found| flaw.breaks.contains(&found.invariant));
+        if is_it { ControlFlow::Break(outcome) } else { ControlFlow::Continue(()) }
+    };
+    let play = |seed| (fuzzer.play)(seed, Some(flaw.name));
+    let outcome = wanted.jobs.each(wanted.seeds(), play, take).break_value()?;
     let invariant = outcome.found.as_ref().map_or("", |found| found.invariant);
-    let (mut run, found) = (wanted.fuzzer.shrink)(&outcome.run, invariant);
+    let (mut run, found) = (fuzzer.shrink)(&outcome.run, invariant);
     let found = found.expect("a shrunk run reproduces its violation");
     run.title = format!("{}: seed {}", flaw.label, outcome.seed);
     let interventions = run.interventions.len();
     let link = source::link(&run).expect("a fuzz run fits into a link");
-    Ok(Some(Hit { seed: outcome.seed, found, interventions, link }))
+    Some(Hit { seed: outcome.seed, found, interventions, link })
 }
 
 /// The remark [`VARIED`], for all runs or for those that violate certain invariants.
-fn varied(wanted: &Fuzz, cases: &[Case]) -> String {
+fn varied(fuzzer: &Fuzzer, cases: &[Case]) -> String {
     let invariants = cases.iter().filter_map(|case| Some(case.hit.as_ref()?.found.invariant));
     let (mut varied, others): (Vec<&str>, Vec<&str>) =
-        invariants.partition(|invariant| (wanted.fuzzer.varies)(invariant));
+        invariants.partition(|invariant| (fuzzer.varies)(invariant));
     varied.sort_unstable();
     varied.dedup();
     match (varied.as_slice(), others.as_slice()) {
@@ -86,11 +102,11 @@ fn varied(wanted: &Fuzz, cases: &[Case]) -> String {
     }
 }
 
-fn document(wanted: &Fuzz, cases: &[Case]) -> String {
+fn document(wanted: &Fuzz, fuzzer: &Fuzzer, cases: &[Case]) -> String {
     let (name, title) = (wanted.entry.name, wanted.entry.title);
-    let seeds = &wanted.seeds;
+    let seeds = wanted.seeds();
     let path = wanted.write.as_deref().map_or("FILE".into(), |path| path.to_string_lossy());
-    let varied = varied(wanted, cases);
+    let varied = varied(fuzzer, cases);
     let mut text = format!(
         "# Injected bugs in {title}\n\n\
          Each bug disables one rule of the protocol. Inject it on the page with “Inject a bug”, or \

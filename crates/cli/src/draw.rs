@@ -1,80 +1,61 @@
 //! Draws the stage of a run at one moment, or a range of it as a sequence diagram.
 
 use std::ffi::{OsStr, OsString};
-use std::fs;
-use std::io::Write;
 use std::path::Path;
 
+use clap::ValueEnum;
 use lab::{Simulation, Stop, Travel};
 use scene::layout::arrange;
 use scene::svg::{self, Theme};
 use sequence::{Export, Filter, Format};
 use sim::saved::SavedRun;
 
-use crate::{Failure, play, source};
+use crate::{Failure, output, play, source, values};
 
-/// Options of `synod draw`.
+/// Draw the cluster at a given time, or a sequence diagram
+///
+/// Draws as the page does, into a self-contained file.
+#[derive(clap::Args)]
 pub(crate) struct Drawing {
-    /// The run.
-    pub(crate) run: OsString,
-    /// The moment, in microseconds.
-    pub(crate) at_us: Option<u64>,
-    /// File for the picture; none for standard output.
-    pub(crate) out: Option<OsString>,
-    /// Colours and scale.
-    pub(crate) theme: Theme,
-    /// Width and height of the stage, before a theme makes it larger.
-    pub(crate) size: Option<(u16, u16)>,
-    /// Whether to draw the logs beneath it.
-    pub(crate) logs: bool,
-    /// What to draw.
-    pub(crate) view: View,
-    /// The format of a sequence diagram.
-    pub(crate) format: Format,
-    /// The start of a sequence diagram, in microseconds.
-    pub(crate) from_us: Option<u64>,
+    /// A scenario name, a file or a link
+    run: OsString,
+    /// What to draw
+    #[arg(long, value_enum, default_value = "cluster", ignore_case = true)]
+    view: View,
+    /// The moment, or the end of a sequence diagram, such as 583ms [default: the shared moment, else the end of the run]
+    #[arg(long = "at", visible_alias = "to", value_name = "TIME", value_parser = values::time)]
+    at_us: Option<u64>,
+    /// The start of a sequence diagram [default: 0s]
+    #[arg(long = "from", value_name = "TIME", value_parser = values::time)]
+    from_us: Option<u64>,
+    /// svg, or for a sequence diagram also mermaid or shiviz
+    #[arg(long, default_value = "svg", value_parser = read_format)]
+    format: Format,
+    /// The output file
+    #[arg(long, short, value_name = "FILE", default_value = "-")]
+    out: OsString,
+    /// light, dark or projector, which is three times as large
+    #[arg(long, default_value = "light", value_parser = read_theme)]
+    theme: Theme,
+    /// Layout size, from 240x180 to 4000x3000 [default: 960x600, or 640x400 for projector]
+    #[arg(long, value_name = "WIDTHxHEIGHT", value_parser = read_size)]
+    size: Option<(u16, u16)>,
+    /// Include the table of logs, ballots or certificates
+    #[arg(long)]
+    logs: bool,
 }
 
-/// What `synod draw` draws.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum View {
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
+enum View {
     Cluster,
     Sequence,
 }
 
-impl Default for Drawing {
-    fn default() -> Self {
-        let (run, theme, size) = (OsString::new(), Theme::LIGHT, None);
-        Self {
-            run,
-            at_us: None,
-            out: None,
-            theme,
-            size,
-            logs: false,
-            view: View::Cluster,
-            format: Format::Svg,
-            from_us: None,
-        }
-    }
+fn read_theme(name: &str) -> Result<Theme, &'static str> {
+    Theme::named(&name.to_ascii_lowercase()).ok_or("choose from light, dark, projector")
 }
 
-/// The theme with this name.
-pub(crate) fn theme(name: &str) -> Result<Theme, String> {
-    Theme::named(name).ok_or_else(|| "choose from light, dark, projector".to_owned())
-}
-
-/// The view with this name.
-pub(crate) fn view(name: &str) -> Result<View, &'static str> {
-    match name.to_ascii_lowercase().as_str() {
-        "cluster" => Ok(View::Cluster),
-        "sequence" => Ok(View::Sequence),
-        _ => Err("choose from cluster, sequence"),
-    }
-}
-
-/// The format with this name.
-pub(crate) fn format(name: &str) -> Result<Format, &'static str> {
+fn read_format(name: &str) -> Result<Format, &'static str> {
     match name.to_ascii_lowercase().as_str() {
         "svg" => Ok(Format::Svg),
         "mermaid" => Ok(Format::Mermaid),
@@ -83,9 +64,19 @@ pub(crate) fn format(name: &str) -> Result<Format, &'static str> {
     }
 }
 
+fn read_size(text: &str) -> Result<(u16, u16), &'static str> {
+    let sides = text.split_once('x').and_then(|(width, height)| {
+        let (width, height) = (width.parse().ok()?, height.parse().ok()?);
+        let fits = (240..=4_000).contains(&width) && (180..=3_000).contains(&height);
+        fits.then_some((width, height))
+    });
+    sides.ok_or("enter a size from 240x180 to 4000x3000")
+}
+
 /// Draws a run.
-pub(crate) fn draw(wanted: &Drawing, out: &mut dyn Write) -> Result<(), Failure> {
-    let to = wanted.out.as_deref().filter(|path| !source::is_dash(path));
+pub(crate) fn draw(wanted: &Drawing) -> Result<(), Failure> {
+    let to = wanted.out.as_os_str();
+    output::check_distinct(&wanted.run, &[("--out", Some(to))])?;
     let misfit = match wanted.view {
         View::Cluster if wanted.format != Format::Svg => {
             Some("This --format needs --view sequence")
@@ -96,7 +87,7 @@ pub(crate) fn draw(wanted: &Drawing, out: &mut dyn Write) -> Result<(), Failure>
     if let Some(why) = misfit {
         return Err(Failure::Run(why.to_owned()));
     }
-    let svg_file = to.filter(|_| wanted.format == Format::Svg);
+    let svg_file = Some(to).filter(|_| wanted.format == Format::Svg);
     if let Some(other) = svg_file.and_then(|path| Path::new(path).extension()).filter(is_other_kind)
     {
         return Err(Failure::Run(format!(
@@ -107,11 +98,7 @@ pub(crate) fn draw(wanted: &Drawing, out: &mut dyn Write) -> Result<(), Failure>
     }
     let saved = source::open(&wanted.run)?;
     let picture = picture(&saved, wanted).map_err(Failure::Run)?;
-    match to {
-        None => out.write_all(picture.as_bytes())?,
-        Some(path) => fs::write(path, picture).map_err(|why| play::unwritable(path, &why))?,
-    }
-    Ok(())
+    output::write(to, &picture)
 }
 
 fn is_other_kind(extension: &&OsStr) -> bool {

@@ -1,120 +1,99 @@
 //! `synod experiment`: one question, many runs on all processors, and a table with their spread.
 
 use std::ffi::OsString;
-use std::fs::File;
 use std::io::{self, Write};
 
 use catalog::experiment::{Experiment, Measure, Results};
-use lexopt::{Parser, ValueExt};
+use lab::SystemEntry;
+use serde_json::{Value, json};
 
-use crate::play::unwritable;
+use crate::batch::Jobs;
 use crate::report::write_columns;
-use crate::{Failure, batch, source};
+use crate::{Failure, output, source, values};
 
-pub(crate) const USAGE: &str = "\
-Usage: synod experiment servers|timeouts [SYSTEM] [--place NAME | --delay DELAY --fsync DELAY]
-                        [--pause TIME] [--seeds NUMBER] [--csv OUT.csv] [--jobs NUMBER]
-
-Runs each configuration with many seeds, and prints the median and the 10th to 90th percentile of
-each metric, the assumptions and a conclusion (docs/experiments.md).
-
-  servers         compare cluster sizes under crashes, pauses, disk stalls and a zone outage
-  timeouts        compare election timeouts and heartbeat intervals under pauses, disk stalls and
-                  a crash of the leader
-
-  SYSTEM          a system whose leader needs a quorum and whose clients send requests
-                  continuously (default: raft)
-  --place NAME    rack, zones (three) or continents (two) (default: zones)
-  --delay DELAY   custom network latency, such as \"uniform 10ms 15ms\"
-  --fsync DELAY   custom fsync latency, such as \"constant 2ms\"
-  --pause TIME    length of the pauses and stalls in timeouts, up to 5s (default: 500ms)
-  --seeds NUMBER  runs per row, from 1 to 10000 (default: 20)
-  --csv OUT.csv   also write the table as CSV; with -, print only the CSV
-  --jobs NUMBER   number of threads, which does not affect the results (default: one per CPU)
-";
-
-/// The options of `synod experiment`.
-#[derive(Clone, Default)]
-pub(crate) struct ExperimentOptions {
+/// Compare cluster sizes or timeouts over many runs
+///
+/// Runs each configuration with many seeds, and prints the median and the 10th to 90th percentile of
+/// each metric, the assumptions and a conclusion.
+#[derive(clap::Args)]
+pub(crate) struct Options {
+    /// servers: compare cluster sizes under crashes, pauses, disk stalls and a zone outage.
+    /// timeouts: compare election timeouts and heartbeat intervals under pauses, disk stalls and a
+    /// crash of the leader
+    name: String,
+    /// A system whose leader needs a quorum and whose clients send requests continuously
+    #[arg(default_value = catalog::SYSTEMS[0].name, value_parser = values::system)]
+    system: &'static SystemEntry,
+    /// rack, zones (three) or continents (two) [default: zones]
+    #[arg(long, value_name = "NAME", conflicts_with_all = ["delay", "fsync"])]
     place: Option<String>,
+    /// Custom network latency, such as "uniform 10ms 15ms"
+    #[arg(long)]
     delay: Option<String>,
+    /// Custom fsync latency, such as "constant 2ms"
+    #[arg(long, value_name = "DELAY")]
     fsync: Option<String>,
-    csv: Option<OsString>,
-    count: Option<String>,
+    /// Length of the pauses and stalls in timeouts, up to 5s [default: 500ms]
+    #[arg(long, value_name = "TIME")]
     pause: Option<String>,
-}
-
-/// A wanted experiment.
-pub(crate) struct Wanted {
-    experiment: Experiment,
+    /// Runs per row, from 1 to 10000 [default: 20]
+    #[arg(long, value_name = "NUMBER")]
+    seeds: Option<String>,
+    /// Also write the table as CSV; with -, print only the CSV
+    #[arg(long, value_name = "OUT.csv")]
     csv: Option<OsString>,
-    jobs: usize,
+    #[command(flatten)]
+    jobs: Jobs,
+    /// Print the result as JSON
+    #[arg(long)]
+    json: bool,
 }
 
-/// True if `synod experiment` has this option.
-pub(crate) fn is_option(name: &str) -> bool {
-    ["place", "delay", "fsync", "csv", "seeds", "pause"].contains(&name)
-}
-
-impl ExperimentOptions {
-    /// Reads the value of an option.
-    pub(crate) fn take(&mut self, name: &str, words: &mut Parser) -> Result<(), lexopt::Error> {
-        let value = words.value()?;
-        match name {
-            "csv" => self.csv = Some(value),
-            "place" => self.place = Some(value.string()?),
-            "delay" => self.delay = Some(value.string()?),
-            "fsync" => self.fsync = Some(value.string()?),
-            "pause" => self.pause = Some(value.string()?),
-            _ => self.count = Some(value.string()?),
-        }
-        Ok(())
-    }
-
-    /// The experiment that these options ask for.
-    pub(crate) fn wanted(self, plain: &[OsString], jobs: Option<usize>) -> Result<Wanted, Failure> {
-        let wrong = |why: &str| Failure::Words(why.to_owned(), USAGE);
-        let (question, system) = match plain {
-            [] => return Err(wrong("Missing experiment name (choose from servers, timeouts)")),
-            [question] => (question, catalog::SYSTEMS[0].name.into()),
-            [question, system] => (question, system.to_string_lossy()),
-            [_, _, third, ..] => {
-                return Err(wrong(&format!("Unexpected argument “{}”", third.display())));
-            }
-        };
-        let (place, delay, fsync) = match (self.place, self.delay, self.fsync) {
-            (place, None, None) => (place.unwrap_or("zones".to_owned()), None, None),
-            (None, delay, fsync) => ("own".to_owned(), delay, fsync),
-            (Some(_), ..) => {
-                return Err(wrong("--place cannot be combined with --delay or --fsync"));
-            }
-        };
-        let [delay, fsync, seeds, pause] =
-            [delay, fsync, self.count, self.pause].map(Option::unwrap_or_default);
-        let question = question.display();
-        let request = format!("{question}\t{system}\t{place}\t{delay}\t{fsync}\t{seeds}\t{pause}");
-        let experiment = Experiment::read(&request).map_err(|why| wrong(&why))?;
-        Ok(Wanted { experiment, csv: self.csv, jobs: jobs.unwrap_or_else(batch::processors) })
+impl Options {
+    fn experiment(&self) -> Result<Experiment, String> {
+        let is_custom = self.delay.is_some() || self.fsync.is_some();
+        let place = self.place.as_deref().unwrap_or(if is_custom { "own" } else { "zones" });
+        let rest = [&self.delay, &self.fsync, &self.seeds, &self.pause]
+            .map(|it| it.as_deref().unwrap_or(""));
+        let (name, system) = (self.name.to_lowercase(), self.system.name);
+        Experiment::read(&format!("{name}\t{system}\t{place}\t{}", rest.join("\t")))
     }
 }
 
 /// Plays all runs and writes their table.
-pub(crate) fn experiment(wanted: &Wanted, out: &mut dyn Write) -> Result<(), Failure> {
-    let file = match &wanted.csv {
-        Some(path) if !source::is_dash(path) => {
-            Some(File::create(path).map_err(|why| unwritable(path, &why))?)
-        }
-        Some(_) | None => None,
-    };
-    let experiment = &wanted.experiment;
-    let results = experiment.results(&batch::play(experiment, wanted.jobs));
-    let csv = experiment.csv(&results.rows);
-    match (file, &wanted.csv) {
-        (None, Some(_)) => return Ok(out.write_all(csv.as_bytes())?),
-        (Some(mut file), _) => file.write_all(csv.as_bytes())?,
-        (None, None) => {}
+pub(crate) fn experiment(wanted: &Options, out: &mut dyn Write) -> Result<(), Failure> {
+    let experiment = wanted.experiment().map_err(Failure::Run)?;
+    let csv = wanted.csv.as_deref();
+    output::check_distinct(
+        "".as_ref(),
+        &[("--json", wanted.json.then_some("-".as_ref())), ("--csv", csv)],
+    )?;
+    let file = csv.map(output::create).transpose()?;
+    let results = experiment.results(&wanted.jobs.play(&experiment));
+    if let Some(mut file) = file {
+        file.write_all(experiment.csv(&results.rows).as_bytes())?;
+        file.flush()?;
     }
-    Ok(write_results(experiment, &results, out)?)
+    if wanted.json {
+        output::json(&results_json(&experiment, &results), out)?;
+    } else if !csv.is_some_and(source::is_dash) {
+        write_results(&experiment, &results, out)?;
+    }
+    Ok(())
+}
+
+/// A row has the columns of the CSV, so that both formats share their names and units.
+fn results_json(experiment: &Experiment, results: &Results) -> Value {
+    let csv = experiment.csv(&results.rows);
+    let mut lines = csv.lines().map(|line| line.split(','));
+    let names: Vec<&str> = lines.next().into_iter().flatten().collect();
+    let cell = |text: &str| match text {
+        "" => Value::Null,
+        _ => text.parse().map_or_else(|_| json!(text), Value::Number),
+    };
+    let rows: Vec<Value> =
+        lines.map(|line| names.iter().copied().zip(line.map(cell)).collect()).collect();
+    json!({ "rows": rows, "assumptions": experiment.assumptions, "conclusion": results.conclusion })
 }
 
 fn write_results(

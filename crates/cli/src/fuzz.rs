@@ -1,112 +1,141 @@
 //! Fuzz runs of many seeds, on several threads. The output does not depend on the number of
 //! threads, because the outcomes are taken in the order of their seeds.
 
-#![expect(clippy::disallowed_types, reason = "here time is the machine's, not the simulation's")]
-
-use std::collections::BTreeMap;
 use std::ffi::OsString;
-use std::io::{self, IsTerminal, Write};
-use std::ops::Range;
-use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
-use std::sync::mpsc::{self, Receiver, Sender};
-use std::thread;
-use std::time::{Duration, Instant};
+use std::io::{self, Write};
+use std::ops::{ControlFlow, Range};
 
 use lab::SystemEntry;
 use lab::fuzz::{Count, Found, Fuzzer, Outcome, Report};
+use serde_json::{Value, json};
 use sim::saved::duration::show_us;
 
-use crate::{Failure, bugs, source};
+use crate::batch::Jobs;
+use crate::progress::Progress;
+use crate::{Failure, bugs, model_check, output, source, values};
 
-/// Options of `synod fuzz`.
-#[derive(Clone)]
+/// Check the invariants under random faults, for many seeds
+///
+/// Generates a cluster, settings, a network, clients and faults from each seed, and runs it. Prints
+/// each violation with a link to its run, then how often each fault was injected and each coverage
+/// goal was reached.
+#[derive(clap::Args)]
 pub(crate) struct Fuzz {
-    /// The system.
+    /// The system, such as raft
+    #[arg(value_name = "SYSTEM", value_parser = values::system)]
     pub(crate) entry: &'static SystemEntry,
-    /// The fuzzer of the system.
-    pub(crate) fuzzer: Fuzzer,
-    /// The seeds.
-    pub(crate) seeds: Range<u64>,
-    /// The injected bug, if any.
-    pub(crate) flaw: Option<String>,
-    /// Number of threads.
-    pub(crate) jobs: usize,
-    /// Whether to search for every flaw, one after the other.
-    pub(crate) all_flaws: bool,
-    /// File for the result of that search; none for standard output.
+    /// Seeds from A up to, but not including, B [default: 0..1000, or 0..20000 with --bugs]
+    #[arg(long, value_name = "A..B", value_parser = read_seeds)]
+    seeds: Option<Range<u64>>,
+    /// Inject this bug
+    #[arg(long, alias = "flaw", value_name = "NAME", conflicts_with = "bugs")]
+    bug: Option<String>,
+    /// Inject each bug in turn and fuzz until it violates an invariant; exit status 1 if one is not found
+    #[arg(long, alias = "flaws")]
+    bugs: bool,
+    /// Write the report of --bugs to this file
+    #[arg(long, value_name = "FILE", requires = "bugs")]
     pub(crate) write: Option<OsString>,
+    #[command(flatten)]
+    pub(crate) jobs: Jobs,
+    /// Print the result as JSON
+    #[arg(long)]
+    pub(crate) json: bool,
 }
 
-/// Shortest time between two progress messages.
-const SILENCE: Duration = Duration::from_secs(2);
+impl Fuzz {
+    /// The seeds to play.
+    pub(crate) fn seeds(&self) -> Range<u64> {
+        self.seeds.clone().unwrap_or(if self.bugs { 0..20_000 } else { 0..1_000 })
+    }
+}
 
-/// Plays the seeds and writes the result. Returns true if an invariant was violated, or if a flaw
+fn read_seeds(text: &str) -> Result<Range<u64>, &'static str> {
+    let bounds = text.split_once("..").and_then(|(from, to)| {
+        let from = if from.is_empty() { 0 } else { from.parse().ok()? };
+        Some(from..to.parse().ok()?)
+    });
+    bounds.filter(|range| !range.is_empty()).ok_or("enter a non-empty range, such as 0..1000")
+}
+
+/// Plays the seeds and writes the result. Returns true if an invariant was violated, or if a bug
 /// that was searched for was not found.
 pub(crate) fn fuzz(wanted: &Fuzz, out: &mut dyn Write) -> Result<bool, Failure> {
-    if wanted.all_flaws {
-        return bugs::find_all(wanted, out);
+    let Fuzz { entry, bug, .. } = wanted;
+    let fuzzer = entry
+        .fuzz
+        .ok_or_else(|| Failure::Run(format!("Fuzzing is not supported for {}", entry.title)))?;
+    if wanted.bugs {
+        return bugs::find_all(wanted, &fuzzer, out);
     }
-    let mut report = Report::new(wanted.fuzzer.goals, wanted.fuzzer.stalls);
-    let mut progress = Progress::begin(wanted.seeds.end - wanted.seeds.start);
-    each(wanted, &mut |outcome| {
-        report.add(outcome);
-        progress.tell(&report);
-        match &outcome.found {
-            Some(found) => say_found(outcome, found, out).map(|()| true),
-            None => Ok(true),
+    let bug = bug.as_deref().map(|name| model_check::find_bug(entry, name)).transpose();
+    let bug = bug.map_err(Failure::Run)?.map(|bug| bug.name);
+    let (mut report, mut violations) = (Report::new(fuzzer.goals, fuzzer.stalls), Vec::new());
+    let seeds = wanted.seeds().end - wanted.seeds().start;
+    let mut progress = Progress::new(Some(seeds));
+    let line = |report: &Report, progress: &Progress| {
+        let (runs, failed, rate) = (report.runs, report.broken, progress.rate(report.runs));
+        format!("{runs} of {seeds} seeds, {failed} failed, {rate} seeds/s")
+    };
+    let take = |outcome: Outcome| {
+        report.add(&outcome);
+        progress.set(report.runs, line(&report, &progress));
+        let Some(found) = &outcome.found else { return ControlFlow::Continue(()) };
+        if wanted.json {
+            violations.push(violation_json(
+                outcome.seed,
+                found,
+                source::link(&outcome.run).as_deref(),
+            ));
+        } else if let Err(error) = progress.suspend(|| say_found(&outcome, found, out)) {
+            return ControlFlow::Break(error);
         }
-    })?;
-    progress.end(&report);
-    say_report(&report, &wanted.fuzzer, out)?;
+        ControlFlow::Continue(())
+    };
+    if let ControlFlow::Break(error) =
+        wanted.jobs.each(wanted.seeds(), |seed| (fuzzer.play)(seed, bug), take)
+    {
+        return Err(error.into());
+    }
+    progress.print(&line(&report, &progress));
+    drop(progress);
+    if wanted.json {
+        output::json(&report_json(entry, &report, &violations), out)?;
+    } else {
+        say_report(&report, &fuzzer, out)?;
+    }
     Ok(report.broken > 0)
 }
 
-/// Plays the seeds and passes their outcomes on in order, until `take` returns false.
-pub(crate) fn each(
-    wanted: &Fuzz,
-    take: &mut dyn FnMut(&Outcome) -> io::Result<bool>,
-) -> Result<(), Failure> {
-    let (next, enough) = (AtomicU64::new(wanted.seeds.start), AtomicBool::new(false));
-    let play = |seed| (wanted.fuzzer.play)(seed, wanted.flaw.as_deref());
-    let work = |done: Sender<Outcome>| {
-        while !enough.load(Ordering::Relaxed) {
-            let seed = next.fetch_add(1, Ordering::Relaxed);
-            if wanted.seeds.end <= seed || done.send(play(seed)).is_err() {
-                return;
-            }
-        }
-    };
-    thread::scope(|scope| {
-        let (sender, done) = mpsc::channel();
-        for _ in 0..wanted.jobs {
-            let sender = sender.clone();
-            scope.spawn(|| work(sender));
-        }
-        drop(sender);
-        let taken = in_order(wanted.seeds.start, &done, take);
-        enough.store(true, Ordering::Relaxed);
-        taken
-    })?;
-    Ok(())
+/// A violation for `--json`.
+pub(crate) fn violation_json(seed: u64, found: &Found, link: Option<&str>) -> Value {
+    let Found { invariant, words, at, step, .. } = found;
+    json!({ "seed": seed, "invariant": invariant, "evidence": words, "at_us": at.0, "step": step, "link": link })
 }
 
-fn in_order(
-    first: u64,
-    done: &Receiver<Outcome>,
-    take: &mut dyn FnMut(&Outcome) -> io::Result<bool>,
-) -> io::Result<()> {
-    let mut next = first;
-    let mut early: BTreeMap<u64, Outcome> = BTreeMap::new();
-    for outcome in done {
-        early.insert(outcome.seed, outcome);
-        while let Some(outcome) = early.remove(&next) {
-            next += 1;
-            if !take(&outcome)? {
-                return Ok(());
-            }
-        }
+fn report_json(entry: &SystemEntry, report: &Report, violations: &[Value]) -> Value {
+    let counts = |counts: &[Count]| -> Vec<Value> {
+        counts
+            .iter()
+            .map(|it| json!({ "name": it.name, "count": it.times, "runs": it.runs }))
+            .collect()
+    };
+    let mut expected = serde_json::Map::new();
+    for (invariant, runs) in &report.expected {
+        expected.insert((*invariant).to_owned(), json!(runs));
     }
-    Ok(())
+    json!({
+        "system": entry.name,
+        "runs": report.runs,
+        "steps": report.steps,
+        "simulated_us": report.lasted_us,
+        "failed": report.broken,
+        "violations": violations,
+        "expected_violations": expected,
+        "faults": counts(&report.faults),
+        "coverage": counts(&report.goals),
+        "expected_stalls": counts(&report.stalls),
+    })
 }
 
 /// The link to a fuzz run.
@@ -153,39 +182,4 @@ fn say_counts(title: &str, counts: &[Count], runs: u64, out: &mut dyn Write) -> 
         writeln!(out, "| {name} | {times} | {seen} | {percent}.{tenth} % |")?;
     }
     Ok(())
-}
-
-/// Reports progress on standard error, from time to time and at the end.
-struct Progress {
-    seeds: u64,
-    began: Instant,
-    said: Instant,
-    is_seen: bool,
-}
-
-impl Progress {
-    fn begin(seeds: u64) -> Self {
-        let now = Instant::now();
-        Self { seeds, began: now, said: now, is_seen: io::stderr().is_terminal() }
-    }
-
-    fn tell(&mut self, report: &Report) {
-        if SILENCE <= self.said.elapsed() {
-            self.said = Instant::now();
-            self.say(report, if self.is_seen { "\r" } else { "\n" });
-        }
-    }
-
-    fn end(&self, report: &Report) {
-        self.say(report, "\n");
-    }
-
-    /// Errors are ignored: if standard error is closed, nobody reads the progress.
-    fn say(&self, report: &Report, end: &str) {
-        let ms = u64::try_from(self.began.elapsed().as_millis()).unwrap_or(u64::MAX).max(1);
-        let (runs, seeds, broken) = (report.runs, self.seeds, report.broken);
-        let rate = runs * 1_000 / ms;
-        let line = format!("{runs} of {seeds} seeds, {broken} failed, {rate} seeds/s{end}");
-        drop(io::stderr().lock().write_all(line.as_bytes()));
-    }
 }

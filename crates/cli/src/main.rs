@@ -17,17 +17,21 @@ mod batch;
 mod bugs;
 mod check_history;
 mod draw;
+mod edn;
 mod experiment;
 mod fuzz;
 mod memory;
 mod metrics;
 mod model_check;
-mod model_check_help;
+mod output;
 mod play;
+mod progress;
 mod replay;
 mod report;
+mod report_json;
 mod serve;
 mod source;
+mod values;
 
 /// The name of this build. Builds for other people set `SYNOD_BUILD`.
 const BUILD: &str = match option_env!("SYNOD_BUILD") {
@@ -37,75 +41,63 @@ const BUILD: &str = match option_env!("SYNOD_BUILD") {
 
 /// Why a command failed.
 enum Failure {
-    /// The arguments are wrong: the error, and the usage of the command.
-    Words(String, &'static str),
-    /// The run cannot be read, opened or written.
+    /// The arguments are wrong, or the run cannot be read, opened or written.
     Run(String),
     /// The output cannot be written. A closed pipe is not an error.
     Output(io::Error),
 }
 
 fn main() -> ExitCode {
-    match args::read(lexopt::Parser::from_env()).and_then(|command| carry_out(&command)) {
+    match carry_out(args::read()) {
         Ok(status) => ExitCode::from(status),
         Err(failure) => explain(&failure),
     }
 }
 
-fn carry_out(command: &Command) -> Result<u8, Failure> {
+fn carry_out(command: Command) -> Result<u8, Failure> {
     let mut out = io::stdout().lock();
     match command {
-        Command::Help(topic) => out.write_all(args::help(*topic).as_bytes())?,
-        Command::Version => writeln!(out, "synod {BUILD}")?,
-        Command::Run(wanted) => {
-            let (played, second) = play::play(wanted)?;
-            // If a trace, a history or metrics go to standard output, the report goes to standard error.
-            let metrics = wanted.metrics.as_ref().map(|(out, _)| out);
-            let outs = [wanted.trace.as_ref(), wanted.history.as_ref(), metrics];
-            if outs.into_iter().flatten().any(|out| source::is_dash(out)) {
-                report::report_both(&played, second.as_ref(), &mut io::stderr().lock())?;
-            } else {
-                report::report_both(&played, second.as_ref(), &mut out)?;
-            }
-            let all = || std::iter::once(&played).chain(&second);
-            if all().any(play::Played::has_violation) {
-                return Ok(1);
-            }
-            return Ok(if all().any(|it| it.stopped_at.is_some()) { 2 } else { 0 });
+        Command::Run(wanted) => return play::run(&wanted, &mut out),
+        Command::History(wanted) => return play::run(&wanted.into(), &mut out),
+        Command::Completions { shell } => {
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut args::definition(), "synod", &mut script);
+            out.write_all(&script)?;
         }
         Command::Link { run, base } => {
-            let (saved, second) = source::open_both(run)?;
+            let (saved, second) = source::open_both(&run)?;
             let link = source::link_both(&saved, second.as_ref())
                 .ok_or_else(|| Failure::Run("The run is too long for a link".to_owned()))?;
             let base = base.as_deref().unwrap_or_default();
             let base = base.split_once('#').map_or(base, |(base, _)| base);
             writeln!(out, "{base}{link}")?;
         }
-        Command::Show(run) => {
-            let text = match source::open_both(run)? {
+        Command::Show { run } => {
+            let text = match source::open_both(&run)? {
                 (first, Some(second)) => sim::saved::pair::write(&first, &second),
                 (saved, None) => sim::saved::file::write(&saved),
             };
             write!(out, "{text}")?;
         }
-        Command::Draw(wanted) => draw::draw(wanted, &mut out)?,
-        Command::ModelCheck(job) => return Ok(u8::from(model_check::check(job, &mut out)?)),
-        Command::Shrink(run) => model_check::shrink(run, &mut out)?,
-        Command::Fuzz(wanted) => return Ok(u8::from(fuzz::fuzz(wanted, &mut out)?)),
-        Command::CheckHistory(asked) => return check_history::check_history(asked, &mut out),
-        Command::Replay(asked) => return replay::replay(asked, &mut out),
-        Command::Experiment(wanted) => experiment::experiment(wanted, &mut out)?,
-        Command::Serve(asked) => serve::serve(asked, &mut out)?,
-        Command::Scenarios(None) => report::list_scenarios(&mut out)?,
-        Command::Scenarios(Some(name)) => out.write_all(source::scenario(name)?.as_bytes())?,
+        Command::Draw(wanted) => draw::draw(&wanted)?,
+        Command::ModelCheck(job) => return Ok(u8::from(model_check::check(&job, &mut out)?)),
+        Command::Shrink { run } => model_check::shrink(&run, &mut out)?,
+        Command::Fuzz(wanted) => return Ok(u8::from(fuzz::fuzz(&wanted, &mut out)?)),
+        Command::CheckHistory(asked) => return check_history::check_history(&asked, &mut out),
+        Command::Replay(asked) => return replay::replay(&asked, &mut out),
+        Command::Experiment(wanted) => experiment::experiment(&wanted, &mut out)?,
+        Command::Serve(asked) => serve::serve(&asked, &mut out)?,
+        Command::Scenarios { name: None } => report::list_scenarios(&mut out)?,
+        Command::Scenarios { name: Some(name) } => {
+            out.write_all(source::scenario(&name)?.as_bytes())?
+        }
     }
     Ok(0)
 }
 
 fn explain(failure: &Failure) -> ExitCode {
     let said = match failure {
-        Failure::Words(why, usage) => format!("{why}\n\n{usage}"),
-        Failure::Run(why) => format!("{why}\n"),
+        Failure::Run(why) => format!("{}\n", output::printable(why)),
         Failure::Output(error) if error.kind() == io::ErrorKind::BrokenPipe => {
             return ExitCode::SUCCESS;
         }

@@ -25,10 +25,15 @@ const BUCKETS_US: [u32; 16] = [
 
 impl MetricsFormat {
     /// The format that the name of a file asks for.
-    pub(crate) fn of(path: &OsStr) -> Self {
-        match Path::new(path).extension().and_then(OsStr::to_str) {
-            Some("prom" | "txt") => Self::Prometheus,
-            _ => Self::Csv,
+    pub(crate) fn of(path: &OsStr) -> Result<Self, String> {
+        let ending =
+            Path::new(path).extension().unwrap_or_default().to_string_lossy().to_lowercase();
+        match ending.as_str() {
+            "prom" | "txt" => Ok(Self::Prometheus),
+            "json" | "jsonl" | "yaml" | "yml" | "xml" | "xlsx" | "parquet" => Err(format!(
+                "Metrics have no format “{ending}”. Use a name that ends in .csv or .prom, or add --json for the summary"
+            )),
+            _ => Ok(Self::Csv),
         }
     }
 

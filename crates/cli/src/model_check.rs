@@ -1,107 +1,79 @@
 //! `synod model-check`, which explores every state within bounds, and `synod shrink`, which shortens a
 //! run that violates an invariant.
 
-#![expect(clippy::disallowed_types, reason = "here time is the machine's, not the simulation's")]
-
 use std::ffi::{OsStr, OsString};
-use std::io::{self, IsTerminal, Write};
-use std::time::{Duration, Instant};
+use std::io::{self, Write};
 
 use lab::fuzz::{LINEARIZABILITY, PROGRESS};
 use lab::search::{Bounds, Counterexample, Disks, End, ModelChecker, Progress, Timeouts};
 use lab::{Flaw, SystemEntry};
-use lexopt::{Parser, ValueExt};
+use serde_json::json;
 use sim::saved::alias::{standard_key, stored_key};
 use sim::saved::{ClockMode, SavedRun, Setting};
 
-use crate::{Failure, source};
+use crate::{Failure, output, progress, source, values};
 
-pub(crate) const USAGE: &str = "\
-Usage: synod model-check SYSTEM [--servers NUMBER] [--bug NAME] [--invariant NAME] [BOUNDS]
-       synod model-check SYSTEM --from FILE|LINK [--invariant NAME] [BOUNDS]
-
-Checks the invariants in every state that is reachable within the bounds (docs/search.md). The model
-is untimed: messages, timeouts and fsyncs happen in any order. The search is breadth-first, so a
-counterexample is as short as possible. It is printed with its steps and a link.
-Exit status: 0 if no invariant is violated, 1 if one is, 2 if the arguments are invalid.
-
-  --servers NUMBER     cluster size (default: depends on the system and the bug, usually 3)
-  --bug NAME           inject this bug (docs/flaws.md), and use its default bounds
-  --set KEY=VALUE      any other setting (docs/scenario.md); repeatable
-  --invariant NAME     check only this invariant, such as \"Election Safety\"
-  --from FILE|LINK     start from the end of this run and use its settings; it must have a stopped
-                       clock and no violation, and its steps do not count toward the bounds
-
-The default bounds allow one election and one log entry, without faults (ZooKeeper: one election,
-one session and one write; Paxos: three ballots). The result states the bounds that were used.
-
-  --timeouts LIST      maximum number of timeouts: a total, or a list such as
-                       election=2,heartbeat=1, in which case no other timer fires
-  --crashes NUMBER     maximum number of server crashes or power losses; servers may restart
-  --drops NUMBER       maximum number of lost messages
-  --duplicates NUMBER  maximum number of duplicated messages
-  --disks any|fast     any: an fsync completes at any time; fast: before any other event except a
-                       crash of its server, which lets the check go much deeper
-  --ask COMMAND        a client command, such as \"c1 put x 1 to leader\", or \"c1 create /a\" in
-                       ZooKeeper; repeatable; - for none
-  --max-states NUMBER  state limit (default: usually 10000000, which needs up to 400 MB)
-  --max-depth NUMBER   maximum number of steps from the start
-";
-
-pub(crate) const USAGE_SHRINK: &str = "\
-Usage: synod shrink FILE|LINK
-
-Minimises a run that violates an invariant, and prints its steps and a link. The result violates
-the same invariant first, and no one, two or three of its steps can be removed. Shrinking also tries
-similar, shorter runs, and takes up to a minute.
-
-The result has a stopped clock, so that every step is explicit. If the violation depends on timing,
-shrinking instead removes interventions and tries other times and seeds. A run that makes no
-progress, or whose history is not linearizable, is shrunk by the fuzzer (docs/sweep.md).
-";
-
-const OPTIONS: [&str; 15] = [
-    "from",
-    "servers",
-    "bug",
-    "flaw",
-    "set",
-    "invariant",
-    "promise",
-    "timeouts",
-    "crashes",
-    "drops",
-    "duplicates",
-    "disks",
-    "ask",
-    "max-states",
-    "max-depth",
-];
-
-/// True if `synod model-check` has this option.
-pub(crate) fn is_option(name: &str) -> bool {
-    OPTIONS.contains(&name)
-}
-
-/// Options of `synod model-check`, as they were given.
-#[derive(Clone, Default)]
-pub(crate) struct ModelCheckOptions {
-    from: Option<OsString>,
+/// Check the invariants in every reachable state, within bounds
+///
+/// The model is untimed: messages, timeouts and fsyncs happen in any order. The search is
+/// breadth-first, so a counterexample is as short as possible. It is printed with its steps and a link.
+///
+/// The default bounds depend on the system and the bug; for Raft they allow one election and one log
+/// entry, without faults. The result states the bounds that were used.
+#[derive(Clone, clap::Args)]
+pub(crate) struct Options {
+    /// The system, such as raft
+    #[arg(value_parser = values::system)]
+    system: &'static SystemEntry,
+    /// Cluster size [default: depends on the system and the bug, usually 3]
+    #[arg(long, value_name = "NUMBER")]
+    servers: Option<String>,
+    /// Inject this bug, and use its default bounds
+    #[arg(long = "bug", alias = "flaw", value_name = "NAME")]
     flaw: Option<String>,
-    invariant: Option<String>,
+    /// Any other setting; repeatable
+    #[arg(long = "set", value_name = "KEY=VALUE", value_parser = read_setting)]
     settings: Vec<Setting>,
+    /// Check only this invariant, such as "Election Safety"
+    #[arg(long, alias = "promise", value_name = "NAME")]
+    invariant: Option<String>,
+    /// Start from the end of this run and use its settings. It must have a stopped clock and no
+    /// violation, and its steps do not count toward the bounds
+    #[arg(long, value_name = "RUN")]
+    from: Option<OsString>,
+    /// Print the result as JSON
+    #[arg(long)]
+    json: bool,
+    /// Maximum number of timeouts: a total, or a list such as election=2,heartbeat=1, in which case no
+    /// other timer fires. An unknown name is answered with the timers of the system
+    #[arg(long, value_name = "LIST", value_parser = read_timeouts, help_heading = "Bounds")]
     timeouts: Option<Timeouts>,
+    /// Maximum number of server crashes or power losses; servers may restart
+    #[arg(long, value_name = "NUMBER", value_parser = read_count, help_heading = "Bounds")]
     crashes: Option<u8>,
+    /// Maximum number of lost messages
+    #[arg(long, value_name = "NUMBER", value_parser = read_count, help_heading = "Bounds")]
     drops: Option<u8>,
+    /// Maximum number of duplicated messages
+    #[arg(long, value_name = "NUMBER", value_parser = read_count, help_heading = "Bounds")]
     duplicates: Option<u8>,
+    /// any: an fsync completes at any time. fast: before any other event except a crash of its server,
+    /// which lets the check go much deeper
+    #[arg(long, value_name = "any|fast", value_parser = read_disks, help_heading = "Bounds")]
     disks: Option<Disks>,
+    /// A client command, such as "c1 put x 1 to leader"; repeatable; - for none
+    #[arg(long = "ask", value_name = "COMMAND", help_heading = "Bounds")]
     asked: Option<Vec<String>>,
+    /// State limit [default: usually 10000000, which needs up to 400 MB]
+    #[arg(long = "max-states", value_name = "NUMBER", value_parser = read_states, help_heading = "Bounds")]
     states: Option<u64>,
+    /// Maximum number of steps from the start
+    #[arg(long = "max-depth", value_name = "NUMBER", value_parser = values::positive::<u32>, help_heading = "Bounds")]
     depth: Option<u32>,
 }
 
 /// A search that is ready to begin.
-pub(crate) struct ModelCheck {
+struct ModelCheck {
     entry: &'static SystemEntry,
     flaw: Option<&'static Flaw>,
     checker: ModelChecker,
@@ -109,44 +81,19 @@ pub(crate) struct ModelCheck {
     bounds: Bounds,
 }
 
-impl ModelCheckOptions {
-    /// Reads the value of this option.
-    pub(crate) fn take(&mut self, option: &str, words: &mut Parser) -> Result<(), lexopt::Error> {
-        let value = words.value()?;
-        match option {
-            "from" => self.from = Some(value),
-            "servers" => self.settings.push(setting("servers", &value.string()?)),
-            "bug" | "flaw" => self.flaw = Some(value.string()?),
-            "set" => self.settings.push(value.parse_with(read_setting)?),
-            "invariant" | "promise" => self.invariant = Some(value.string()?),
-            "timeouts" => self.timeouts = Some(value.parse_with(read_timeouts)?),
-            "crashes" => self.crashes = Some(value.parse_with(read_count)?),
-            "drops" => self.drops = Some(value.parse_with(read_count)?),
-            "duplicates" => self.duplicates = Some(value.parse_with(read_count)?),
-            "disks" => self.disks = Some(value.parse_with(read_disks)?),
-            "ask" => {
-                let asked = self.asked.get_or_insert_default();
-                asked.extend(Some(value.string()?).filter(|words| words != "-"));
-            }
-            "max-states" => self.states = Some(value.parse_with(read_states)?),
-            "max-depth" => self.depth = Some(value.parse_with(read_depth)?),
-            _ => unreachable!("every option is listed"),
-        }
-        Ok(())
-    }
-
-    /// Prepares the search of the system with this name.
-    pub(crate) fn prepare(self, name: &str) -> Result<ModelCheck, Failure> {
-        let wrong = |why: String| Failure::Words(why, USAGE);
-        let known = catalog::find(name);
-        let known = known.and_then(|entry| Some((entry, entry.search?)));
-        let (entry, checker) = known.ok_or_else(|| wrong(source::unknown_system(name)))?;
+impl Options {
+    fn prepare(mut self) -> Result<ModelCheck, Failure> {
+        let (entry, wrong) = (self.system, Failure::Run);
+        let unsupported = || wrong(format!("Model checking is not supported for {}", entry.title));
+        let checker = entry.search.ok_or_else(unsupported)?;
+        self.settings.extend(self.servers.as_deref().map(|size| setting("servers", size)));
+        self.asked.iter_mut().for_each(|asked| asked.retain(|words| words != "-"));
         let start = self.from.as_deref().map(source::open).transpose()?;
         let flaw = match &start {
             None => self.flaw.as_deref(),
             Some(start) => self.check_start(entry, start).map_err(wrong)?,
         };
-        let flaw = flaw.map(|name| find_flaw(entry, name)).transpose().map_err(wrong)?;
+        let flaw = flaw.map(|name| find_bug(entry, name)).transpose().map_err(wrong)?;
         let (usual_run, usual) = (checker.usual)(flaw.map(|flaw| flaw.name));
         let mut run = start.unwrap_or(usual_run);
         for mut setting in self.settings {
@@ -195,9 +142,9 @@ impl ModelCheckOptions {
 }
 
 /// The injected bug with this name, or an error that lists the system's bugs.
-pub(crate) fn find_flaw(entry: &'static SystemEntry, name: &str) -> Result<&'static Flaw, String> {
+pub(crate) fn find_bug(entry: &'static SystemEntry, name: &str) -> Result<&'static Flaw, String> {
     let names = || entry.flaws.iter().map(|flaw| flaw.name).collect::<Vec<_>>().join(", ");
-    let known = entry.flaws.iter().find(|flaw| flaw.name == name);
+    let known = entry.flaws.iter().find(|flaw| flaw.name.eq_ignore_ascii_case(name));
     known.ok_or_else(|| format!("Unknown bug “{name}” (choose from {})", names()))
 }
 
@@ -222,11 +169,6 @@ fn read_disks(text: &str) -> Result<Disks, String> {
     }
 }
 
-fn read_depth(text: &str) -> Result<u32, String> {
-    let depth = text.parse().ok().filter(|depth| 0 < *depth);
-    depth.ok_or_else(|| "enter a positive whole number".to_owned())
-}
-
 fn read_states(text: &str) -> Result<u64, String> {
     let states = text.parse().ok().filter(|states| (1..=Bounds::STATES_MAX).contains(states));
     states.ok_or_else(|| format!("enter a whole number from 1 to {}", Bounds::STATES_MAX))
@@ -248,26 +190,32 @@ fn read_timeouts(text: &str) -> Result<Timeouts, String> {
 
 /// Number of states explored between two looks at the clock.
 const SLICE: u64 = 20_000;
-/// Shortest time between two progress messages.
-const SILENCE: Duration = Duration::from_secs(2);
 
 /// Searches and writes the result. Returns true if an invariant is violated.
-pub(crate) fn check(job: &ModelCheck, out: &mut dyn Write) -> Result<bool, Failure> {
+pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<bool, Failure> {
+    let job = &options.clone().prepare()?;
     let ModelCheck { entry, flaw, checker, run, bounds } = job;
     let begun = (checker.begin)(run, bounds);
     let mut search = begun.map_err(|why| Failure::Run(why.to_string()))?;
-    let (began, mut said) = (Instant::now(), Instant::now());
+    let mut shown = progress::Progress::new(None);
     let progress = loop {
         let progress = search.advance(SLICE);
+        let Progress { states, depth, frontier, .. } = progress;
         if progress.end.is_some() {
             break progress;
         }
-        if SILENCE <= said.elapsed() {
-            said = Instant::now();
-            say_progress(&progress, began.elapsed());
-        }
+        let rate = shown.rate(states);
+        shown.set(
+            states,
+            format!("{states} states, depth {depth}, {frontier} queued, {rate} states/s"),
+        );
     };
-    let took = began.elapsed();
+    let (ms, rate) = (shown.elapsed().as_millis(), shown.rate(progress.states));
+    drop(shown);
+    if options.json {
+        output::json(&result_json(job, &progress, search.found()), out)?;
+        return Ok(search.found().is_some());
+    }
     match search.found() {
         None => {
             writeln!(out, "{}: {}", entry.title, nothing(&progress))?;
@@ -287,11 +235,36 @@ pub(crate) fn check(job: &ModelCheck, out: &mut dyn Write) -> Result<bool, Failu
     }
     writeln!(out, "Bounds: {}.", said_bounds(run, bounds))?;
     let Progress { states, steps, depth, .. } = progress;
-    let (ms, rate) = (took.as_millis(), rate(states, took));
     let (secs, ms) = (ms / 1_000, ms % 1_000);
     writeln!(out, "States {states}, steps {steps}, depth {depth}.")?;
     writeln!(out, "Time {secs}.{ms:03} s, {rate} states/s.")?;
     Ok(search.found().is_some())
+}
+
+fn result_json(
+    job: &ModelCheck,
+    progress: &Progress,
+    found: Option<&Counterexample>,
+) -> serde_json::Value {
+    let counterexample = found.map(|Counterexample { invariant, words, run }| {
+        let steps: Vec<&str> = run.interventions.iter().map(|it| it.words.as_str()).collect();
+        json!({ "invariant": invariant, "evidence": words, "steps": steps, "link": source::link(run) })
+    });
+    let result = match progress.end {
+        Some(End::Found) => "violation",
+        Some(End::Depth) => "depth-limit",
+        Some(End::States) => "state-limit",
+        Some(End::Complete) | None => "complete",
+    };
+    json!({
+        "system": job.entry.name,
+        "result": result,
+        "bounds": said_bounds(&job.run, &job.bounds),
+        "states": progress.states,
+        "steps": progress.steps,
+        "depth": progress.depth,
+        "counterexample": counterexample,
+    })
 }
 
 /// The result of a search that found nothing. It claims no more than the bounds allow.
@@ -412,18 +385,4 @@ fn say_timed(
         "{invariant}: shrunk from {before} to {count} interventions; the violation depends on \
          timing."
     )
-}
-
-fn rate(states: u64, took: Duration) -> u64 {
-    let ms = u64::try_from(took.as_millis()).unwrap_or(u64::MAX).max(1);
-    states * 1_000 / ms
-}
-
-/// Errors are ignored: if standard error is closed, nobody reads the progress.
-fn say_progress(progress: &Progress, took: Duration) {
-    let end = if io::stderr().is_terminal() { "\r" } else { "\n" };
-    let Progress { states, depth, frontier, .. } = progress;
-    let rate = rate(*states, took);
-    let line = format!("{states} states, depth {depth}, {frontier} queued, {rate} states/s{end}");
-    drop(io::stderr().lock().write_all(line.as_bytes()));
 }

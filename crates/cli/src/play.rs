@@ -1,17 +1,83 @@
 //! Plays a run to its end, and writes its trace and its history.
 
-use std::ffi::OsStr;
-use std::fs::File;
-use std::io::{self, BufWriter, Write};
+use std::ffi::{OsStr, OsString};
+use std::io::{self, Write};
 
 use catalog::{MetricSpread, Seeds};
 use lab::trace::{End, Task, TraceError};
 use lab::{Alert, Frame, OpensAt, Simulation, Stop, Travel};
 use sim::saved::SavedRun;
 
-use crate::args::Wanted;
+use crate::batch::Jobs;
 use crate::memory::MemoryLimit;
-use crate::{BUILD, Failure, batch, source};
+use crate::metrics::MetricsFormat;
+use crate::output::{self, create};
+use crate::{BUILD, Failure, report, report_json, source, values};
+
+/// The options that `run` and `history` share.
+#[derive(Clone, clap::Args)]
+struct Playing {
+    /// A scenario name, a file or a link
+    run: OsString,
+    /// Simulated time to run, such as 500ms, 2min or 1h [default: the scenario's `until`, else the shared moment, else 10s]
+    #[arg(long = "until", value_name = "TIME", value_parser = values::time)]
+    until_us: Option<u64>,
+    /// Override the scenario's seed
+    #[arg(long, value_name = "NUMBER")]
+    seed: Option<u64>,
+    /// Stop early at this much memory, and report the run so far. The exit status is then 2, unless an invariant was violated [default: 2048]
+    #[arg(long, value_name = "MB")]
+    max_memory: Option<MemoryLimit>,
+}
+
+/// Run a scenario and check its invariants
+///
+/// Reports its digest, invariants, plan, alerts, metrics and link. For a comparison it reports both
+/// runs and how they differ, but writes output files only for the first.
+///
+/// One of the output files may be - for standard output. The report then goes to standard error.
+#[derive(Clone, clap::Args)]
+pub(crate) struct Run {
+    #[command(flatten)]
+    playing: Playing,
+    /// Also run this many seeds, from 1 to 10000, and show the median and the 10th to 90th percentile beside each metric
+    #[arg(long, value_name = "NUMBER", value_parser = catalog::batch::read_seeds)]
+    seeds: Option<usize>,
+    /// Write every step as a line of JSON
+    #[arg(long, value_name = "OUT.jsonl")]
+    trace: Option<OsString>,
+    /// Write the client history
+    #[arg(long, value_name = "OUT.jsonl")]
+    history: Option<OsString>,
+    #[arg(long, value_name = "OUT", help = METRICS)]
+    metrics: Option<OsString>,
+    /// Print the report as JSON
+    #[arg(long)]
+    json: bool,
+}
+
+const METRICS: &str = "Write metrics over time, with etcd's names: as CSV, or if OUT ends in .prom \
+    or .txt as OpenMetrics with timestamps, which is for import (promtool tsdb create-blocks-from \
+    openmetrics) and not for scraping";
+
+/// Run a scenario and write its client history
+///
+/// The history is the input of check-history. If it goes to standard output, the report goes to
+/// standard error.
+#[derive(clap::Args)]
+pub(crate) struct History {
+    #[command(flatten)]
+    playing: Playing,
+    /// The output file
+    #[arg(long, short, value_name = "OUT.jsonl", default_value = "-")]
+    out: OsString,
+}
+
+impl From<History> for Run {
+    fn from(History { playing, out }: History) -> Self {
+        Self { playing, seeds: None, trace: None, history: Some(out), metrics: None, json: false }
+    }
+}
 
 /// A run that was played.
 pub(crate) struct Played {
@@ -47,18 +113,39 @@ pub(crate) const UNTIL_US: u64 = 10_000_000;
 /// Number of steps between two checks for the end and of the memory.
 pub(crate) const STEPS: u32 = 10_000;
 
-/// Plays a run, and writes its trace, its history and its metrics if they are wanted. The second run of
-/// a comparison is played, too.
-pub(crate) fn play(wanted: &Wanted) -> Result<(Played, Option<Played>), Failure> {
-    let (saved, second) = source::open_both(&wanted.run)?;
+/// Plays a run, writes its files and its report, and returns the exit status. The second run of a
+/// comparison is played, too.
+pub(crate) fn run(wanted: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
+    let outputs = [
+        ("--trace", wanted.trace.as_deref()),
+        ("--history", wanted.history.as_deref()),
+        ("--metrics", wanted.metrics.as_deref()),
+        ("--json", wanted.json.then_some(OsStr::new("-"))),
+    ];
+    output::check_distinct(&wanted.playing.run, &outputs)?;
+    let (saved, second) = source::open_both(&wanted.playing.run)?;
     let played = play_one(saved, wanted)?;
-    let alone = Wanted { trace: None, history: None, metrics: None, ..wanted.clone() };
+    let alone = Run { trace: None, history: None, metrics: None, ..wanted.clone() };
     let second = second.map(|saved| play_one(saved, &alone)).transpose()?;
-    Ok((played, second))
+    if wanted.json {
+        output::json(&report_json::report(&played, second.as_ref()), out)?;
+    } else if outputs.iter().any(|(_, path)| path.is_some_and(source::is_dash)) {
+        report::report_both(&played, second.as_ref(), &mut io::stderr().lock())?;
+    } else {
+        report::report_both(&played, second.as_ref(), out)?;
+    }
+    let all = || std::iter::once(&played).chain(&second);
+    if all().any(Played::has_violation) {
+        return Ok(1);
+    }
+    Ok(if all().any(|it| it.stopped_at.is_some()) { 2 } else { 0 })
 }
 
-fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
-    let end = settle(&mut saved, wanted);
+fn play_one(mut saved: SavedRun, wanted: &Run) -> Result<Played, Failure> {
+    let end = settle(&mut saved, &wanted.playing);
+    let max_memory = wanted.playing.max_memory.unwrap_or_default();
+    let format =
+        wanted.metrics.as_deref().map(MetricsFormat::of).transpose().map_err(Failure::Run)?;
     let entry = catalog::find(&saved.lab).expect("its system has opened the run");
     if wanted.history.is_some() && entry.history.is_none() {
         let why = "its client guarantees are checked as invariants during the run";
@@ -69,17 +156,14 @@ fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
     }
     let trace = wanted.trace.as_deref().map(create).transpose()?;
     let history = wanted.history.as_deref().map(create).transpose()?;
-    let metrics = match &wanted.metrics {
-        Some((path, format)) => Some((create(path)?, *format)),
-        None => None,
-    };
+    let metrics = wanted.metrics.as_deref().map(create).transpose()?.zip(format);
     let mut lab = (entry.open)(&saved).map_err(|why| Failure::Run(why.to_string()))?;
     // The shared moment has a recorded digest, which tells whether this version plays the same run.
     let shared = saved.moment.filter(|it| matches!(end, End::Time(us) if it.at_us <= us));
     let (mut stages, is_exceeded) =
-        (shared.map(End::Moment).into_iter().chain([end]), wanted.max_memory.watch());
+        (shared.map(End::Moment).into_iter().chain([end]), max_memory.watch());
     let is_complete = stages.all(|end| play_to(lab.as_mut(), end, &is_exceeded));
-    let stopped_at = (!is_complete).then_some(wanted.max_memory);
+    let stopped_at = (!is_complete).then_some(max_memory);
     let ended = lab.saved(OpensAt::Moment);
     let until_us = lab.position().at_us;
     let end = stopped_at.and(ended.moment).map_or(end, End::Moment);
@@ -110,12 +194,12 @@ fn play_one(mut saved: SavedRun, wanted: &Wanted) -> Result<Played, Failure> {
 /// The metrics of a run at this time, over this many seeds.
 fn spreads(saved: &SavedRun, until_us: u64, seeds: usize) -> Vec<MetricSpread> {
     let seeds = Seeds::new(&SavedRun { until_us, ..saved.clone() }, None, seeds);
-    seeds.spreads(&batch::play(&seeds, batch::processors())).remove(0)
+    seeds.spreads(&Jobs::default().play(&seeds)).remove(0)
 }
 
 /// Returns the end of the run, and stores the wanted end and seed in the run. With another seed,
 /// recorded digests and the saved moment no longer apply.
-fn settle(saved: &mut SavedRun, wanted: &Wanted) -> End {
+fn settle(saved: &mut SavedRun, wanted: &Playing) -> End {
     saved.until_us = wanted.until_us.unwrap_or(saved.until_us);
     let end = match (saved.until_us, saved.moment) {
         (0, Some(moment)) if wanted.until_us.is_none() => End::Moment(moment),
@@ -145,20 +229,6 @@ fn play_to(lab: &mut dyn Simulation, end: End, is_exceeded: &dyn Fn() -> bool) -
             Stop::Budget | Stop::Violation | Stop::PausePoint => {}
         }
     }
-}
-
-/// Creates an output file. This happens before the run is played, so that a wrong path costs no
-/// time.
-fn create(path: &OsStr) -> Result<Box<dyn Write>, Failure> {
-    if source::is_dash(path) {
-        return Ok(Box::new(BufWriter::new(io::stdout())));
-    }
-    let file = File::create(path).map_err(|why| unwritable(path, &why))?;
-    Ok(Box::new(BufWriter::new(file)))
-}
-
-pub(crate) fn unwritable(path: &OsStr, why: &dyn std::fmt::Display) -> Failure {
-    Failure::Run(format!("Cannot write {}: {why}", path.display()))
 }
 
 /// Plays the run again to write its trace. Both must have the same digest.

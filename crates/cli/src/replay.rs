@@ -3,26 +3,34 @@
 use std::ffi::OsString;
 use std::io::Write;
 
-use lab::replay::ReplayFn;
+use lab::SystemEntry;
 use sim::saved::text::line_ends;
 
-use crate::{Failure, source};
+use crate::{Failure, source, values};
 
-/// Options of `synod replay`.
+/// Replay a recording of a real server and report differences
+///
+/// Compares every result and event with the recording, and prints one line per difference. Exit
+/// status: 0 if nothing differs, 1 if something does, 2 if the arguments or recording are invalid.
+#[derive(clap::Args)]
 pub(crate) struct Replay {
-    /// Plays a recording on the system.
-    pub(crate) play: ReplayFn,
-    /// The file of the recording.
-    pub(crate) file: OsString,
+    /// The system, such as etcd
+    #[arg(value_parser = values::system)]
+    system: &'static SystemEntry,
+    /// The recording, as JSON Lines
+    file: OsString,
 }
 
 /// Writes each difference, and returns the exit status: 1 if there is one.
 pub(crate) fn replay(asked: &Replay, out: &mut dyn Write) -> Result<u8, Failure> {
+    let unsupported =
+        || Failure::Run(format!("Replay is not supported for “{}”", asked.system.name));
+    let play = asked.system.replay.ok_or_else(unsupported)?;
     let text = source::read(&asked.file)?;
     let bad = |why: &dyn std::fmt::Display| {
         Failure::Run(format!("{}: {why}", source::shown(&asked.file)))
     };
-    let replayed = (asked.play)(&line_ends(&text)).map_err(|why| bad(&why))?;
+    let replayed = play(&line_ends(&text)).map_err(|why| bad(&why))?;
     for difference in &replayed.differences {
         writeln!(out, "{difference}")?;
     }

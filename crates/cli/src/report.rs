@@ -6,6 +6,7 @@ use lab::{Alert, InvariantState, PlanState};
 use sim::saved::duration::show_us;
 
 use crate::play::Played;
+use crate::source;
 
 /// Writes the report of a run, and that of the run that it is compared with.
 pub(crate) fn report_both(
@@ -14,7 +15,14 @@ pub(crate) fn report_both(
     out: &mut dyn Write,
 ) -> io::Result<()> {
     report(played, out)?;
-    let Some(second) = second else { return Ok(()) };
+    second.into_iter().try_for_each(|second| report_second(played, second, out))?;
+    match source::link_both(&played.saved, second.map(|it| &it.saved)) {
+        Some(link) => writeln!(out, "\nLink\n  {link}"),
+        None => writeln!(out, "\nThe run is too long for a link."),
+    }
+}
+
+fn report_second(played: &Played, second: &Played, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nCompared with\n")?;
     report(second, out)?;
     let differences = catalog::differences([&played.saved, &second.saved]);
@@ -68,11 +76,7 @@ fn report(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     report_invariants(played, out)?;
     report_plan(played, out)?;
     report_alerts(&played.alerts, out)?;
-    report_metrics(played, out)?;
-    match &played.link {
-        Some(link) => writeln!(out, "\nLink\n  {link}"),
-        None => writeln!(out, "\nThe run is too long for a link."),
-    }
+    report_metrics(played, out)
 }
 
 fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
@@ -186,8 +190,7 @@ fn report_metrics(played: &Played, out: &mut dyn Write) -> io::Result<()> {
 
 /// Lists the built-in scenarios by their names and titles.
 pub(crate) fn list_scenarios(out: &mut dyn Write) -> io::Result<()> {
-    let all = catalog::SYSTEMS.iter().flat_map(|system| system.scenarios);
-    for scenario in all.chain(catalog::COMPARISONS) {
+    for scenario in catalog::scenarios() {
         let title = sim::saved::file::read(scenario.toml).map(|run| run.title);
         writeln!(out, "{:<20} {}", scenario.slug, title.unwrap_or_default())?;
     }

@@ -8,21 +8,18 @@ use page_server::PageServer;
 
 use crate::{Failure, source};
 
-pub(crate) const USAGE: &str = "\
-Usage: synod serve PAGE [FILE|LINK] [--port NUMBER]
-
-Serves the page on localhost and prints its URL. Press Ctrl+C to stop.
-
-  PAGE           the dist/ directory that `cargo xtask build` writes, or the file synod.html in it
-  FILE|LINK      the run to open
-  --port NUMBER  port to listen on (default: the first free port from 8080)
-";
-
-/// Options of `synod serve`.
+/// Serve the page on localhost
+///
+/// Prints its URL. Press Ctrl+C to stop.
+#[derive(clap::Args)]
 pub(crate) struct Serve {
-    pub(crate) page: PathBuf,
-    pub(crate) run: Option<OsString>,
-    pub(crate) port: Option<u16>,
+    /// The dist/ directory that `cargo xtask build` writes, or the file synod.html in it
+    page: PathBuf,
+    /// The run to open: a scenario name, a file or a link
+    run: Option<OsString>,
+    /// The port to listen on [default: the first free port from 8080]
+    #[arg(long, value_name = "NUMBER")]
+    port: Option<u16>,
 }
 
 /// Serves until the program is stopped.

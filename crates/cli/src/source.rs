@@ -7,7 +7,7 @@ use std::path::Path;
 
 use sim::saved::{self, BadFile, SavedRun, file, is_link, link, pair, text};
 
-use crate::Failure;
+use crate::{Failure, values};
 
 /// Reads the run that a person names. Its system opens it once, so that every error in it is
 /// reported here.
@@ -20,19 +20,14 @@ pub(crate) fn open_both(name: &OsStr) -> Result<(SavedRun, Option<SavedRun>), Fa
     let (text, place) = source(name)?;
     let failed = |why: &dyn std::fmt::Display| Failure::Run(format!("{place}{why}"));
     let opens = |saved: SavedRun| -> Result<SavedRun, Failure> {
-        let entry = catalog::find(&saved.lab).ok_or_else(|| failed(&unknown_system(&saved.lab)))?;
+        let entry = values::system(&saved.lab).map_err(|why| failed(&why))?;
+        let saved = SavedRun { lab: entry.name.to_owned(), ..saved };
         (entry.open)(&saved).map_err(|why| failed(&why))?;
         Ok(saved)
     };
     let saved = opens(saved::read(&text).map_err(|why| failed(&why))?)?;
     let second = pair::second(&text).transpose().map_err(|why| failed(&why))?;
     Ok((saved, second.map(opens).transpose()?))
-}
-
-/// The error for a system name that is not in the catalog.
-pub(crate) fn unknown_system(name: &str) -> String {
-    let names: Vec<&str> = catalog::SYSTEMS.iter().map(|system| system.name).collect();
-    format!("Unknown system “{name}” (choose from {})", names.join(", "))
 }
 
 /// True if this name stands for standard input or output.
@@ -56,12 +51,19 @@ pub(crate) fn link_both(saved: &SavedRun, second: Option<&SavedRun>) -> Option<S
 
 /// The file of a built-in scenario.
 pub(crate) fn scenario(name: &str) -> Result<&'static str, Failure> {
-    let all = catalog::SYSTEMS.iter().flat_map(|system| system.scenarios);
-    let mut all = all.chain(catalog::COMPARISONS);
-    let known = all.find(|scenario| scenario.slug == name);
-    known.map(|scenario| scenario.toml).ok_or_else(|| {
-        Failure::Run(format!("Unknown scenario “{name}”; `synod scenarios` lists them"))
-    })
+    catalog::scenario(name)
+        .map(|scenario| scenario.toml)
+        .ok_or_else(|| Failure::Run(format!("Unknown scenario “{name}”. {}", suggestion(name))))
+}
+
+fn suggestion(name: &str) -> String {
+    let name = name.to_lowercase();
+    let scored = catalog::scenarios()
+        .map(|it| (strsim::normalized_damerau_levenshtein(&name, it.slug), it.slug));
+    match scored.filter(|(score, _)| 0.7 <= *score).max_by(|a, b| a.0.total_cmp(&b.0)) {
+        Some((_, slug)) => format!("Did you mean “{slug}”?"),
+        None => "`synod scenarios` lists the scenarios".to_owned(),
+    }
 }
 
 /// The text of a run, and the prefix for error messages about it.
@@ -74,13 +76,17 @@ fn source(name: &OsStr) -> Result<(String, String), Failure> {
         }
         return Ok((decoded(bytes, name)?, place));
     }
-    match name.to_str().filter(|text| is_link(text)) {
-        Some(link) => Ok((link.to_owned(), String::new())),
-        None => Err(Failure::Run(format!(
-            "“{}” is neither a file nor a link; a link contains #s=1.…",
-            name.display()
-        ))),
+    let text = name.to_string_lossy();
+    if is_link(&text) {
+        return Ok((text.into_owned(), String::new()));
     }
+    let scenario = catalog::scenario(&text).ok_or_else(|| {
+        Failure::Run(format!(
+            "“{text}” is not a file, a link or a built-in scenario. {}",
+            suggestion(&text)
+        ))
+    })?;
+    Ok((scenario.toml.to_owned(), String::new()))
 }
 
 /// The text of a file or of standard input.

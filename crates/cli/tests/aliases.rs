@@ -109,6 +109,6 @@ fn commands_and_options_have_both_names() {
     }
     for all in ["--bugs", "--flaws"] {
         let said = synod(&["fuzz", "paxos", all, "--bug", bug], "");
-        assert!(said.err.contains("either --bug or --bugs"), "{}", said.err);
+        assert!(said.err.contains("cannot be used with"), "{}", said.err);
     }
 }

@@ -129,7 +129,7 @@ fn the_stage_is_drawn_as_a_picture_that_needs_nothing_else() {
     let end = synod(&["draw", &file, "--at", "3s"], "").out;
     assert_eq!(synod(&["draw", &file], "").out, end, "without a moment it is the end");
     for (words, part) in [
-        (&["draw"][..], "Missing file or link"),
+        (&["draw"][..], "<RUN>"),
         (&["draw", "x.toml", "--theme", "pink"], "choose from light, dark, projector"),
         (&["draw", "x.toml", "--size", "9x9"], "enter a size from 240x180 to 4000x3000"),
         (&["draw", &file, "-o", "/nowhere/x.svg"], "Cannot write"),
@@ -141,26 +141,25 @@ fn the_stage_is_drawn_as_a_picture_that_needs_nothing_else() {
 }
 
 #[test]
-fn wrong_words_are_answered_with_the_usage() {
+fn wrong_arguments_are_explained() {
     for (words, part) in [
-        (&[][..], "Missing command"),
+        (&[][..], "Commands:"),
         (&["fly"], "fly"),
-        (&["run"], "Missing file or link"),
-        (&["link"], "Missing file or link"),
-        (&["run", "a", "b"], "Unexpected argument “b”"),
+        (&["run"], "<RUN>"),
+        (&["link"], "<RUN>"),
+        (&["run", "a", "b"], "unexpected argument 'b'"),
         (&["run", "-", "--faster"], "--faster"),
         (&["run", "-", "--base", "x"], "--base"),
         (&["run", "-", "--until"], "--until"),
         (&["run", "-", "--until", "soon"], "enter a number and a unit"),
         (&["run", "-", "--until", "25000min"], "24 hours"),
-        (&["run", "-", "--seed", "-1"], "enter a whole number from 0"),
+        (&["run", "-", "--seed", "-1"], "-1"),
         (&["show", "-", "--seed", "1"], "--seed"),
         (&["help", "fly"], "fly"),
-        (&["--help", "run", "x"], "run"),
     ] {
         let said = synod(words, RUN);
         assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
-        assert!(said.err.contains(part) && said.err.contains("Usage: synod"), "{}", said.err);
+        assert!(said.err.contains(part), "{}", said.err);
     }
 }
 
@@ -170,7 +169,7 @@ fn a_run_that_does_not_open_is_explained() {
     let cut = &link[..link.len() - 9];
     let damaged = link.replacen("1.A", "1.B", 1);
     for (run, input, part) in [
-        ("nonesuch.toml", "", "neither a file nor a link"),
+        ("nonesuch.toml", "", "not a file, a link or a built-in scenario"),
         (cut, "", "truncated"),
         (&damaged, "", "corrupted"),
         ("https://example.org/", "", "not a link to a run"),
@@ -190,39 +189,6 @@ fn a_run_that_does_not_open_is_explained() {
     }
     let nowhere = synod(&["run", "-", "--trace", "no/such/folder/out.jsonl"], RUN);
     assert!(nowhere.status == 2 && nowhere.err.contains("Cannot write"), "{}", nowhere.err);
-}
-
-/// The part about one system in the help of a search, word by word.
-fn said_of<'a>(help: &'a str, system: &str, next: Option<&str>) -> Vec<&'a str> {
-    let (_, rest) = help.split_once("Timer names for --timeouts").expect("it lists them");
-    let (_, own) = rest.split_once(&format!("\n  {system} ")).expect("it is listed");
-    let end = next.and_then(|next| own.find(&format!("\n  {next} "))).unwrap_or(own.len());
-    own[..end].split_whitespace().collect()
-}
-
-#[test]
-fn the_timers_and_the_examples_in_the_help_of_a_search_are_those_of_each_system() {
-    let help = synod(&["help", "search"], "").out;
-    let next = [
-        ("raft", Some("zookeeper")),
-        ("zookeeper", Some("paxos")),
-        ("paxos", Some("multipaxos")),
-        ("multipaxos", Some("pbft")),
-        ("pbft", Some("redis")),
-        ("redis", None),
-    ];
-    for (system, next) in next {
-        let words = said_of(&help, system, next);
-        let (names, example) = words.split_at(words.len() - 3);
-        let ["example:", "--timeouts", example] = *example else { panic!("{example:?}") };
-        assert!(names.len() > 3, "{names:?}");
-        let names = names.iter().map(|name| format!("{}=1", name.trim_end_matches(',')));
-        for timeouts in names.chain([example.to_owned()]) {
-            let asked = ["search", system, "--timeouts", &timeouts, "--max-depth", "1"];
-            let said = synod(&asked, "");
-            assert_eq!(said.status, 0, "{system} {timeouts}: {}", said.err);
-        }
-    }
 }
 
 #[test]
@@ -330,12 +296,9 @@ fn an_experiment_gives_the_same_table_on_any_number_of_threads() {
     assert!(csv.starts_with("servers,runs,with_leader_percent_p10,"), "{csv}");
     assert_eq!(csv.lines().count(), 6);
     for (words, why) in [
-        (&["experiment"][..], "Missing experiment name"),
+        (&["experiment"][..], "<NAME>"),
         (&["experiment", "servers", "paxos"], "which Paxos does not have"),
-        (
-            &["experiment", "servers", "--place", "rack", "--delay", "1ms"],
-            "--place cannot be combined",
-        ),
+        (&["experiment", "servers", "--place", "rack", "--delay", "1ms"], "cannot be used with"),
         (&["experiment", "timeouts", "--seeds", "many"], "Enter a number of seeds"),
     ] {
         let said = synod(words, "");

@@ -183,10 +183,10 @@ fn a_line_that_is_wrong_is_named() {
 }
 
 #[test]
-fn wrong_words_are_answered_with_the_usage() {
+fn wrong_arguments_are_explained() {
     for (words, part) in [
-        (&["check-history"][..], "Missing file"),
-        (&["check-history", "-"], "Missing option --model"),
+        (&["check-history"][..], "<FILE>"),
+        (&["check-history", "-"], "--model <MODEL>"),
         (&["check-history", "-", "--model", "queue"], "choose from register, kv, mutex"),
         (&["check-history", "-", "--model", "kv", "--max-states", "0"], "a positive whole number"),
         (&["check-history", "-", "--model", "kv", "--seed", "1"], "--seed"),
@@ -195,7 +195,7 @@ fn wrong_words_are_answered_with_the_usage() {
     ] {
         let said = synod(words, "");
         assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
-        assert!(said.err.contains(part) && said.err.contains("Usage: synod"), "{}", said.err);
+        assert!(said.err.contains(part), "{}", said.err);
     }
     let nowhere = synod(&["check-history", "no/such.jsonl", "--model", "kv"], "");
     assert_eq!((nowhere.status, &*nowhere.out), (2, ""));

@@ -11,6 +11,7 @@ mod docs;
 mod flaws;
 mod golden;
 mod history;
+mod interface;
 mod metrics;
 mod outsider;
 mod readers;

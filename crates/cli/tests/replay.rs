@@ -60,10 +60,10 @@ fn a_bad_recording_is_explained() {
         assert!(said.err.contains(why), "{text}: {}", said.err);
     }
     for (words, why) in [
-        (&["replay"][..], "Missing system name"),
-        (&["replay", "zookeeper"], "Missing file"),
+        (&["replay"][..], "<SYSTEM>"),
+        (&["replay", "zookeeper"], "<FILE>"),
         (&["replay", "raft", "x"], "Replay is not supported for “raft”"),
-        (&["replay", "zookeeper", "x", "y"], "Unexpected argument “y”"),
+        (&["replay", "zookeeper", "x", "y"], "unexpected argument 'y'"),
         (&["replay", "zookeeper", "no/such.jsonl"], "no/such.jsonl"),
     ] {
         let said = synod(words, "");

@@ -200,7 +200,7 @@ fn a_search_begins_where_a_run_has_come_to() {
 #[test]
 fn wrong_words_are_explained() {
     for (words, part) in [
-        (&["search"][..], "Missing system name"),
+        (&["search"][..], "<SYSTEM>"),
         (&["search", "tides"], "Unknown system “tides”"),
         (&["search", "raft", "--flaw", "none"], "choose from vote-not-durable"),
         (&["search", "raft", "--promise", "Peace"], "Unknown invariant “Peace”"),
@@ -213,7 +213,7 @@ fn wrong_words_are_explained() {
         (&["search", "raft", "--ask", "c1 sing"], "put x 7"),
         (&["search", "raft", "--max-states", "0"], "whole number from 1"),
         (&["search", "raft", "--seeds", "1..2"], "--seeds"),
-        (&["shrink"], "Missing file or link"),
+        (&["shrink"], "<RUN>"),
     ] {
         let said = synod(words, "");
         assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");

@@ -52,5 +52,5 @@ fn what_is_no_page_is_refused() {
     let said = synod(&["serve", "Cargo.toml"], "");
     assert_eq!((said.status, said.out.as_str()), (2, ""));
     assert!(said.err.contains("“Cargo.toml” is not a built page"), "{}", said.err);
-    assert!(synod(&["serve"], "").err.contains("Missing path to a built page"));
+    assert!(synod(&["serve"], "").err.contains("<PAGE>"));
 }

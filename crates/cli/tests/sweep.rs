@@ -133,9 +133,9 @@ fn all_flaws_are_looked_for_or_it_is_no_success() {
 }
 
 #[test]
-fn wrong_words_are_answered_with_the_usage() {
+fn wrong_arguments_are_explained() {
     for (words, part) in [
-        (&[][..], "Missing system name"),
+        (&[][..], "<SYSTEM>"),
         (&["viewstamps"], "Unknown system “viewstamps”"),
         (&["raft", "--seeds", "9"], "a non-empty range"),
         (&["raft", "--seeds", "9..9"], "a non-empty range"),
@@ -143,12 +143,12 @@ fn wrong_words_are_answered_with_the_usage() {
         (&["raft", "--seeds", "a..b"], "a non-empty range"),
         (&["raft", "--jobs", "0"], "from 1 to 256"),
         (&["raft", "--flaw", "sloth"], "Unknown bug “sloth” (choose from vote-not-durable, "),
-        (&["raft", "--flaw", "half-quorum", "--flaws"], "either --bug or --bugs"),
-        (&["raft", "--write", "x.md"], "--write requires --bugs"),
+        (&["raft", "--flaw", "half-quorum", "--flaws"], "cannot be used with"),
+        (&["raft", "--write", "x.md"], "--bugs"),
         (&["raft", "--until", "1s"], "--until"),
     ] {
         let said = synod(&[&["sweep"], words].concat(), "");
         assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
-        assert!(said.err.contains(part) && said.err.contains("Usage: synod fuzz"), "{}", said.err);
+        assert!(said.err.contains(part), "{}", said.err);
     }
 }

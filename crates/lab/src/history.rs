@@ -13,7 +13,7 @@ use crate::trace::{End, TraceError, open};
 
 mod read;
 
-pub use read::{BadLine, Lines, read};
+pub use read::{BadLine, Lines, Reader, read};
 
 /// Writes the history of a run and gives its digest at the end.
 pub type HistoryFn = fn(&SavedRun, End, &mut dyn Write) -> Result<String, TraceError>;

@@ -1,6 +1,6 @@
 //! Reads a history line by line. An error names the line.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::io::{self, BufRead};
 
@@ -33,25 +33,11 @@ pub enum BadLine {
     Unreadable(io::Error),
 }
 
-/// Reads a history, with one line for the start and one for the end of each operation.
+/// Reads a history in JSON Lines, with one line for the start and one for the end of each operation.
 pub fn read(from: &mut dyn BufRead, model: Model) -> Result<Lines, BadLine> {
-    let mut reader = Reader {
-        read: Lines { history: History::new(model), places: Vec::new(), processes: Vec::new() },
-        numbers: BTreeMap::new(),
-    };
-    let mut text = Vec::new();
-    for line in 1.. {
-        text.clear();
-        if from.read_until(b'\n', &mut text).map_err(BadLine::Unreadable)? == 0 {
-            break;
-        }
-        let wrong = |why: &str| BadLine::Wrong { line, why: why.to_owned() };
-        let text = str::from_utf8(&text).map_err(|_| wrong("invalid UTF-8"))?;
-        let Some(text) = object(text) else { continue };
-        reader.take(text).map_err(|why| BadLine::Wrong { line, why })?;
-        reader.read.places.push(line);
-    }
-    Ok(reader.read)
+    let mut reader = Reader::new(model, None);
+    reader.take_json(from)?;
+    Ok(reader.finish())
 }
 
 impl Lines {
@@ -74,34 +60,94 @@ impl Lines {
     }
 }
 
-struct Reader {
+/// Builds a history from its entries.
+#[derive(Debug)]
+pub struct Reader {
     read: Lines,
     numbers: BTreeMap<Value, Process>,
+    initial: Option<Json>,
+    keys: BTreeSet<Key>,
 }
 
 impl Reader {
-    fn take(&mut self, text: &str) -> Result<(), String> {
-        let fields: Map<String, Json> = serde_json::from_str(text).map_err(|error| {
-            let why = error.to_string();
-            let why = why.split(" at line").next().unwrap_or_default();
-            format!("expected a JSON object: {why} at column {}", error.column())
-        })?;
+    /// A reader for keys that start with this value, or else with null.
+    pub fn new(model: Model, initial: Option<Json>) -> Self {
+        let read =
+            Lines { history: History::new(model), places: Vec::new(), processes: Vec::new() };
+        Self { read, numbers: BTreeMap::new(), initial, keys: BTreeSet::new() }
+    }
+
+    /// Takes all lines of a text in JSON Lines.
+    pub fn take_json(&mut self, from: &mut dyn BufRead) -> Result<(), BadLine> {
+        for (line, text) in (1..).zip(from.split(b'\n')) {
+            let (text, wrong) =
+                (text.map_err(BadLine::Unreadable)?, |why| BadLine::Wrong { line, why });
+            let text = str::from_utf8(&text).map_err(|_| wrong("invalid UTF-8".to_owned()))?;
+            let Some(text) = object(text) else { continue };
+            let fields = serde_json::from_str(text).map_err(|error| {
+                let why = error.to_string();
+                let why = why.split(" at line").next().unwrap_or_default();
+                wrong(format!("expected a JSON object: {why} at column {}", error.column()))
+            })?;
+            self.take(line, &fields)?;
+        }
+        Ok(())
+    }
+
+    /// Takes the entry on this line. Those of Jepsen's nemesis are no client operations.
+    pub fn take(&mut self, line: usize, fields: &Map<String, Json>) -> Result<(), BadLine> {
+        let is = |name, value: &str| fields.get(name).is_some_and(|it| it == value);
+        if is("process", "nemesis")
+            && !self.numbers.contains_key(&Value::Text("nemesis".to_owned()))
+            && !is("type", "invoke")
+        {
+            return Ok(());
+        }
+        self.entry(line, fields).map_err(|why| BadLine::Wrong { line, why })?;
+        self.read.places.push(line);
+        Ok(())
+    }
+
+    /// The history.
+    pub fn finish(self) -> Lines {
+        self.read
+    }
+
+    /// Writes the initial value before the first operation on a key.
+    fn initialise(&mut self, line: usize, key: &Key) -> Result<(), String> {
+        let Some(initial) = &self.initial else { return Ok(()) };
+        if self.read.history.model() != Model::Mutex && self.keys.insert(key.clone()) {
+            let value =
+                scalar(initial).ok_or("the initial value must be a number, a string or null")?;
+            // No process of a file is null.
+            let (process, history) = (self.process(&Value::Null), &mut self.read.history);
+            history
+                .begin(process, key.clone(), Operation::Write(value))
+                .map_err(|why| why.to_string())?;
+            history.end(process, Ending::Ok(None)).map_err(|why| why.to_string())?;
+            self.read.places.extend([line, line]);
+        }
+        Ok(())
+    }
+
+    fn entry(&mut self, line: usize, fields: &Map<String, Json>) -> Result<(), String> {
         let name = scalar(fields.get("process").ok_or("missing field `process`")?);
         let name = name.filter(|name| *name != Value::Null);
         let name = name.ok_or("`process` must be a number or a string")?;
         let process = self.process(&name);
-        let f = text_of(&fields, "f")?;
+        let f = text_of(fields, "f")?;
         let key = fields.get("key").map_or(Some(Value::Null), scalar);
         let key = Key(key.ok_or("`key` must be a number, a string or null")?);
         let value = fields.get("value");
         let misuse = |why| format!("process {name} {why}");
-        match &*text_of(&fields, "type")?.trim().to_lowercase() {
+        match &*text_of(fields, "type")?.trim().to_lowercase() {
             "invoke" => {
                 let model = self.read.history.model();
                 let operation = operation(model, f, value)?;
                 if model == Model::Kv && key.0 == Value::Null {
                     return Err(format!("{f} needs a `key`"));
                 }
+                self.initialise(line, &key)?;
                 let begun = self.read.history.begin(process, key, operation);
                 begun.map_err(|why| misuse(why.to_string()))?;
             }

@@ -101,6 +101,10 @@ const SPELLINGS: [(&str, &[&str]); 4] = [
 /// The microseconds of a unit, by any of its names.
 fn unit_us(name: &str) -> Option<u64> {
     let is = |known: &str| known.eq_ignore_ascii_case(name);
+    // Hours are read but never written, so that older versions can read what this one writes.
+    if ["h", "hr", "hrs", "hour", "hours"].into_iter().any(is) {
+        return Some(3_600_000_000);
+    }
     let other = || SPELLINGS.iter().find(|(_, all)| all.iter().any(|known| is(known)));
     let (_, us, _) = UNITS.iter().find(|(known, _, _)| is(known)).or_else(|| {
         let (usual, _) = other()?;

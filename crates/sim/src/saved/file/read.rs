@@ -174,7 +174,7 @@ fn read_run(root: &Fields<'_>, names: &[&str]) -> Result<SavedRun, BadFile> {
     }
     root.allow(names)?;
     let lab = root.string("lab")?.ok_or_else(|| root.missing("lab"))?;
-    let mut run = SavedRun::new(&tidy_words(lab));
+    let mut run = SavedRun::new(&tidy_words(lab).replace(' ', "-"));
     run.title = root.string("title")?.map(tidy_text).unwrap_or_default();
     run.about = root.string("about")?.map(tidy_text).unwrap_or_default();
     run.questions = root.texts("questions")?.into_iter().map(tidy_text).collect();

@@ -1,0 +1,63 @@
+//! Progress on standard error: a bar in a terminal, and an occasional line in a log.
+
+use std::io::{self, Write};
+use std::time::Duration;
+
+use indicatif::{ProgressBar, ProgressStyle};
+
+/// The time between two lines in a log.
+const SILENCE: Duration = Duration::from_secs(2);
+
+/// The progress of a long command. It disappears from a terminal when it is dropped.
+pub(crate) struct Progress {
+    bar: ProgressBar,
+    logged: Duration,
+}
+
+impl Progress {
+    /// Progress towards this total, if one is known.
+    pub(crate) fn new(total: Option<u64>) -> Self {
+        let (bar, template) = match total {
+            Some(total) => (ProgressBar::new(total), "{bar:30} {msg}, {eta} left"),
+            None => (ProgressBar::no_length(), "{spinner} {msg}"),
+        };
+        bar.set_style(ProgressStyle::with_template(template).expect("the templates are valid"));
+        Self { bar, logged: Duration::ZERO }
+    }
+
+    /// Shows how much is done, with a text.
+    pub(crate) fn set(&mut self, done: u64, text: String) {
+        if self.bar.is_hidden() && self.logged + SILENCE <= self.elapsed() {
+            self.logged = self.elapsed();
+            self.print(&text);
+        }
+        self.bar.set_position(done);
+        self.bar.set_message(text);
+    }
+
+    /// Prints a line that stays. If standard error is closed, nobody reads it.
+    pub(crate) fn print(&self, line: &str) {
+        drop(self.suspend(|| writeln!(io::stderr().lock(), "{line}")));
+    }
+
+    /// Hides the bar while other output is written.
+    pub(crate) fn suspend<T>(&self, write: impl FnOnce() -> T) -> T {
+        self.bar.suspend(write)
+    }
+
+    /// The time since the start.
+    pub(crate) fn elapsed(&self) -> Duration {
+        self.bar.elapsed()
+    }
+
+    /// This count per second since the start.
+    pub(crate) fn rate(&self, count: u64) -> u128 {
+        u128::from(count) * 1_000 / self.elapsed().as_millis().max(1)
+    }
+}
+
+impl Drop for Progress {
+    fn drop(&mut self) {
+        self.bar.finish_and_clear();
+    }
+}

@@ -1,0 +1,190 @@
+//! What scripts rely on: the released commands, options and exit codes, names, JSON, and safe outputs.
+
+use std::fs;
+use std::path::PathBuf;
+
+use serde_json::Value;
+
+use crate::common::synod;
+
+const RUN: &str = "lab = \"raft\"\nuntil = \"400ms\"\n";
+
+/// Every command and option of release `c6335ca`, with its exit status. `RUN` is on standard input.
+const RELEASED: &[(&str, i32)] = &[
+    ("--help", 0),
+    ("-h", 0),
+    ("--version", 0),
+    ("-V", 0),
+    ("help search", 0),
+    ("run - --until 1s --until=2s --seed 7 --trace OUT1 --history OUT2 --metrics OUT3", 0),
+    ("run --seed 1 --metrics - -- -", 0),
+    ("link - --base https://example.org/", 0),
+    ("show -", 0),
+    ("draw - --at 1ms --theme dark --size 480x300 --logs --out -", 0),
+    ("draw - -o OUT1.svg", 0),
+    ("scenarios", 0),
+    ("scenarios duel", 0),
+    ("history - --until 1s --seed 2 -o OUT1", 0),
+    ("history - --out OUT1", 0),
+    ("sweep paxos --seeds ..2 --jobs 1", 0),
+    ("sweep paxos --seeds 0..40 --flaw reports-ignored", 1),
+    ("sweep paxos --flaws --seeds 0..1 --write OUT1", 1),
+    ("search raft --servers 2 --set noop=off --timeouts 1 --crashes 1 --drops 1 --max-depth 3", 0),
+    ("search raft --duplicates 1 --disks fast --ask - --max-states 10", 0),
+    ("search paxos --flaw reports-ignored --promise Agreement", 1),
+    ("search raft --from -", 2),
+    ("shrink -", 2),
+    ("check-history - --model kv --max-states 5", 2),
+    ("replay zookeeper -", 2),
+    ("experiment servers --place rack --seeds 1 --csv OUT1 --jobs 2", 0),
+    ("experiment servers raft --delay 1ms --fsync 1ms --seeds 0", 2),
+    ("serve nowhere - --port 1", 2),
+    ("fly", 2),
+];
+
+fn folder(name: &str) -> PathBuf {
+    let folder = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
+    drop(fs::remove_dir_all(&folder));
+    fs::create_dir_all(&folder).unwrap();
+    folder
+}
+
+fn json(line: &str, input: &str) -> Value {
+    let words: Vec<&str> = line.split(' ').chain(["--json"]).collect();
+    let said = synod(&words, input);
+    serde_json::from_str(&said.out).unwrap_or_else(|why| panic!("{line}: {why}: {}", said.err))
+}
+
+#[test]
+fn released_commands_keep_their_options_and_exit_codes() {
+    let out = folder("released").join("out");
+    for (line, status) in RELEASED {
+        let words: Vec<String> =
+            line.split(' ').map(|it| it.replace("OUT", out.to_str().unwrap())).collect();
+        let said = synod(&words.iter().map(String::as_str).collect::<Vec<_>>(), RUN);
+        assert_eq!(said.status, *status, "{line}: {}", said.err);
+        assert_eq!(said.err.starts_with("error:"), *line == "fly", "{line}: {}", said.err);
+    }
+}
+
+#[test]
+fn systems_and_scenarios_are_accepted_as_synod_prints_them() {
+    let duel = synod(&["run", "-"], &synod(&["scenarios", "Duel"], "").out).out;
+    for name in ["duel", "DUEL", duel.split(" (").next().unwrap()] {
+        assert_eq!(synod(&["run", name], "").out, duel, "{name}");
+    }
+    let titles = catalog::SYSTEMS.iter().map(|system| (system.title, system.name));
+    for (title, name) in titles.chain([("Basic Paxos", "paxos"), ("multi-paxos", "multipaxos")]) {
+        assert_eq!(json("run - --until 1ms", &format!("lab = \"{title}\""))["system"], name);
+    }
+    assert_eq!(json("fuzz Multi-Paxos --seeds 0..1", "")["runs"], 1);
+    assert_eq!(json("run two-phases --until 1h", "")["at_us"], 3_600_000_000_u64);
+    assert!(synod(&["run", "leader-crsah"], "").err.contains("Did you mean “leader-crash”?"));
+    assert!(synod(&["model-chek"], "").err.contains("'model-check'"));
+    assert!(synod(&["completions", "bash"], "").out.contains("--max-states"));
+}
+
+#[test]
+fn json_agrees_with_the_report() {
+    let (run, text) = (json("run empty-promise", ""), synod(&["run", "empty-promise"], "").out);
+    for value in [&run["digest"], &run["link"], &run["violation"]["evidence"]] {
+        assert!(text.contains(value.as_str().unwrap()), "{value}");
+    }
+    assert_eq!(run["invariants"][0]["state"], "violated");
+    let fuzz = json("fuzz paxos --seeds 0..40 --bug reports-ignored", "");
+    assert_eq!(fuzz["failed"], fuzz["violations"].as_array().unwrap().len());
+    assert_eq!(synod(&["run", fuzz["violations"][0]["link"].as_str().unwrap()], "").status, 1);
+    assert_eq!(json("model-check paxos --max-depth 2", "")["result"], "depth-limit");
+    let found = json("model-check paxos --bug reports-ignored", "");
+    assert_eq!(synod(&["run", found["counterexample"]["link"].as_str().unwrap()], "").status, 1);
+    assert_eq!(json("check-history - --model kv", "")["verdict"], "linearizable");
+    assert_eq!(json("experiment servers --seeds 1", "")["rows"][0]["servers"], 3);
+}
+
+#[test]
+fn no_output_overwrites_the_input_or_another_output() {
+    let folder = folder("overwrite");
+    let [input, linked, out, again] =
+        ["a.toml", "b.svg", "out", "./out"].map(|it| folder.join(it).display().to_string());
+    fs::write(&input, RUN).unwrap();
+    fs::hard_link(&input, &linked).unwrap();
+    for (words, why) in [
+        (&["run", &input, "--metrics", &input][..], "would overwrite the input"),
+        (&["history", &input, "-o", &linked], "would overwrite the input"),
+        (&["draw", &input, "-o", &linked], "would overwrite the input"),
+        (&["run", &input, "--trace", &out, "--history", &again], "name the same file"),
+        (&["run", &input, "--json", "--trace", "-"], "can write to standard output"),
+        (&["run", &input, "--trace", &out, "--metrics", "m.JSON"], "no format “json”"),
+    ] {
+        let said = synod(words, "");
+        assert!(said.status == 2 && said.err.contains(why), "{words:?}: {}", said.err);
+        assert_eq!(fs::read_to_string(&input).unwrap(), RUN);
+        assert_eq!(fs::read_dir(&folder).unwrap().count(), 2, "{words:?}");
+    }
+    synod(&["run", &input, "--metrics", &format!("{out}.PROM")], "");
+    assert!(fs::read_to_string(format!("{out}.PROM")).unwrap().ends_with("# EOF\n"));
+}
+
+#[test]
+fn a_comparison_has_one_link_that_opens_both_runs() {
+    let report = synod(&["run", catalog::COMPARISONS[0].slug], "").out;
+    let links: Vec<&str> = report.split_whitespace().filter(|it| it.starts_with("#s=")).collect();
+    assert_eq!(links.len(), 1);
+    assert!(synod(&["run", links[0]], "").out.contains("Compared with"));
+}
+
+#[test]
+fn a_jepsen_history_is_read_as_edn() {
+    let history = "; register\n[{:process 0, :type :invoke, :f :write, :value [7 3], :time 1}\n\
+        {:process :nemesis, :type :info, :f :start, :value [:isolated {\"n1\" #{\"n2\"}}]}\n\
+        #jepsen.history.Op{:process 0, :type :ok, :f :write, :value [7 3]}\n\
+        {:process 1, :type :invoke, :f :cas, :value [7 [3 4]]}\n\
+        {:process 1, :type :info, :f :cas, :value :timed-out}\n\
+        {:process 2, :type :invoke, :f :read, :value [7 nil]}\n\
+        {:process 2,\n :type :ok, :f :read, :value [7 READ]}]";
+    let check = |text: &str| synod(&["check-history", "-", "--model", "register"], text);
+    assert_eq!(check(&history.replace("READ", "4")).out, "linearizable\n");
+    assert!(check(&history.replace("READ", "5")).out.starts_with("not linearizable\nline 8: "));
+    for (text, why) in [
+        (history[..200].to_owned(), "Line 4: invalid EDN"),
+        (format!("{{:value {}", "[".repeat(100_000)), "levels deep"),
+        ("{:process 0, :type :invoke, :f \"\u{1b}[31m\"}".to_owned(), "unknown operation “[31m”"),
+    ] {
+        let said = check(&text);
+        assert!(said.status == 2 && said.err.contains(why), "{why}: {}", said.err);
+    }
+}
+
+#[test]
+fn keys_can_start_with_another_value() {
+    let history = r#"{"process":0,"type":"invoke","f":"get","key":"k"}
+        {"process":0,"type":"ok","f":"get","key":"k","value":""}"#;
+    let check =
+        |more: &[&str]| synod(&[&["check-history", "-", "--model", "kv"], more].concat(), history);
+    assert!(check(&[]).status == 1 && check(&[]).err.contains("add --initial"));
+    assert_eq!(check(&["--initial", ""]).status, 0);
+    assert!(check(&["--initial", "0"]).out.starts_with("not linearizable\nline 2: "));
+}
+
+#[test]
+fn a_check_that_runs_out_of_time_is_unknown() {
+    let line = |process: u32, kind, f, value: u32| {
+        format!("{{:process {process} :type :{kind} :f :{f} :value {value}}}\n")
+    };
+    let mut history: String = (0..40).map(|it| line(it, "invoke", "write", it)).collect();
+    history.extend((0..40).map(|it| line(it, "ok", "write", it)));
+    history
+        .extend((0..40).flat_map(|it| [line(it, "invoke", "read", 0), line(it, "ok", "read", it)]));
+    let words = [
+        "check-history",
+        "-",
+        "--model",
+        "register",
+        "--max-states",
+        "99999999999",
+        "--timeout",
+        "1ms",
+    ];
+    let said = synod(&words, &history);
+    assert_eq!((said.status, said.out.as_str()), (2, "unknown\n"));
+}
