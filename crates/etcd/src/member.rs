@@ -243,7 +243,10 @@ impl Member {
                 Event::Applied { index, entry, result } => {
                     self.after_apply(now, index, entry, result, out);
                 }
-                Event::Restored => self.notify_watchers(out),
+                Event::Restored => {
+                    self.notify_watchers(out);
+                    self.cancel_unserved_watches(out);
+                }
                 Event::ReadReady(caller) => self.serve_read(caller, out),
                 Event::ReadRefused(caller) => self.finish(caller, Err(mvcc::Error::NoLeader), out),
             }
@@ -271,6 +274,8 @@ impl Member {
         } else if let Some(configuration) = &entry.configuration {
             let at = raft::Position { term: entry.term, index };
             self.finish_change(at, **configuration, out);
+            self.dismiss_removed(at, out);
+            self.cancel_unserved_watches(out);
         }
         if self.raft().leads() && entry.term == self.raft().term() && !self.is_primary() {
             self.promote(now, out);

@@ -10,12 +10,25 @@ const REPLICATED: Search = Search {
     settings: &[("servers", "2"), ("clients", "2"), ("pre-vote", "off")],
     workload: &["c1 put a 1", "c2 get a"],
     timeouts: &[("election", 1)],
-    disks: Disks::Any,
+    ..Search::PLAIN
+};
+
+/// Two clients take a lock in turn, on one member.
+const LOCKED: Search = Search {
+    settings: &[("servers", "1"), ("clients", "2"), ("work", "1s")],
+    workload: &["c1 acquire", "c2 acquire"],
+    timeouts: &[("election", 1), ("work", 1), ("lease", 1)],
+    disks: Disks::Fast,
     ..Search::PLAIN
 };
 
 impl ModelChecking for Etcd {
     fn searches(&self) -> &'static [Search] {
-        &[REPLICATED, Search { flaw: "local-read", ..REPLICATED }]
+        &[
+            REPLICATED,
+            Search { flaw: "local-read", ..REPLICATED },
+            Search { flaw: "no-recheck", ..LOCKED },
+            Search { flaw: "watch-from-now", timeouts: &[("election", 1), ("work", 1)], ..LOCKED },
+        ]
     }
 }

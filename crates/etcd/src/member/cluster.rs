@@ -2,11 +2,12 @@
 
 use mvcc::Error;
 use protocol::{Effects, Micros, NodeId, majority};
-use raft::{BadChange, Change, ChangeRefusal, Configuration, Position};
+use raft::{Append, BadChange, Change, ChangeRefusal, Configuration, Position};
 
 use super::Member;
 use super::requests::{Progress, Stage};
 use crate::api::{MemberStatus, Request, Response};
+use crate::message::Message;
 
 impl Member {
     pub(super) fn status(&self) -> MemberStatus {
@@ -108,6 +109,19 @@ impl Member {
                 (0 < others && connected - 1 < majority(others)).then_some(Error::Unhealthy)
             }
             Change::Remove(_) | Change::Promote(_) | Change::Replace { .. } => None,
+        }
+    }
+
+    /// Tells the members that the entry at `at` removes that it is committed. Raft no longer sends
+    /// to them, and they would go on accepting clients.
+    pub(super) fn dismiss_removed(&self, at: Position, out: &mut impl Effects<Self>) {
+        let raft = self.raft();
+        let members = |index| raft.membership().as_of(index).members();
+        let removed = members(at.index.previous()).without(members(at.index));
+        for member in removed.iter().filter(|member| raft.leads() && *member != raft.id()) {
+            let (term, entries) = (raft.term(), std::iter::empty().collect());
+            let append = Append { term, previous: at, entries, commit: at.index };
+            out.send_at_once(member, Message::Raft(raft::Message::Append(append)));
         }
     }
 

@@ -114,4 +114,10 @@ impl Member {
             watcher.send(WatchResponse::Cancelled(Error::NoLeader), out);
         }
     }
+
+    /// Ends all streams if it is no longer a voter.
+    pub(super) fn cancel_unserved_watches(&mut self, out: &mut impl Effects<Self>) {
+        let Some(error) = self.unavailable() else { return };
+        self.watchers.drain(..).for_each(|it| it.send(WatchResponse::Cancelled(error), out));
+    }
 }

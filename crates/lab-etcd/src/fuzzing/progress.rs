@@ -17,17 +17,17 @@ pub(super) const STALLS: &[StallCause] = &[
     StallCause {
         name: "lease not revoked",
         words: "a lease that nobody renews is not revoked",
-        source: "etcd API, Lease",
+        source: "etcd documentation, API",
     },
     StallCause {
         name: "watch behind",
         words: "a watch does not catch up",
-        source: "etcd API guarantees",
+        source: "etcd documentation, API guarantees",
     },
     StallCause {
         name: "no holder",
         words: "clients contend for a lock or the leadership, and none of them gets it",
-        source: "etcd, package concurrency",
+        source: "etcd concurrency package",
     },
     StallCause {
         name: "disruptive member",
@@ -124,7 +124,7 @@ impl Progress {
         }
         let apps = || world.etcd().client_ids().iter().filter_map(|id| world.app(id));
         let watches = || apps().flat_map(|app| app.client().watches());
-        // A removed member goes on serving its watches, in silence.
+        // A member that has missed its removal keeps its watches, in silence.
         let members = leader.raft().configuration().members();
         if watches().any(|open| open.stream.is_some_and(|(at, _)| !members.contains(at))) {
             return None;

@@ -1,15 +1,16 @@
 //! What the invariants share: a checker as a monitor, and the committed store.
 
-use std::hash::Hash;
+use std::hash::{Hash, Hasher};
 
 use etcd::Applied;
-use lab::kit::{self, Cluster, Invariant, Memory, Node};
+use lab::kit::{Cluster, Node};
 use mvcc::Store;
 use raft::Index;
 use sim::{Event, World};
+use verify::{Monitor, Property};
 
 /// A violation.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug)]
 pub(super) struct Finding {
     text: String,
     /// The broken assumption that explains it.
@@ -28,37 +29,58 @@ impl Finding {
 
 /// Checks one invariant, step by step.
 pub(super) trait Check: Clone + Default + Hash + 'static {
+    /// The condition under which it is guaranteed. A [`Finding`] names a breach as its cause.
+    const ASSUMPTION: Option<&'static str> = None;
+
     /// Takes in the events of a step, and reports the violations among them.
     fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>], found: &mut Vec<Finding>);
 }
 
-/// A checker with its finding in the last step.
-#[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Checked<C> {
+/// A checker, with its finding in the last step.
+#[derive(Clone)]
+struct Checked<C> {
+    property: Property,
     check: C,
     finding: Option<Finding>,
 }
 
-impl<C: Check> Memory for Checked<C> {
-    fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
-        let mut found = Vec::new();
-        self.check.observe(world, events, &mut found);
-        self.finding = found.into_iter().min_by_key(|finding| finding.cause.is_some());
-    }
-}
-
-/// An invariant without assumptions of its own.
-pub(super) const fn invariant<C: Check>(
+/// The monitor of an invariant, by its name, its statement and its source.
+pub(super) fn monitor<C: Check>(
     name: &'static str,
     words: &'static str,
     source: &'static str,
-) -> Invariant<Checked<C>> {
-    kit::invariant(|_, it| Some(it.finding.as_ref()?.text.clone()), name, words, source)
+) -> Box<dyn Monitor<Cluster>> {
+    let property = Property { name, words, source };
+    Box::new(Checked { property, check: C::default(), finding: None })
 }
 
-/// The broken assumption behind the finding, for [`Invariant::assuming`].
-pub(super) fn cause<C>(_: &World<Cluster>, checked: &Checked<C>) -> Option<String> {
-    checked.finding.as_ref()?.cause.clone()
+impl<C: Check> Monitor<Cluster> for Checked<C> {
+    fn property(&self) -> Property {
+        self.property
+    }
+
+    fn assumption(&self) -> Option<&'static str> {
+        C::ASSUMPTION
+    }
+
+    fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
+        let mut found = Vec::new();
+        self.check.observe(world, events, &mut found);
+        self.finding = found.into_iter().min_by_key(|finding| finding.cause.is_some());
+        Some(self.finding.as_ref()?.text.clone())
+    }
+
+    fn broken_assumption(&self, _: &World<Cluster>) -> Option<String> {
+        self.finding.as_ref()?.cause.clone()
+    }
+
+    fn remember(&self, mut into: &mut dyn Hasher) {
+        self.check.hash(&mut into);
+    }
+
+    fn copy(&self) -> Box<dyn Monitor<Cluster>> {
+        Box::new(self.clone())
+    }
 }
 
 /// The store after the last entry that any member has applied.

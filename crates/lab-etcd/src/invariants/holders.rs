@@ -114,6 +114,9 @@ impl MutualExclusion {
 }
 
 impl Check for MutualExclusion {
+    const ASSUMPTION: Option<&'static str> =
+        Some("A holder stops before its lease ends or its key is deleted");
+
     fn observe(
         &mut self,
         world: &World<Cluster>,
@@ -146,6 +149,9 @@ pub(super) struct NoStaleWrite {
 }
 
 impl Check for NoStaleWrite {
+    const ASSUMPTION: Option<&'static str> =
+        Some("Fencing is on, or each write arrives while its lock is held");
+
     fn observe(
         &mut self,
         world: &World<Cluster>,
@@ -224,6 +230,8 @@ impl NoOrphanedLock {
 }
 
 impl Check for NoOrphanedLock {
+    const ASSUMPTION: Option<&'static str> = Some("No console command overwrites a holder's key");
+
     fn observe(
         &mut self,
         world: &World<Cluster>,

@@ -130,6 +130,8 @@ impl LeaseDuration {
 }
 
 impl Check for LeaseDuration {
+    const ASSUMPTION: Option<&'static str> = Some("The leader's clock does not run fast");
+
     fn observe(
         &mut self,
         world: &World<Cluster>,

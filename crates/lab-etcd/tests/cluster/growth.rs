@@ -9,7 +9,7 @@ fn a_run_ten_times_as_long_has_at_most_twelve_times_the_steps() {
         "pause s1",
         "isolate s1",
         "clog c1",
-        "fsync s1 constant 10min",
+        "fsync s1 constant 10s",
         "flap s1 off 3s on 3s",
     ] {
         let mut test = Test::new("think=1s workload=mixed recipe=lock work=1s storage=fenced");

@@ -41,6 +41,14 @@ fn a_change_that_would_endanger_the_quorum_is_refused() {
 }
 
 #[test]
+fn the_clients_of_a_removed_member_move_on() {
+    let mut test = Test::new("require-leader=off");
+    test.act("c3 discover k; c1 member remove 3; c3 put k 1").wait(100);
+    assert!(matches!(test.result(), Some(Ok(_))));
+    assert_eq!((test.member(3).watchers().len(), test.member(1).watchers().len()), (0, 1));
+}
+
+#[test]
 fn leadership_moves_only_to_a_voter() {
     let mut test = Test::new("spare=1");
     assert_eq!(error(&mut test, "c1 move-leader 4"), Error::BadLeaderTransferee);
