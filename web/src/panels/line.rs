@@ -2,7 +2,7 @@
 
 use scene::ConsolePanel;
 use yew::{
-    AttrValue, Callback, Html, InputEvent, KeyboardEvent, Properties, SubmitEvent,
+    AttrValue, Callback, Event, Html, InputEvent, KeyboardEvent, Properties, SubmitEvent,
     function_component, html, use_state,
 };
 
@@ -85,6 +85,12 @@ fn CommandLine(props: &LineProps) -> Html {
         let typed = typed.clone();
         move |event: InputEvent| typed.set(typed.with(events::typed(&event)))
     };
+    let onpaste = {
+        let typed = typed.clone();
+        move |event: Event| {
+            events::paste(&event, on_one_line).into_iter().for_each(|it| typed.set(typed.with(it)));
+        }
+    };
     let onkeydown = {
         let typed = typed.clone();
         move |event: KeyboardEvent| {
@@ -121,7 +127,7 @@ fn CommandLine(props: &LineProps) -> Html {
             if let Some(console) = &props.console { { transcript(console) } }
             <label class="form-field wide">{ format!("Command for {}", props.client) }
                 <input class="field command" type="text" value={text} maxlength="200" autocomplete="off" autocapitalize="off" spellcheck="false" {placeholder}
-                    aria-describedby={REFUSED_ID} aria-invalid={props.refused.is_some().to_string()} {oninput} {onkeydown} />
+                    aria-describedby={REFUSED_ID} aria-invalid={props.refused.is_some().to_string()} {oninput} {onpaste} {onkeydown} />
             </label>
             <button type="submit" class="button primary small">{ "Send" }</button>
             { refusal(props.refused.as_ref()) }
@@ -133,6 +139,14 @@ fn CommandLine(props: &LineProps) -> Html {
     }
 }
 
+/// Pasted text whose line breaks the field must not turn into spaces. Continued lines are joined.
+/// Empty lines separate the parts of a command, so text that has any keeps each break as `⏎`.
+fn on_one_line(pasted: &str) -> Option<String> {
+    let text = pasted.trim().replace("\r\n", "\n");
+    let separator = if text.contains("\n\n") { "⏎" } else { " " };
+    text.contains('\n').then(|| text.replace("\\\n", "").replace('\n', separator))
+}
+
 /// Commands and their output, as a terminal shows them.
 fn transcript(console: &ConsolePanel) -> Html {
     let prompt =
@@ -142,7 +156,7 @@ fn transcript(console: &ConsolePanel) -> Html {
             <>
                 <p>{ prompt.clone() }<b>{ command.clone() }</b></p>
                 if let Some(output) = output {
-                    <p><samp>{ output.clone() }</samp></p>
+                    <p><samp class={output.starts_with("+-").then_some("tabular")}>{ output.clone() }</samp></p>
                 } else {
                     <p class="pending">{ "No reply yet. Messages are delivered only while the run plays." }</p>
                 }
@@ -162,7 +176,14 @@ fn transcript(console: &ConsolePanel) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use super::{AttrValue, Typed};
+    use super::{AttrValue, Typed, on_one_line};
+
+    #[test]
+    fn pasted_line_breaks_are_kept_only_where_they_matter() {
+        assert_eq!(on_one_line("put a 1\n"), None);
+        assert_eq!(on_one_line("put a \\\n1\n2").unwrap(), "put a 1 2");
+        assert_eq!(on_one_line("txn\r\n\r\nget a\r\n").unwrap(), "txn⏎⏎get a");
+    }
 
     #[test]
     fn a_line_is_empty_once_it_is_sent_and_what_was_sent_comes_back() {

@@ -3,7 +3,8 @@
 use scene::within;
 use wasm_bindgen::JsCast;
 use web_sys::{
-    Element, HtmlDialogElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement,
+    DataTransfer, Element, HtmlDialogElement, HtmlInputElement, HtmlSelectElement,
+    HtmlTextAreaElement,
 };
 use yew::{Event, InputEvent, KeyboardEvent, MouseEvent, PointerEvent, SubmitEvent, TargetCast};
 
@@ -12,6 +13,18 @@ use super::bounds;
 /// The text of a field after typing into it.
 pub(crate) fn typed(event: &InputEvent) -> String {
     text_of(event.target_dyn_into::<Element>())
+}
+
+/// Pastes what `convert` makes of the clipboard's text, and returns the new text of the field.
+/// If it gives nothing, the browser pastes as usual.
+pub(crate) fn paste(event: &Event, convert: fn(&str) -> Option<String>) -> Option<String> {
+    let clipboard = js_sys::Reflect::get(event, &"clipboardData".into()).ok()?;
+    let text = convert(&clipboard.dyn_ref::<DataTransfer>()?.get_data("text/plain").ok()?)?;
+    let field = event.target_dyn_into::<HtmlInputElement>()?;
+    let (start, end) = (field.selection_start().ok()??, field.selection_end().ok()??);
+    field.set_range_text_with_start_and_end_and_mode(&text, start, end, "end").ok()?;
+    event.prevent_default();
+    Some(field.value())
 }
 
 /// The value of a field or a list after a choice.
