@@ -87,3 +87,12 @@ fn a_recording_of_redis_matches_and_a_difference_exits_with_1() {
     assert_eq!(said.status, 1);
     assert!(said.out.starts_with("line 2: SET lock B NX PX 600000: output (nil), recorded OK\n"));
 }
+
+#[test]
+fn a_recording_of_etcd_matches_and_names_the_bug_of_the_real_server() {
+    let recording = include_str!("../../lab-etcd/tests/recordings/etcdctl-3.4.23.jsonl");
+    let said = synod(&["replay", "etcd", "-"], recording);
+    assert_eq!(said.status, 0);
+    assert!(said.out.starts_with("line 122: known bug of the recorded server: a watch from"));
+    assert!(said.out.ends_with("\n395 steps replayed, 392 compared, 0 differences\n"));
+}

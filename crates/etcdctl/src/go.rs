@@ -82,9 +82,11 @@ pub(crate) fn parse_int(text: &str, radix: u32) -> Result<i64, String> {
     i64::from_str_radix(text, radix).map_err(|error| number_error("ParseInt", text, &error))
 }
 
-/// `strconv.ParseInt` with base 0, where a prefix gives the base.
+/// `strconv.ParseInt` with base 0, where a prefix gives the base and `_` groups digits.
 pub(crate) fn parse_literal(text: &str) -> Result<i64, String> {
     let (sign, number) = text.split_at(usize::from(text.starts_with(['+', '-'])));
+    let is_grouped = number.split('_').all(|group| !group.is_empty());
+    let number = if is_grouped { number.replace('_', "") } else { number.to_owned() };
     let number = number.to_ascii_lowercase();
     let prefixed =
         [("0x", 16), ("0o", 8), ("0b", 2), ("0", 8)].iter().find_map(|(prefix, radix)| {

@@ -89,7 +89,7 @@ impl CommandLine for Etcd {
         let line = self.print(config, &command);
         if LINE_MAX < line.chars().count() {
             Err(ActionError::Never(format!("A command has at most {LINE_MAX} characters")))
-        } else if line.contains(char::is_control) {
+        } else if line.contains(|letter: char| letter.is_control() || letter == '⏎') {
             let why = r#"Enter a line break in a transaction, as in txn then put a "1\n2""#;
             Err(ActionError::Never(why.to_owned()))
         } else {

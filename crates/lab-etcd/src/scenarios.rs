@@ -24,7 +24,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     search: Some(ModelChecker::of::<Etcd>()),
     trace: Some(lab::trace::write::<AsFacts<Etcd>>),
     history: Some(lab::history::write::<Etcd>),
-    replay: None,
+    replay: Some(lab::replay::in_terminal::<crate::replay::Etcdctl>),
 };
 
 /// The scenario files, in the order of the gallery.

@@ -1,5 +1,9 @@
 //! The tests of the etcd lab, in one binary.
 
 mod cluster;
+mod console;
 mod fuzzing;
+mod harness;
 mod model_check;
+mod recipes;
+mod recordings;

@@ -112,7 +112,7 @@ pub struct Event {
     pub kind: EventKind,
     /// The new state. For a delete it is a tombstone: only `key` and `mod_revision` are set.
     pub kv: KeyValue,
-    /// The state at the revision before, unless the key did not exist or that is compacted.
+    /// The state at the revision before, unless the change creates the key or that is compacted.
     pub prev_kv: Option<KeyValue>,
 }
 

@@ -176,10 +176,12 @@ impl Store {
             EventKind::Put => self.keys.set(kv.key.clone(), kv.clone()),
             EventKind::Delete => self.keys.unset(&kv.key),
         }
-        let unchanged_so_far = old.as_ref().is_some_and(|old| old.mod_revision < self.revision);
-        let prev_kv = match unchanged_so_far {
-            true => old,
-            false => events.iter().find(|e| e.kv.key == kv.key).and_then(|e| e.prev_kv.clone()),
+        // A transaction can delete a key that it has just written.
+        let prev_kv = match old {
+            Some(old) if old.mod_revision == self.revision => {
+                events.iter().find(|it| it.kv.key == kv.key).and_then(|it| it.prev_kv.clone())
+            }
+            old => old,
         };
         events.push(Event { kind, kv, prev_kv });
     }

@@ -107,6 +107,8 @@ impl Arguments {
         let mut rest = letters.chars();
         let Some(letter) = rest.next() else { return Ok(()) };
         let Some(flag) = known.iter().find(|flag| flag.short == Some(letter)) else {
+            // Go names the first byte.
+            let letter = char::from(letters.as_bytes()[0]);
             return usage(format!("unknown shorthand flag: '{letter}' in -{letters}"));
         };
         flag.require_support()?;

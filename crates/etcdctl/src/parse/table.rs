@@ -175,7 +175,7 @@ fn no_command<T>(path: &[String]) -> Result<T, ParseError> {
     let mut all: Vec<_> = COMMANDS.iter().filter_map(|spec| spec.path.split(' ').next()).collect();
     all.dedup();
     let all = all.join(", ");
-    let Some(first) = path.first().filter(|first| *first != "help") else {
+    let Some(first) = path.first().filter(|first| !["", "help"].contains(&first.as_str())) else {
         return unsupported(format!("Enter one of {all}. Add --help to see its flags"));
     };
     let choices = subcommands(first).join(", ");

@@ -28,14 +28,11 @@ pub(super) fn print(command: &Command, header: Header, reply: &Reply) -> Option<
             out.header(header);
             ids.iter().for_each(|id| out.add("ID", id.0));
         }
-        Reply::Members(members) | Reply::MemberAdded(_, members) => {
-            (!matches!(command, Command::MemberPromote(_))).then_some(())?;
+        Reply::Members(members) if *command == Command::MemberList => {
             out.header(Header { revision: 0, ..header });
-            if *command == Command::MemberList {
-                members.iter().for_each(|member| out.member(member));
-            }
+            members.iter().for_each(|member| out.member(member));
         }
-        Reply::LeaderMoved(_) => return None,
+        Reply::Members(_) | Reply::MemberAdded(..) | Reply::LeaderMoved(_) => return None,
         Reply::Status(all) => all.iter().for_each(|status| out.status(status)),
         Reply::Health(all) => all.iter().for_each(|health| out.health(health)),
     }

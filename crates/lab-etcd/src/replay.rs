@@ -1,0 +1,169 @@
+//! Replays a recording of `etcdctl`: each command goes from a simulated client through a cluster
+//! of three members and back (`docs/recording.md`).
+
+use std::rc::Rc;
+
+use etcd::{Action, App, Command, Exchange, Line, Member};
+use etcdctl::{Format, Header, Invocation, ParseError, Printed, Reply};
+use lab::replay::{Comparison, Recorded, Session, Terminal};
+use mvcc::{Event, EventKind, LeaseId};
+use protocol::{Micros, NodeId};
+
+use crate::nodes::Nodes;
+use crate::system::{Etcd, SPEC};
+
+/// Heartbeats make each simulated second cost time.
+const CASE_MAX: Micros = Micros(3_600_000_000);
+/// How long a command such as `watch` runs before it is interrupted.
+const QUIET_MS: u64 = 90;
+const LOST_DELETE: &str = "a watch from the compacted revision loses a delete at that revision \
+    (fixed in etcd 3.4.36 and 3.5.18)";
+
+/// One console, connected to the leader of a new cluster.
+pub(crate) struct Etcdctl {
+    session: Session,
+    leader: NodeId,
+    /// The leases that `$L1`, `$L2` and so on stand for.
+    leases: Vec<LeaseId>,
+}
+
+impl Terminal for Etcdctl {
+    fn open() -> Self {
+        let mut session = Session::new::<Etcd>(SPEC.name, &[("servers", "3"), ("clients", "1")]);
+        let leader =
+            session.play_until(|it| Some(it.world.members().find(|(_, it)| it.is_primary())?.0));
+        let leader = leader.expect("a healthy cluster elects a leader");
+        let mut terminal = Self { session, leader, leases: Vec::new() };
+        terminal.act(Action::Connect(leader));
+        terminal
+    }
+
+    fn run(&mut self, recorded: Recorded<'_>) -> Result<Comparison, String> {
+        let with_leases = |text: &str| self.with_leases(text, Format::Simple);
+        let args: Vec<_> = recorded.args.iter().map(|arg| with_leases(arg)).collect();
+        let invocation = Invocation::from_args(&args, &with_leases(recorded.stdin));
+        let printed = match &invocation {
+            Ok(invocation) => self.execute(invocation.clone())?,
+            Err(ParseError::Usage(why) | ParseError::Unsupported(why)) => Printed::error(why),
+        };
+        let format = invocation.as_ref().map_or(Format::Simple, |it| it.style.format);
+        let (Ok(was) | Err(was)) = recorded.output;
+        let was = without_ids(&self.with_leases(was, format));
+        let is = without_ids(printed.failure().unwrap_or(&printed.out));
+        Ok(if is == was {
+            Comparison::Same
+        } else if invocation
+            .is_ok_and(|it| self.without_compacted_deletes(&it).as_ref() == Some(&was))
+        {
+            Comparison::UpstreamBug(LOST_DELETE)
+        } else {
+            Comparison::Differs { is: format!("{is:?}"), was: format!("{was:?}") }
+        })
+    }
+
+    fn sleep(&mut self, ms: u64) -> Result<(), &'static str> {
+        self.session.sleep(ms, CASE_MAX).then_some(()).ok_or("a case must last less than an hour")
+    }
+}
+
+fn app(session: &Session) -> &App {
+    session.world.node(session.client).and_then(etcd::Node::app).expect("the client runs")
+}
+
+fn newest(session: &Session) -> &Exchange {
+    app(session).console().next_back().expect("a command was entered")
+}
+
+impl Etcdctl {
+    fn act(&mut self, action: Action) {
+        self.session.command(self.session.world.config().command(Command::App(action)));
+    }
+
+    fn store(&self) -> &mvcc::Store {
+        self.session.world.member(self.leader).map(Member::store).expect("the leader runs")
+    }
+
+    fn execute(&mut self, invocation: Invocation) -> Result<Printed, String> {
+        let is_grant = matches!(invocation.command, etcdctl::Command::LeaseGrant(_));
+        let line = match Line::new(self.session.world.etcd(), invocation) {
+            Ok(line) => line,
+            Err(why) => return Ok(Printed::error(why)),
+        };
+        self.act(Action::Console(Rc::new(line)));
+        self.session.play_until(|it| (!newest(it).awaits_reply()).then_some(()));
+        if newest(&self.session).is_running() {
+            self.sleep(QUIET_MS)?;
+        }
+        // A command that has failed may have left a recipe running.
+        for action in [Action::Interrupt, Action::Release] {
+            if app(&self.session).refusal(&action).is_none() {
+                self.act(action);
+            }
+        }
+        self.session.play_until(|it| app(it).client().calls().next().is_none().then_some(()));
+        let printed = newest(&self.session).printed().clone();
+        if is_grant && printed.failure().is_none() {
+            self.leases.extend(self.store().leases().map(|(id, _)| id).max());
+        }
+        Ok(printed)
+    }
+
+    /// Replaces `$L1` by the first lease: in hexadecimal, but in decimal as the value of a field.
+    fn with_leases(&self, text: &str, format: Format) -> String {
+        let mut parts = text.split("$L");
+        let mut replaced = parts.next().unwrap_or_default().to_owned();
+        for part in parts {
+            let rest = part.trim_start_matches(|c: char| c.is_ascii_digit());
+            let number = part[..part.len() - rest.len()].parse::<usize>().ok();
+            let is_field = format != Format::Simple && replaced.trim_end().ends_with(':');
+            replaced += &match number.and_then(|number| self.leases.get(number.checked_sub(1)?)) {
+                Some(LeaseId(id)) if is_field => format!("{id}{rest}"),
+                Some(LeaseId(id)) => format!("{id:016x}{rest}"),
+                None => format!("$L{part}"),
+            };
+        }
+        replaced
+    }
+
+    /// What a server with the bug [`LOST_DELETE`] prints, if the command is a watch that it affects.
+    fn without_compacted_deletes(&self, invocation: &Invocation) -> Option<String> {
+        let etcdctl::Command::Watch { keys, start, prev_kv } = &invocation.command else {
+            return None;
+        };
+        let store = Some(self.store()).filter(|store| 0 < *start && *start == store.compacted())?;
+        let events: Vec<Event> = (store.events(keys, *start).ok()?)
+            .filter(|event| event.kind == EventKind::Put || event.revision() != *start)
+            .map(|event| Event {
+                prev_kv: event.prev_kv.clone().filter(|_| *prev_kv),
+                ..event.clone()
+            })
+            .collect();
+        if events.is_empty() {
+            return Some(String::new());
+        }
+        let header = Header { revision: store.revision(), ..Header::default() };
+        Some(without_ids(&invocation.print(header, &Reply::Events(events)).out))
+    }
+}
+
+/// Removes the fields of headers that differ from cluster to cluster.
+fn without_ids(output: &str) -> String {
+    let is_id = |line: &&str| {
+        ["\"ClusterID\" :", "\"MemberID\" :", "\"RaftTerm\" :"]
+            .iter()
+            .any(|name| line.starts_with(name))
+    };
+    let mut text: String = output.split_inclusive('\n').filter(|line| !is_id(line)).collect();
+    for name in ["\"cluster_id\":", "\"member_id\":", "\"raft_term\":"] {
+        let mut parts = text.split(name);
+        let first = parts.next().unwrap_or_default().to_owned();
+        text = parts.fold(first, |before, part| {
+            let after = part.trim_start_matches(|c: char| c.is_ascii_digit());
+            match after.strip_prefix(',') {
+                Some(after) => before + after,
+                None => before.trim_end_matches(',').to_owned() + after,
+            }
+        });
+    }
+    text
+}

@@ -1,0 +1,80 @@
+//! A cluster that a test drives through the consoles of its clients.
+
+use lab::{Simulation, Stop, Travel, Window};
+use scene::Panel;
+use sim::delay::Delay;
+use sim::saved::{SavedRun, Setting};
+use synod_lab_etcd::ENTRY;
+
+/// Long enough for a recipe to take several steps through the log.
+const SETTLE_MS: u64 = 50;
+
+pub(crate) struct Lab(pub(crate) Box<dyn Simulation>);
+
+impl Lab {
+    /// A cluster with a leader, 1 ms of latency, and settings as in `spare=1 clients=4`.
+    pub(crate) fn new(settings: &str) -> Self {
+        let mut run = SavedRun::new("etcd");
+        run.network.delay = Delay::Constant { us: 1_000 };
+        let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
+        run.config =
+            pairs.map(|(key, value)| Setting { key: key.into(), value: value.into() }).collect();
+        let mut lab = Self::open(&run);
+        lab.wait(3_000);
+        lab
+    }
+
+    pub(crate) fn open(run: &SavedRun) -> Self {
+        Self((ENTRY.open)(run).expect("the run is valid"))
+    }
+
+    pub(crate) fn wait(&mut self, ms: u64) -> &mut Self {
+        let until = Travel::To(self.0.position().at_us + ms * 1_000);
+        while self.0.travel(until, u32::MAX).stop == Stop::Violation {}
+        self
+    }
+
+    /// Makes these interventions, separated by semicolons, and lets each settle.
+    pub(crate) fn act(&mut self, actions: &str) -> &mut Self {
+        actions.split("; ").fold(self, |lab, action| {
+            lab.0.intervene(action).unwrap_or_else(|why| panic!("{action}: {}", why.0));
+            lab.wait(SETTLE_MS)
+        })
+    }
+
+    /// Runs a command on c1, and returns its output.
+    pub(crate) fn cli(&mut self, command: &str) -> String {
+        self.act(&format!("c1 {command}")).output("c1")
+    }
+
+    /// What the last command of a client has printed so far.
+    pub(crate) fn output(&mut self, client: &str) -> String {
+        let scene = self.0.frame(Window::default()).scene;
+        let actor = scene.actors.iter().find(|it| it.name == client).expect("it exists").id;
+        let last = scene.panels.into_iter().find_map(|panel| {
+            let Panel::Console(mut console) = panel else { return None };
+            console.exchanges.pop().filter(|_| console.actor == actor)
+        });
+        last.and_then(|(_, output)| output).unwrap_or_default()
+    }
+
+    /// Grants a lease, and returns its id.
+    pub(crate) fn grant(&mut self, ttl: u64) -> String {
+        let granted = self.cli(&format!("lease grant {ttl}"));
+        granted.split(' ').nth(1).expect("the id is the second word").to_owned()
+    }
+
+    /// The numbers of the leader and of a follower, among three members.
+    pub(crate) fn leader_and_follower(&mut self) -> (usize, usize) {
+        let status = self.cli("endpoint status");
+        let leader =
+            status.lines().position(|line| line.contains("true, false")).expect("one leads");
+        (leader + 1, (leader + 1) % 3 + 1)
+    }
+
+    /// How many lines of the event log begin with this text.
+    pub(crate) fn logged(&mut self, text: &str) -> usize {
+        let lines = self.0.story(10_000).lines.into_iter();
+        lines.filter(|line| format!("{} {}", line.who, line.text).starts_with(text)).count()
+    }
+}
