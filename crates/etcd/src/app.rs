@@ -32,7 +32,7 @@ use self::context::{Context, Signal};
 use crate::client::{Client, ClientCommand, ClientOutput};
 use crate::config::Config;
 use crate::message::Message;
-use crate::node::{Command, Node, Output, Timer, narrow};
+use crate::node::{Node, Output, Timer, narrow};
 
 /// A timer of the recipes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -119,7 +119,7 @@ impl App {
         let config = Rc::clone(&self.config);
         let mut cx = Context::new(&config, self.id, now.monotonic, self.calls, out);
         let input = match input {
-            Input::Command(Command::App(action)) => {
+            Input::Command(action) => {
                 if self.refusal(&action).is_none() {
                     self.act(action, &mut cx);
                 }
@@ -141,13 +141,8 @@ impl App {
                 self.console.take_message(&message, &self.client, &mut cx);
                 Some(Input::Message { from, message })
             }
-            other @ (Input::Timer(_)
-            | Input::Command(_)
-            | Input::Synced(_)
-            | Input::Closed { .. }) => {
-                let timer = |timer| if let Timer::Client(it) = timer { Some(it) } else { None };
-                let command = |it| if let Command::Client(it) = it { Some(it) } else { None };
-                narrow(other, timer, command)
+            other @ (Input::Timer(_) | Input::Synced(_) | Input::Closed { .. }) => {
+                narrow(other, |timer| if let Timer::Client(it) = timer { Some(it) } else { None })
             }
         };
         input.into_iter().for_each(|input| self.step_client(now, input, &mut cx));

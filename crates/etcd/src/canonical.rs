@@ -3,9 +3,9 @@
 use protocol::{Canonical, Digest};
 
 use crate::{
-    Applied, Call, CallId, Caller, ClientCommand, ClientOutput, ClientTimer, Command, Failure,
-    MemberTimer, Message, Origin, Output, Proposal, Record, Reply, Request, Response, Serial,
-    Timer, Watch, WatchResponse,
+    Applied, Call, CallId, Caller, ClientCommand, ClientOutput, ClientTimer, Failure, MemberTimer,
+    Message, Origin, Output, Proposal, Record, Reply, Request, Response, Serial, Timer, Watch,
+    WatchResponse,
 };
 
 /// A result, as a pair of which one half is there.
@@ -200,15 +200,6 @@ impl Canonical for Timer {
             Self::Member(timer) => digest.variant(0, timer),
             Self::Client(timer) => digest.variant(1, timer),
             Self::App(timer) => digest.variant(2, &(*timer as u64)),
-        }
-    }
-}
-
-impl Canonical for Command {
-    fn canonical(&self, digest: &mut Digest) {
-        match self {
-            Self::Client(command) => digest.variant(0, command),
-            Self::App(action) => digest.variant(1, action),
         }
     }
 }

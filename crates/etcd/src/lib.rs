@@ -34,4 +34,4 @@ pub use client::{
 pub use config::{ClientConfig, Config, Flaw, MemberConfig};
 pub use member::{Applied, Machine, Member, MemberNote, MemberTimer, Watcher};
 pub use message::{Caller, Message, Op, Origin, Proposal, Serial};
-pub use node::{Command, Disk, Node, Note, Output, Record, Timer};
+pub use node::{Disk, Node, Note, Output, Record, Timer};

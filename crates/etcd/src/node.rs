@@ -7,7 +7,7 @@ use protocol::{Effects, Input, Nested, NodeId, Now, Process};
 use storage::{Fencing, Outcome, Storage};
 
 use crate::app::{Action, App, AppNote, AppTimer, Milestone};
-use crate::client::{Client, ClientCommand, ClientNote, ClientOutput, ClientTimer};
+use crate::client::{Client, ClientNote, ClientOutput, ClientTimer};
 use crate::config::Config;
 use crate::member::{Applied, Member, MemberNote, MemberTimer};
 use crate::message::{Message, Op};
@@ -32,15 +32,6 @@ pub enum Timer {
     Client(ClientTimer),
     /// Of a client's recipes.
     App(AppTimer),
-}
-
-/// A command from a person.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Command {
-    /// To a client.
-    Client(ClientCommand),
-    /// To a client's recipes or console.
-    App(Action),
 }
 
 /// What a node reports.
@@ -124,7 +115,7 @@ impl Node {
 impl Process for Node {
     type Message = Message;
     type Timer = Timer;
-    type Command = Command;
+    type Command = Action;
     type Record = Record;
     type Disk = Disk;
     type Output = Output;
@@ -134,7 +125,7 @@ impl Process for Node {
         match self {
             Self::Member(member) => {
                 let timer = |timer| if let Timer::Member(it) = timer { Some(it) } else { None };
-                let Some(input) = narrow(input, timer, |_| None) else { return };
+                let Some(input) = narrow(input, timer) else { return };
                 let mut inner = Nested::within(out);
                 member.step(now, input, &mut inner);
                 inner.into_outputs().into_iter().for_each(|it| out.output(Output::Applied(it)));
@@ -160,17 +151,16 @@ impl Process for Node {
     }
 }
 
-/// The input for a nested process; none for a timer or a command of another one.
+/// The input for a nested process; none for a command, or for a timer of another process.
 pub(crate) fn narrow<Q: Process<Message = Message>>(
     input: Input<Node>,
     timer: impl FnOnce(Timer) -> Option<Q::Timer>,
-    command: impl FnOnce(Command) -> Option<Q::Command>,
 ) -> Option<Input<Q>> {
     Some(match input {
         Input::Start => Input::Start,
         Input::Message { from, message } => Input::Message { from, message },
         Input::Timer(it) => Input::Timer(timer(it)?),
-        Input::Command(it) => Input::Command(command(it)?),
+        Input::Command(_) => return None,
         Input::Synced(write) => Input::Synced(write),
         Input::Closed { peer } => Input::Closed { peer },
     })

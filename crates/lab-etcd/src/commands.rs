@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use etcd::{Action, AppConfig, Command, Exchange, Line};
+use etcd::{Action, AppConfig, Exchange, Line};
 use etcdctl::{Invocation, ParseError, quote};
 use lab::kit::{self, Cluster, CommandLine, Config};
 use mvcc::Bytes;
@@ -85,7 +85,7 @@ impl CommandLine for Etcd {
                 "Only clients take commands. To choose a member, enter c1 get a --endpoints s2";
             return Err(ActionError::Never(why.to_owned()));
         }
-        let command = config.command(Command::App(action(config, text)?));
+        let command = config.command(action(config, text)?);
         let line = self.print(config, &command);
         if LINE_MAX < line.chars().count() {
             Err(ActionError::Never(format!("A command has at most {LINE_MAX} characters")))
@@ -98,11 +98,8 @@ impl CommandLine for Etcd {
     }
 
     fn print(&self, config: &Config, command: &kit::Message) -> String {
-        let Command::App(action) = command.get() else {
-            unreachable!("`parse` gives only actions")
-        };
         let word = |bytes: &Bytes| quote(&String::from_utf8_lossy(bytes)).into_owned();
-        match action {
+        match command.get() {
             Action::Acquire => "acquire".to_owned(),
             Action::Campaign => "campaign".to_owned(),
             Action::Write => "write".to_owned(),
@@ -127,8 +124,7 @@ impl CommandLine for Etcd {
         node: NodeId,
         command: &kit::Message,
     ) -> Option<String> {
-        let Command::App(action) = command.get() else { return None };
-        let why = world.node(node)?.app()?.refusal(action)?;
+        let why = world.node(node)?.app()?.refusal(command.get())?;
         Some(format!("{} {why}", world.name(node)))
     }
 }

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use etcd::{Action, App, Command, Exchange, Line, Member};
+use etcd::{Action, App, Exchange, Line, Member};
 use etcdctl::{Format, Header, Invocation, ParseError, Printed, Reply};
 use lab::replay::{Comparison, Recorded, Session, Terminal};
 use mvcc::{Event, EventKind, LeaseId};
@@ -76,7 +76,7 @@ fn newest(session: &Session) -> &Exchange {
 
 impl Etcdctl {
     fn act(&mut self, action: Action) {
-        self.session.command(self.session.world.config().command(Command::App(action)));
+        self.session.command(self.session.world.config().command(action));
     }
 
     fn store(&self) -> &mvcc::Store {

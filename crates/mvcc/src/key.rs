@@ -121,9 +121,4 @@ impl Event {
     pub fn revision(&self) -> Revision {
         self.kv.mod_revision
     }
-
-    /// Whether the change created the key.
-    pub fn is_create(&self) -> bool {
-        self.kind == EventKind::Put && self.kv.create_revision == self.kv.mod_revision
-    }
 }

@@ -20,7 +20,7 @@ impl Store {
     }
 
     /// Whether a condition holds now.
-    pub fn holds(&self, compare: &Compare) -> bool {
+    fn holds(&self, compare: &Compare) -> bool {
         let mut kvs = self.keys_in(&compare.keys).peekable();
         if kvs.peek().is_some() {
             return kvs.all(|kv| satisfies(kv, compare));
