@@ -22,7 +22,9 @@ pub(crate) fn paste(event: &Event, convert: fn(&str) -> Option<String>) -> Optio
     let text = convert(&clipboard.dyn_ref::<DataTransfer>()?.get_data("text/plain").ok()?)?;
     let field = event.target_dyn_into::<HtmlInputElement>()?;
     let (start, end) = (field.selection_start().ok()??, field.selection_end().ok()??);
-    field.set_range_text_with_start_and_end_and_mode(&text, start, end, "end").ok()?;
+    let caret = start + u32::try_from(text.encode_utf16().count()).ok()?;
+    field.set_range_text_with_start_and_end(&text, start, end).ok()?;
+    field.set_selection_range(caret, caret).ok()?;
     event.prevent_default();
     Some(field.value())
 }
