@@ -207,7 +207,6 @@ impl Fuzzing for RaftKv {
     fn diagnose(&self, progress: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
         let stall =
             progress.get().unwrap_or(&ProgressTracker::default()).facts(world, core).stall();
-        let expected = stall.expected(ClusterConfig::of(world.config()));
-        Diagnosis { stall: stall as usize, expected }
+        Diagnosis { stall: stall as usize, expected: stall.expected_in(world) }
     }
 }

@@ -5,8 +5,10 @@
 //! Jensen, Howard and Mortier 2021, “Examining Raft's behaviour during partial network failures”).
 
 use kv::How;
+use lab::kit::Cluster;
 use protocol::Micros;
 use raft::Effective;
+use sim::World;
 use verify::fuzz::{self, Expected};
 
 use crate::config::ClusterConfig;
@@ -95,6 +97,14 @@ impl StallCause {
         } else {
             Expected::WhileBroken
         }
+    }
+
+    /// The same with the disks that this run has lost. Healing does not bring their servers back, so
+    /// an election may need the vote of a server whose configuration was overwritten.
+    pub(crate) fn expected_in(self, world: &World<Cluster>) -> Expected {
+        let expected = self.expected(ClusterConfig::of(world.config()));
+        let lasts = self == Self::Overruled && world.hosts().any(|(_, host)| host.lost.is_some());
+        if lasts && expected == Expected::WhileBroken { Expected::Always } else { expected }
     }
 
     /// True if the stall can persist after all faults are repaired.

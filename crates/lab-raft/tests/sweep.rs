@@ -42,6 +42,13 @@ fn a_seed_is_one_run_and_another_seed_another() {
     assert_ne!(one.digest, other.digest);
 }
 
+/// Three disks are lost, and the only possible leader needs the votes of all four survivors. Two of
+/// them keep campaigning by an old configuration. Without pre-vote that is slow, but legal.
+#[test]
+fn an_election_that_lost_disks_make_slow_is_no_violation() {
+    assert_eq!((FUZZER.play)(340_609, None).found, None);
+}
+
 /// Found by a fuzz run: a leader took one copy of a request, restarted, and refused the other.
 #[test]
 fn what_all_refused_may_have_happened_where_a_copy_was_taken() {
