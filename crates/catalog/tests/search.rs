@@ -1,6 +1,6 @@
 //! Model checks of all systems. `docs/search.md` has the counts of whole searches.
 
-use lab::search::{Begun, Bounds, Counterexample, Disks, End, Progress, Timeouts};
+use lab::search::{Begun, Bounds, Counterexample, Disks, End, Progress, Timeouts, Walk};
 use lab::{Stop, Travel, Window};
 use synod_catalog::{SYSTEMS, find};
 use test_tier::pick;
@@ -59,6 +59,27 @@ fn recalled_steps_give_the_same_search_as_steps_that_are_made() {
             }
         }
     }
+}
+
+#[test]
+fn states_that_a_search_merges_have_the_same_successors() {
+    let mut compared = 0;
+    for system in SYSTEMS {
+        let Some(checker) = system.search else { continue };
+        for flaw in system.flaws.iter().map(|flaw| Some(flaw.name)).chain([None]) {
+            let (run, usual) = (checker.usual)(flaw);
+            let walks = if flaw.is_some() { pick(20, 500) } else { pick(200, 5_000) };
+            let timeouts = Timeouts::Any(3);
+            let faulty = Bounds { crashes: 1, duplicates: 1, timeouts, ..usual.clone() };
+            for bounds in [usual, faulty] {
+                let walk = Walk { seed: 1, walks, steps: 60 };
+                let merges = (checker.merges)(&run, &bounds, walk).expect("the bounds are valid");
+                assert_eq!(merges.unsound, None, "{} {flaw:?} {bounds:?}", system.name);
+                compared += merges.sound;
+            }
+        }
+    }
+    assert!(100 < compared, "only {compared} pairs were compared");
 }
 
 #[test]

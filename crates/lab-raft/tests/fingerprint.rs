@@ -104,5 +104,5 @@ fn a_cached_fingerprint_equals_a_recomputed_one() {
 
 #[test]
 fn a_fingerprint_is_the_same_on_every_machine() {
-    assert_eq!(format!("{:016x}", begun().fingerprint()), "59c0cd5e1241bd28");
+    assert_eq!(format!("{:016x}", begun().fingerprint()), "c53a243994bb3b1f");
 }

@@ -6,8 +6,6 @@
 //! In PMMC the prepare request asks for it too. Here a server must lead first: several that prepare
 //! could otherwise keep renewing what their own acceptors grant them, and none would ever lead.
 
-use std::hash::{Hash, Hasher};
-
 use paxos::Quorums;
 use protocol::{Micros, NodeId, NodeSet, SortedMap, reached_by};
 
@@ -59,11 +57,6 @@ impl Lease {
         let mut answered: Vec<Option<u64>> = answered.collect();
         let quorum = usize::try_from(quorums.acceptances(members)).expect("servers are few");
         reached_by(&mut answered, quorum).flatten()
-    }
-
-    /// Hashes everything except timestamps.
-    pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        self.answered.hash(hasher);
     }
 }
 

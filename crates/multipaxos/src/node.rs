@@ -123,7 +123,7 @@ impl Node {
         }
     }
 
-    /// Hashes the part of the node that a model check compares, without times and numbers of writes.
+    /// Hashes the part of the node that a model check compares, without the numbers of its writes.
     pub fn view(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Server(server) => server.view(hasher),

@@ -33,6 +33,7 @@ impl OwnMessages {
 
     /// Hashes the messages without the numbers of writes.
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        self.waiting.iter().for_each(|(_, message)| message.hash(hasher));
+        let Self { waiting, synced: _ } = self;
+        waiting.iter().for_each(|(_, message)| message.hash(hasher));
     }
 }

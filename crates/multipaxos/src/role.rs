@@ -1,7 +1,6 @@
 //! The role of a server: it follows a leader, prepares a ballot of its own, or leads.
 
 use std::collections::VecDeque;
-use std::hash::{Hash, Hasher};
 
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet, SortedMap};
@@ -65,19 +64,6 @@ impl Role {
             Self::Following { .. } => None,
             Self::Preparing(promises) => Some(promises.ballot()),
             Self::Leading(leading) => Some(leading.promises.ballot()),
-        }
-    }
-
-    /// Hashes everything except timestamps.
-    pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        match self {
-            Self::Following { leader } => leader.hash(hasher),
-            Self::Preparing(promises) => promises.hash(hasher),
-            Self::Leading(leading) => {
-                leading.lease.view(hasher);
-                (&leading.promises, leading.next, &leading.open, &leading.queue).hash(hasher);
-                leading.at_last_heartbeat.hash(hasher);
-            }
         }
     }
 }

@@ -91,10 +91,10 @@ impl Server {
 
     /// See [`Node::view`].
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        (self.id, self.round, &self.acceptor, &self.replica, &self.waiting).hash(hasher);
-        self.grant.map(|grant| grant.holder).hash(hasher);
-        self.role.view(hasher);
-        self.own_messages.view(hasher);
+        let Self { config: _, id, round, role, acceptor, grant, replica, waiting, own_messages } =
+            self;
+        (id, round, role, acceptor, grant, replica, waiting).hash(hasher);
+        own_messages.view(hasher);
     }
 
     pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {

@@ -53,7 +53,8 @@ impl Client {
 
     /// See [`Node::view`].
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        (self.own_value, self.open, self.chosen, self.proposer).hash(hasher);
+        let Self { config: _, own_value, open, chosen, proposer } = self;
+        (own_value, open, chosen, proposer).hash(hasher);
     }
 
     pub(crate) fn step(&mut self, input: &Input<Node>, out: &mut impl Effects<Node>) {

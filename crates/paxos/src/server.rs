@@ -67,8 +67,10 @@ impl Server {
 
     /// See [`Node::view`].
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        (self.id, &self.proposer, self.acceptor, &self.learner, self.asked).hash(hasher);
-        self.own_messages.iter().for_each(|(_, message)| message.hash(hasher));
+        let Self { config: _, id, proposer, acceptor, learner, own_messages, synced: _, asked } =
+            self;
+        (id, proposer, acceptor, learner, asked).hash(hasher);
+        own_messages.iter().for_each(|(_, message)| message.hash(hasher));
     }
 
     pub(crate) fn step(&mut self, input: &Input<Node>, out: &mut impl Effects<Node>) {

@@ -101,10 +101,23 @@ impl<S: Service> Adversary<S> {
 
     /// See [`Node::view`].
     pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
-        (self.behaviour, &self.held, &self.withheld, &self.last_equivocation, &self.received)
-            .hash(hasher);
-        self.old.hash(hasher);
-        self.copy.iter().for_each(|copy| copy.hash_view(hasher));
+        // What it has sent is recorded only to be shown.
+        let Self {
+            config: _,
+            key,
+            behaviour,
+            held,
+            withheld,
+            last_equivocation,
+            received,
+            old,
+            sent: _,
+            first_sent: _,
+            last_deviations: _,
+            copy,
+        } = self;
+        (key, behaviour, held, withheld, last_equivocation, received, old).hash(hasher);
+        copy.iter().for_each(|copy| copy.hash_view(hasher));
     }
 
     /// Steps the replica, and intercepts its messages.

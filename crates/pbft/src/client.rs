@@ -70,8 +70,9 @@ impl<S: Service> Client<S> {
 
     /// See [`Node::view`].
     pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
-        (&self.key, self.timestamp, &self.open, &self.queue, &self.replies, &self.views)
-            .hash(hasher);
+        // The last answer is only shown.
+        let Self { config: _, key, timestamp, open, queue, last: _, replies, views } = self;
+        (key, timestamp, open, queue, replies, views).hash(hasher);
     }
 
     pub(crate) fn step(&mut self, input: Input<Node<S>>, out: &mut impl Effects<Node<S>>) {

@@ -159,11 +159,34 @@ impl<S: Service> Replica<S> {
 
     /// See [`Node::view`].
     pub(crate) fn hash_view(&self, hasher: &mut impl Hasher) {
-        (self.id, self.view, &self.new_view, &self.slots, &self.early).hash(hasher);
-        (self.last_number, &self.waiting, &self.state, &self.stable).hash(hasher);
-        (&self.checkpoints, &self.checkpoint_votes, &self.view_changes).hash(hasher);
-        (self.futile_view_changes, self.watch, self.mark, self.asked).hash(hasher);
-        self.own_messages.iter().for_each(|(_, message)| message.hash(hasher));
+        // Each step sets the clock before it reads it.
+        let Self {
+            config: _,
+            id,
+            key,
+            view,
+            new_view,
+            slots,
+            early,
+            last_number,
+            waiting,
+            state,
+            stable,
+            checkpoints,
+            checkpoint_votes,
+            view_changes,
+            futile_view_changes,
+            watch,
+            mark,
+            asked,
+            clock: _,
+            own_messages,
+            synced: _,
+        } = self;
+        (id, key, view, new_view, slots, early, last_number, waiting, state, stable).hash(hasher);
+        (checkpoints, checkpoint_votes, view_changes, futile_view_changes).hash(hasher);
+        (watch, mark, asked).hash(hasher);
+        own_messages.iter().for_each(|(_, message)| message.hash(hasher));
     }
 
     pub(crate) fn step(

@@ -47,15 +47,6 @@ struct Waiting {
     shown_by: Option<(Index, u64)>,
 }
 
-impl Reads {
-    /// Hashes the part of the state that a search compares: all but times.
-    pub(crate) fn view(&self, hasher: &mut impl std::hash::Hasher) {
-        if self.round > 0 {
-            (self.round, &self.answered, &self.waiting).hash(hasher);
-        }
-    }
-}
-
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// Finds the index that must be applied before this read may be answered (6.4). It comes as an
     /// output, or never: then the client asks again.

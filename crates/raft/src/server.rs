@@ -1,5 +1,6 @@
 //! A Raft server: its state (Raft figure 2), and the rule that handles each input.
 
+use std::mem::discriminant;
 use std::rc::Rc;
 
 use protocol::{
@@ -12,7 +13,7 @@ use std::hash::{Hash, Hasher};
 use crate::config::Config;
 use crate::configuration::Configuration;
 use crate::flaw::Flaw;
-use crate::membership::{Effective, Membership};
+use crate::membership::Membership;
 use crate::message::Message;
 use crate::note::Note;
 use crate::numbers::{Index, Position, Term};
@@ -52,7 +53,7 @@ pub struct Disk<O: Clone + Eq + Hash> {
     pub log: Log<Entry<O>>,
     /// The last snapshot. The log begins at or before its last entry.
     pub snapshot: Option<Rc<Snapshot<O>>>,
-    /// Configurations up to here are applied. Used only with [`Effective::Applied`]; etcd saves its
+    /// Configurations up to here are applied. Used only with [`crate::Effective::Applied`]; etcd saves its
     /// whole commit index instead.
     pub configured: Index,
     /// True if an operator made this server a cluster of its own.
@@ -307,30 +308,33 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.durable
     }
 
-    /// Hashes the part of the state that a search compares. Write ids and times are left out.
+    /// Hashes the state that a model check compares: all but the settings and the ids of writes.
     pub fn view(&self, hasher: &mut impl Hasher) {
-        (self.id, self.term, self.voted_for, &self.log, self.commit).hash(hasher);
-        (self.leader, self.durable).hash(hasher);
-        if self.needed {
-            0_u8.hash(hasher);
-        }
-        self.unsynced.iter().for_each(|(_, index)| index.hash(hasher));
-        self.snapshot.iter().for_each(|snapshot| snapshot.last.hash(hasher));
-        if self.config.effective == Effective::Applied {
-            self.configuration().hash(hasher);
-        }
-        match &self.role {
-            Role::Follower => 0_u8.hash(hasher),
-            Role::Candidate { tally, own_vote: _ } => (1_u8, tally).hash(hasher),
-            Role::Leader { progress, heard, transfer, sent_timeout_now, left_at, reads } => {
-                (2_u8, progress, heard).hash(hasher);
-                // It ends the leader's lease permanently.
-                sent_timeout_now.then_some(0_u8).iter().for_each(|sent| sent.hash(hasher));
-                left_at.iter().for_each(|index| index.hash(hasher));
-                reads.view(hasher);
-                transfer.iter().for_each(|transfer| transfer.hash(hasher));
-            }
-            Role::PreCandidate { tally } => (3_u8, tally).hash(hasher),
+        let Self {
+            config: _,
+            id,
+            term,
+            voted_for,
+            log,
+            commit,
+            role,
+            leader,
+            heard,
+            silent_until,
+            needed,
+            durable,
+            unsynced,
+            snapshot,
+            membership,
+            forced,
+            ticks,
+        } = self;
+        (id, term, voted_for, log, commit, leader, heard, silent_until).hash(hasher);
+        (needed, durable, snapshot, membership, forced, ticks, unsynced.len()).hash(hasher);
+        unsynced.iter().for_each(|(_, index)| index.hash(hasher));
+        match role {
+            Role::Candidate { tally, own_vote: _ } => (discriminant(role), tally).hash(hasher),
+            Role::Follower | Role::PreCandidate { .. } | Role::Leader { .. } => role.hash(hasher),
         }
     }
 

@@ -105,13 +105,10 @@ impl Client {
         Self::QUEUE_MAX <= self.queue.len()
     }
 
-    /// Hashes the part of its state that a search compares.
+    /// Hashes the state that a model check compares. The last result is only shown.
     pub fn view(&self, hasher: &mut impl Hasher) {
-        if let Phase::Asking { request, server, attempts, in_doubt } = &self.phase {
-            (request.operation, server, attempts, in_doubt).hash(hasher);
-        }
-        // The serial number counts, because an answer to an earlier request may still be in flight.
-        (self.serial, self.favourite, self.round, &self.queue, self.session).hash(hasher);
+        let Self { id, workload: _, serial, phase, favourite, round, queue, last: _, session } = self;
+        (id, serial, phase, favourite, round, queue, session).hash(hasher);
     }
 
     fn start(&self, out: &mut impl Effects<Self>) {

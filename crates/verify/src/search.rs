@@ -28,6 +28,7 @@ use crate::plan::Named;
 
 mod bounds;
 mod explore;
+mod merges;
 mod moves;
 mod mutate_seed;
 mod roles;
@@ -47,6 +48,7 @@ mod worlds;
 
 pub use bounds::{BadBounds, Bounds, Disks, Timeouts};
 pub use explore::begin;
+pub use merges::{Merges, merges};
 pub(crate) use roles::parts;
 pub use shrink::{Shrunk, shrink};
 pub use walk::{Walk, walk};
@@ -140,6 +142,8 @@ pub struct ModelChecker {
         bounds: &Bounds,
         walk: Walk,
     ) -> Result<Option<Counterexample>, BadBounds>,
+    /// Tests on such walks that the states which a search merges have the same successors.
+    pub merges: fn(run: &SavedRun, bounds: &Bounds, walk: Walk) -> Result<Merges, BadBounds>,
 }
 
 impl ModelChecker {
@@ -153,6 +157,7 @@ impl ModelChecker {
             },
             shrink: |run| shrink::<N::Subject>(N::WHICH, run),
             walk: |run, bounds, how| walk::<N::Subject>(N::WHICH, run, bounds, how),
+            merges: |run, bounds, how| merges::<N::Subject>(N::WHICH, run, bounds, how),
         }
     }
 }

@@ -19,6 +19,7 @@ pub fn precompile(which: SystemRef, run: &SavedRun) -> Option<Box<dyn Simulation
         fuzz::run::<Cluster> as *const (),
         fuzz::shrink::<Cluster> as *const (),
         search::begin::<Cluster> as *const (),
+        search::merges::<Cluster> as *const (),
         search::shrink::<Cluster> as *const (),
         search::walk::<Cluster> as *const (),
     ]);

@@ -1,0 +1,99 @@
+//! Tests the comparison of states. A search expands only the first of two states with the same key,
+//! which is sound only if both have the same successors.
+//!
+//! A step runs one machine. So it suffices that two machines with the same fingerprint react alike
+//! to the same input. Such pairs are far more frequent than pairs of equal worlds.
+
+use std::collections::BTreeMap;
+use std::hash::{Hash, Hasher};
+
+use protocol::NodeId;
+use sim::saved::SavedRun;
+use sim::{Choice, Event, FixedHasher, World};
+
+use super::bounds::{BadBounds, Bounds};
+use super::state::Moment;
+use super::walk::Walk;
+use super::{Searched, moves};
+use crate::Rng;
+
+/// The pairs of steps with the same input to machines that have the same fingerprint, although their
+/// nodes differ.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Merges {
+    /// How many pairs had the same result.
+    pub sound: u64,
+    /// The walk that ends with the first step whose result differed from an earlier one.
+    pub unsound: Option<Vec<String>>,
+}
+
+/// Walks at random, and compares the successors of machines that a search would merge.
+pub fn merges<S: Searched>(
+    which: S::SystemRef,
+    run: &SavedRun,
+    bounds: &Bounds,
+    walk: Walk,
+) -> Result<Merges, BadBounds> {
+    let begun = Moment::<S>::begin(which, run, bounds)?;
+    let (mut rng, mut events) = (Rng::new(walk.seed), Vec::new());
+    let (mut results, mut sound) = (BTreeMap::new(), 0);
+    for _ in 0..walk.walks {
+        let (mut moment, mut steps) = (begun.clone(), Vec::new());
+        for _ in 0..walk.steps {
+            let moves = moves::all(&moment, bounds);
+            let Some(next) = rng.pick(&moves.iter().collect::<Vec<_>>()) else { break };
+            let world = &moment.world;
+            steps.push(S::said(world, &next.choice));
+            let before = input(world, &next.choice).map(|(node, input)| {
+                (node, (world.fingerprint_of_machine(node), input), hash(world.process(node)))
+            });
+            if moment.take(next, &mut events).is_err() {
+                break;
+            }
+            let Some((node, key, whole)) = before else { continue };
+            let Some(result) = result(&moment.world, node, &events) else { continue };
+            let (first_result, first_whole) = *results.entry(key).or_insert((result, whole));
+            if result != first_result {
+                return Ok(Merges { sound, unsound: Some(steps) });
+            }
+            sound += u64::from(whole != first_whole);
+        }
+    }
+    Ok(Merges { sound, unsound: None })
+}
+
+/// The node that a choice runs, and a hash of its input. None for a fault.
+fn input<S: Searched>(world: &World<S>, choice: &Choice<S::Node>) -> Option<(NodeId, u64)> {
+    match choice {
+        Choice::Deliver(id) => Some((id.to(), hash((id.from(), &world.packet(*id)?.message)))),
+        Choice::Start(node)
+        | Choice::Sync(node)
+        | Choice::Expire(node, _)
+        | Choice::Command(node, _)
+        | Choice::Close(node, _) => Some((*node, hash(S::said(world, choice)))),
+        Choice::Fault(_) => None,
+    }
+}
+
+/// A hash of the machine after a step, and of the step's messages and outputs. None if it lost
+/// a message, which depends on other machines and on streams.
+fn result<S: Searched>(world: &World<S>, node: NodeId, events: &[Event<S::Node>]) -> Option<u64> {
+    let mut hasher = FixedHasher::default();
+    world.fingerprint_of_machine(node).hash(&mut hasher);
+    for event in events {
+        if let Event::Sent(id) = event {
+            (id.to(), &world.packet(*id)?.message).hash(&mut hasher);
+        } else if let Event::Output { output, .. } = event {
+            output.hash(&mut hasher);
+        } else if let Event::Lost { .. } = event {
+            return None;
+        }
+    }
+    Some(hasher.finish())
+}
+
+fn hash(value: impl Hash) -> u64 {
+    let mut hasher = FixedHasher::default();
+    value.hash(&mut hasher);
+    hasher.finish()
+}
