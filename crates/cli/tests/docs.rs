@@ -125,7 +125,7 @@ fn every_word_that_is_read_is_explained() {
     conditions.extend(quoted(&of_raft, "fn condition<", "fn holds<"));
     conditions.extend(quoted(&common, "fn read(", "fn holds("));
     assert!(conditions.len() >= 11 && conditions.contains("entries"), "{conditions:?}");
-    let mut actions = quoted(&common, "fn plain_choice<", "fn choice_words<");
+    let mut actions = quoted(&common, "fn plain_choice(", "fn words(");
     let admin = text("crates/raft-view/src/admin.rs");
     actions.extend(quoted(&admin, "let command = match words", "fn server_named<"));
     assert!(actions.contains("timeout") && actions.contains("transfer"), "{actions:?}");

@@ -7,8 +7,10 @@ use lab::{
 };
 use sim::saved::{SavedRun, Setting};
 use sim::{Event, Setup, System, World};
-use synod_lab_raft::RaftKv;
-use verify::{Named, Plan, Run, Subject};
+use synod_lab_raft::{ClusterConfig, RaftKv};
+use verify::{ActionError, Named, Plan, Run, Subject};
+
+use crate::common::{Watched, first_times_out};
 
 /// A run with default settings at a busy moment, and everything that can be selected then.
 fn busy() -> (RunController<Cluster>, Vec<Option<Selection>>) {
@@ -288,4 +290,15 @@ fn what_has_come_to_a_paused_machine_is_not_held() {
         assert_eq!(lab.intervene(&hold).is_ok(), can, "{us}");
         assert_eq!(lab.frame(lab::Window::default()).skipped, [], "{us}");
     }
+}
+
+#[test]
+fn the_role_word_candidate_waits_until_a_server_requests_votes() {
+    let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
+    let mut watched = Watched::new(&ClusterConfig::new(3, 0), Setup { network, fsync, seed });
+    while watched.step(Micros(0)) {}
+    let crash = |watched: &Watched| Cluster::choice(watched.run.world(), "crash candidate");
+    assert!(matches!(crash(&watched), Err(ActionError::Waits(_))));
+    watched.force(Micros(1), first_times_out(watched.run.world()));
+    assert_eq!(crash(&watched), Cluster::choice(watched.run.world(), "crash s1"));
 }

@@ -50,10 +50,10 @@ pub use model_checking::{ModelChecking, Search};
 #[cfg(debug_assertions)]
 pub use precompile::precompile;
 pub use presentation::Presentation;
-pub use roles::{RoleWord, Roles, crashed};
+pub use roles::RoleWord;
 pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};
-pub use script::{Condition, Test, choice_words, offer, plain_choice, timer_name, unknown_command};
+pub use script::{Condition, Test, offer, unknown_command};
 pub use settings::{SettingSpec, Settings, Values};
 pub use templates::{Fields, MessageText, NoteData, Sentences, facts, fill, listed, texts};
 pub use terms::Term;

@@ -1,15 +1,14 @@
 //! Roles in commands: words that stand for the nodes that have them now.
 
-use std::cell::LazyCell;
-
 use protocol::{NodeId, NodeSet};
-use sim::{Host, System, World};
+use sim::{Host, World};
 use verify::ActionError;
 
-use super::{Cluster, Config, Roster};
+use super::{Cluster, Config};
 use crate::status::Role;
 
-/// The role words that all systems share: `primary` is the leader, too.
+/// The role words that all systems share: `primary` is the leader, too. A system that has
+/// candidates defines `candidate` itself.
 const ROLES: [&str; 8] =
     ["leader", "primary", "follower", "candidate", "crashed", "minority", "majority", "halves"];
 
@@ -30,109 +29,65 @@ impl RoleWord {
     };
 }
 
-/// Who has which role now.
-#[derive(Clone, Debug, Default)]
-pub struct Roles {
-    /// The leader of the highest term, ballot or view.
-    pub leader: Option<NodeId>,
-    /// The first server that follows.
-    pub follower: Option<NodeId>,
-    /// Whether the system has candidates, and the first server that is one.
-    pub candidate: (bool, Option<NodeId>),
-    /// The first server that can be restarted.
-    pub crashed: Option<NodeId>,
-    /// The servers that decide now.
-    pub voters: Vec<NodeId>,
-    /// The servers that `majority` is chosen from.
-    pub servers: Vec<NodeId>,
-}
-
-impl Roles {
-    /// Replaces roles by the names of nodes. In a client's command, only the server after `to` can be
-    /// a role, because keys and values may be any words.
-    pub fn resolve(
-        of: impl FnOnce() -> Self,
-        roster: &Roster,
-        words: &str,
-    ) -> Result<String, ActionError> {
-        let roles = LazyCell::new(of);
-        substitute(roster, words, &|word| ROLES.contains(&word).then(|| roles.of(word)))
-    }
-
-    /// The nodes with this role.
-    fn of(&self, word: &str) -> Result<Vec<NodeId>, ActionError> {
-        let one = |found: Option<NodeId>, why: &str| {
-            found.map(|node| vec![node]).ok_or_else(|| ActionError::Waits(why.to_owned()))
-        };
-        let leader = one(self.leader, "waits for a leader");
-        let small = |leader: Vec<NodeId>| minority(self.voters.clone(), leader[0]);
-        match word {
-            "follower" => one(self.follower, "waits for a follower"),
-            "candidate" if !self.candidate.0 => Err(ActionError::absent(word)),
-            "candidate" => one(self.candidate.1, "waits for a candidate"),
-            "crashed" => one(self.crashed, "waits for a server that is down"),
-            "minority" => leader.map(small),
-            "majority" => {
-                let small = small(leader?);
-                let others = self.servers.iter().filter(|node| !small.contains(node));
-                Ok(others.copied().collect())
-            }
-            "halves" if self.voters.len() < 2 => {
-                Err(ActionError::Waits("waits for a second server".to_owned()))
-            }
-            "halves" => Ok(self.voters[..self.voters.len() / 2].to_vec()),
-            _ => leader,
-        }
-    }
-}
-
-/// The first of these servers that can be restarted.
-pub fn crashed<S: System>(world: &World<S>, servers: &[NodeId]) -> Option<NodeId> {
-    let is_down = |node: &&NodeId| world.host(**node).is_some_and(Host::can_restart);
-    servers.iter().find(is_down).copied()
-}
-
-/// The nodes that a word stands for; none if it is no role word.
-type Lookup<'a> = &'a dyn Fn(&str) -> Option<Result<Vec<NodeId>, ActionError>>;
-
-fn substitute(roster: &Roster, words: &str, lookup: Lookup<'_>) -> Result<String, ActionError> {
+/// Replaces role words by the names of nodes. In a client's command, only the server after `to` can
+/// be a role, because keys and values may be any words.
+pub(super) fn resolve(world: &World<Cluster>, words: &str) -> Result<String, ActionError> {
+    let Config { roster, which, .. } = world.config();
     let list: Vec<&str> = words.split_whitespace().collect();
     let is_command = list.first().is_some_and(|name| roster.node(name).is_some());
     let mut named = Vec::new();
     for (at, word) in list.iter().enumerate() {
         let may_be_role = !is_command || at > 0 && list[at - 1] == "to";
-        match may_be_role.then(|| lookup(word)).flatten() {
-            Some(nodes) => named.extend(nodes?.into_iter().map(|node| roster.name(node))),
-            None => named.push((*word).to_owned()),
+        let own = which.spec().role_words.iter().find(|own| own.word == *word);
+        match own {
+            Some(own) if may_be_role => {
+                named.push(roster.name((own.find)(world).ok_or_else(|| waits_for(word))?));
+            }
+            None if may_be_role && ROLES.contains(word) => {
+                named.extend(shared(world, word)?.into_iter().map(|node| roster.name(node)));
+            }
+            Some(_) | None => named.push((*word).to_owned()),
         }
     }
     Ok(named.join(" "))
 }
 
-/// [`Roles::resolve`] for a described system, with its own role words.
-pub(super) fn resolve(world: &World<Cluster>, words: &str) -> Result<String, ActionError> {
-    let Config { roster, which, .. } = world.config();
-    substitute(roster, words, &|word| {
-        let Some(own) = which.spec().role_words.iter().find(|own| own.word == word) else {
-            return ROLES.contains(&word).then(|| shared(world).of(word));
-        };
-        let found = (own.find)(world).map(|node| vec![node]);
-        Some(found.ok_or_else(|| ActionError::Waits(format!("waits for a {word}"))))
-    })
+fn waits_for(role: &str) -> ActionError {
+    ActionError::Waits(format!("waits for a {role}"))
 }
 
-/// The shared roles, from the status of each server.
-fn shared(world: &World<Cluster>) -> Roles {
+/// The nodes that one of [`ROLES`] stands for, from the status of each server.
+fn shared(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, ActionError> {
     let Config { roster, which, .. } = world.config();
-    let sets = which.quorums(world).into_iter();
-    Roles {
-        leader: leaders(world).iter().max_by_key(|node| which.status(world, *node).epoch),
-        follower: with_role(world, |role| role == Role::Follower).next(),
-        candidate: (false, None),
-        crashed: crashed(world, &roster.servers().collect::<Vec<_>>()),
-        voters: sets.fold(NodeSet::default(), |all, (set, _)| all.union(set)).iter().collect(),
-        servers: which.members(world.config()).iter().collect(),
-    }
+    let leader = || {
+        let latest = leaders(world).iter().max_by_key(|node| which.status(world, *node).epoch);
+        latest.ok_or_else(|| waits_for("leader"))
+    };
+    let voters = || -> Vec<NodeId> {
+        let sets = which.quorums(world).into_iter();
+        sets.fold(NodeSet::default(), |all, (set, _)| all.union(set)).iter().collect()
+    };
+    Ok(match word {
+        "follower" => {
+            let first = with_role(world, |role| role == Role::Follower).next();
+            vec![first.ok_or_else(|| waits_for(word))?]
+        }
+        "candidate" => return Err(ActionError::absent(word)),
+        "crashed" => {
+            let first = roster.servers().find(|it| world.host(*it).is_some_and(Host::can_restart));
+            vec![first.ok_or_else(|| waits_for("server that is down"))?]
+        }
+        "minority" => minority(voters(), leader()?),
+        "majority" => {
+            let small = minority(voters(), leader()?);
+            which.members(world.config()).iter().filter(|node| !small.contains(node)).collect()
+        }
+        "halves" => match voters() {
+            voters if voters.len() < 2 => return Err(waits_for("second server")),
+            voters => voters[..voters.len() / 2].to_vec(),
+        },
+        _ => vec![leader()?],
+    })
 }
 
 fn with_role(world: &World<Cluster>, wanted: fn(Role) -> bool) -> impl Iterator<Item = NodeId> {
@@ -152,17 +107,4 @@ fn minority(mut voters: Vec<NodeId>, leader: NodeId) -> Vec<NodeId> {
     voters.push(leader);
     voters.sort_unstable();
     voters
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_role_that_nobody_can_have_is_refused_and_another_one_waits() {
-        let mut roles = Roles::default();
-        assert!(matches!(roles.of("candidate"), Err(ActionError::Absent(_))));
-        roles.candidate.0 = true;
-        assert!(matches!(roles.of("candidate"), Err(ActionError::Waits(_))));
-    }
 }

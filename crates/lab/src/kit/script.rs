@@ -3,11 +3,11 @@
 use std::fmt;
 use std::rc::Rc;
 
-use protocol::{NodeId, Process};
+use protocol::NodeId;
 use sim::{Bridge, Choice, Event, Fault, Step, World, fault_words};
 use verify::ActionError;
 
-use super::{Cluster, CommandLine, Config, LeaderElection, Node, Roster, Timer, roles};
+use super::{Cluster, CommandLine, Config, LeaderElection, Node, roles};
 use crate::contract::MenuAction;
 use crate::system_view::SystemView;
 
@@ -84,26 +84,23 @@ fn begins_to_lead(world: &World<Cluster>, event: &Event<Node>) -> bool {
         && !roles::leaders(world).is_empty()
 }
 
-/// Reads an action that every system has: for timers, disks, connections and faults. `servers` are
-/// those that a bridge or a ring connects.
-pub fn plain_choice<N: Process>(
-    words: &str,
-    roster: &Roster,
-    timers: &[(&'static str, N::Timer)],
-    servers: &[NodeId],
-) -> Result<Choice<N>, ActionError> {
+/// Reads an action that every system has: for timers, disks, connections and faults.
+fn plain_choice(config: &Config, words: &str) -> Result<Choice<Node>, ActionError> {
+    let Config { roster, which, .. } = config;
+    let servers = || which.members(config).iter().collect::<Vec<NodeId>>();
     let node = |name: &str| roster.node(name).ok_or_else(|| ActionError::absent(name));
     let fault = |fault: Fault| Ok(Choice::Fault(Box::new(fault)));
     match words.split_whitespace().collect::<Vec<_>>()[..] {
         ["start", name] => Ok(Choice::Start(node(name)?)),
         ["sync", name] => Ok(Choice::Sync(node(name)?)),
         ["close", end, peer] => Ok(Choice::Close(node(end)?, node(peer)?)),
-        ["bridge", over] => fault(Fault::Bridge(Bridge::between_halves(servers, node(over)?))),
-        ["ring"] => fault(Fault::Ring(servers.to_vec())),
+        ["bridge", over] => fault(Fault::Bridge(Bridge::between_halves(&servers(), node(over)?))),
+        ["ring"] => fault(Fault::Ring(servers())),
         ["timeout", name, timer] => {
-            let known = timers.iter().find(|(known, _)| *known == timer);
-            let (_, timer) = known.ok_or_else(|| {
-                let names: Vec<&str> = timers.iter().map(|(name, _)| *name).collect();
+            let timers = which.timers();
+            let known = timers.iter().find(|known| known.name == timer);
+            let timer = known.ok_or_else(|| {
+                let names: Vec<&str> = timers.iter().map(|timer| timer.name).collect();
                 let names = names.join(", ");
                 ActionError::Never(format!("Unknown timer “{timer}” (choose from {names})"))
             })?;
@@ -116,35 +113,23 @@ pub fn plain_choice<N: Process>(
     }
 }
 
-/// The words for a choice, which [`plain_choice`] reads back, or the system if it is a command.
-pub fn choice_words<N: Process>(
-    choice: &Choice<N>,
-    roster: &Roster,
-    timers: &[(&'static str, N::Timer)],
-    command: &dyn Fn(NodeId, &N::Command) -> String,
-) -> String {
-    let name = |node: NodeId| roster.name(node);
+/// The words for a choice; [`choice`] reads them back.
+pub(super) fn words(config: &Config, choice: &Choice<Node>) -> String {
+    let name = |node: NodeId| config.roster.name(node);
     match choice {
         Choice::Start(node) => format!("start {}", name(*node)),
         Choice::Sync(node) => format!("sync {}", name(*node)),
         Choice::Close(end, peer) => format!("close {} {}", name(*end), name(*peer)),
         Choice::Expire(node, timer) => {
-            format!("timeout {} {}", name(*node), timer_name(timers, *timer))
+            format!("timeout {} {}", name(*node), timer.name)
         }
         Choice::Deliver(id) => format!("deliver {}", fault_words::show_packet(*id, &name)),
         Choice::Fault(fault) => fault_words::show(fault, &name),
-        Choice::Command(node, told) => command(*node, told),
+        Choice::Command(node, told) => {
+            let part = config.which.command_line().expect("it has parsed this command");
+            part.words(config, *node, told)
+        }
     }
-}
-
-/// The name of a timer.
-pub fn timer_name<T: Copy + Eq>(timers: &[(&'static str, T)], timer: T) -> &'static str {
-    timers.iter().find(|(_, known)| *known == timer).map_or("", |(name, _)| name)
-}
-
-/// All timers of a described system, with their names.
-fn timers(config: &Config) -> Vec<(&'static str, Timer)> {
-    config.which.timers().into_iter().map(|timer| (timer.name, timer)).collect()
 }
 
 /// Reads an action: a command for a node, or what every system has.
@@ -174,8 +159,7 @@ pub(super) fn choice(world: &World<Cluster>, words: &str) -> Result<Choice<Node>
     if let Some(action) = part.and_then(|part| part.action(world, &words)) {
         return action.map(|(node, command)| Choice::Command(node, command));
     }
-    let servers: Vec<NodeId> = config.which.members(config).iter().collect();
-    plain_choice(&words, &config.roster, &timers(config), &servers)
+    plain_choice(config, &words)
 }
 
 /// The first word, and the rest.
@@ -190,14 +174,6 @@ pub fn unknown_command(part: &dyn CommandLine, config: &Config, node: NodeId) ->
     let (name, all) =
         (config.roster.name(node), examples.chain(buttons).collect::<Vec<_>>().join(", "));
     ActionError::Never(format!("Unknown command for {name} (choose from {all})"))
-}
-
-/// The words for a choice; [`choice`] reads them back.
-pub(super) fn words(config: &Config, choice: &Choice<Node>) -> String {
-    choice_words(choice, &config.roster, &timers(config), &|node, command| {
-        let part = config.which.command_line().expect("it has parsed this command");
-        part.words(config, node, command)
-    })
 }
 
 /// An action as a button, with the reason why it cannot be done now.
