@@ -5,6 +5,7 @@ use lab::kit::Cluster;
 use lab::{
     Change, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, SystemView, Travel,
 };
+use protocol::Micros;
 use sim::saved::{SavedRun, Setting};
 use sim::{Event, Setup, System, World};
 use synod_lab_raft::{ClusterConfig, RaftKv};

@@ -53,10 +53,14 @@ pub fn merges<S: Searched>(
             let Some((node, key, whole)) = before else { continue };
             let Some(result) = result(&moment.world, node, &events) else { continue };
             let (first_result, first_whole) = *results.entry(key).or_insert((result, whole));
+            // Equal nodes can only differ in the ids that their next writes get.
+            if whole == first_whole {
+                continue;
+            }
             if result != first_result {
                 return Ok(Merges { sound, unsound: Some(steps) });
             }
-            sound += u64::from(whole != first_whole);
+            sound += 1;
         }
     }
     Ok(Merges { sound, unsound: None })
