@@ -76,7 +76,7 @@ fn a_majority_that_is_kept_from_working_is_so_again_at_the_same_seeds() {
 
 /// Is something new committed in this run between these moments?
 fn works(saved: &SavedRun, from_us: u64, until_us: u64) -> bool {
-    let config = Cluster::read(RaftKv::WHICH, &saved).expect("its settings are valid");
+    let config = Cluster::read(RaftKv::WHICH, saved).expect("its settings are valid");
     let plan = Plan::read(saved, &config).expect("nothing is planned");
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
     let mut run = Run::<Cluster>::new(World::new(config, setup), &plan);
