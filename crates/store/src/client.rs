@@ -107,7 +107,8 @@ impl Client {
 
     /// Hashes the state that a model check compares. The last result is only shown.
     pub fn view(&self, hasher: &mut impl Hasher) {
-        let Self { id, workload: _, serial, phase, favourite, round, queue, last: _, session } = self;
+        let Self { id, workload: _, serial, phase, favourite, round, queue, last: _, session } =
+            self;
         (id, serial, phase, favourite, round, queue, session).hash(hasher);
     }
 

@@ -238,7 +238,10 @@ mod tests {
     use crate::data;
 
     const ALL: Sentences = Sentences {
-        lines: "won by={self}\troutine\tvotes for itself.\t\nwon by\tmeaningful\twins with {have} {have|vote|votes} and {by}, {why.x}.\tWhy {have}. Paper 1\nwon\tsilent\twins.\t",
+        files: &[
+            "won by={self}\troutine\tvotes for itself.\t\nwon by\tmeaningful\twins with {have} {have|vote|votes} and {by}, {why.x}.\tWhy {have}. Paper 1",
+            "won\tsilent\twins.\t",
+        ],
         of_flaws: &[("half", &["won by"])],
     };
 
