@@ -39,7 +39,6 @@ pub(crate) fn monitors(config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         (true, monitor::<Accuracy>()),
         (true, monitor::<NoResurrection>()),
         (true, monitor::<ConsistentView>()),
-        // The indexes of different peers cannot be compared.
         (config.backend != Backend::Available, monitor::<MonotonicReads>()),
         // A gap in an etcd watch shows as a violation of Consistent View.
         (config.discovery == Discovery::Watch && !is_etcd, monitor::<ReliableWatch>()),
@@ -50,6 +49,13 @@ pub(crate) fn monitors(config: &Config) -> Vec<Box<dyn Monitor<Cluster>>> {
         (is_etcd, raft_view::monitors::<Registry>()),
     ];
     all.into_iter().filter(|(applies, _)| *applies).flat_map(|(_, monitors)| monitors).collect()
+}
+
+/// The guarantees that the settings give up, and that no monitor therefore checks.
+pub(crate) fn unchecked(config: &Config) -> Vec<&'static str> {
+    let monotonic = "Monotonic Reads, because each peer has its own table and its own index \
+        (Eureka wiki, peer-to-peer communication)";
+    (config.backend == Backend::Available).then_some(monotonic).into_iter().collect()
 }
 
 type Events<'a> = &'a [Event<kit::Node>];

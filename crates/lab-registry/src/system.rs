@@ -123,6 +123,10 @@ impl Description for Registry {
         invariants::monitors(nodes::config(config))
     }
 
+    fn unchecked(&self, config: &Config, _: &Seen) -> Vec<&'static str> {
+        invariants::unchecked(nodes::config(config))
+    }
+
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
         raft_view::broken_assumption::<Self>(world)
     }

@@ -83,6 +83,26 @@ fn a_run_ten_times_as_long_costs_at_most_twelve_times_as_much() {
     });
 }
 
+/// Self-preservation keeps requests flowing to a paused instance, and a flapping one adds to the
+/// history of etcd's store.
+#[test]
+fn a_registry_that_never_settles_also_grows_linearly() {
+    for (backend, fault) in [
+        ("available", "pause i1"),
+        ("available", "pause r1"),
+        ("available", "clog r1 r2"),
+        ("consistent", "flap i1 off 5s on 5s"),
+    ] {
+        let deployment =
+            usual("registry").with("backend", backend).with("heartbeat", "1s").with("ttl", "3s");
+        assert_eq!(
+            breach(&|| with_fault(&deployment, fault), SHORT_STEPS),
+            None,
+            "{backend}, “{fault}”"
+        );
+    }
+}
+
 #[test]
 fn the_contract_fails_for_a_load_that_rises() {
     let rising = || {

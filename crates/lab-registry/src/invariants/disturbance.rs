@@ -21,7 +21,7 @@ pub(super) enum Disturbance {
     Unreachable(NodeId, NodeId),
     SlowLink(NodeId, NodeId),
     SlowNode(NodeId),
-    Election,
+    NoLeader(NodeId),
 }
 
 impl Disturbance {
@@ -42,7 +42,9 @@ impl Disturbance {
             Self::SlowNode(node) => {
                 format!("{} was paused, or its processor, disk or clock was slow.", name(node))
             }
-            Self::Election => "etcd held an election, and a new leader extends every lease.".into(),
+            Self::NoLeader(member) => {
+                format!("{} knew no leader, and a new leader restarts every lease.", name(member))
+            }
         }
     }
 }
@@ -146,9 +148,9 @@ fn of_delay(world: &World<Cluster>, (id, sent): (PacketId, Micros)) -> Option<Di
     (is_late && concerns_lists(config, id)).then(|| Disturbance::SlowLink(id.from(), id.to()))
 }
 
-/// Whether some etcd member knows no leader.
+/// An etcd member that knows no leader.
 fn of_leader(world: &World<Cluster>) -> Option<Disturbance> {
-    let members = world.registry().server_ids().iter();
-    let mut rafts = members.filter_map(|id| raft_view::server::<Registry>(world, id));
-    rafts.any(|raft| raft.leader().is_none()).then_some(Disturbance::Election)
+    let (member, _) =
+        raft_view::servers::<Registry>(world).find(|(_, raft)| raft.leader().is_none())?;
+    Some(Disturbance::NoLeader(member))
 }
