@@ -53,7 +53,7 @@ pub use presentation::Presentation;
 pub use roles::RoleWord;
 pub use roster::{NodeGroup, Roster, Zone};
 pub use rounds::{RoundEvent, RoundEventKind, Rounds};
-pub use script::{Condition, Test, offer, unknown_command};
+pub use script::{Condition, Test, buttons, offer, unknown_command};
 pub use settings::{SettingSpec, Settings, Values};
 pub use templates::{Fields, MessageText, NoteData, Sentences, facts, fill, listed, texts};
 pub use terms::Term;

@@ -43,12 +43,16 @@ fn tag<T: HasRaft>(message: &Message<T::Op>) -> String {
     }
 }
 
-/// Names a single entry by its content, and several by their indexes.
+/// Names a single entry by its content if that fits, and otherwise entries by their indexes.
 fn append_tag<T: HasRaft>(append: &Append<T::Op>) -> String {
     let previous = append.previous.index.0;
     let entries = match append.entries.len() {
         0 => return String::new(),
-        1 => append.entries.iter().map(|entry| entry_cell::<T>(&entry)).collect(),
+        1 => {
+            let content: String = append.entries.iter().map(|it| entry_cell::<T>(&it)).collect();
+            let fits = content.chars().count() + "AppendEntries()".len() <= TAG_MAX;
+            if fits { content } else { format!("entry {}", previous + 1) }
+        }
         count => format!("{}–{}", previous + 1, previous + count),
     };
     format!("AppendEntries({entries})")

@@ -32,7 +32,7 @@ impl Entry {
 /// What a node uses a link for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Usage {
-    /// Keeping lists up to date: a faint, dashed line.
+    /// An open connection, such as one that keeps a list up to date: a faint, dashed line.
     Control,
     /// Requests that can succeed.
     Requests,

@@ -14,7 +14,7 @@ pub struct Connection {
     pub fault: Option<LinkState>,
     /// Whether it passes a tier. Lines share a lane there, so a sign on one would mark them all.
     pub is_bundled: bool,
-    /// What one of its ends uses it for, in a directory.
+    /// What one of its ends uses it for.
     pub usage: Option<Usage>,
 }
 
@@ -42,15 +42,15 @@ impl Scene {
             && neighbours.all(|other| self.is_cut(actor.id, other.id))
     }
 
-    /// The lines to draw: between neighbours (in a directory, those in use), and wherever a message
-    /// is in flight. Faulty ones are last, so that no other line hides them.
+    /// The lines to draw: those in use, those between neighbours except in a directory, and wherever
+    /// a message is in flight. Faulty ones are last, so that no other line hides them.
     pub fn connections(&self) -> Vec<Connection> {
         let (mut connections, is_directory) = (Vec::new(), self.is_directory());
         for (index, a) in self.actors.iter().enumerate() {
             for b in &self.actors[index + 1..] {
                 let mut in_flight = self.packets.iter().map(|packet| (packet.from, packet.to));
                 let usage = a.usage(b.id).max(b.usage(a.id));
-                let is_drawn = if is_directory { usage.is_some() } else { self.is_wired(a, b) };
+                let is_drawn = usage.is_some() || !is_directory && self.is_wired(a, b);
                 if is_drawn || in_flight.any(|ends| joins(ends, a.id, b.id)) {
                     let link = self.link(a.id, b.id);
                     let (from, to) = link.map_or((a.id, b.id), |link| (link.from, link.to));

@@ -24,17 +24,18 @@ pub enum Shows {
     Tree,
 }
 
-/// Declares the scenarios of a lab that show its servers, by sections: the file of each, and the time
-/// of its picture in the gallery. The files are in the folder `scenarios` of the lab.
+/// Declares the scenarios of a lab, by sections: the file of each, the time of its picture in the
+/// gallery, and `showing Tree` if that is not the cluster. The files are in the folder `scenarios`
+/// of the lab.
 #[macro_export]
 macro_rules! scenarios {
-    ($($section:literal: $($slug:literal at $us:literal),+;)+) => {
+    ($($section:literal: $($slug:literal at $us:literal $(showing $shows:ident)?),+;)+) => {
         &[$($($crate::Scenario {
             slug: $slug,
             section: $section,
             toml: include_str!(concat!("../scenarios/", $slug, ".toml")),
             at_us: $us,
-            shows: $crate::Shows::Cluster,
+            shows: [$($crate::Shows::$shows,)? $crate::Shows::Cluster][0],
         }),+),+]
     };
 }

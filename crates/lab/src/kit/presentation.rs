@@ -77,7 +77,6 @@ pub trait Presentation {
     }
     /// Actions on a node that only this system has: by default the buttons of its command line.
     fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
-        let title = world.config().which.spec().title.to_owned();
-        vec![MenuGroup { title, offers: script::offers(world, node) }]
+        vec![script::buttons(world, node)]
     }
 }

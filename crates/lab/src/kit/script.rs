@@ -8,7 +8,7 @@ use sim::{Bridge, Choice, Event, Fault, Step, World, fault_words};
 use verify::ActionError;
 
 use super::{Cluster, CommandLine, Config, LeaderElection, Node, roles};
-use crate::contract::MenuAction;
+use crate::contract::{MenuAction, MenuGroup};
 use crate::system_view::SystemView;
 
 /// Tells whether a condition holds after a step with these events.
@@ -197,14 +197,17 @@ pub fn offer(
     MenuAction { verb, label, words, help, disabled: refused, active: false, steps: Vec::new() }
 }
 
-/// The orders that this node takes, as buttons.
-pub(super) fn offers(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
+/// Those of [`CommandLine::buttons`] that this node accepts.
+pub fn buttons(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let (name, config) = (world.name(node), world.config());
-    let Some(part) = config.which.command_line() else { return Vec::new() };
+    let title = config.which.spec().title.to_owned();
+    let Some(part) = config.which.command_line() else {
+        return MenuGroup { title, offers: Vec::new() };
+    };
     let takes = |order: &str| part.parse(config, node, order).is_ok();
     let orders = part.buttons().iter().filter(|(order, ..)| takes(order));
     let button = |(order, label, help): &(&str, &str, &str)| {
         offer(world, order, format!("{name} {order}"), format!("{name}: {label}"), help)
     };
-    orders.map(button).collect()
+    MenuGroup { title, offers: orders.map(button).collect() }
 }

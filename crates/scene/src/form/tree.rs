@@ -65,7 +65,7 @@ pub struct TreeNode {
     pub numbered: bool,
     /// Its description: `ephemeral · sequential · c2`, or `5 children`.
     pub words: String,
-    /// A short text at the end of its first line, which is never cut: `rev 7`.
+    /// A short text at the end of its first line: `rev 7`.
     pub badge: String,
     /// The time until it is deleted, drawn as a draining bar.
     pub gauge: Option<Gauge>,

@@ -43,7 +43,8 @@ fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
 fn watcher_line(scene: &Scene, watcher: &TreeWatcher) -> String {
     let words: Vec<&str> = watcher.words.split(" · ").collect();
     let words = words.join(", ");
-    let line = format!("{} {}: {words}", name(scene, watcher.actor), watcher.state);
+    let head = format!("{} {}", name(scene, watcher.actor), watcher.state);
+    let line = format!("{}: {words}", head.trim_end());
     line.trim_end_matches([':', ' ']).to_owned()
 }
 

@@ -169,7 +169,7 @@ fn of_watcher(scene: &Scene, watcher: &TreeWatcher, card: &Card) -> TreeHandle {
     let name = name(scene, watcher.actor);
     TreeHandle {
         tone: watcher.tone,
-        hint: format!("{name} {}, {}", watcher.state, watcher.words),
+        hint: format!("{}, {}", format!("{name} {}", watcher.state).trim_end(), watcher.words),
         ..plain(TreeThing::Watcher(watcher.actor), card)
     }
 }

@@ -15,7 +15,9 @@ const BETWEEN: f64 = 9.0;
 
 /// The width of a gauge with its reading, in a card of two lines and in a card of one.
 const GAUGE: f64 = 124.0;
-const GAUGE_SHORT: f64 = 74.0;
+const GAUGE_SHORT: f64 = 66.0;
+/// A shorter line has no room for a badge beside a name and a gauge.
+const BADGE_AND_GAUGE_MIN: f64 = 230.0;
 
 /// The card of a node: its name, its badge, its gauge, and the most important fact about it.
 pub(super) fn of_node(node: &TreeNode, at: Rect, density: Density) -> Card {
@@ -35,7 +37,8 @@ pub(super) fn of_node(node: &TreeNode, at: Rect, density: Density) -> Card {
         }
         Density::Lines => {
             let mut space = Space::one(at);
-            let badge = space.end_with(&node.badge, Face::Text);
+            let is_crowded = node.gauge.is_some() && space.width < BADGE_AND_GAUGE_MIN;
+            let badge = space.end_with(if is_crowded { "" } else { &node.badge }, Face::Text);
             let gauge = node.gauge.map(|gauge| space.end_with_gauge(gauge, GAUGE_SHORT));
             lines.extend(if tag.is_empty() {
                 one(name, &second, Face::Small, space, beside(node))
