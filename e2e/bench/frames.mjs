@@ -1,4 +1,4 @@
-// The script time of a frame on a full stage. Usage: node frames.mjs [ring] [pair] [sentinel] [redlock]; all by default.
+// The script time of a frame on a full stage. Usage: node frames.mjs [ring] [pair] [sentinel] [redlock] [etcd]; all by default.
 
 import { launch } from "../lib/browser.mjs";
 import { serve } from "../lib/server.mjs";
@@ -11,6 +11,12 @@ const STAGES = {
     lab: "redis",
     delay: "constant 10ms",
     config: ['deployment = "sentinel"', "servers = 5", "sentinels = 5", "clients = 5"],
+    packetsMin: 1,
+  },
+  etcd: {
+    lab: "etcd",
+    delay: "constant 10ms",
+    config: ["servers = 5", "clients = 6", 'think = "50ms"', 'workload = "mixed"', 'recipe = "election"', 'work = "1s"'],
     packetsMin: 1,
   },
   redlock: { lab: "redis", delay: "constant 10ms", config: ['deployment = "redlock"', "servers = 7", "clients = 5"], packetsMin: 1 },

@@ -69,6 +69,7 @@ pub const COMPARISONS: &[Scenario] = lab::scenarios![
         "cost-of-lies" at 900_000,
         "one-fault-more" at 2_500_000,
         "five-instead-of-three" at 2_500_000,
+        "queue-or-single-key" at 3_046_000 showing Tree,
         "two-continents" at 2_000_000;
 ];
 

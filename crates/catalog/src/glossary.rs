@@ -37,6 +37,8 @@ const FORMS: &[(&str, &str)] = &[
     ("promised", "Promise"),
     ("proposing", "Accept"),
     ("token", "Fencing token"),
+    ("watches", "Watch"),
+    ("watching", "Watch"),
 ];
 
 /// The entry for the longest term that a label begins with: `commit 3` gives the commit index.

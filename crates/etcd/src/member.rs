@@ -265,7 +265,13 @@ impl Member {
         out: &mut impl Effects<Self>,
     ) {
         if let (Some(op), Some(result)) = (&entry.op, result) {
-            out.note(MemberNote::Applied { index, op: Rc::clone(op), result: result.clone() });
+            let leads = self.raft().leads();
+            out.note(MemberNote::Applied {
+                index,
+                op: Rc::clone(op),
+                result: result.clone(),
+                leads,
+            });
             self.track_lease(now, &op.request, &result, out);
             self.notify_watchers(out);
             if let Origin::Client(caller) = op.origin {

@@ -62,6 +62,10 @@ impl CommandLine for Etcd {
 
     fn buttons(&self) -> &'static [(&'static str, &'static str, &'static str)] {
         &[
+            ("put mode fast", "Put a key", "Runs etcdctl put mode fast"),
+            ("get mode", "Get the key", "Runs etcdctl get mode, a linearizable read"),
+            ("watch '' --prefix", "Watch all keys", "Receives every change until you interrupt it"),
+            ("register", "Register", "Writes a key under a lease, and keeps the lease alive"),
             ("acquire", "Acquire", "Waits for the lock"),
             ("campaign", "Campaign", "Campaigns in the election"),
             ("write", "Write", "Writes to the storage with the fencing token"),

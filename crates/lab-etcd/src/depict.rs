@@ -14,8 +14,9 @@ use storage::Fencing;
 use crate::nodes::Nodes;
 use crate::observed::Observed;
 use crate::system::Etcd;
+use crate::words;
 
-pub(crate) use client::{Activity, activity, contests};
+pub(crate) use client::{Activity, IDLE, activity, contests};
 
 /// The longest line of state beside a node, in characters.
 const STATE_MAX: usize = 20;
@@ -24,7 +25,7 @@ pub(crate) fn node_view(world: &World<Cluster>, observed: &Observed, id: NodeId)
     if world.config().roster.is_client(id) {
         client::view(world, observed, id)
     } else if world.etcd().storage_id() == Some(id) {
-        of_storage(world, id)
+        of_storage(world, observed, id)
     } else {
         let view = raft_view::node_view::<Etcd>(world, id);
         match world.member(id) {
@@ -34,7 +35,8 @@ pub(crate) fn node_view(world: &World<Cluster>, observed: &Observed, id: NodeId)
     }
 }
 
-/// The revision takes the place of Raft's commit index, which the logs show.
+/// The revision takes the place of Raft's commit index, which the logs show. It gives way to
+/// the leases that have expired but are not revoked yet.
 fn of_member(member: &Member, mut view: NodeView) -> NodeView {
     view.state.retain(|line| !line.text.starts_with("commit"));
     if member.is_blocked() {
@@ -42,11 +44,16 @@ fn of_member(member: &Member, mut view: NodeView) -> NodeView {
     }
     let revision = format!("revision {}", member.store().revision());
     view.caption = format!("{revision} · {}", view.caption);
-    view.state.insert(0, StateLine::plain(revision));
+    let expired = member.store().leases().filter(|(id, _)| member.lease_deadline(*id).is_none());
+    let first = match expired.count() {
+        count @ 1.. if member.is_primary() => format!("{} expired", words::count(count, "lease")),
+        _ => revision,
+    };
+    view.state.insert(0, line(first, Tone::Plain));
     view
 }
 
-fn of_storage(world: &World<Cluster>, id: NodeId) -> NodeView {
+fn of_storage(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeView {
     let last = world.storage(id).last();
     let written = last
         .map_or("no write yet".to_owned(), |it| format!("last write: {}", world.name(it.client)));
@@ -55,7 +62,9 @@ fn of_storage(world: &World<Cluster>, id: NodeId) -> NodeView {
         (Some(Fencing::On), None) => "fencing on".to_owned(),
         (Some(Fencing::Off) | None, _) => "fencing off".to_owned(),
     };
+    let is_stale = last.is_some_and(|write| write.fence < observed.highest_token);
     NodeView {
+        alert: if is_stale { "stale write" } else { "" }.to_owned(),
         shape: Some(Shape::Card),
         caption: format!("{written} · {fencing}"),
         state: vec![line(written, Tone::Plain), line(fencing, Tone::Plain)],

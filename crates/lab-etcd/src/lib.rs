@@ -15,6 +15,7 @@ mod model_check;
 mod nodes;
 mod notes;
 mod observed;
+mod offers;
 mod replay;
 mod scenarios;
 mod settings;

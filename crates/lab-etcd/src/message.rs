@@ -151,43 +151,35 @@ pub(crate) fn watch_data(response: &WatchResponse) -> Data {
 }
 
 pub(crate) fn data(from: NodeId, message: &Message) -> Data {
-    let (name, fields) = match message {
-        Message::Raft(it) => {
-            (raft_view::message_name(it), raft_view::message_data::<Etcd>(from, it))
-        }
-        Message::Propose(op) => ("Propose", Etcd::op_data(op)),
+    match message {
+        Message::Raft(message) => raft_view::message_data::<Etcd>(from, message),
+        Message::Propose(op) => Etcd::op_data(op),
         Message::Forward(caller, request) => {
-            ("Forward", data! { client: caller.client, request: request_text(request) })
+            data! { client: caller.client, request: request_text(request) }
         }
-        Message::Forwarded(caller, result) => (
-            "ForwardReply",
-            [data! { client: caller.client }, result_data(result.as_deref())].concat(),
-        ),
-        Message::Connect => ("Connect", Data::new()),
-        Message::Connected => ("Connected", Data::new()),
+        Message::Forwarded(caller, result) => {
+            [data! { client: caller.client }, result_data(result.as_deref())].concat()
+        }
+        Message::Connect | Message::Connected => Data::new(),
         Message::Request(serial, request) => {
-            ("Request", data! { id: serial.number, request: request_text(request) })
+            data! { id: serial.number, request: request_text(request) }
         }
         Message::Reply(serial, result) => {
             let revision = result.as_ref().ok().map(|reply| reply.header.revision);
             let result = result_data(result.as_deref().map(|reply| &reply.response));
-            ("Reply", [data! { id: serial.number, revision: revision }, result].concat())
+            [data! { id: serial.number, revision: revision }, result].concat()
         }
-        Message::Watch(serial, watch) => (
-            "Watch",
-            data! {
-                id: serial.number, keys: words::keys(&watch.keys), start_revision: watch.start,
-                require_leader: watch.require_leader,
-            },
-        ),
-        Message::CancelWatch(serial) => ("CancelWatch", data! { id: serial.number }),
+        Message::Watch(serial, watch) => data! {
+            id: serial.number, keys: words::keys(&watch.keys), start_revision: watch.start,
+            require_leader: watch.require_leader,
+        },
+        Message::CancelWatch(serial) => data! { id: serial.number },
         Message::Watched(serial, response) => {
-            ("WatchResponse", [data! { id: serial.number }, watch_data(response)].concat())
+            [data! { id: serial.number }, watch_data(response)].concat()
         }
-        Message::Write(write) => ("Write", data! { token: write.fence }),
+        Message::Write(write) => data! { token: write.fence },
         Message::Written(write, outcome) => {
-            ("WriteReply", data! { token: write.fence, accepted: *outcome == Outcome::Accepted })
+            data! { token: write.fence, accepted: *outcome == Outcome::Accepted }
         }
-    };
-    [data! { type: name }, fields].concat()
+    }
 }

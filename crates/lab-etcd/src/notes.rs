@@ -13,8 +13,6 @@ use storage::Outcome;
 use crate::message::watch_data;
 use crate::words;
 
-pub(crate) use member::add_context;
-
 pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     match note {
         Note::Member(note) => member::data(config, note),

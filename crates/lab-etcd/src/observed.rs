@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use etcd::{CallId, ClientNote, MemberNote, Note, Response, WatchResponse};
+use etcd::{AppNote, CallId, ClientNote, MemberNote, Note, Response, WatchResponse};
 use lab::kit::{self, Seen};
 use mvcc::LeaseId;
 use protocol::{NodeId, SortedMap};
@@ -15,8 +15,10 @@ const GRANTS_MAX: usize = 64;
 pub(crate) struct Observed {
     /// The latest grants, each with the client that asked for it.
     grants: Vec<(LeaseId, NodeId)>,
-    /// The latest reply or event of each client, since its start.
+    /// The latest reply or event of each client, since its start or the end of its last bid.
     received: SortedMap<NodeId, ClientNote>,
+    /// The highest fencing token that the storage node has received.
+    pub(crate) highest_token: Option<u64>,
     /// The number of events that members have sent to watchers.
     pub(crate) events_sent: u64,
 }
@@ -39,6 +41,11 @@ impl Observed {
             }) = note
             {
                 own.change::<Self>().events_sent += sent.len() as u64;
+            } else if let Note::Storage(write, _) = note {
+                let highest = &mut own.change::<Self>().highest_token;
+                *highest = write.fence.max(*highest);
+            } else if let Note::App(AppNote::Ended { .. }) = note {
+                own.change::<Self>().received.remove(node);
             } else if let Note::Client(note) = note
                 && is_shown(note)
             {

@@ -30,7 +30,53 @@ pub const ENTRY: SystemEntry = SystemEntry {
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = &with_keys(lab::scenarios![
     "The etcd store":
-        "first-put" at 800_000;
+        "first-put" at 1_046_000,
+        "past-revisions" at 1_600_000,
+        "compare-and-swap-txn" at 1_100_000,
+        "prefix-watch" at 1_546_000,
+        "leased-keys" at 2_500_000,
+        "linearizable-get" at 1_100_000;
+    "Members and Raft":
+        "forwarded-put" at 600_000,
+        "serializable-get" at 1_600_000,
+        "member-snapshot" at 2_000_000,
+        "replace-member" at 1_500_000,
+        "move-leader" at 1_500_000;
+    "Leases and watches":
+        "lease-leader-change" at 8_000_000,
+        "watch-resume" at 2_000_000,
+        "history-compaction" at 1_600_000,
+        "watch-compacted" at 2_500_000;
+    "Recipes":
+        "election-queue" at 3_000_000,
+        "single-key-election" at 3_046_000,
+        "mutex-without-fencing" at 6_500_000,
+        "mutex-with-fencing" at 6_500_000,
+        "etcd-discovery" at 2_000_000;
+    "Incidents and their fixes":
+        "expired-waiter" at 6_500_000,
+        "recheck-after-wait" at 6_500_000,
+        "deposed-leader-revokes" at 9_050_000,
+        "revocations-dropped" at 9_100_000,
+        "detached-lock-key" at 6_000_000,
+        "lock-key-keeps-lease" at 3_000_000,
+        "immortal-leases" at 20_000_000,
+        "lease-checkpoints" at 7_000_000,
+        "lost-delete" at 4_000_000,
+        "tombstone-kept" at 1_100_000,
+        "silent-watch" at 5_000_000,
+        "require-leader" at 7_000_000,
+        "deleted-pod-returns" at 3_500_000,
+        "linearizable-list" at 4_500_000,
+        "half-a-switch" at 5_000_000,
+        "switch-with-pre-vote" at 5_000_000;
+    "Injected bugs":
+        "get-without-read-index" at 1_600_000,
+        "failed-txn-revision" at 1_100_000,
+        "keep-alive-once" at 5_000_000,
+        "resume-from-now" at 1_300_000,
+        "watch-from-now" at 2_000_000,
+        "all-watch-the-holder" at 2_046_000;
 ]);
 
 /// Makes each scenario open with the key tree, which is shown together with the logs.
@@ -48,8 +94,8 @@ pub fn first() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
     "One client writes a key, and another watches it".clone_into(&mut run.title);
     run.script = vec![
-        Action::new(Trigger::At(2_200_000), "c2 watch color", ""),
-        Action::new(Trigger::At(2_500_000), "c1 put color blue", ""),
+        Action::new(Trigger::At(2_200_000), "c2 watch mode", ""),
+        Action::new(Trigger::At(2_500_000), "c1 put mode fast", ""),
     ];
     run
 }

@@ -9,13 +9,13 @@ use lab::kit::{
     Settings, Spec, SystemRef, Test, TimerSpec,
 };
 use lab::{
-    Epoch, Fact, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Role, Status,
-    Texts,
+    Epoch, Fact, FactGroup, MarkKind, MenuGroup, MessageView, Narration, NodeView, RequestEvent,
+    Role, Status, Texts,
 };
 use protocol::{Micros, NodeId, NodeSet};
 use raft_view::HasRaft;
 use scene::{Panel, Window};
-use sim::{Event, Link, World};
+use sim::{Event, Link, Step, World};
 use verify::linear::Heard;
 use verify::{Monitor, Named};
 
@@ -23,7 +23,7 @@ use crate::nodes::{self, Nodes};
 use crate::observed::Observed;
 use crate::{
     commands, conditions, counters, depict, facts, flaws, history, invariants, message, notes,
-    settings, tree,
+    offers, settings, tree,
 };
 
 /// An etcd cluster, its clients, and the storage node that their lock protects.
@@ -159,6 +159,10 @@ impl Description for Etcd {
         conditions::parse(config, words)
     }
 
+    fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
+        raft_view::ignores_timeout::<Self>(world, step)
+    }
+
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
         counters::request(output.get())
     }
@@ -228,10 +232,6 @@ impl Presentation for Etcd {
         notes::data(config, note.get())
     }
 
-    fn add_context(&self, world: &World<Cluster>, node: NodeId, note: &kit::Note, more: &mut Data) {
-        notes::add_context(world, node, note.get(), more);
-    }
-
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
         notes::mark(note.get())
     }
@@ -256,6 +256,14 @@ impl Presentation for Etcd {
             Panel::Quorum(raft_view::quorum_panel::<Self>(world)),
         ];
         panels.into_iter().chain(consoles.map(Panel::Console)).collect()
+    }
+
+    fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
+        if world.etcd().member.ids().contains(node) {
+            offers::of_member(world, node)
+        } else {
+            vec![kit::buttons(world, node)]
+        }
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -8,7 +8,7 @@ use scene::measure::clip;
 /// The longest key or value in a sentence, in characters.
 const TEXT_MAX: usize = 28;
 /// The longest text in a cell of the log.
-const CELL_MAX: usize = 18;
+const CELL_MAX: usize = 20;
 
 /// `1 key`, `2 keys`.
 pub(crate) fn count(count: impl TryInto<u64>, noun: &str) -> String {
@@ -83,9 +83,11 @@ pub(crate) fn store_request(request: &mvcc::Request) -> String {
 pub(crate) fn cell(request: &mvcc::Request) -> String {
     let text = if let mvcc::Request::Put(put) = request {
         key_value(&put.key, &put.value).replacen(" = ", "=", 1)
+    } else if let mvcc::Request::LeaseGrant { ttl, .. } = request {
+        format!("grant {ttl} s")
     } else {
         let whole = store_request(request);
-        whole.trim_start_matches("lease ").replacen("txn: put", "txn", 1)
+        whole.trim_start_matches("lease ").replacen("txn: put", "txn", 1).replacen("txn:", "txn", 1)
     };
     clip(text, CELL_MAX)
 }

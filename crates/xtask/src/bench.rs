@@ -45,6 +45,7 @@ const ROWS: &[Row] = &[
         budget: "8 ms",
         read: || frame_time("sentinel"),
     },
+    Row { what: "script time per frame, etcd", budget: "8 ms", read: || frame_time("etcd") },
     Row { what: "script time per frame, Redlock", budget: "8 ms", read: || frame_time("redlock") },
     Row {
         what: "script time per frame, 101 nodes and 10,000 packets",

@@ -25,8 +25,8 @@ pub enum MemberNote {
     ForwardedRequest { client: NodeId, request: Rc<Request>, leader: NodeId },
     /// It holds a request until it knows a leader.
     AwaitsLeader { client: NodeId, request: Rc<Request> },
-    /// It applied an entry to its store.
-    Applied { index: Index, op: Op, result: Result<mvcc::Response, Error> },
+    /// It applied an entry to its store, as leader or not.
+    Applied { index: Index, op: Op, result: Result<mvcc::Response, Error>, leads: bool },
     /// It replied to a client. Its store is at this revision.
     Replied {
         client: NodeId,

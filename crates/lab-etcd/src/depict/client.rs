@@ -3,19 +3,22 @@
 use std::collections::BTreeMap;
 
 use etcd::{
-    App, Cache, CallId, ClientNote, Contender, Ending, Phase, Purpose, Request, WatchResponse,
+    App, Cache, Call, CallId, ClientNote, Contender, Ending, Phase, Purpose, Request, WatchResponse,
 };
 use lab::NodeView;
 use lab::kit::Cluster;
 use mvcc::Bytes;
 use protocol::NodeId;
-use scene::Tone;
+use scene::{Tone, Usage};
 use sim::World;
 
 use super::line;
 use crate::nodes::Nodes;
 use crate::observed::Observed;
 use crate::words;
+
+/// The role of a client without a recipe or a watch.
+pub(crate) const IDLE: &str = "Client";
 
 /// The main occupation of a client.
 pub(crate) struct Activity {
@@ -42,7 +45,7 @@ pub(crate) fn activity(world: &World<Cluster>, observed: &Observed, id: NodeId) 
     if let Some(contender) = app.contender() {
         contending(world, contender)
     } else if let Some(cache) = app.discovery() {
-        discovering(cache)
+        discovering(world, cache)
     } else if let Some(cache) = app.observer() {
         let leader = cache.oldest().map(|kv| format!("leader: {}", words::text(&kv.value)));
         Activity::plain("Observing", leader.unwrap_or_else(|| "no leader".to_owned()))
@@ -88,39 +91,45 @@ fn has_lost_key(world: &World<Cluster>, contender: &Contender) -> bool {
     later.any(|store| store.get(key).is_none_or(|kv| kv.create_revision != created))
 }
 
-fn discovering(cache: &Cache) -> Activity {
-    let short =
-        |key: &Bytes| words::text(&key.strip_prefix(&*cache.keys().key).unwrap_or(key).into());
-    let list =
-        |keys: &mut dyn Iterator<Item = &Bytes>| keys.map(short).collect::<Vec<_>>().join(", ");
-    if cache.revision().is_none() {
-        Activity::plain("Listing", words::keys(cache.keys()))
-    } else if cache.pods().next().is_some() {
-        Activity {
-            role: "Watching",
-            tone: Tone::Good,
-            detail: format!("runs {}", list(&mut cache.pods())),
-        }
-    } else if cache.entries().len() == 0 {
-        Activity::plain("Watching", "cache is empty".to_owned())
-    } else {
-        Activity::plain(
-            "Watching",
-            format!("cache: {}", list(&mut cache.entries().map(|kv| &kv.key))),
-        )
-    }
+fn discovering(world: &World<Cluster>, cache: &Cache) -> Activity {
+    let Some(revision) = cache.revision() else {
+        return Activity::plain("Listing", words::keys(cache.keys()));
+    };
+    let mut stores = world.members().map(|(_, member)| member.store());
+    let is_stale = stores.any(|store| {
+        revision <= store.revision() && !store.keys_in(cache.keys()).eq(cache.entries())
+    });
+    let list = |keys: &mut dyn Iterator<Item = &Bytes>| {
+        let short =
+            |key: &Bytes| words::text(&key.strip_prefix(&*cache.keys().key).unwrap_or(key).into());
+        keys.map(short).collect::<Vec<_>>().join(", ")
+    };
+    let (pods, keys) = (list(&mut cache.pods()), list(&mut cache.entries().map(|kv| &kv.key)));
+    let keys = if keys.is_empty() { "empty" } else { &keys };
+    let (tone, detail) = match (pods.is_empty(), is_stale) {
+        (true, false) => (Tone::Plain, format!("cache: {keys}")),
+        (true, true) => (Tone::Doubt, format!("stale cache: {keys}")),
+        (false, false) => (Tone::Good, format!("runs {pods}")),
+        (false, true) => (Tone::Doubt, format!("stale: runs {pods}")),
+    };
+    Activity { role: "Watching", tone, detail }
 }
 
 /// A client without a recipe shows what it waits for, or else what it received last.
 fn requesting(app: &App, received: Option<&ClientNote>) -> Activity {
     let client = app.client();
-    let role = if client.watches().is_empty() { "Client" } else { "Watching" };
+    let role = if client.watches().is_empty() { IDLE } else { "Watching" };
     let failed = |why: &str| Activity { role, tone: Tone::Doubt, detail: why.to_owned() };
-    if client.calls().any(|(call, _)| call.id != CallId::KEEP_ALIVE) {
+    // The last request of a bid revokes its lease, which says less than how the bid ended.
+    let is_news = |call: &Call| {
+        let revokes = matches!(*call.request, Request::Store(mvcc::Request::LeaseRevoke(_)));
+        call.id != CallId::KEEP_ALIVE && !(revokes && app.ending().is_some())
+    };
+    if client.calls().any(|(call, _)| is_news(call)) {
         return Activity::plain(role, "awaits a reply".to_owned());
     }
-    // The last request of a bid revokes its lease, which says less than how the bid ended.
-    let received = received.filter(|note| app.ending().is_none() || !is_revocation(note));
+    let received = received
+        .filter(|note| !matches!(note, ClientNote::Completed { call, .. } if !is_news(call)));
     match (app.ending(), received) {
         (Some(Ending::Released), None) => Activity::plain(role, "released".to_owned()),
         (Some(ending), None) => failed(words::ending(ending).1),
@@ -141,19 +150,14 @@ fn requesting(app: &App, received: Option<&ClientNote>) -> Activity {
     }
 }
 
-fn is_revocation(note: &ClientNote) -> bool {
-    let ClientNote::Completed { call, .. } = note else { return false };
-    matches!(*call.request, Request::Store(mvcc::Request::LeaseRevoke(_)))
-}
-
 pub(super) fn view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeView {
     let Activity { role, tone, detail } = activity(world, observed, id);
-    let connection = world.client(id).map(|client| {
+    let member = world.client(id).and_then(|client| {
         let stream = client.watches().first().and_then(|open| open.stream);
-        let member = stream.map_or(client.endpoint(), |(member, _)| member);
-        let verb =
-            if stream.is_some() || client.is_connected() { "connected" } else { "connecting" };
-        format!("{verb} to {}", world.name(member))
+        stream.map(|(member, _)| member).or(client.is_connected().then(|| client.endpoint()))
+    });
+    let connection = world.client(id).map(|_| {
+        member.map_or("not connected".to_owned(), |it| format!("connected to {}", world.name(it)))
     });
     let lines = [
         (!detail.is_empty()).then(|| line(detail, tone)),
@@ -161,7 +165,18 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> N
     ];
     let state: Vec<_> = lines.into_iter().flatten().collect();
     let caption = state.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join(" · ");
-    NodeView { caption, state, ..NodeView::plain(role) }
+    let uses = member.map(|member| (member.0, Usage::Control)).into_iter().collect();
+    NodeView { caption, state, uses, alert: alert(world, id), ..NodeView::plain(role) }
+}
+
+/// Marks a holder that is not the only one.
+fn alert(world: &World<Cluster>, id: NodeId) -> String {
+    let holders = || world.contenders().filter(|(_, it)| it.phase().holds());
+    let Some((_, own)) = holders().find(|(holder, _)| *holder == id) else { return String::new() };
+    match holders().filter(|(_, it)| it.contest().name == own.contest().name).count() {
+        1 => String::new(),
+        count => words::count(count, "holder"),
+    }
 }
 
 /// A sentence for each lock and election: who believes that it is the holder, and how many wait.

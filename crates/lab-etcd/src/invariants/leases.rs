@@ -114,7 +114,7 @@ impl LeaseDuration {
             && self.timers.get(node).is_some_and(|due| now < *due)
         {
             self.forced.insert(lease, node);
-        } else if let MemberNote::Applied { index, op, result: Ok(response) } = note
+        } else if let MemberNote::Applied { index, op, result: Ok(response), .. } = note
             && self.applied.0 < *index
         {
             if let Response::LeaseGrant { id, ttl, .. } = *response {

@@ -1,15 +1,12 @@
 //! The notes of a member as data.
 
-use etcd::{MemberNote, Note, Op, Request};
-use lab::kit::{Cluster, Config, Data, Datum, NoteData};
+use etcd::{MemberNote, Op, Request};
+use lab::kit::{Config, Data, Datum, NoteData};
 use lab::{data, spaced};
 use mvcc::{Error, Response};
-use protocol::NodeId;
 use raft_view::HasRaft;
-use sim::World;
 
 use super::of_stream;
-use crate::nodes::Nodes;
 use crate::system::Etcd;
 use crate::words;
 
@@ -30,8 +27,9 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
         MemberNote::AwaitsLeader { client, request } => {
             ("awaits_leader", data! { client: *client, request: text(request) })
         }
-        MemberNote::Applied { index, op, result } => {
-            let fields = with_op(op, [data! { index: index.0 }, effect(op, result)].concat());
+        MemberNote::Applied { index, op, result, leads } => {
+            let fields =
+                with_op(op, [data! { index: index.0, leads: *leads }, effect(op, result)].concat());
             ("applied", fields)
         }
         MemberNote::Replied { client, request, result, revision } => {
@@ -95,11 +93,4 @@ fn effect(op: &Op, result: &Result<Response, Error>) -> Data {
         _ => Data::new(),
     };
     [data! { revision: response.revision() }, fields].concat()
-}
-
-/// All members apply each entry; only the leader's sentence is narrated.
-pub(crate) fn add_context(world: &World<Cluster>, node: NodeId, note: &Note, more: &mut Data) {
-    if matches!(note, Note::Member(MemberNote::Applied { .. })) {
-        more.extend(data! { leads: world.member(node).is_some_and(|it| it.raft().leads()) });
-    }
 }

@@ -61,8 +61,11 @@ pub(super) fn arrows(world: &World<Cluster>) -> Vec<Arrow<'_>> {
 pub(super) fn cards(world: &World<Cluster>, observed: &Observed) -> Vec<TreeWatcher> {
     let card = |id: NodeId| {
         let depict::Activity { role, tone, detail } = depict::activity(world, observed, id);
-        let state =
-            if world.machine(id).paused { "paused".to_owned() } else { role.to_lowercase() };
+        let state = match role {
+            _ if world.machine(id).paused => "paused".to_owned(),
+            depict::IDLE => String::new(),
+            role => role.to_lowercase(),
+        };
         TreeWatcher { actor: id.0, state, words: detail, tone }
     };
     world.etcd().client_ids().iter().map(card).collect()
