@@ -21,6 +21,7 @@ test("an experiment fills its table in the background, and can be stopped", asyn
   await page.waitForSelector("text=15 of 15 runs");
   const sizes = await page.locator(".trial tbody th").allTextContents();
   assert.deepEqual(sizes, ["3", "4", "5", "7", "9"]);
+  assert.equal(await page.inputValue("#try-seeds"), "3", "the form keeps its values");
   assert.match(await page.textContent(".trial-conclusion"), /^5 servers are the fewest that tolerate 2 failures/);
   assert.match(await page.textContent(".trial-assumptions"), /3 zones.*a process pause or a disk stall/);
   const saving = page.waitForEvent("download");

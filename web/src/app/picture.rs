@@ -109,7 +109,7 @@ fn key_metrics(metrics: &Metrics) -> Html {
     let rows = [
         ("Completed", metrics.requests.answered.to_string()),
         ("p99 latency", time(metrics.requests.p99_us.map(u64::from))),
-        ("Leader downtime", time(metrics.leader.map(|leader| leader.downtime_us))),
+        ("Downtime", time(metrics.leader.map(|leader| leader.downtime_us))),
         ("Messages", metrics.messages().to_string()),
         ("fsyncs", metrics.disk_writes.to_string()),
     ];

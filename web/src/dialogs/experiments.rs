@@ -81,7 +81,7 @@ pub(crate) fn Experiments(props: &ExperimentsProps) -> Html {
     html! {
         <>
             <form class="settings trial-form" {onsubmit}>
-                { field(QUESTION_ID, "Question", "Each configuration runs with many seeds, in the background", html! {
+                { field(QUESTION_ID, "Question", "What to compare", html! {
                     <select class="field" id={QUESTION_ID} onchange={on_question}>{ for questions.iter().map(|it| html! { <option value={it.name} selected={it.name == question.name}>{ it.title }</option> }) }</select>
                 }) }
                 { field(PLACE_ID, "Network", "Where the servers are deployed", html! {
@@ -102,12 +102,12 @@ pub(crate) fn Experiments(props: &ExperimentsProps) -> Html {
                     <button type="submit" class="button primary" id="try">{ "Run" }</button>
                     if progress.is_some_and(|it| it.running) { { button(Action::StopExperiment, "", &props.intent) } }
                     if let Some(onclick) = export { <button type="button" class="button" id="try-export" {onclick}>{ "Export CSV" }</button> }
-                    { progress.map(ExperimentProgress::status) }
+                    if let Some(progress) = progress { { progress.status() } }
                 </div>
                 if let Some(Err(why)) = props.progress.as_deref() { <p class="dialog-notice" role="alert">{ why.clone() }</p> }
                 if *blocked { <p class="dialog-notice" role="alert">{ "The browser blocked the download." }</p> }
             </form>
-            { results.map(|(progress, results)| report(progress, &results, &props.intent)) }
+            if let Some((progress, results)) = results { { report(progress, &results, &props.intent) } }
         </>
     }
 }

@@ -45,7 +45,7 @@ pub(super) fn metrics(drawer: &DrawerProps) -> Html {
     let frame = &drawer.frame;
     html! {
         <div class="contents">
-            { drawer.compared.as_ref().map(|it| comparison(it, frame.position.at_us, &drawer.intent)) }
+            if let Some(compared) = &drawer.compared { { comparison(compared, frame.position.at_us, &drawer.intent) } }
             <Charts series={drawer.series.clone()} timeline={drawer.timeline.clone()} at_us={frame.position.at_us} intent={drawer.intent.clone()} />
             if drawer.compared.is_none() {
                 { totals("Totals", &frame.metrics.rows()) }
@@ -107,7 +107,7 @@ fn both(
 ) -> Html {
     let cell = |label: &str, (side, value): (usize, &String)| {
         let spread = spreads.get(side).and_then(|all| all.iter().find(|it| it.label == label));
-        html! { <td>{ value.clone() }{ spread.map(|it| html! { <small class="seed-spread">{ it.spread.shown(it.unit) }</small> }) }</td> }
+        html! { <td>{ value.clone() }{ spread.map(over_seeds) }</td> }
     };
     html! {
         <table class={classes!("table", "numbers", class)}>
@@ -120,6 +120,13 @@ fn both(
             }) }</tbody>
         </table>
     }
+}
+
+/// The median, and the range that is kept on one line.
+fn over_seeds(metric: &MetricSpread) -> Html {
+    let text = metric.spread.shown(metric.unit);
+    let (median, range) = text.split_at(text.find('(').unwrap_or(text.len()));
+    html! { <small class="seed-spread">{ median }<span>{ range }</span></small> }
 }
 
 fn divergence(difference: &Difference, intent: &Callback<Intent>) -> Html {

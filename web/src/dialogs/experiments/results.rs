@@ -32,18 +32,20 @@ impl Tables<'_> {
         let tops: Vec<u64> = (0..measures.len()).map(highest).collect();
         let heading = |it: &Measure| html! { <th scope="col">{ it.label }</th> };
         html! {
-            <div class="table-room" role="region" aria-label="Results" tabindex="0">
-                <table class="table trial">
-                    <caption>{ "Medians, with a line from p10 to p90. Select a value to open its run." }</caption>
-                    <thead><tr>
-                        { for factors.iter().map(heading) }
-                        if self.experiment.varies_tolerance() { <th scope="col">{ "Failures tolerated" }</th> }
-                        { for measures.iter().map(heading) }
-                        <th scope="col">{ "Remarks" }</th>
-                    </tr></thead>
-                    <tbody>{ for self.rows.iter().map(|row| self.line(row, &tops)) }</tbody>
-                </table>
-            </div>
+            <>
+                <p class="hint">{ "Medians, with a line from p10 to p90. Select a value to open its run." }</p>
+                <div class="table-room" role="region" aria-label="Results" tabindex="0">
+                    <table class="table trial">
+                        <thead><tr>
+                            { for factors.iter().map(heading) }
+                            if self.experiment.varies_tolerance() { <th scope="col">{ "Failures tolerated" }</th> }
+                            { for measures.iter().map(heading) }
+                            <th scope="col">{ "Remarks" }</th>
+                        </tr></thead>
+                        <tbody>{ for self.rows.iter().map(|row| self.line(row, &tops)) }</tbody>
+                    </table>
+                </div>
+            </>
         }
     }
 
@@ -97,21 +99,23 @@ impl Tables<'_> {
             spurious.label.to_lowercase()
         );
         html! {
-            <div class="table-room" role="region" aria-label="Recommended settings" tabindex="0">
-                <table class="table region">
-                    <caption>{ caption }</caption>
-                    <thead><tr>
-                        <th scope="col">{ format!("{} ↓ {} →", down.label, across.label) }</th>
-                        { for columns.iter().map(|value| html! { <th scope="col">{ across.unit.shown(*value) }</th> }) }
-                    </tr></thead>
-                    <tbody>{ for side(0).into_iter().map(|value| html! {
-                        <tr>
-                            <th scope="row">{ down.unit.shown(value) }</th>
-                            { for columns.iter().map(|column| cell([value, *column])) }
-                        </tr>
-                    }) }</tbody>
-                </table>
-            </div>
+            <>
+                <p class="hint">{ caption }</p>
+                <div class="table-room" role="region" aria-label="Recommended settings" tabindex="0">
+                    <table class="table region">
+                        <thead><tr>
+                            <th scope="col">{ format!("{} ↓ {} →", down.label, across.label) }</th>
+                            { for columns.iter().map(|value| html! { <th scope="col">{ across.unit.shown(*value) }</th> }) }
+                        </tr></thead>
+                        <tbody>{ for side(0).into_iter().map(|value| html! {
+                            <tr>
+                                <th scope="row">{ down.unit.shown(value) }</th>
+                                { for columns.iter().map(|column| cell([value, *column])) }
+                            </tr>
+                        }) }</tbody>
+                    </table>
+                </div>
+            </>
         }
     }
 
