@@ -9,12 +9,14 @@ use sim::World;
 use crate::service::answer;
 use crate::system::{Node, Replica, nodes};
 
-/// The epoch of a replica is its view.
+/// The epoch of a replica is its view. Of twins, the one that is the primary counts.
 pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
     let Some(Node::Replica(replica, adversary)) = world.process(node).map(Value::get) else {
         let is_client = world.config().roster.is_client(node);
         return Status::new(if is_client { Role::Client } else { Role::Down });
     };
+    let leads = |replica: &Replica| replica.is_active() && replica.is_primary();
+    let replica = adversary.twin().filter(|twin| leads(twin) && !leads(replica)).unwrap_or(replica);
     let role = match (replica.is_active(), replica.is_primary()) {
         (false, _) => Role::Candidate,
         (true, true) => Role::Leader,

@@ -82,6 +82,11 @@ impl<S: Service> Adversary<S> {
         self.behaviour
     }
 
+    /// The second copy of the replica, while it runs as twins.
+    pub fn twin(&self) -> Option<&Replica<S>> {
+        self.copy.as_deref()
+    }
+
     /// The recipients of each digest that it proposed or voted for while Byzantine, for the last
     /// sequence numbers.
     pub fn sent(&self) -> impl Iterator<Item = ((View, Number), &SortedMap<Digest, NodeSet>)> {

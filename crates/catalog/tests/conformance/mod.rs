@@ -9,5 +9,6 @@ mod captions;
 mod faults;
 mod growth;
 mod harness;
+mod metrics;
 mod progress;
 mod verdicts;
