@@ -70,7 +70,7 @@ impl App {
         let Some(before) = seeds.take() else { return false };
         match before.progress.after(line) {
             Ok(progress) => {
-                *seeds = Some(ByAddress::new(ManySeeds::new(before.until_us, progress)))
+                *seeds = Some(ByAddress::new(ManySeeds::new(before.until_us, progress)));
             }
             Err(why) => self.notice = Some(Notice::Text(why.into())),
         }
