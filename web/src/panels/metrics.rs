@@ -122,7 +122,7 @@ fn both(
     }
 }
 
-/// The median, and the range that is kept on one line.
+/// The median, and the range, which wraps as a whole.
 fn over_seeds(metric: &MetricSpread) -> Html {
     let text = metric.spread.shown(metric.unit);
     let (median, range) = text.split_at(text.find('(').unwrap_or(text.len()));
