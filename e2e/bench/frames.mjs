@@ -1,4 +1,4 @@
-// The script time of a frame on a full stage. Usage: node frames.mjs [ring] [pair] [sentinel] [redlock] [etcd]; all by default.
+// The script time of a frame on a full stage. Usage: node frames.mjs [ring] [pair] [sentinel] [redlock] [etcd] [registry]; all by default.
 
 import { launch } from "../lib/browser.mjs";
 import { serve } from "../lib/server.mjs";
@@ -20,6 +20,7 @@ const STAGES = {
     packetsMin: 1,
   },
   redlock: { lab: "redis", delay: "constant 10ms", config: ['deployment = "redlock"', "servers = 7", "clients = 5"], packetsMin: 1 },
+  registry: { lab: "registry", delay: "constant 10ms", config: ['backend = "available"', "instances = 12", "callers = 4"], packetsMin: 1 },
 };
 const BEGIN_US = 3_000_000;
 const PLAY_MS = 6000;

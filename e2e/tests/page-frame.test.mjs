@@ -7,7 +7,7 @@ import { arrive, recorded } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, screenshot, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
-const SYSTEMS = ["raft", "zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis"];
+const SYSTEMS = ["raft", "zookeeper", "etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
 const HALL = { width: 1920, height: 1080 };
 
 let synod;

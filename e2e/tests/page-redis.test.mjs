@@ -1,14 +1,12 @@
 // Redis locks in the page: tiers, draining gauges, alerts, timing faults and the console.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { openTab } from "../lib/controls.mjs";
+import { handle, node, openScenario, shown } from "../lib/nodes.mjs";
 import { arrive } from "../lib/scenarios.mjs";
 import { SIZES, api, axe, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
-
-const SCENARIOS = new URL("../../crates/lab-redis/scenarios/", import.meta.url);
 
 let synod;
 before(async () => {
@@ -16,20 +14,8 @@ before(async () => {
 });
 after(() => synod.stop());
 
-/** A scenario, paused at a time. */
-async function opened(name, atUs, options) {
-  const page = await synod.openPage(options);
-  await api(page).open(await readFile(new URL(`${name}.toml`, SCENARIOS), "utf8"));
-  await api(page).pause();
-  await arrive(api(page).seek, atUs);
-  return page;
-}
-
-const handle = (name) => `.handle[aria-label^="${name},"]`;
-const node = (page, name) => page.locator(`.actor:has(${handle(name)})`);
+const opened = (name, atUs, options) => openScenario(synod, "redis", name, atUs, options);
 const texts = (page, selector) => () => page.locator(selector).allTextContents();
-/** Reads the visible text of a node. */
-const shown = (page, name) => async () => (await node(page, name).locator("text").allTextContents()).join(" ");
 
 test("a paused holder leads to two holders and a stale write, also from a link, and rewinds", async () => {
   const page = await opened("paused-holder", 12_200_000);

@@ -70,7 +70,9 @@ pub const COMPARISONS: &[Scenario] = lab::scenarios![
         "one-fault-more" at 2_500_000,
         "five-instead-of-three" at 2_500_000,
         "queue-or-single-key" at 3_046_000 showing Tree,
-        "two-continents" at 2_000_000;
+        "two-continents" at 2_000_000,
+        "consistent-or-available" at 60_000_000,
+        "dead-or-cut-off" at 190_000_000;
 ];
 
 /// The comparisons, in order.

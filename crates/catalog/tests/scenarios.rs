@@ -8,7 +8,7 @@ use std::path::Path;
 use lab::{Frame, InvariantState, PlanState, Scenario, Simulation, Stop, Travel, Window};
 use sim::saved::{Expect, SavedRun, duration::show_us, file, link};
 
-const DESCRIBED: [&str; 5] = ["etcd", "paxos", "multipaxos", "pbft", "redis"];
+const DESCRIBED: [&str; 6] = ["etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
 
 /// Their scenarios, each with its system.
 fn scenarios() -> impl Iterator<Item = (&'static str, &'static Scenario)> {

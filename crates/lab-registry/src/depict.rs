@@ -15,6 +15,7 @@ use sim::World;
 use crate::message::health;
 use crate::nodes::Nodes;
 use crate::note::behaviour;
+use crate::system::Registry;
 use crate::truth;
 
 /// The most characters of a service name, and of metadata, beside an instance.
@@ -94,8 +95,8 @@ fn of_member(world: &World<Cluster>, id: NodeId, member: &Member) -> NodeView {
         None => StateLine::strong("no leader", Tone::Doubt),
         Some(_) => StateLine::plain(format!("revision {}", member.etcd().store().revision())),
     };
-    let role = if raft.leads() { "Leader" } else { "Member" };
-    NodeView { state: vec![line], uses: peers(world, id), ..NodeView::plain(role) }
+    let role = raft_view::node_view::<Registry>(world, id).role;
+    NodeView { state: vec![line], uses: peers(world, id), ..NodeView::plain(&role) }
 }
 
 fn peers(world: &World<Cluster>, id: NodeId) -> Vec<(u8, Usage)> {
@@ -114,6 +115,9 @@ fn of_instance(world: &World<Cluster>, id: NodeId, instance: &Instance) -> NodeV
         (Phase::Draining, _) => ("draining", Tone::Doubt),
         (Phase::Serving, Behaviour::Slow) => ("slow", Tone::Doubt),
         (Phase::Serving, Behaviour::Healthy) if world.machine(id).paused => ("", Tone::Plain),
+        (Phase::Serving, Behaviour::Healthy) if !instance.is_registered() => {
+            ("unregistered", Tone::Good)
+        }
         (Phase::Serving, Behaviour::Healthy) => ("", Tone::Good),
     };
     let runs = instance.phase() != Phase::Stopped;
@@ -161,10 +165,7 @@ fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView {
         Some(list) if list.listing.passing().is_empty() => {
             StateLine::strong("empty list", Tone::Bad)
         }
-        Some(list) => {
-            let source = if caller.discovery() == Discovery::Watch { "watch" } else { "list" };
-            StateLine::plain(format!("{source} {}", age(world.age_us(id, list.received))))
-        }
+        Some(list) => StateLine::plain(format!("list {}", age(world.age_us(id, list.received)))),
     }];
     if let Some(list) = caller.balanced().filter(|_| config.balancer_cache.is_some()) {
         state.push(StateLine::plain(format!("balancer {}", age(world.age_us(id, list.received)))));
@@ -174,7 +175,8 @@ fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView {
         (to.0, if fails { Usage::Failures } else { Usage::Requests })
     };
     let uses = receivers(caller).iter().map(usage).chain([(caller.server().0, Usage::Control)]);
-    NodeView { state, uses: uses.collect(), ..NodeView::plain("Caller") }
+    let role = if caller.discovery() == Discovery::Watch { "watching" } else { "Caller" };
+    NodeView { state, uses: uses.collect(), ..NodeView::plain(role) }
 }
 
 /// The narration when only the current state is known: the first stale entry of any caller.

@@ -1,6 +1,6 @@
 //! What the chart and the metrics need of the past: outcomes of requests, and outages.
 
-use std::collections::VecDeque;
+use std::collections::BTreeMap;
 
 use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, SortedMap};
@@ -20,8 +20,10 @@ const INTERVAL_S_MAX: u64 = 4;
 /// The past of a run. Its size is bounded.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct History {
-    /// The seconds in which requests ended, as far as the chart can show them.
-    seconds: VecDeque<(u64, Outcomes)>,
+    /// The outcomes of the requests that began in each second, as far as the chart can show them.
+    seconds: BTreeMap<u64, Outcomes>,
+    /// The second in which each unfinished request began, by its caller and number.
+    pending: BTreeMap<(NodeId, u64), u64>,
     total: Outcomes,
     /// The instances that cannot serve.
     outages: SortedMap<NodeId, Outage>,
@@ -52,11 +54,11 @@ impl History {
         for (_, note) in kit::notes(events) {
             self.measure(now, note);
         }
-        for (_, output) in kit::outputs(events) {
-            if let Output::Succeeded(_) = output {
-                self.record(now, Outcomes { succeeded: 1, failed: 0 });
-            } else if let Output::Failed(_) = output {
-                self.record(now, Outcomes { succeeded: 0, failed: 1 });
+        for event in events {
+            if let Event::Output { node, output } = event {
+                self.record(now, *node, output.get());
+            } else if let Event::Stopped(node) = event {
+                self.pending.retain(|(caller, _), _| caller != node);
             }
         }
         self.consoles.take_in(world, events);
@@ -78,15 +80,22 @@ impl History {
         }
     }
 
-    fn record(&mut self, now: Micros, outcome: Outcomes) {
+    /// A request counts in the second in which it began, so that timeouts do not shift failures.
+    fn record(&mut self, now: Micros, caller: NodeId, output: &Output) {
         let second = now.0 / 1_000_000;
-        self.total = self.total + outcome;
-        match self.seconds.back_mut().filter(|(last, _)| *last == second) {
-            Some((_, outcomes)) => *outcomes = *outcomes + outcome,
-            None => self.seconds.push_back((second, outcome)),
+        if let Output::Requested(request) = output {
+            self.pending.insert((caller, *request), second);
+        } else if let Output::Succeeded(request) | Output::Failed(request) = output {
+            let failed = u32::from(matches!(output, Output::Failed(_)));
+            let outcome = Outcomes { succeeded: 1 - failed, failed };
+            let began = self.pending.remove(&(caller, *request)).unwrap_or(second);
+            *self.seconds.entry(began).or_default() += outcome;
+            self.total += outcome;
         }
-        while self.seconds.front().is_some_and(|(it, _)| it + SLOTS * INTERVAL_S_MAX <= second) {
-            self.seconds.pop_front();
+        while let Some(oldest) = self.seconds.first_entry()
+            && oldest.key() + SLOTS * INTERVAL_S_MAX <= second
+        {
+            oldest.remove();
         }
     }
 
@@ -99,7 +108,7 @@ impl History {
         let mut bars = vec![Outcomes::default(); slot(second).map_or(0, |last| last + 1)];
         for (second, outcomes) in &self.seconds {
             if let Some(bar) = slot(*second).and_then(|slot| bars.get_mut(slot)) {
-                *bar = *bar + *outcomes;
+                *bar += *outcomes;
             }
         }
         let slots = usize::try_from(SLOTS).expect("the chart has few bars");

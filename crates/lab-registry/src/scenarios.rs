@@ -30,9 +30,34 @@ pub const ENTRY: SystemEntry = SystemEntry {
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
     "Service discovery":
-        "register-and-discover" at 12_000_000,
-        "stale-cache" at 60_000_000,
-        "retry-elsewhere" at 60_000_000;
+        "register-and-discover" at 25_000_000,
+        "stale-cache" at 58_000_000,
+        "retry-elsewhere" at 40_000_000,
+        "watch-for-changes" at 55_000_000,
+        "rolling-deploy" at 31_000_000,
+        "false-eviction" at 36_000_000,
+        "registry-outage" at 60_000_000,
+        "gray-failure" at 70_000_000;
+    "Health and replication":
+        "health-checks" at 40_000_000,
+        "outlier-ejection" at 55_000_000,
+        "registry-on-etcd" at 30_000_000,
+        "twelve-instances" at 50_000_000;
+    "Registry incidents":
+        "dead-stay-listed" at 280_000_000,
+        "four-waits" at 180_000_000,
+        "fast-heartbeats" at 240_000_000,
+        "empty-list" at 40_000_000,
+        "refuse-until-caught-up" at 40_000_000;
+    "Registry bugs":
+        "heartbeat-resurrects" at 30_000_000,
+        "silent-recovery" at 20_000_000,
+        "clock-jump-expires-all" at 16_000_000,
+        "no-self-preservation" at 70_000_000,
+        "initially-passing" at 6_000_000,
+        "ignore-health" at 55_000_000,
+        "late-reply" at 28_000_000,
+        "merge-lists" at 40_000_000;
 ];
 
 /// The run that the page starts with: three instances register, and two callers use them.

@@ -3,7 +3,10 @@
 mod backends;
 mod bound;
 mod callers;
+mod console;
 mod deployment;
 mod fuzzing;
 mod instances;
 mod invariants;
+mod picture;
+mod viewer;

@@ -36,11 +36,10 @@ pub struct Outcomes {
     pub failed: u32,
 }
 
-impl std::ops::Add for Outcomes {
-    type Output = Self;
-
-    fn add(self, other: Self) -> Self {
-        Self { succeeded: self.succeeded + other.succeeded, failed: self.failed + other.failed }
+impl std::ops::AddAssign for Outcomes {
+    fn add_assign(&mut self, other: Self) {
+        self.succeeded += other.succeeded;
+        self.failed += other.failed;
     }
 }
 
@@ -114,7 +113,7 @@ mod tests {
             interval_s: 2,
             slots: 4,
             bars: bars.to_vec(),
-            total: bars[0] + bars[1],
+            total: Outcomes { succeeded: 5, failed: 3 },
         };
         assert_eq!(
             chart.paths(Rect::new(0.0, 0.0, 40.0, 8.0)),

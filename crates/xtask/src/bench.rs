@@ -48,6 +48,11 @@ const ROWS: &[Row] = &[
     Row { what: "script time per frame, etcd", budget: "8 ms", read: || frame_time("etcd") },
     Row { what: "script time per frame, Redlock", budget: "8 ms", read: || frame_time("redlock") },
     Row {
+        what: "script time per frame, service registry",
+        budget: "8 ms",
+        read: || frame_time("registry"),
+    },
+    Row {
         what: "script time per frame, 101 nodes and 10,000 packets",
         budget: "16 ms",
         read: crowd_time,

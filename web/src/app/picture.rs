@@ -1,6 +1,7 @@
 //! The picture: each run's cluster with its key table, and in a comparison its name and metrics.
 
 use lab::{Metrics, spaced};
+use scene::Panel;
 use yew::{Callback, Html, TouchEvent, classes, html};
 
 use super::pane::Pane;
@@ -59,7 +60,7 @@ impl App {
                     }
                 </div>
                 if has_tree && with_logs && self.beside.is_none() { <div class="log-strip">{ logs() }</div> }
-                if self.beside.is_some() { { key_metrics(&pane.shown.settled.metrics) } }
+                if self.beside.is_some() && !has_chart(pane) { { key_metrics(&pane.shown.settled.metrics) } }
             </div>
         }
     }
@@ -101,6 +102,11 @@ fn views(now: View, intent: &Callback<Intent>) -> Html {
             { choice(View::Tree, "Tree") }{ choice(View::Logs, "Logs") }
         </div>
     }
+}
+
+/// A chart of outcomes takes the place of the key metrics.
+fn has_chart(pane: &Pane) -> bool {
+    pane.shown.settled.scene.panels.iter().any(|panel| matches!(panel, Panel::Chart(_)))
 }
 
 /// The metrics that most comparisons are about. The Metrics tab has all of them.

@@ -60,9 +60,11 @@ impl Plan {
     pub fn place(&self, scene: &Scene) -> Layout {
         let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
         let sides = if scene.has_tiers() { scene.sides() } else { Vec::new() };
+        // The lists of a directory leave no room for a letter that the shade makes unnecessary.
+        let lettered = if scene.is_directory() && sides.len() == 2 { &[] } else { &sides[..] };
         let place = |cell: &Cell| {
             let Cell { id, centre, body, frame, is_framed, .. } = *cell;
-            let side = sides.iter().zip('A'..='Z').find(|(side, _)| side.contains(&id));
+            let side = lettered.iter().zip('A'..='Z').find(|(side, _)| side.contains(&id));
             let label = label::set(scene, scene.actor(id)?, cell, side.map(|(_, letter)| letter));
             Some(Place { id, centre, body, label, frame, is_framed })
         };

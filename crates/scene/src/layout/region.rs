@@ -18,14 +18,15 @@ pub struct Region {
     pub wires: Vec<Rc<str>>,
 }
 
-/// One side of a partition, with the links that are open within it.
+/// One side of a partition, with the links that are open within it. The links of a directory are
+/// coloured already.
 pub(super) fn side(scene: &Scene, layout: &Layout, side: &[ActorId]) -> Region {
     let places = layout.places.iter().filter(|place| side.contains(&place.id));
     let is_directory = scene.is_directory();
-    let uses = |a, b| scene.actor(a).is_some_and(|actor| actor.usage(b).is_some());
-    let wires = scene.wires.iter().filter(|&&(a, b)| {
-        side.contains(&a) && !scene.is_cut(a, b) && (!is_directory || uses(a, b) || uses(b, a))
-    });
+    let wires = scene
+        .wires
+        .iter()
+        .filter(|&&(a, b)| !is_directory && side.contains(&a) && !scene.is_cut(a, b));
     Region {
         areas: places.map(|place| place.frame.grown(PADDING)).collect(),
         wires: wires.filter_map(|(a, b)| Some(layout.route(*a, *b)?.outline())).collect(),

@@ -1,0 +1,103 @@
+//! The consoles and the settings: what they print, and how they refuse bad input.
+
+use sim::saved::Setting;
+use synod_lab_registry::ENTRY;
+
+use crate::deployment::{BACKENDS, saved};
+use crate::viewer::Viewer;
+
+#[test]
+fn an_instance_is_registered_discovered_watched_and_deregistered_on_every_backend() {
+    for backend in BACKENDS {
+        let mut run = Viewer::new(&format!("{backend} instances=1 spares=1"));
+        run.act("c2 watch", 3_000);
+        assert_eq!(run.act("i2 register zone=B  v=2", 0).output("i2"), None, "{backend}");
+        assert_eq!(run.act("i1 heartbeat", 2_000).output("i2").as_deref(), Some("Registered"));
+        let found = run.act("c1 discover orders", 500).output("c1").expect(backend);
+        let rows = "i1 10.0.0.1:8080 passing\ni2 10.0.0.2:8080 passing zone=B  v=2\nindex ";
+        assert!(found.starts_with(rows), "{backend}: {found}");
+        assert_eq!(run.act("i2 deregister", 3_000).output("i2").as_deref(), Some("Deregistered"));
+        let watched = run.output("c2").expect(backend);
+        let changes: Vec<_> =
+            watched.lines().filter_map(|it| Some(it.split_once(": ")?.1)).collect();
+        assert_eq!(changes, ["+i2", "-i2"], "{backend}");
+        assert_eq!(run.act("c1 request", 100).output("c1").as_deref(), Some("i1: 200 OK"));
+    }
+}
+
+#[test]
+fn failures_are_printed() {
+    let mut run = Viewer::new("instances=1");
+    assert_eq!(
+        run.act("i1 hang", 0).act("c1 request", 500).output("c1").as_deref(),
+        Some("i1: timeout")
+    );
+    let output = run.act("crash r1", 0).act("c1 discover", 3_000).output("c1");
+    assert_eq!(output.as_deref(), Some("Error: the registry is unavailable"));
+}
+
+#[test]
+fn a_bad_command_says_what_to_enter_and_changes_nothing() {
+    let mut run = Viewer::new("spares=1");
+    let digest = run.0.position().digest;
+    for (command, error) in [
+        ("c1 hang", "Unknown command for c1 (choose from discover, watch, request)"),
+        ("c1 discover Orders", "Unknown service “Orders” (choose from orders)"),
+        ("c1 request twice", "request takes no arguments"),
+        ("i1 register", "i1 is already running"),
+        ("i4 heartbeat", "i4 is stopped"),
+        (&format!("i4 register {}", "x".repeat(61)), "Enter metadata of at most 60 characters"),
+        ("r1 evict c1", "Enter an instance, as in evict i1"),
+        ("r1 evict i4", "r1 does not list this instance"),
+        ("r1 self-preservation off", "(choose from evict)"),
+    ] {
+        let refused = run.0.intervene(command).expect_err(command).0;
+        assert!(refused.contains(error), "{command}: {refused}");
+    }
+    assert_eq!(run.0.position().digest, digest);
+}
+
+#[test]
+fn impossible_settings_name_the_setting_to_change() {
+    for (settings, key) in [
+        ("instances=10 spares=3", "spares"),
+        ("services=a,a", "services"),
+        ("services=a,", "services"),
+        ("services=a,b,c,d,e instances=5", "services"),
+        ("services=a,b instances=1", "instances"),
+        ("ttl=1s", "ttl"),
+        ("backend=consistent ttl=2500ms", "ttl"),
+        ("servers=3", "servers"),
+        ("backend=available check-interval=5s", "check-interval"),
+        ("check-interval=1s", "check-timeout"),
+        ("stale-reads=on", "stale-reads"),
+        ("doubled-lease=on", "doubled-lease"),
+    ] {
+        let error = (ENTRY.open)(&saved(settings, 1)).err().expect(settings).words;
+        assert!(error.contains(&format!("Setting “{key}”: ")), "{settings}: {error}");
+    }
+}
+
+#[test]
+fn service_names_and_metadata_stay_text_on_every_backend() {
+    for backend in BACKENDS {
+        let mut saved = saved(&format!("{backend} instances=2"), 1);
+        for (key, value) in [("services", "<a>/{ttl}, <a>"), ("metadata", "\"&\" leader")] {
+            saved.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
+        }
+        let mut run = Viewer::at(&saved, 10_000_000);
+        let found = run.act("c1 discover <a>", 500).output("c1").expect(backend);
+        assert!(
+            found.starts_with("i2 10.0.0.2:8080 passing \"&\" leader\nindex"),
+            "{backend}: {found}"
+        );
+        assert!(
+            run.0.story(500).lines.iter().any(|line| line.text.contains("<a>/{ttl}")),
+            "{backend}"
+        );
+        let scene = run.frame().scene;
+        let layout = scene::layout::arrange(&scene, 1280.0, 480.0);
+        let picture = scene::svg::paint(&scene, &layout, &scene::svg::Theme::LIGHT);
+        assert!(picture.contains("&lt;a&gt;/{ttl}") && !picture.contains("<a>"), "{backend}");
+    }
+}

@@ -1,0 +1,83 @@
+//! The picture, the chart and the metrics, and the numbers that the scenarios state.
+
+use lab::{AtPausePoints, Pace};
+
+use crate::deployment::BACKENDS;
+use crate::viewer::Viewer;
+
+#[test]
+fn each_view_of_a_crashed_instance_is_stale_until_it_is_updated() {
+    for backend in BACKENDS {
+        let mut run = Viewer::new(backend);
+        assert!(
+            !run.line("r1").contains("stale") && run.line("c1").contains("sends to i1 / i2 / i3")
+        );
+        run.act("crash i3", 500);
+        assert!(run.line("r1").contains("i3 passing (stale)"), "{backend}");
+        assert!(
+            run.line("c1").contains("i3 (stale), sends to i1 / i2, sends failing requests to i3")
+        );
+        run.seek(20_000_000);
+        assert!(!run.line("r1").contains("stale") && !run.line("c1").contains("i3"), "{backend}");
+    }
+}
+
+#[test]
+fn an_unreachable_instance_is_stale_only_for_the_caller_that_is_cut_off() {
+    let mut run = Viewer::new("");
+    run.act("cut c1 i2", 100);
+    let stale = ["c1", "c2", "r1"].map(|name| run.line(name).contains("stale"));
+    assert_eq!(stale, [true, false, false]);
+}
+
+#[test]
+fn the_chart_and_the_metrics_measure_a_crash() {
+    let mut run = Viewer::scenario("stale-cache");
+    let (chart, requests) = (run.chart(), run.frame().metrics.requests);
+    let failed: u32 = chart.bars.iter().map(|bar| bar.failed).sum();
+    assert_eq!((chart.total.succeeded, failed), (requests.answered, requests.unknown));
+    assert!(chart.reading().ends_with("failures between 20 s and 77 s"), "{}", chart.reading());
+    assert_eq!(run.metric("failed_requests"), Some(failed.into()));
+    assert_eq!(run.metric("dead_instance_requests"), Some(failed.into()));
+    assert_eq!(run.metric("detection_time"), Some(29_500_000));
+    assert_eq!(run.metric("failure_window").map(|us| us / 1_000_000), Some(56));
+    assert!(run.metric("i3_requests") < run.metric("i1_requests"));
+    assert_eq!(run.metric("i4_requests"), None);
+    assert_eq!(run.seek(58_000_000).metric("cache_age").map(|us| us / 1_000_000), Some(10));
+}
+
+#[test]
+fn the_chart_widens_its_bars_and_then_scrolls() {
+    let mut run = Viewer::new("callers=1 instances=1 request-interval=1s heartbeat=30s ttl=90s");
+    for (second, from_s, interval_s) in [(99, 0, 1), (150, 0, 2), (399, 0, 4), (1_001, 604, 4)] {
+        let chart = run.seek(second * 1_000_000 + 500_000).chart();
+        assert_eq!((chart.from_s, chart.interval_s), (from_s, interval_s), "{second}");
+        assert_eq!(u64::from(chart.peak()), interval_s);
+    }
+}
+
+#[test]
+fn no_request_fails_where_a_scenario_says_so() {
+    for slug in [
+        "register-and-discover",
+        "retry-elsewhere",
+        "rolling-deploy",
+        "registry-outage",
+        "refuse-until-caught-up",
+    ] {
+        let total = Viewer::scenario(slug).chart().total;
+        assert!(total.failed == 0 && 300 < total.succeeded, "{slug}: {total:?}");
+    }
+}
+
+#[test]
+fn automatic_pacing_skips_the_wait_for_a_ttl() {
+    let mut run = Viewer::scenario("stale-cache");
+    let lab = run.seek(27_000_000).0.as_mut();
+    let (mut pace, mut now_ms) = (Pace::new(lab, 0.0, Pace::STEPS_AHEAD), 0.0);
+    while lab.position().at_us < 49_000_000 {
+        now_ms += 16.0;
+        pace.advance(lab, None, (now_ms, 16.0), AtPausePoints::GoOn, &mut || true);
+    }
+    assert!(now_ms < 7_000.0, "22 simulated seconds take {now_ms} ms");
+}
