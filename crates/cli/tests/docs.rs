@@ -225,7 +225,7 @@ fn every_field_and_code_of_a_trace_is_in_its_document() {
 
 #[test]
 fn every_field_and_code_of_a_trace_of_a_described_system_is_in_its_document() {
-    for name in ["etcd", "paxos", "multipaxos", "redis"] {
+    for name in ["etcd", "paxos", "multipaxos", "redis", "registry"] {
         let system = catalog::find(name).unwrap();
         let mut names = names_in_traces(system.scenarios.iter().map(|scenario| scenario.slug));
         let notes = text(&format!("crates/lab-{name}/src/notes.txt"));

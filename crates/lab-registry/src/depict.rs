@@ -175,8 +175,13 @@ fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView {
         (to.0, if fails { Usage::Failures } else { Usage::Requests })
     };
     let uses = receivers(caller).iter().map(usage).chain([(caller.server().0, Usage::Control)]);
-    let role = if caller.discovery() == Discovery::Watch { "watching" } else { "Caller" };
-    NodeView { state, uses: uses.collect(), ..NodeView::plain(role) }
+    let role = match caller.ejected().count() {
+        0 if caller.discovery() == Discovery::Watch => "watching".to_owned(),
+        0 => "Caller".to_owned(),
+        1 => format!("ejected {}", world.config().roster.names(caller.ejected().iter())),
+        count => format!("ejected {count}"),
+    };
+    NodeView { state, uses: uses.collect(), ..NodeView::plain(&role) }
 }
 
 /// The narration when only the current state is known: the first stale entry of any caller.

@@ -82,13 +82,14 @@ fn context<'a>(series: &'a Series, timeline: &'a Timeline, at_us: u64) -> Contex
     Context { series, timeline, at_us, end_us: line_end_us(timeline.tip_us) }
 }
 
-/// The metrics in the order of a dashboard: availability, latencies, then counts.
+/// The metrics in the order of a dashboard: availability, the system's own, latencies, then counts.
 fn ordered(series: &Series) -> Vec<&Signal> {
     let mut signals: Vec<&Signal> = series.signals.iter().collect();
     signals.sort_by_key(|signal| match signal.unit {
         Unit::Truth => 0,
-        Unit::Time | Unit::Duration => 1,
-        Unit::Number | Unit::Total => 2,
+        _ if signal.help.is_some() => 1,
+        Unit::Time | Unit::Duration => 2,
+        Unit::Number | Unit::Total => 3,
     });
     signals
 }
