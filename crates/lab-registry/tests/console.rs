@@ -1,6 +1,6 @@
 //! The consoles and the settings: what they print, and how they refuse bad input.
 
-use sim::saved::Setting;
+use sim::saved::{Setting, normalize};
 use synod_lab_registry::ENTRY;
 
 use crate::deployment::{BACKENDS, saved};
@@ -11,10 +11,10 @@ fn an_instance_is_registered_discovered_watched_and_deregistered_on_every_backen
     for backend in BACKENDS {
         let mut run = Viewer::new(&format!("{backend} instances=1 spares=1"));
         run.act("c2 watch", 3_000);
-        assert_eq!(run.act("i2 register zone=B  v=2", 0).output("i2"), None, "{backend}");
+        assert_eq!(run.act("i2 register zone=B v=2", 0).output("i2"), None, "{backend}");
         assert_eq!(run.act("i1 heartbeat", 2_000).output("i2").as_deref(), Some("Registered"));
         let found = run.act("c1 discover orders", 500).output("c1").expect(backend);
-        let rows = "i1 10.0.0.1:8080 passing\ni2 10.0.0.2:8080 passing zone=B  v=2\nindex ";
+        let rows = "i1 10.0.0.1:8080 passing\ni2 10.0.0.2:8080 passing zone=B v=2\nindex ";
         assert!(found.starts_with(rows), "{backend}: {found}");
         assert_eq!(run.act("i2 deregister", 3_000).output("i2").as_deref(), Some("Deregistered"));
         let watched = run.output("c2").expect(backend);
@@ -82,22 +82,22 @@ fn impossible_settings_name_the_setting_to_change() {
 fn service_names_and_metadata_stay_text_on_every_backend() {
     for backend in BACKENDS {
         let mut saved = saved(&format!("{backend} instances=2"), 1);
-        for (key, value) in [("services", "<a>/{ttl}, <a>"), ("metadata", "\"&\" leader")] {
+        for (key, value) in [("services", "<a>/{ttl}B, <a>"), ("metadata", "\"&\" leader")] {
             saved.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
         }
-        let mut run = Viewer::at(&saved, 10_000_000);
+        let mut run = Viewer::at(&normalize::run(&saved), 10_000_000);
         let found = run.act("c1 discover <a>", 500).output("c1").expect(backend);
         assert!(
             found.starts_with("i2 10.0.0.2:8080 passing \"&\" leader\nindex"),
             "{backend}: {found}"
         );
         assert!(
-            run.0.story(500).lines.iter().any(|line| line.text.contains("<a>/{ttl}")),
+            run.0.story(500).lines.iter().any(|line| line.text.contains("<a>/{ttl}B")),
             "{backend}"
         );
         let scene = run.frame().scene;
         let layout = scene::layout::arrange(&scene, 1280.0, 480.0);
         let picture = scene::svg::paint(&scene, &layout, &scene::svg::Theme::LIGHT);
-        assert!(picture.contains("&lt;a&gt;/{ttl}") && !picture.contains("<a>"), "{backend}");
+        assert!(picture.contains("&lt;a&gt;/{ttl}B") && !picture.contains("<a>"), "{backend}");
     }
 }

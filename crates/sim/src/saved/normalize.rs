@@ -5,12 +5,18 @@ use super::alias::stored_fault;
 use super::duration::join_units;
 use super::{SavedRun, Trigger};
 
+/// The settings whose values are the user's own text.
+const TEXT_SETTINGS: [&str; 2] = ["services", "metadata"];
+
 /// A run with all its words in that form. Its texts stay as they are.
 pub fn run(typed: &SavedRun) -> SavedRun {
     let mut run = typed.clone();
     run.lab = run.lab.to_lowercase();
     for setting in &mut run.config {
-        (setting.key, setting.value) = (setting.key.to_lowercase(), setting.value.to_lowercase());
+        setting.key = setting.key.to_lowercase();
+        if !TEXT_SETTINGS.contains(&setting.key.as_str()) {
+            setting.value = setting.value.to_lowercase();
+        }
     }
     for planned in &mut run.script {
         planned.words = action(&planned.words);
@@ -29,7 +35,7 @@ pub fn run(typed: &SavedRun) -> SavedRun {
 /// Spaces within quotes are data, and stay.
 pub fn action(words: &str) -> String {
     let list = split_outside_quotes(words);
-    let Some((name, told)) = list.split_first().filter(|(name, _)| is_client(name)) else {
+    let Some((name, told)) = list.split_first().filter(|(name, _)| takes_text(name)) else {
         return stored_fault(join_units(words).to_lowercase());
     };
     let mut plain = name.to_lowercase();
@@ -68,9 +74,9 @@ pub fn condition(words: &str) -> String {
     words.split_whitespace().map(plain).collect::<Vec<_>>().join(" ")
 }
 
-/// Is it the name of a client: `c1`?
-fn is_client(name: &str) -> bool {
-    let number = name.strip_prefix(['c', 'C']);
+/// Is it the name of a client or of a service instance: `c1`, `i1`?
+fn takes_text(name: &str) -> bool {
+    let number = name.strip_prefix(['c', 'C', 'i', 'I']);
     number.is_some_and(|it| !it.is_empty() && it.bytes().all(|digit| digit.is_ascii_digit()))
 }
 
@@ -87,6 +93,7 @@ mod tests {
             ("C1 Put Key Value", "c1 put Key Value"),
             ("c1 getAcl /A", "c1 getAcl /A"),
             (r#"c1  set "a\"  b"  'c  d'"#, r#"c1 set "a\"  b" 'c  d'"#),
+            ("I4 Register Zone=B", "i4 register Zone=B"),
             ("cut s1 s2", "cut s1 s2"),
         ] {
             assert_eq!(action(typed), plain);
