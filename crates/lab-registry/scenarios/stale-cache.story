@@ -1,0 +1,12 @@
+10ms r1 registers i1: an instance of orders, with a TTL of 30 s.
+10ms r1 registers i2: an instance of orders, with a TTL of 30 s.
+10ms r1 registers i3: an instance of orders, with a TTL of 30 s.
+566.315ms c1 adds i1, i2, i3 to its list.
+713.677ms c2 adds i1, i2, i3 to its list.
+20.5s  i3 crashes.
+21.67242s c1 sees a request fail: i3 did not serve it (timeout).
+21.878883s c2 sees a request fail: i3 did not serve it (timeout).
+50s r1 marks i3 critical: no heartbeat has arrived for 30 s.
+51.628858s c2 drops i3 from its list.
+77.302997s c1 drops i3 from its list.
+digest 8b0b00e85f8c58cb
