@@ -35,7 +35,7 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "retry-elsewhere" at 40_000_000,
         "watch-for-changes" at 55_000_000,
         "rolling-deploy" at 31_000_000,
-        "false-eviction" at 36_000_000,
+        "false-eviction" at 31_000_000,
         "registry-outage" at 60_000_000,
         "gray-failure" at 70_000_000;
     "Health and replication":
