@@ -20,10 +20,10 @@ fn fuzz_runs_violate_nothing_and_reach_every_goal() {
 
 /// With this injected bug, the first f + 1 replicas collude from the start.
 #[test]
-fn one_more_byzantine_replica_breaks_agreement_in_a_fuzz_run() {
+fn one_more_byzantine_replica_prepares_two_requests_in_a_fuzz_run() {
     let fuzzer = ENTRY.fuzz.expect("PBFT is fuzzed");
     let finds = |seed| (fuzzer.play)(seed, Some("too-many-liars")).found;
-    assert!((0..100).filter_map(finds).any(|found| found.invariant == "Agreement"));
+    assert!((0..100).filter_map(finds).any(|found| found.invariant == "One certificate"));
 }
 
 #[test]

@@ -17,7 +17,7 @@ fn each_failure_of_a_correct_lock_names_its_assumption() {
         ("redlock-restart", "s3 lost a write in a restart"),
         ("empty-master", "s1 lost a write in a restart"),
         ("failover-loses-lock", "no failover"),
-        ("fence-goes-back", "INCR returned 33 after it had returned 33"),
+        ("fence-goes-back", "INCR returned 33 to c2 after it had returned 33 to c1"),
     ] {
         let invariants = Lab::scenario(slug).frame().invariants;
         let named: String = invariants.into_iter().filter_map(|it| it.broken_assumption).collect();

@@ -12,6 +12,10 @@ use crate::server::Server;
 use crate::slot::{Slot, Value};
 use crate::state::State;
 
+/// The most values for a server that asks for the same slots again. The last answer did not reach
+/// it, and a lasting fault would otherwise make each answer longer than the one before.
+const REPEATED_MAX: usize = 64;
+
 impl Server {
     pub(crate) fn hear_chosen(
         &mut self,
@@ -114,7 +118,10 @@ impl Server {
     ) {
         let state = Rc::clone(self.replica.checkpoint());
         let checkpoint = Some(state.executed()).filter(|slot| executed < *slot);
+        let is_long = self.replica.chosen().after(executed).nth(REPEATED_MAX).is_some();
+        let is_repeated = is_long && self.asked_after.insert(server, executed) == Some(executed);
         let values = self.replica.chosen().after(executed);
+        let values = values.take(if is_repeated { REPEATED_MAX } else { usize::MAX });
         let values: Rc<[(Slot, Value)]> =
             values.map(|(slot, value)| (slot, value.clone())).collect();
         if checkpoint.is_none() && values.is_empty() {

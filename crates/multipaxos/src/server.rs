@@ -35,6 +35,8 @@ pub struct Server {
     /// The requests that it has proposed, each with the slot. It answers them, also if it does not
     /// lead any more.
     pub(crate) waiting: SortedMap<Slot, Request>,
+    /// The slot after which each server last asked for many chosen values.
+    pub(crate) asked_after: SortedMap<NodeId, Slot>,
     own_messages: OwnMessages,
 }
 
@@ -50,6 +52,7 @@ impl Server {
             grant: None,
             replica: Replica::boot(Rc::clone(&disk.checkpoint)),
             waiting: SortedMap::default(),
+            asked_after: SortedMap::default(),
             own_messages: OwnMessages::default(),
         }
     }

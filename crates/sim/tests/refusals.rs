@@ -100,7 +100,7 @@ fn a_disk_cannot_be_lost_before_its_machine_has_started() {
     let world =
         World::<Echo>::new((), Setup { network, fsync: Delay::Constant { us: 1_000 }, seed: 7 });
     let lose = Choice::Fault(Box::new(Fault::LoseDisk(A)));
-    assert_eq!(world.check(&lose), Err(Refused::Down));
+    assert_eq!(world.check(&lose), Err(Refused::NotStarted));
     assert_eq!(until(T).check(&lose), Ok(()));
 }
 

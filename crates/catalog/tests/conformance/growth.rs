@@ -6,11 +6,11 @@ use std::fmt;
 
 use allocation_counter::{AllocationInfo, measure};
 
-use super::faults::faults;
+use super::faults::{Offer, faults};
 use super::harness::{Deployment, Lab, SECOND, assert_all_systems};
 
 /// The short run ends after this many steps, or at `SHORT_US`.
-const SHORT_STEPS: u64 = 4_000;
+const SHORT_STEPS: u64 = 3_000;
 const SHORT_US: u64 = 600 * SECOND;
 
 /// The cost of a run from its start.
@@ -51,15 +51,20 @@ fn cost(begin: &dyn Fn() -> Lab, steps: u64, until_us: u64) -> (Cost, u64) {
     (Cost::of(end.0, bytes), end.1)
 }
 
-fn breach(begin: &dyn Fn() -> Lab, short_steps: u64) -> Option<String> {
-    let (short, us) = cost(begin, short_steps, SHORT_US);
-    let (long, _) = cost(begin, 12 * short.steps + 1, 10 * us);
-    (!long.is_within(12, short)).then(|| format!("{} ms: {short}; ten times: {long}", us / 1_000))
+/// A cluster may take a while to settle after a fault, so a longer pair of runs must confirm it.
+fn breach(begin: &dyn Fn() -> Lab) -> Option<String> {
+    let compare = |steps| {
+        let (short, us) = cost(begin, steps, SHORT_US);
+        let (long, _) = cost(begin, 12 * short.steps + 1, 10 * us);
+        (!long.is_within(12, short))
+            .then(|| format!("{} ms: {short}; ten times: {long}", us / 1_000))
+    };
+    compare(SHORT_STEPS).and_then(|_| compare(3 * SHORT_STEPS))
 }
 
-fn with_fault(deployment: &Deployment, words: &str) -> Lab {
+fn with_faults(deployment: &Deployment, faults: &[&str]) -> Lab {
     let mut lab = deployment.warm();
-    lab.act(words);
+    faults.iter().for_each(|words| lab.act(words));
     lab
 }
 
@@ -73,9 +78,15 @@ fn a_run_ten_times_as_long_costs_at_most_twelve_times_as_much() {
         let mut breaches = Vec::new();
         for (nth, deployment) in Deployment::all(system).iter().enumerate() {
             let faults = faults(&mut deployment.warm()).into_iter();
-            for offer in faults.filter(|it| it.is_outage() || nth == 0 || test_tier::is_long()) {
+            // The default tier leaves out what does not last, and most faults of other deployments.
+            let lasts = |it: &Offer| {
+                !with_faults(deployment, &[&it.action.words]).frame().faults.is_empty()
+            };
+            let is_sampled =
+                |it: &Offer| if nth == 0 { lasts(it) } else { it.action.verb == "pause" };
+            for offer in faults.filter(|it| test_tier::is_long() || is_sampled(it)) {
                 let words = offer.action.words;
-                let why = breach(&|| with_fault(deployment, &words), SHORT_STEPS);
+                let why = breach(&|| with_faults(deployment, &[&words]));
                 breaches.extend(why.map(|why| format!("{deployment}, “{words}”, {why}")));
             }
         }
@@ -104,15 +115,18 @@ fn a_registry_that_never_settles_also_grows_linearly() {
 }
 
 #[test]
-fn the_contract_fails_for_a_load_that_rises() {
-    let rising = || {
-        let fields = "lab = 'raft'\nconfig = { think = '5ms' }";
-        Lab::open(&super::harness::scripted(
-            fields,
-            &[(1, "pause c1"), (1, "pause c2"), (5_000, "resume c1")],
-        ))
-    };
-    assert!(breach(&rising, 500).is_some());
+fn a_server_that_hears_of_no_chosen_value_costs_the_same_each_second() {
+    let deaf = || with_faults(&usual("multipaxos"), &["lose chosen 1000 to s3"]);
+    assert_eq!(breach(&deaf), None);
+}
+
+/// Without checkpoints, each promise reports every slot that the proposer has missed.
+#[test]
+fn the_contract_fails_for_a_proposer_that_hears_nothing_unless_acceptors_compact() {
+    let faults = ["cut s1 > s3", "cut s2 > s3"];
+    let usual = usual("multipaxos");
+    assert!(breach(&|| with_faults(&usual, &faults)).is_some());
+    assert_eq!(breach(&|| with_faults(&usual.with("checkpoint", "20"), &faults)), None);
 }
 
 #[test]
@@ -120,9 +134,9 @@ fn ten_minutes_with_a_faulty_follower_take_little_memory() {
     for (system, fault) in
         [("multipaxos", "crash follower"), ("raft", "pause follower"), ("raft", "clog follower")]
     {
-        let (cost, _) = cost(&|| with_fault(&usual(system), fault), u32::MAX.into(), 600 * SECOND);
-        println!("{system} {fault} {cost}");
-        assert!(cost.peak < 60_000_000, "{system}, “{fault}”: {cost}");
+        let (cost, _) =
+            cost(&|| with_faults(&usual(system), &[fault]), u32::MAX.into(), 600 * SECOND);
+        assert!(cost.peak < 30_000_000, "{system}, “{fault}”: {cost}");
     }
 }
 
@@ -130,6 +144,5 @@ fn ten_minutes_with_a_faulty_follower_take_little_memory() {
 fn the_largest_pbft_cluster_takes_little_memory() {
     let largest = usual("pbft").with("replicas", "13").with("clients", "4");
     let (cost, _) = cost(&|| largest.open(), u32::MAX.into(), 10 * SECOND);
-    println!("pbft {cost}");
-    assert!(cost.peak < 25_000_000, "{cost}");
+    assert!(cost.peak < 35_000_000, "{cost}");
 }

@@ -176,7 +176,7 @@ fn whatever_happens_servers_execute_one_sequence_and_clients_see_it() {
     assert!(1_000 * 20 < executed, "runs that do nothing show nothing: {executed}");
 }
 
-/// Two more flaws need a rarer order of events; `flaws.rs` has them all.
+/// The other flaws need a rarer order of events; `flaws.rs` has them all.
 #[test]
 fn the_same_runs_find_most_flaws() {
     for flaw in [
@@ -186,7 +186,6 @@ fn the_same_runs_find_most_flaws() {
         Flaw::AcceptorForgets,
         Flaw::CheckpointIgnored,
         Flaw::RepeatsExecuted,
-        Flaw::MembersAtOnce,
     ] {
         let finds = |seed: u64| violation(&play(seed, Some(flaw)).0).is_some();
         assert!((0..2_000).any(finds), "{flaw:?}");
