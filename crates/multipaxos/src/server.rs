@@ -94,9 +94,19 @@ impl Server {
 
     /// See [`Node::view`].
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        let Self { config: _, id, round, role, acceptor, grant, replica, waiting, own_messages } =
-            self;
-        (id, round, role, acceptor, grant, replica, waiting).hash(hasher);
+        let Self {
+            config: _,
+            id,
+            round,
+            role,
+            acceptor,
+            grant,
+            replica,
+            waiting,
+            asked_after,
+            own_messages,
+        } = self;
+        (id, round, role, acceptor, grant, replica, waiting, asked_after).hash(hasher);
         own_messages.view(hasher);
     }
 

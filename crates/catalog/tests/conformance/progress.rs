@@ -109,7 +109,8 @@ fn reconfiguration_breach(deployment: &Deployment) -> Option<String> {
 #[test]
 fn a_client_that_reaches_a_quorum_is_answered() {
     assert_all_systems(|system| {
-        let mut breaches = Vec::from_iter(reconfiguration_breach(&Deployment::usual(system)));
+        let mut breaches: Vec<String> =
+            reconfiguration_breach(&Deployment::usual(system)).into_iter().collect();
         for deployment in &Deployment::all(system) {
             let faults = faults(&mut deployment.warm());
             breaches.extend(faults.iter().filter_map(|offer| fault_breach(deployment, offer)));
@@ -203,4 +204,25 @@ fn a_replica_that_enters_a_view_unasked_gives_it_the_full_timeout() {
     let mut lab = Lab::played(&run);
     assert_eq!(lab.said("s4 enters view 1")[0].0, 517);
     assert_eq!(lab.said("to view 2"), []);
+}
+
+/// Four paused followers of nine servers collect 4,000 heartbeats a second.
+#[test]
+fn a_full_backlog_loses_only_the_messages_of_its_own_links() {
+    let run = scripted(
+        "lab = 'raft'\nuntil = '26s'\nconfig = { servers = 9, heartbeat-interval = '1ms' }",
+        &[
+            (10, "timeout s1 election"),
+            (100, "pause s2"),
+            (100, "pause s3"),
+            (100, "pause s4"),
+            (100, "pause s5"),
+        ],
+    );
+    let mut lab = Lab::played(&run);
+    let before = lab.frame().metrics;
+    lab.wait(SECOND);
+    let after = lab.frame();
+    assert!(after.scene.packets.len() < 101_000 && before.lost + 3_000 < after.metrics.lost);
+    assert!(before.requests.answered < after.metrics.requests.answered);
 }

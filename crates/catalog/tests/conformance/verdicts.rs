@@ -79,7 +79,8 @@ fn an_expected_violation_in_a_scenario_names_its_assumption_and_a_node() {
 /// The verdict of `check-history` on a run up to its playhead. None if it has no such history.
 fn is_linearizable(lab: &mut Lab) -> Option<bool> {
     let (run, mut text) = (lab.0.saved(OpensAt::Start), Vec::new());
-    synod_catalog::find(&run.lab)?.history?(&run, End::Time(lab.now()), &mut text).unwrap();
+    synod_catalog::find(&run.lab)?.history?(&run, End::Time(lab.now()), &mut text)
+        .expect("it opens");
     let models = [Model::Kv, Model::Register, Model::Mutex];
     let lines = models.into_iter().find_map(|model| read(&mut text.as_slice(), model).ok());
     let verdict = check(&lines.expect("it has one of the models").history, Bound::USUAL);
