@@ -15,8 +15,7 @@ use crate::nodes::{self, Nodes};
 use crate::system::Etcd;
 use progress::Progress;
 
-pub(crate) const FUZZER: Fuzzer =
-    Fuzzer { orders: true, ..Fuzzer::of::<Etcd>(FUZZ.goals, FUZZ.stalls) };
+pub(crate) const FUZZER: Fuzzer = Fuzzer::of::<Etcd>(FUZZ.goals, FUZZ.stalls);
 
 type Choices = &'static [(&'static str, &'static [&'static str])];
 
