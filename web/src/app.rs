@@ -3,9 +3,11 @@
 mod act;
 mod announce;
 mod answer;
+mod arrange;
 mod contrast;
 mod course;
 mod crowd;
+mod diagram;
 mod drawer;
 mod editor;
 mod experiments;
@@ -111,6 +113,8 @@ pub(crate) enum Part {
     Stage(Slot),
     /// The key table or the tree of this run.
     Table(Slot),
+    /// The sequence diagram of this run.
+    Diagram(Slot),
     /// The timeline.
     Track,
 }
@@ -252,6 +256,7 @@ pub(crate) struct App {
     focus: FocusKeeper,
     /// The timer that hides the note of a link.
     note_timer: Option<Later>,
+    arranged: Option<arrange::Chosen>,
     frames: FrameSource,
     address: AddressBar,
     write_later: Option<Later>,

@@ -6,6 +6,7 @@ mod guide;
 
 pub(crate) use guide::{Guide, open_task, question};
 use lab::{Narration, ViolationReport};
+use sim::saved::Arrangement;
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::Intent;
@@ -59,6 +60,8 @@ pub(crate) struct CaptionProps {
     pub(crate) violation: Option<Violation>,
     /// What decides the buttons.
     pub(crate) guide: Guide,
+    /// What the picture shows.
+    pub(crate) arrangement: Arrangement,
     /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
@@ -71,7 +74,10 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
         <div class={classes!("caption-row", is_question.then_some("question"), props.violation.is_some().then_some("has-violation"))}>
             <div class="narration">{ sentences(&props.sentences) }</div>
             if let Some(it) = &props.violation { { violation(it, &props.intent) } }
-            { props.guide.buttons(&props.intent) }
+            <div class="caption-side">
+                { crate::sequence_view::switch(props.arrangement, &props.intent) }
+                { props.guide.buttons(&props.intent) }
+            </div>
         </div>
     }
 }

@@ -5,6 +5,7 @@ mod table;
 
 use lab::{Flaw, Goal, Selection, Shows};
 use scene::{ActorId, Folding};
+use sim::saved::Arrangement;
 pub(crate) use table::{Action, Area, INTENTS, Row, row_of};
 
 use crate::ports::keyboard::{Focus, Press};
@@ -45,6 +46,12 @@ pub(crate) enum Intent {
     LogFrom(Option<u64>),
     /// Shows the tree or the logs.
     View(View),
+    /// Shows the cluster, the sequence diagram or both.
+    Arrange(Arrangement),
+    /// Something in the sequence diagram.
+    Diagram(DiagramIntent),
+    /// Saves the sequence diagram as a file.
+    SaveDiagram(DiagramFile),
     /// Shows the tree of this server, or the newest one if none.
     TreeOf(Option<ActorId>),
     /// Selects a node of the tree.
@@ -102,6 +109,51 @@ impl Intent {
                 )
         )
     }
+}
+
+/// A request of the user in a sequence diagram.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum DiagramIntent {
+    /// Goes to the event at this point of the drawing.
+    Click((f64, f64)),
+    /// Opens the menu of the message at this point of the drawing, at this point of the window.
+    MenuAt((f64, f64), (f64, f64)),
+    /// Opens the menu of the selected message.
+    Menu,
+    /// Goes to the selected event.
+    Go,
+    /// Selects the next or the previous event.
+    Neighbour(Turn),
+    /// Scrolls into the past by this many pixels.
+    Pan(f64),
+    /// Zooms by this factor.
+    Zoom(f64),
+    /// Switches an option of the filter.
+    Toggle(DiagramOption),
+}
+
+/// An option of a sequence diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum DiagramOption {
+    /// Arrows for heartbeats.
+    Heartbeats,
+    /// A true time scale.
+    TrueScale,
+    /// The lane of a node.
+    Node(ActorId),
+    /// The arrows of a kind of message.
+    Kind(&'static str),
+    /// Only the messages of the request that begins at this step.
+    Request(u64),
+}
+
+/// A kind of file for a sequence diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum DiagramFile {
+    /// A text in this format.
+    Text(sequence::Format),
+    /// A PNG image.
+    Png,
 }
 
 /// A request of the user about a comparison.

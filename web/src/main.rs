@@ -20,6 +20,7 @@ mod look;
 mod menu;
 mod panels;
 mod ports;
+mod sequence_view;
 mod stage;
 mod timeline;
 

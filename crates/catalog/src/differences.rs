@@ -55,12 +55,12 @@ type Timed = (String, Option<u64>);
 
 fn actions(run: &SavedRun) -> Vec<Timed> {
     let planned = run.script.iter().map(|action| match action.trigger {
-        Trigger::At(us) => (&action.words, Some(us)),
-        Trigger::When(_) => (&action.words, None),
+        Trigger::At(us) => (action.command(), Some(us)),
+        Trigger::When(_) => (action.command(), None),
     });
-    let by_hand = run.interventions.iter().map(|done| (&done.words, Some(done.at_us)));
+    let by_hand = run.interventions.iter().map(|done| (done.words.as_str(), Some(done.at_us)));
     let all = planned.chain(by_hand).filter(|(words, _)| !words.is_empty());
-    all.map(|(words, at_us)| (words.clone(), at_us)).collect()
+    all.map(|(words, at_us)| (words.to_owned(), at_us)).collect()
 }
 
 /// The actions without a match among the others, as words and time. One that waits for a condition

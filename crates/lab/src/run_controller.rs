@@ -113,7 +113,7 @@ impl<S: SystemView> RunController<S> {
             .map_err(|bad| refused(bad.to_string(), Place::Condition(bad.action)))?;
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
         let world = World::new(config, setup);
-        let script = saved.script.iter().map(|action| &*action.words);
+        let script = saved.script.iter().map(sim::saved::Action::command);
         if let Some((at, why)) = Plan::nonsense(&world, script) {
             return Err(refused(format!("Action {}: {why}", at + 1), Place::Action(at)));
         }

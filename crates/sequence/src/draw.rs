@@ -22,7 +22,7 @@ use crate::drawing::{Drawing, Item, Pen, Target};
 use crate::filter::Filter;
 
 /// The width of one network latency, in CSS pixels, before the reader zooms.
-const UNIT_MIN: f64 = 44.0;
+const UNIT_MIN: f64 = 72.0;
 const UNIT_MAX: f64 = 200.0;
 /// The margins around the lanes: names, headings, the playhead, times.
 const LEFT: f64 = 52.0;
@@ -71,6 +71,12 @@ impl View {
         }
     }
 
+    /// Few messages at a time need less room for their labels.
+    fn unit_min(&self, diagram: &Diagram) -> f64 {
+        let has_broadcast = diagram.steps.iter().any(|it| 1 < it.sends.len());
+        if has_broadcast { UNIT_MIN } else { UNIT_MIN / 4.0 }
+    }
+
     fn axis(&self, diagram: &Diagram) -> Axis {
         let from_us = diagram.from_us();
         let arrows = diagram.arrows.iter().filter(|arrow| self.filter.shows(arrow));
@@ -89,7 +95,7 @@ impl View {
 pub(crate) fn natural_size(diagram: &Diagram, view: &View) -> (f64, f64) {
     let lanes = diagram.lanes.iter().filter(|it| view.filter.has_lane(Some(it.node)));
     let height = lanes.map(|_| 72.0).sum::<f64>() + TOP + BOTTOM;
-    (view.axis(diagram).length() * UNIT_MIN + LEFT + RIGHT + 1.0, height)
+    (view.axis(diagram).length() * view.unit_min(diagram) + LEFT + RIGHT + 1.0, height)
 }
 
 /// A drawing in progress.
@@ -120,7 +126,7 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
         (view.size.1 - TOP - BOTTOM).max(1.0),
     );
     let axis = view.axis(diagram);
-    let least = if view.scale == Scale::True { 0.0 } else { UNIT_MIN };
+    let least = if view.scale == Scale::True { 0.0 } else { view.unit_min(diagram) };
     let unit = within(area.width / axis.length().max(1e-9), least, UNIT_MAX) * view.zoom;
     let overflow = (axis.length() * unit - area.width).max(0.0);
     let hidden_left = (overflow - view.pan).max(0.0);
@@ -147,6 +153,8 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
     sheet.arrow_labels(&arrows, &phases);
     sheet.drawing.items.append(&mut sheet.labels);
     sheet.frame();
+    let mut times = sheet.axis.points().iter().map(|(at_us, _)| *at_us);
+    sheet.drawing.from_us = times.find(|at_us| area.x <= sheet.x(*at_us) + 0.5);
     sheet.drawing.hits.sort_by(|a, b| a.ends.0.x.total_cmp(&b.ends.0.x));
     sheet.drawing
 }

@@ -19,6 +19,8 @@ pub struct Drawing {
     pub hits: Vec<Hit>,
     /// How far the diagram reaches beyond the left edge, in CSS pixels.
     pub hidden_left: f64,
+    /// The time of its first visible event, in microseconds.
+    pub from_us: Option<u64>,
 }
 
 /// A shape.

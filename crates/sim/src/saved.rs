@@ -160,6 +160,31 @@ pub struct Action {
     pub ask: String,
 }
 
+/// What the page shows of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Arrangement {
+    /// The cluster and its key table.
+    Cluster,
+    /// The sequence diagram.
+    Sequence,
+    /// The cluster above the sequence diagram.
+    Both,
+}
+
+impl Arrangement {
+    /// All of them.
+    pub const ALL: [Self; 3] = [Self::Cluster, Self::Sequence, Self::Both];
+
+    /// Its name in a script: `view sequence`.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Cluster => "cluster",
+            Self::Sequence => "sequence",
+            Self::Both => "both",
+        }
+    }
+}
+
 impl Action {
     /// A question that begins like this is a task: the reader acts, and the next pause point tells
     /// that it is done.
@@ -169,6 +194,18 @@ impl Action {
     pub fn new(trigger: Trigger, words: &str, caption: &str) -> Self {
         let (words, caption) = (words.to_owned(), caption.to_owned());
         Self { trigger, words, caption, pause_point: false, ask: String::new() }
+    }
+
+    /// The view that it chooses. Such an action changes nothing in the run.
+    pub fn view(&self) -> Option<Arrangement> {
+        let (verb, name) = self.words.split_once(' ')?;
+        let is_named = |it: &Arrangement| it.name().eq_ignore_ascii_case(name);
+        Arrangement::ALL.into_iter().find(is_named).filter(|_| verb.eq_ignore_ascii_case("view"))
+    }
+
+    /// What it does to the run. Empty if it only shows something.
+    pub fn command(&self) -> &str {
+        if self.view().is_some() { "" } else { &self.words }
     }
 
     /// Is it a pause point? Every question is one.

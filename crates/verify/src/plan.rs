@@ -183,7 +183,7 @@ impl<S: Subject> Plan<S> {
             };
             Ok(Planned {
                 trigger,
-                words: action.words.clone(),
+                words: action.command().to_owned(),
                 is_pause_point: action.is_pause_point(),
             })
         };

@@ -114,7 +114,7 @@ const ARROWS: &[(&str, &[&str])] = &[
         ],
     ),
     ("cli", &["catalog", "lab", "page-server", "scene", "sequence", "sim"]),
-    ("web", &["catalog", "lab", "scene", "sim"]),
+    ("web", &["catalog", "lab", "scene", "sequence", "sim"]),
     // It measures the engine from outside, so it may name all of it.
     ("bench", &["protocol", "raft", "kv", "sim", "verify", "scene", "lab", "lab-raft", "catalog"]),
     ("bindgen", &[]),

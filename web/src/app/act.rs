@@ -60,6 +60,9 @@ impl App {
                 self.refresh_panels();
             }
             Intent::View(view) => self.view_as(view),
+            Intent::Arrange(arrangement) => self.arrange(arrangement),
+            Intent::Diagram(intent) => self.act_in_diagram(intent),
+            Intent::SaveDiagram(file) => self.save_diagram(file),
             Intent::TreeOf(actor) => self.show_tree_of(actor),
             Intent::TreeNode(node) => self.select_node(node),
             Intent::Folding(folding) => self.fold(folding),
@@ -156,6 +159,7 @@ impl App {
             Action::Metrics => self.focus_tab(Tab::Metrics),
             Action::Legend => self.focus_tab(Tab::Legend),
             Action::Tree => self.toggle_view(),
+            Action::Arrange => self.next_arrangement(),
             Action::Theme => self.set_theme(self.preferences.theme.next()),
             Action::Lecture => self.toggle_lecture(),
             Action::FullScreen => self.toggle_full_screen(),
@@ -170,6 +174,7 @@ impl App {
 
     /// Plays the run from the playhead.
     pub(super) fn play(&mut self) {
+        self.panes().for_each(|pane| pane.diagram.reset_pan());
         self.player.leave_way();
         self.player.anchor(self.pane.run.lab.position().at_us);
         self.player.pending_seek = None;

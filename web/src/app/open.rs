@@ -170,6 +170,7 @@ impl App {
                     // A file does not record the view, and a run without a tree does not change it.
                     Ok(()) if is_link && self.pane.run.system.has_tree => {
                         self.pane.trees.view = view_of(text);
+                        self.arranged = super::arrange::of_link(text);
                     }
                     Ok(()) => {}
                     Err(why) => self.notice = Some(Notice::Text(why.clone().into())),
@@ -200,6 +201,10 @@ impl App {
         let system = run::find_system(&saved.lab)?;
         let run = Run::open(system, saved, origin)?;
         self.end_comparison();
+        self.pane.diagram.reset(&run.saved);
+        if run.saved.script.iter().any(|action| action.view().is_some()) {
+            self.arranged = None;
+        }
         self.pane.run = run;
         self.course = Course::of(system, self.pane.run.title());
         self.pane.selection = None;

@@ -2,6 +2,7 @@
 
 use lab::Stop;
 use scene::Point;
+use sim::saved::Arrangement;
 
 use super::pane::{Motion, Pane};
 use super::{App, Part};
@@ -67,6 +68,7 @@ impl App {
     pub(super) fn refresh_panels(&mut self) {
         self.panes().for_each(Pane::refresh_table);
         self.pane.refresh_panels();
+        self.refresh_diagrams();
         // A pause is announced with the events that led to it.
         if self.shows(Tab::Events) || !self.player.playing {
             self.pane
@@ -83,6 +85,16 @@ impl App {
         self.announce();
     }
 
+    /// Updates the sequence diagrams and their filters, if they are shown.
+    pub(super) fn refresh_diagrams(&mut self) {
+        if self.arrangement() != Arrangement::Cluster {
+            for pane in self.panes() {
+                pane.follow_diagram();
+                pane.refresh_choices();
+            }
+        }
+    }
+
     /// How messages are drawn.
     pub(super) const fn motion(&self) -> Motion {
         if self.player.discrete { Motion::Still } else { Motion::Smooth }
@@ -90,10 +102,15 @@ impl App {
 
     /// Paints the moving parts.
     pub(super) fn paint(&mut self) {
-        let motion = self.motion();
-        self.pane.paint(motion);
-        if let Some(beside) = &mut self.beside {
-            beside.paint(motion);
+        let (motion, arrangement, colours) = (self.motion(), self.arrangement(), self.colours());
+        for pane in self.panes() {
+            if arrangement != Arrangement::Sequence {
+                pane.paint(motion);
+            }
+            if arrangement != Arrangement::Cluster {
+                pane.follow_diagram();
+                pane.diagram.paint(pane.run.lab.position().at_us, &colours);
+            }
         }
         let at_us = self.pane.run.lab.position().at_us;
         gauges::text(CLOCK_ID, &seconds(at_us));
@@ -106,6 +123,7 @@ impl App {
         let measured = match part {
             Part::Stage(slot) => self.pane_at(slot).map(|pane| &mut pane.stage),
             Part::Table(slot) => self.pane_at(slot).map(|pane| &mut pane.table),
+            Part::Diagram(slot) => self.pane_at(slot).map(|pane| &mut pane.diagram.room),
             Part::Track => Some(&mut self.track),
         };
         // A hidden element keeps its last size.
@@ -116,7 +134,7 @@ impl App {
         match part {
             Part::Stage(_) => self.redraw(),
             Part::Table(_) => self.refresh_panels(),
-            Part::Track => {}
+            Part::Diagram(_) | Part::Track => {}
         }
         true
     }
@@ -143,6 +161,15 @@ impl App {
             self.apply_theme();
         }
         true
+    }
+
+    /// The colours of the theme, for what is drawn without a style sheet.
+    fn colours(&self) -> scene::svg::Theme {
+        match self.preferences.theme {
+            media::Theme::Light => scene::svg::Theme::LIGHT,
+            media::Theme::Dark => scene::svg::Theme::DARK,
+            media::Theme::Projector => scene::svg::Theme::PROJECTOR,
+        }
     }
 
     /// Puts the theme on the document and its colours on the canvas.

@@ -1,11 +1,14 @@
 //! One run as the page shows it. In a comparison two of them stand beside each other.
 
+use std::rc::Rc;
+
 use lab::{Narration, Selection, Window};
 use scene::layout::Traffic;
 use scene::shapes;
 use yew::html::Scope;
 use yew::{Callback, NodeRef};
 
+use super::diagram::DiagramPane;
 use super::point::Pointer;
 use super::recall::Recall;
 use super::run::Run;
@@ -18,6 +21,7 @@ use crate::panels::{card_gauge_ids, sign_id};
 use crate::ports::canvas::Canvas;
 use crate::ports::gauges;
 use crate::ports::size::SizeWatch;
+use crate::sequence_view::Choice;
 use crate::stage::{Picture, Pointed, Slot, bar_id, dial_id, gauge_ids};
 
 /// A shown run, with all that the page keeps of it.
@@ -28,6 +32,9 @@ pub(super) struct Pane {
     pub(super) shown: Shown,
     pub(super) selection: Option<Selection>,
     pub(super) trees: Trees,
+    pub(super) diagram: DiagramPane,
+    /// The options of the diagram's filter.
+    pub(super) choices: Rc<[Choice]>,
     pub(super) window: Window,
     pub(super) pointer: Pointer,
     /// The messages as they were last painted.
@@ -90,6 +97,8 @@ impl Pane {
         Self {
             slot,
             shown: Shown::new(run.lab.as_mut(), room, &look),
+            diagram: DiagramPane::new(&run.saved, room),
+            choices: Rc::default(),
             run,
             selection: None,
             trees,
@@ -113,6 +122,7 @@ impl Pane {
             return;
         }
         self.slot = slot;
+        self.diagram.unmount();
         (self.stage, self.table) = (Measured::new(self.stage.size), Measured::new(self.table.size));
         (self.canvas_node, self.canvas) = Default::default();
         self.intent = link.callback(move |intent| Msg::OnStage(slot, intent));
@@ -163,6 +173,11 @@ impl Pane {
         if self.canvas.is_none() {
             self.canvas = self.canvas_node.cast().and_then(Canvas::new);
         }
+    }
+
+    /// Makes its sequence diagram end at the playhead.
+    pub(super) fn follow_diagram(&mut self) {
+        self.diagram.follow(self.run.lab.as_mut(), &self.shown.frame.scene);
     }
 
     /// Paints the moving parts.

@@ -2,6 +2,7 @@
 
 use lab::{Metrics, spaced};
 use scene::Panel;
+use sim::saved::Arrangement;
 use yew::{Callback, Html, TouchEvent, classes, html};
 
 use super::pane::Pane;
@@ -38,6 +39,7 @@ impl App {
         let view = self.view_of(pane);
         let has_tree = view == Some(View::Tree);
         let with_logs = pane.shown.tree.as_ref().is_some_and(|tree| tree.drawing.style.with_logs);
+        let arrangement = self.arrangement();
         let logs = || {
             html! {
                 <Logs slot={pane.slot} frame={pane.shown.settled.clone()} width={pane.table.size.0}
@@ -45,7 +47,7 @@ impl App {
             }
         };
         html! {
-            <div key={pane.slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"))}>
+            <div key={pane.slot.id("pane")} class={classes!("pane", has_tree.then_some("has-tree"), format!("shows-{}", arrangement.name()))}>
                 if self.beside.is_some() { { self.pane_title(pane) } }
                 <div class="stage-room" ref={pane.stage.node.clone()}>
                     <Stage picture={pane.picture()} reading={pane.shown.reading.clone()}
@@ -61,6 +63,7 @@ impl App {
                 </div>
                 if has_tree && with_logs && self.beside.is_none() { <div class="log-strip">{ logs() }</div> }
                 if self.beside.is_some() && !has_chart(pane) { { key_metrics(&pane.shown.settled.metrics) } }
+                if arrangement != Arrangement::Cluster { { self.sequence(pane) } }
             </div>
         }
     }

@@ -165,7 +165,7 @@ impl App {
         self.open_menu(self.pane.selection.clone(), seen);
     }
 
-    fn open_menu(&mut self, what: Option<Selection>, seen: (f64, f64)) {
+    pub(super) fn open_menu(&mut self, what: Option<Selection>, seen: (f64, f64)) {
         if self.player.playing {
             self.pause_for_dialog();
         }

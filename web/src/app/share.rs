@@ -3,10 +3,12 @@
 use lab::{OpensAt, Window};
 use scene::layout::arrange;
 use scene::svg::{Beneath, Theme as Colours, paint_with_words};
+use sequence::{Export, Format};
 use sim::saved::{SavedRun, file, pair};
 
 use super::trees::encode;
 use super::{App, Dialog, Notice, Shared};
+use crate::intent::DiagramFile;
 use crate::look::seconds;
 use crate::ports::files::{self, Painting};
 use crate::ports::{address, media};
@@ -73,6 +75,49 @@ impl App {
         self.report_download(self.painting.is_some().then_some(&name));
     }
 
+    /// Saves the sequence diagram up to the playhead, with its filter: from the start of the run if
+    /// that fits, and else from its first visible event.
+    pub(super) fn save_diagram(&mut self, file: DiagramFile) {
+        let (format, ending, kind) = match file {
+            DiagramFile::Png => (Format::Svg, "png", ""),
+            DiagramFile::Text(Format::Svg) => (Format::Svg, "svg", "image/svg+xml"),
+            DiagramFile::Text(Format::Mermaid) => (Format::Mermaid, "mmd", "text/plain"),
+            DiagramFile::Text(Format::ShiViz) => (Format::ShiViz, "log", "text/plain"),
+        };
+        let (name, theme) = (self.file_name(ending), self.export_colours());
+        let (run, diagram) = (&mut self.pane.run, &self.pane.diagram);
+        let (now_us, filter) = (run.lab.position().at_us, &diagram.view.filter);
+        let mut write = |from_us| {
+            let export = Export {
+                range: from_us..=now_us,
+                format,
+                filter: filter.clone(),
+                theme,
+                size: None,
+            };
+            export.write(run.lab.as_mut(), &run.saved)
+        };
+        let visible = diagram.drawing.from_us.filter(|it| *it <= now_us);
+        match write(0).or_else(|why| visible.ok_or(why).and_then(write)) {
+            Err(why) => {
+                let hint = "The Sequence view exports the visible range of a long run";
+                self.notice = Some(Notice::Text(format!("{why}. {hint}").into()));
+            }
+            Ok(text) if file == DiagramFile::Png => {
+                self.painting = Painting::start(name.clone(), &text);
+                self.report_download(self.painting.is_some().then_some(&name));
+            }
+            Ok(text) => self.report_download(files::save(&name, kind, &text).then_some(&name)),
+        }
+    }
+
+    fn export_colours(&self) -> Colours {
+        match self.preferences.theme {
+            media::Theme::Dark => Colours::DARK,
+            media::Theme::Light | media::Theme::Projector => Colours::LIGHT,
+        }
+    }
+
     /// A page cannot tell whether a download arrives, and a sandboxed frame drops it silently.
     fn report_download(&mut self, requested: Option<&str>) {
         let text = match requested {
@@ -94,10 +139,7 @@ impl App {
     /// The current picture as an SVG document.
     fn picture(&mut self) -> String {
         let frame = self.pane.run.lab.frame(Window::default());
-        let colours = match self.preferences.theme {
-            media::Theme::Dark => Colours::DARK,
-            media::Theme::Light | media::Theme::Projector => Colours::LIGHT,
-        };
+        let colours = self.export_colours();
         let layout = arrange(&frame.scene, PICTURE.0, PICTURE.1);
         let sentence = &self.pane.shown.frame.narration.headline;
         let time = seconds(frame.position.at_us);

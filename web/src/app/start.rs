@@ -56,6 +56,7 @@ impl App {
             beside: None,
             to_both: true,
             difference: None,
+            arranged: super::arrange::of_link(&said),
             player,
             lecture: said.contains(LECTURE) || address::has("lecture=on"),
             course,
@@ -114,8 +115,14 @@ impl App {
     pub(super) fn watch_sizes(&mut self) {
         let link = self.link.clone();
         self.track.watch(Part::Track, &link);
+        let has_diagram = self.arrangement() != sim::saved::Arrangement::Cluster;
         for pane in self.panes() {
             pane.find_canvas();
+            if has_diagram {
+                pane.diagram.room.watch(Part::Diagram(pane.slot), &link);
+            } else {
+                pane.diagram.unmount();
+            }
             pane.stage.watch(Part::Stage(pane.slot), &link);
             pane.table.watch(Part::Table(pane.slot), &link);
         }

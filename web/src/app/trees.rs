@@ -53,7 +53,7 @@ pub(super) fn encode((first, second): &(SavedRun, Option<SavedRun>)) -> String {
 
 impl App {
     /// The options that the link adds after the run.
-    pub(super) fn manner(&self) -> [&'static str; 3] {
+    pub(super) fn manner(&self) -> [&'static str; 4] {
         let view = match self.view_of(&self.pane) {
             Some(View::Logs) => LOGS,
             Some(View::Tree) if self.default_view() == View::Logs => TREE,
@@ -61,7 +61,12 @@ impl App {
         };
         let pauses = self.player.pause_points
             && self.pane.shown.frame.plan.iter().any(|plan| plan.pause_point);
-        let chosen = [(true, view), (pauses, PAUSES), (self.lecture, LECTURE)];
+        let chosen = [
+            (true, view),
+            (true, self.arrangement_option()),
+            (pauses, PAUSES),
+            (self.lecture, LECTURE),
+        ];
         chosen.map(|(is_on, words)| if is_on { words } else { "" })
     }
 

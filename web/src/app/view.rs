@@ -62,7 +62,7 @@ impl App {
             selected: selected.map(|it| it.title.clone().into()),
         };
         let violation = self.panes_in_order().into_iter().find_map(|pane| self.violation(pane));
-        html! { <Caption sentences={self.sentences()} {violation} {guide} intent={self.intent.clone()} /> }
+        html! { <Caption sentences={self.sentences()} {violation} {guide} arrangement={self.arrangement()} intent={self.intent.clone()} /> }
     }
 
     /// The violation of a run, unless the user has closed its report.

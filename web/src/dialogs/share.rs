@@ -1,11 +1,12 @@
 //! The share dialog: the link, its length, and whether chat apps truncate it.
 
 use scene::svg::escape;
+use sequence::Format;
 use sim::saved::check::{TEXT_MAX, TITLE_MAX};
 use yew::{Callback, Event, Html, InputEvent, Properties, classes, function_component, html};
 
 use crate::app::Shared;
-use crate::intent::{Action, Intent};
+use crate::intent::{Action, DiagramFile, Intent};
 use crate::look::button;
 use crate::ports::events;
 
@@ -76,6 +77,7 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
                     { "Include the logs" }
                 </label>
             </div>
+            { diagram_files(&props.intent) }
             <details class="embed">
                 <summary>{ "Embed code" }</summary>
                 <textarea class="field link-text" id="share-embed" readonly=true rows="3" aria-label="Embed code"
@@ -88,6 +90,23 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
             } }</p>
             <p class="hint build">{ "Build " }<code>{ BUILD.unwrap_or("development") }</code></p>
         </>
+    }
+}
+
+fn diagram_files(intent: &Callback<Intent>) -> Html {
+    let files = [
+        ("PNG", DiagramFile::Png),
+        ("SVG", DiagramFile::Text(Format::Svg)),
+        ("Mermaid", DiagramFile::Text(Format::Mermaid)),
+        ("ShiViz", DiagramFile::Text(Format::ShiViz)),
+    ];
+    html! {
+        <div class="button-row" role="group" aria-label="Save the sequence diagram">
+            <span>{ "Sequence diagram" }</span>
+            { for files.into_iter().map(|(label, file)| html! {
+                <button type="button" class="button" onclick={intent.reform(move |_| Intent::SaveDiagram(file))}>{ label }</button>
+            }) }
+        </div>
     }
 }
 

@@ -53,7 +53,7 @@ pub(crate) fn base() -> String {
 }
 
 /// A state of a run: its version, its time, and its view options.
-pub(crate) type Written = (u64, u64, [&'static str; 3]);
+pub(crate) type Written = (u64, u64, [&'static str; 4]);
 
 /// Writes the address, not too often.
 #[derive(Default)]

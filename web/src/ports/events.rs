@@ -64,9 +64,17 @@ fn around(event: &MouseEvent, selector: &str) -> Option<Element> {
 /// The position of a click in the drawing of the cluster, in the drawing's own pixels. The
 /// projector theme enlarges the page, so they are not the screen's.
 pub(crate) fn place(event: &MouseEvent) -> Option<(f64, f64)> {
-    let element = around(event, ".cluster")?;
-    let (bounds, zoom, (x, y)) = (bounds::of(&element), bounds::zoom(&element), seen(event));
-    Some(((x - bounds.x) / zoom, (y - bounds.y) / zoom))
+    Some(place_in(event, &around(event, ".cluster")?))
+}
+
+/// The same within the element that was hit.
+pub(crate) fn place_in_target(event: &MouseEvent) -> Option<(f64, f64)> {
+    Some(place_in(event, &event.target_dyn_into()?))
+}
+
+fn place_in(event: &MouseEvent, element: &Element) -> (f64, f64) {
+    let (bounds, zoom, (x, y)) = (bounds::of(element), bounds::zoom(element), seen(event));
+    ((x - bounds.x) / zoom, (y - bounds.y) / zoom)
 }
 
 /// The position of a click in the window.

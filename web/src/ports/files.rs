@@ -62,7 +62,9 @@ impl Painting {
 
 fn save_drawn(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
     let canvas: HtmlCanvasElement = page().create_element("canvas")?.unchecked_into();
-    let (width, height) = (image.width() * Painting::SCALE, image.height() * Painting::SCALE);
+    // Browsers refuse a larger canvas.
+    let scaled = |side: u32| (side * Painting::SCALE).min(side * 16_384 / image.width().max(1));
+    let (width, height) = (scaled(image.width()), scaled(image.height()));
     canvas.set_width(width);
     canvas.set_height(height);
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;

@@ -81,7 +81,8 @@ pub(crate) fn release_after_pointer() -> Listener {
         let Some(hit) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
             return;
         };
-        let pressed = hit.closest("button, summary, input[type=checkbox]").ok().flatten();
+        let pressed =
+            hit.closest("button, summary, input[type=checkbox], input[type=radio]").ok().flatten();
         let outside = |element: &Element| matches!(element.closest("dialog"), Ok(None));
         if let Some(pressed) = pressed.filter(outside) {
             let element: &HtmlElement = pressed.unchecked_ref();
@@ -123,6 +124,7 @@ fn focus_of(element: &Element) -> Focus {
     match (element.tag_name().to_ascii_lowercase().as_str(), role.as_str()) {
         (_, "tab") => Focus::Tab,
         ("select", _) => Focus::Choice,
+        ("input", _) if element.get_attribute("type").as_deref() == Some("radio") => Focus::Tab,
         ("input" | "textarea", _) => Focus::Field,
         ("button" | "a" | "summary", _) => Focus::Button,
         ("g", "button" | "option") => Focus::Stage,

@@ -20,6 +20,7 @@ pub(crate) mod later;
 pub(crate) mod listener;
 pub(crate) mod media;
 mod promise;
+pub(crate) mod sheet;
 pub(crate) mod shell;
 pub(crate) mod size;
 pub(crate) mod storage;

@@ -314,7 +314,7 @@ fn lane<S: SystemView>(world: &World<S>, node: NodeId, view: &NodeView) -> LaneS
         let (name, epoch) = (S::texts(world.config()).epoch_name, status.epoch?);
         Some(LaneBar {
             label: format!("{}, {name} {epoch}", view.role),
-            tone: view.tone.unwrap_or(status.tone()),
+            tone: status.tone(),
             is_strong: matches!(status.role, Role::Leader | Role::LeaderElect),
         })
     };

@@ -1,0 +1,171 @@
+//! The sequence diagram: its canvas, its controls and its text equivalent; and the switch that shows it.
+
+use std::rc::Rc;
+
+use sim::saved::Arrangement;
+use yew::{
+    Callback, Html, KeyboardEvent, MouseEvent, NodeRef, PointerEvent, Properties, WheelEvent,
+    function_component, html, use_mut_ref,
+};
+
+use crate::intent::{Action, DiagramIntent, DiagramOption, Intent, Turn, row_of};
+use crate::ports::events;
+use crate::stage::Slot;
+
+/// The factor of one step of the zoom.
+const ZOOM: f64 = 1.5;
+/// A pointer that moves further than this drags the diagram.
+const STILL: f64 = 6.0;
+
+const HELP: &str = "Sequence diagram. Up and down arrows select an event, Enter goes to it, \
+    Shift+F10 opens the menu of a message, and plus and minus zoom";
+
+/// An option of the filter.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Choice {
+    /// The heading above it.
+    pub(crate) group: &'static str,
+    /// Its name.
+    pub(crate) label: String,
+    /// What it switches.
+    pub(crate) option: DiagramOption,
+    /// Whether it is on.
+    pub(crate) is_on: bool,
+}
+
+/// See [`Sequence`].
+#[derive(Properties, PartialEq)]
+pub(crate) struct SequenceProps {
+    /// The place of its run.
+    pub(crate) slot: Slot,
+    /// The element whose size the drawing takes.
+    pub(crate) room: NodeRef,
+    /// The canvas.
+    pub(crate) canvas: NodeRef,
+    /// The latest events as text.
+    pub(crate) events: Vec<String>,
+    /// The selected event as text, and whether it is a message.
+    pub(crate) picked: Option<(String, bool)>,
+    /// The options of the filter.
+    pub(crate) choices: Rc<[Choice]>,
+    /// Called with what the user asks for.
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// The diagram.
+#[function_component]
+pub(crate) fn Sequence(props: &SequenceProps) -> Html {
+    let act = props.intent.reform(Intent::Diagram);
+    // The last position of a pressed pointer, and whether it has dragged.
+    let drag = use_mut_ref(|| (0.0, false));
+    let [down, moved, clicked] = [(); 3].map(|()| drag.clone());
+    let onpointerdown =
+        move |event: PointerEvent| *down.borrow_mut() = (events::seen(&event).0, false);
+    let onpointermove = forward(&act, move |event: PointerEvent| {
+        let (x, (last, has_dragged)) = (events::seen(&event).0, *moved.borrow());
+        (event.buttons() & 1 == 1 && (has_dragged || STILL < (x - last).abs())).then(|| {
+            *moved.borrow_mut() = (x, true);
+            DiagramIntent::Pan(x - last)
+        })
+    });
+    let onclick = forward(&act, move |event: MouseEvent| {
+        events::place_in_target(&event).filter(|_| !clicked.borrow().1).map(DiagramIntent::Click)
+    });
+    let oncontextmenu = forward(&act, |event: MouseEvent| {
+        event.prevent_default();
+        Some(DiagramIntent::MenuAt(events::place_in_target(&event)?, events::seen(&event)))
+    });
+    let onwheel = act.reform(|event: WheelEvent| {
+        if event.delta_y().abs() < event.delta_x().abs() {
+            DiagramIntent::Pan(-event.delta_x())
+        } else {
+            DiagramIntent::Zoom(ZOOM.powf(-event.delta_y() / 200.0))
+        }
+    });
+    let onkeydown =
+        forward(&act, |event: KeyboardEvent| of_key(&event).inspect(|_| event.prevent_default()));
+    let button = |sign: &'static str, name: &'static str, intent: DiagramIntent| {
+        html! {
+            <button type="button" class="button quiet small" aria-label={name} title={name} onclick={act.reform(move |_| intent)}>{ sign }</button>
+        }
+    };
+    html! {
+        <section class="sequence" aria-label={props.slot.id("Sequence diagram")}>
+            <div class="sequence-room" ref={props.room.clone()}>
+                <canvas id={props.slot.id("sequence")} ref={props.canvas.clone()} tabindex="0" role="application" aria-label={HELP}
+                    {onpointerdown} {onpointermove} {onclick} {oncontextmenu} {onwheel} {onkeydown} />
+            </div>
+            <div class="sequence-tools">
+                <p class="sequence-picked" role="status">{ props.picked.as_ref().map(|(text, _)| text.clone()).unwrap_or_default() }</p>
+                if matches!(props.picked, Some((_, true))) { { button("Actions", "Actions: drop, delay or duplicate this message", DiagramIntent::Menu) } }
+                { button("−", "Zoom out", DiagramIntent::Zoom(ZOOM.recip())) }
+                { button("+", "Zoom in", DiagramIntent::Zoom(ZOOM)) }
+                <details class="sequence-filter">
+                    <summary class="button quiet small has-arrow">{ "Filter" }</summary>
+                    <Filter choices={props.choices.clone()} intent={props.intent.clone()} />
+                </details>
+            </div>
+            <ol class="unseen sequence-events">{ for props.events.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
+        </section>
+    }
+}
+
+/// A handler for events of which only some ask for something.
+fn forward<E: 'static>(
+    act: &Callback<DiagramIntent>,
+    read: impl Fn(E) -> Option<DiagramIntent> + 'static,
+) -> Callback<E> {
+    let act = act.clone();
+    Callback::from(move |event| read(event).into_iter().for_each(|intent| act.emit(intent)))
+}
+
+fn of_key(event: &KeyboardEvent) -> Option<DiagramIntent> {
+    match event.key().as_str() {
+        _ if event.ctrl_key() || event.meta_key() || event.alt_key() => None,
+        "ArrowDown" => Some(DiagramIntent::Neighbour(Turn::On)),
+        "ArrowUp" => Some(DiagramIntent::Neighbour(Turn::Back)),
+        "Enter" => Some(DiagramIntent::Go),
+        "ContextMenu" => Some(DiagramIntent::Menu),
+        "F10" if event.shift_key() => Some(DiagramIntent::Menu),
+        "+" | "=" => Some(DiagramIntent::Zoom(ZOOM)),
+        "-" => Some(DiagramIntent::Zoom(ZOOM.recip())),
+        _ => None,
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct FilterProps {
+    choices: Rc<[Choice]>,
+    intent: Callback<Intent>,
+}
+
+#[function_component]
+fn Filter(props: &FilterProps) -> Html {
+    let choice = |it: &Choice| {
+        let option = it.option;
+        let onchange = props.intent.reform(move |_| Intent::Diagram(DiagramIntent::Toggle(option)));
+        html! { <label><input type="checkbox" checked={it.is_on} {onchange} />{ it.label.clone() }</label> }
+    };
+    html! {
+        <div class="sequence-choices">
+            { for props.choices.chunk_by(|a, b| a.group == b.group).map(|group| html! {
+                <fieldset><legend>{ group[0].group }</legend>{ for group.iter().map(choice) }</fieldset>
+            }) }
+        </div>
+    }
+}
+
+/// The switch between the cluster, the diagram and both.
+pub(crate) fn switch(now: Arrangement, intent: &Callback<Intent>) -> Html {
+    let choice = |(it, label): (Arrangement, &'static str)| {
+        html! {
+            <label><input type="radio" name="arrangement" id={format!("show-{}", it.name())} checked={it == now}
+                onchange={intent.reform(move |_| Intent::Arrange(it))} />{ label }</label>
+        }
+    };
+    html! {
+        <div class="arrangements" role="radiogroup" aria-label="View" title={row_of(Action::Arrange).title()}>
+            { for Arrangement::ALL.into_iter().zip(["Cluster", "Sequence", "Both"]).map(choice) }
+        </div>
+    }
+}
