@@ -7,7 +7,7 @@ use lab::NodeView;
 use lab::kit::Cluster;
 use protocol::NodeId;
 use scene::measure::clip;
-use scene::{Shape, StateLine, Tone};
+use scene::{Shape, StateLine, Tone, Usage};
 use sim::World;
 use storage::Fencing;
 
@@ -65,6 +65,7 @@ fn of_storage(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeVi
     let is_stale = last.is_some_and(|write| write.fence < observed.highest_token);
     NodeView {
         alert: if is_stale { "stale write" } else { "" }.to_owned(),
+        uses: world.etcd().client_ids().iter().map(|it| (it.0, Usage::Control)).collect(),
         shape: Some(Shape::Card),
         caption: format!("{written} · {fencing}"),
         state: vec![line(written, Tone::Plain), line(fencing, Tone::Plain)],

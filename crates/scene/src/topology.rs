@@ -105,11 +105,13 @@ impl Scene {
     }
 
     fn is_wired(&self, a: &Actor, b: &Actor) -> bool {
+        let talk = || self.wires.contains(&(a.id.min(b.id), a.id.max(b.id)));
         if self.has_tiers() {
-            self.wires.contains(&(a.id.min(b.id), a.id.max(b.id)))
+            talk()
         } else {
-            // The servers of a ring are peers, and idle lines to clients would clutter it.
-            a.group == Group::Server && b.group == Group::Server
+            // Idle lines to clients would clutter a ring. Without wires, all its servers are peers.
+            let are_servers = a.group == Group::Server && b.group == Group::Server;
+            are_servers && (self.wires.is_empty() || talk())
         }
     }
 }

@@ -43,7 +43,9 @@ pub(super) fn of_node(node: &TreeNode, at: Rect, density: Density) -> Card {
             lines.extend(if tag.is_empty() {
                 one(name, &second, Face::Small, space, beside(node))
             } else {
-                one(name, tag, Face::Tag, space, Beside::Always)
+                // A new badge already shows the change, so the name is not cut for the tag.
+                let beside = if node.badge.is_empty() { Beside::Always } else { Beside::IfRoom };
+                one(name, tag, Face::Tag, space, beside)
             });
             lines.extend(badge);
             gauge
