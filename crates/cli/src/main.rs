@@ -89,7 +89,7 @@ fn carry_out(command: Command) -> Result<u8, Failure> {
         Command::Serve(asked) => serve::serve(&asked, &mut out)?,
         Command::Scenarios { name: None } => report::list_scenarios(&mut out)?,
         Command::Scenarios { name: Some(name) } => {
-            out.write_all(source::scenario(&name)?.as_bytes())?
+            out.write_all(source::scenario(&name)?.as_bytes())?;
         }
     }
     Ok(0)

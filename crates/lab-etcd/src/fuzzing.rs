@@ -171,6 +171,7 @@ impl Fuzzing for Etcd {
         Some(FaultWithRepair { now, later: vec![(ms * 1_000, repair)] })
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "few notes are decisive")]
     fn is_decisive(&self, note: &kit::Note) -> bool {
         use etcd::{AppNote, MemberNote, Note};
         match note.get() {

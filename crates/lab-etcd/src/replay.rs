@@ -116,11 +116,12 @@ impl Etcdctl {
             let rest = part.trim_start_matches(|c: char| c.is_ascii_digit());
             let number = part[..part.len() - rest.len()].parse::<usize>().ok();
             let is_field = format != Format::Simple && replaced.trim_end().ends_with(':');
-            replaced += &match number.and_then(|number| self.leases.get(number.checked_sub(1)?)) {
+            let piece = match number.and_then(|number| self.leases.get(number.checked_sub(1)?)) {
                 Some(LeaseId(id)) if is_field => format!("{id}{rest}"),
                 Some(LeaseId(id)) => format!("{id:016x}{rest}"),
                 None => format!("$L{part}"),
             };
+            replaced += &piece;
         }
         replaced
     }

@@ -48,6 +48,7 @@ fn names(world: &World<Cluster>, nodes: NodeSet) -> String {
     if nodes.is_empty() { "none".to_owned() } else { world.config().roster.names(nodes.iter()) }
 }
 
+#[expect(clippy::fn_params_excessive_bools, reason = "it writes a boolean")]
 fn yes_or_no(is_so: bool) -> String {
     if is_so { "yes" } else { "no" }.to_owned()
 }

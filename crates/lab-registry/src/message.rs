@@ -95,13 +95,12 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
     let is_etcd = config.backend == Backend::Consistent;
     let has_peers = config.backend == Backend::Available && 1 < config.servers;
     match kind {
-        "request" => config.caller_ids(),
+        "request" | "discover" => config.caller_ids(),
         "response" => config.instance_ids(),
         "connect" if is_etcd => {
             config.server_ids().union(config.instance_ids()).union(config.caller_ids())
         }
         "raft" | "replicate" if is_etcd && 1 < config.servers => config.server_ids(),
-        "discover" => config.caller_ids(),
         "register" | "heartbeat" | "deregister" => config.instance_ids(),
         "update-reply" | "discover-reply" => config.server_ids(),
         "replicate" | "sync" | "sync-reply" if has_peers => config.server_ids(),
@@ -145,10 +144,12 @@ pub(crate) fn view(message: &Message) -> MessageView {
         _ if matches!(message, Message::Request(..) | Message::Response(..)) => Tone::Good,
         Request | Granted => Tone::Plain,
     };
-    let tag = match message {
-        _ if is_routine => String::new(),
-        _ if matches!(message, Message::Update(Operation::Register, _)) => "Register".to_owned(),
-        _ => tag(&label),
+    let tag = if is_routine {
+        String::new()
+    } else if matches!(message, Message::Update(Operation::Register, _)) {
+        "Register".to_owned()
+    } else {
+        tag(&label)
     };
     MessageView { letter: label.chars().next().unwrap_or('?'), kind, tone, label, tag }
 }

@@ -1,5 +1,7 @@
 //! The rules that can be switched off, and what `etcdctl` cannot ask for.
 
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
+
 use protocol::{Canonical, Digest};
 use synod_mvcc::{
     Compare, DeleteRange, Error, KeyRange, LeaseId, Op, Put, Range, Request, Rules, Store, Txn,

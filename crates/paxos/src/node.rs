@@ -141,7 +141,7 @@ impl Process for Node {
         match record {
             Record::Round(round) => disk.round = round,
             Record::Promised(_) | Record::Accepted(_) | Record::AcceptedWithoutPromise(_) => {
-                disk.acceptor.write(record)
+                disk.acceptor.write(record);
             }
         }
     }

@@ -230,12 +230,12 @@ impl Diagram {
         } else if let Some(((note, _), node)) =
             commit.or(meaningful.into_iter().next()).zip(record.node)
         {
-            let (shape, label) = match record.input {
-                _ if commit.is_some() => (MarkShape::Commit, String::new()),
-                StepInput::Timer { name, is_timeout: true } => {
-                    (MarkShape::Timeout, format!("{name} timer"))
-                }
-                _ => (MarkShape::Decision, String::new()),
+            let (shape, label) = if commit.is_some() {
+                (MarkShape::Commit, String::new())
+            } else if let StepInput::Timer { name, is_timeout: true } = record.input {
+                (MarkShape::Timeout, format!("{name} timer"))
+            } else {
+                (MarkShape::Decision, String::new())
             };
             marks.push((Some(node), shape, label, format!("{} {}", self.name(node), note.text)));
         }

@@ -71,12 +71,6 @@ impl View {
         }
     }
 
-    /// Few messages at a time need less room for their labels.
-    fn unit_min(&self, diagram: &Diagram) -> f64 {
-        let has_broadcast = diagram.steps.iter().any(|it| 1 < it.sends.len());
-        if has_broadcast { UNIT_MIN } else { UNIT_MIN / 4.0 }
-    }
-
     fn axis(&self, diagram: &Diagram) -> Axis {
         let from_us = diagram.from_us();
         let arrows = diagram.arrows.iter().filter(|arrow| self.filter.shows(arrow));
@@ -91,11 +85,17 @@ impl View {
     }
 }
 
+/// Few messages at a time need less room for their labels.
+fn unit_min(diagram: &Diagram) -> f64 {
+    let has_broadcast = diagram.steps.iter().any(|it| 1 < it.sends.len());
+    if has_broadcast { UNIT_MIN } else { UNIT_MIN / 4.0 }
+}
+
 /// The size at which the whole diagram is legible.
 pub(crate) fn natural_size(diagram: &Diagram, view: &View) -> (f64, f64) {
     let lanes = diagram.lanes.iter().filter(|it| view.filter.has_lane(Some(it.node)));
     let height = lanes.map(|_| 72.0).sum::<f64>() + TOP + BOTTOM;
-    (view.axis(diagram).length() * view.unit_min(diagram) + LEFT + RIGHT + 1.0, height)
+    (view.axis(diagram).length() * unit_min(diagram) + LEFT + RIGHT + 1.0, height)
 }
 
 /// A drawing in progress.
@@ -126,7 +126,7 @@ pub fn draw(diagram: &Diagram, view: &View, theme: &Theme) -> Drawing {
         (view.size.1 - TOP - BOTTOM).max(1.0),
     );
     let axis = view.axis(diagram);
-    let least = if view.scale == Scale::True { 0.0 } else { view.unit_min(diagram) };
+    let least = if view.scale == Scale::True { 0.0 } else { unit_min(diagram) };
     let unit = within(area.width / axis.length().max(1e-9), least, UNIT_MAX) * view.zoom;
     let overflow = (axis.length() * unit - area.width).max(0.0);
     let hidden_left = (overflow - view.pan).max(0.0);

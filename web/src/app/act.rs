@@ -48,17 +48,9 @@ impl App {
             }
             Intent::StoryOfOne => self.tell_of_one(),
             Intent::Branch(number) => self.change(Change::Branch(number)),
-            Intent::Speed(place) => {
-                self.preferences.speed = place.min(SPEEDS.len() - 1);
-                self.player.speed = SPEEDS[self.preferences.speed].1;
-                self.player.anchor(self.pane.run.lab.position().at_us);
-            }
+            Intent::Speed(place) => self.set_speed(place),
             Intent::Tab(tab) => self.open_tab(tab),
-            Intent::LogFrom(first) => {
-                self.pane.window.log_first = first;
-                self.redraw();
-                self.refresh_panels();
-            }
+            Intent::LogFrom(first) => self.scroll_logs(first),
             Intent::View(view) => self.view_as(view),
             Intent::Arrange(arrangement) => self.arrange(arrangement),
             Intent::Diagram(intent) => self.act_in_diagram(intent),
@@ -166,6 +158,18 @@ impl App {
             Action::Help => self.dialog = Some(Dialog::Help),
             Action::Leave => self.leave(),
         }
+    }
+
+    fn set_speed(&mut self, place: usize) {
+        self.preferences.speed = place.min(SPEEDS.len() - 1);
+        self.player.speed = SPEEDS[self.preferences.speed].1;
+        self.player.anchor(self.pane.run.lab.position().at_us);
+    }
+
+    fn scroll_logs(&mut self, first: Option<u64>) {
+        self.pane.window.log_first = first;
+        self.redraw();
+        self.refresh_panels();
     }
 
     fn copy(&self, text: &str) {

@@ -189,7 +189,7 @@ impl DiagramPane {
                 _ = filter.hidden_kinds.remove(kind) || filter.hidden_kinds.insert(kind);
             }
             DiagramOption::Request(step) => {
-                self.request = (self.request != Some(step)).then_some(step)
+                self.request = (self.request != Some(step)).then_some(step);
             }
         }
     }

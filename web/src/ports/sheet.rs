@@ -58,7 +58,7 @@ impl Sheet {
                     edge.iter().for_each(|pen| self.stroke(pen));
                 }
                 Item::Text { at, anchor, face, colour, text } => {
-                    self.text(*at, *anchor, *face, colour, text)
+                    self.text(*at, *anchor, *face, colour, text);
                 }
             }
         }

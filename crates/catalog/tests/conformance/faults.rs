@@ -16,7 +16,7 @@ pub(super) struct Offer {
 }
 
 /// The kinds of faults that take a node out, in one way or another.
-const OUTAGES: [&str; 4] = ["crash", "pause", "cut", "clog"];
+pub(super) const OUTAGES: [&str; 4] = ["crash", "pause", "cut", "clog"];
 
 /// The last node of each group that does not lead, and the leader.
 pub(super) fn representatives(lab: &mut Lab) -> Vec<Actor> {

@@ -52,7 +52,7 @@ fn cost(begin: &dyn Fn() -> Lab, steps: u64, until_us: u64) -> (Cost, u64) {
 }
 
 /// A cluster may take a while to settle after a fault, so a longer pair of runs must confirm it.
-fn breach(begin: &dyn Fn() -> Lab) -> Option<String> {
+fn excess(begin: &dyn Fn() -> Lab) -> Option<String> {
     let compare = |steps| {
         let (short, us) = cost(begin, steps, SHORT_US);
         let (long, _) = cost(begin, 12 * short.steps + 1, 10 * us);
@@ -75,7 +75,7 @@ fn usual(system: &str) -> Deployment {
 #[test]
 fn a_run_ten_times_as_long_costs_at_most_twelve_times_as_much() {
     assert_all_systems(|system| {
-        let mut breaches = Vec::new();
+        let mut failures = Vec::new();
         for (nth, deployment) in Deployment::all(system).iter().enumerate() {
             let faults = faults(&mut deployment.warm()).into_iter();
             // The default tier leaves out what does not last, and most faults of other deployments.
@@ -86,11 +86,11 @@ fn a_run_ten_times_as_long_costs_at_most_twelve_times_as_much() {
                 |it: &Offer| if nth == 0 { lasts(it) } else { it.action.verb == "pause" };
             for offer in faults.filter(|it| test_tier::is_long() || is_sampled(it)) {
                 let words = offer.action.words;
-                let why = breach(&|| with_faults(deployment, &[&words]));
-                breaches.extend(why.map(|why| format!("{deployment}, “{words}”, {why}")));
+                let why = excess(&|| with_faults(deployment, &[&words]));
+                failures.extend(why.map(|why| format!("{deployment}, “{words}”, {why}")));
             }
         }
-        breaches
+        failures
     });
 }
 
@@ -106,18 +106,14 @@ fn a_registry_that_never_settles_also_grows_linearly() {
     ] {
         let deployment =
             usual("registry").with("backend", backend).with("heartbeat", "1s").with("ttl", "3s");
-        assert_eq!(
-            breach(&|| with_fault(&deployment, fault), SHORT_STEPS),
-            None,
-            "{backend}, “{fault}”"
-        );
+        assert_eq!(excess(&|| with_faults(&deployment, &[fault])), None, "{backend}, “{fault}”");
     }
 }
 
 #[test]
 fn a_server_that_hears_of_no_chosen_value_costs_the_same_each_second() {
     let deaf = || with_faults(&usual("multipaxos"), &["lose chosen 1000 to s3"]);
-    assert_eq!(breach(&deaf), None);
+    assert_eq!(excess(&deaf), None);
 }
 
 /// Without checkpoints, each promise reports every slot that the proposer has missed.
@@ -125,8 +121,8 @@ fn a_server_that_hears_of_no_chosen_value_costs_the_same_each_second() {
 fn the_contract_fails_for_a_proposer_that_hears_nothing_unless_acceptors_compact() {
     let faults = ["cut s1 > s3", "cut s2 > s3"];
     let usual = usual("multipaxos");
-    assert!(breach(&|| with_faults(&usual, &faults)).is_some());
-    assert_eq!(breach(&|| with_faults(&usual.with("checkpoint", "20"), &faults)), None);
+    assert!(excess(&|| with_faults(&usual, &faults)).is_some());
+    assert_eq!(excess(&|| with_faults(&usual.with("checkpoint", "20"), &faults)), None);
 }
 
 #[test]

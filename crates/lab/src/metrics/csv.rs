@@ -25,7 +25,7 @@ impl fmt::Display for Csv<'_> {
                 match (signal.values[nth], signal.unit) {
                     (None, _) => write!(out, ",")?,
                     (Some(us), Unit::Time | Unit::Duration) => {
-                        write!(out, ",{}", exact_seconds(us))?
+                        write!(out, ",{}", exact_seconds(us))?;
                     }
                     (Some(value), _) => write!(out, ",{value}")?,
                 }

@@ -114,7 +114,7 @@ fn row(scene: &Scene, tier: &Tier, left: f64, right: f64) -> Option<Vec<Cell>> {
     let share = (room - (count - 1.0) * gap) / count - 2.0 * INSET;
     let table = list::table(slots, share)?;
     let size = Point::new(table.x + 2.0 * INSET, table.y + 2.0 * list::LINE + 2.0 * INSET);
-    let first = left + (room - count * (size.x + gap) + gap) / 2.0;
+    let first = left + (room - (count * (size.x + gap) - gap)) / 2.0;
     let cell = |(index, id): (usize, &ActorId)| {
         let frame = Rect::new(first + real(index) * (size.x + gap), TITLE, size.x, size.y);
         Cell { text: frame.grown(-INSET), align: Align::Top, ..card(*id, frame) }

@@ -59,7 +59,7 @@ impl<'a> Painting<'a> {
             }
         }
         for fold in &self.tree.folds {
-            self.texts(&mut out, &fold.card, |_| self.theme.soft);
+            Self::texts(&mut out, &fold.card, |_| self.theme.soft);
         }
         for (watcher, card) in self.panel.watchers.iter().zip(&self.tree.watchers) {
             let look = self.outline(watcher.tone, self.theme.line, 1.4);
@@ -71,7 +71,7 @@ impl<'a> Painting<'a> {
                     self.theme.ink
                 }
             };
-            self.texts(&mut out, card, |face| match face {
+            Self::texts(&mut out, card, |face| match face {
                 Face::Role => colour,
                 Face::Caption
                 | Face::Name
@@ -171,7 +171,7 @@ impl<'a> Painting<'a> {
             push(out, format_args!("<path d=\"{path}\" {look}/>"));
         }
         let gone = node.change == TreeChange::Gone;
-        self.texts(out, card, |face| match face {
+        Self::texts(out, card, |face| match face {
             Face::Name if gone => self.theme.faint,
             Face::Name | Face::Text => self.theme.ink,
             Face::Role | Face::Caption | Face::Small if node.differs.is_empty() => self.theme.soft,
@@ -194,7 +194,7 @@ impl<'a> Painting<'a> {
         push(out, format_args!("</g>"));
     }
 
-    fn texts(&self, out: &mut String, card: &Card, colour: impl Fn(Face) -> &'static str) {
+    fn texts(out: &mut String, card: &Card, colour: impl Fn(Face) -> &'static str) {
         for Line { text, at, face } in &card.lines {
             let at = at.moved(card.at.x, card.at.y);
             write_text(out, at, Type::of(*face, Anchor::Start, colour(*face)), text);
