@@ -65,7 +65,7 @@ pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Test, String>>
     }))
 }
 
-/// Holds in a step in which a node, or this one, makes a note with this code.
+/// Holds in a step in which any node, or the named one, records an event with this code.
 fn event(node: Option<NodeId>, code: &str) -> Result<Test, String> {
     let mut codes = SPEC.sentences.notes().filter_map(|pattern| pattern.split(' ').next());
     let code = codes.find(|known| *known == code).ok_or_else(|| {

@@ -9,7 +9,7 @@ pub(crate) const ALL: &[Counter] = &[
     Counter::total(
         "forwarded_proposals",
         "Forwarded proposals",
-        "Proposals that followers sent on to the leader",
+        "Proposals that followers forwarded to the leader",
     ),
     Counter::total("lease_renewals", "Lease renewals", "Keep-alives that a leader accepted"),
     Counter::total("leases_expired", "Expired leases", "Lease countdowns that ended on a leader"),

@@ -40,7 +40,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
     },
     Flaw {
         name: "compacted-delete",
-        label: "Compact the last delete away",
+        label: "Drop the tombstone in a compaction",
         instead: "Compaction drops a delete at the compacted revision.",
         cost: "A watch from that revision receives neither the delete nor an error.",
         source: "etcd issue 18089",

@@ -33,7 +33,7 @@ pub(crate) fn monitors() -> Vec<Box<dyn Monitor<Cluster>>> {
     all.extend([
         monitor::<linearizability::Linearizability>(
             LINEARIZABILITY,
-            "Each non-serializable request takes effect at one instant before its reply",
+            "Writes and default reads take effect at one instant between call and reply",
             GUARANTEES,
         ),
         monitor::<watch::WatchGuarantees>(

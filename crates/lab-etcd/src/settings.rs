@@ -48,7 +48,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Election timeout",
         Values::Duration(5_000, 50 * SECOND),
         "1s",
-        "At least five heartbeat intervals. Each timeout is a random number of ticks, less than twice this value",
+        "At least five heartbeat intervals. Each timeout is a random number of ticks, from this value to just under twice it",
     ),
     SettingSpec::new(
         "pre-vote",
@@ -151,7 +151,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
         "Session TTL in seconds",
         Values::Number(1, 3_600),
         "10",
-        "The TTL of the lease of a recipe. etcd raises it to one and a half election timeouts",
+        "The TTL of the lease of a recipe. etcd raises it to at least one and a half election timeouts",
     ),
     SettingSpec::new(
         "work",
