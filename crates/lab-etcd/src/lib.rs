@@ -21,6 +21,7 @@ mod scenarios;
 mod settings;
 mod system;
 mod tree;
+mod waits;
 mod words;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};

@@ -23,7 +23,7 @@ use crate::nodes::{self, Nodes};
 use crate::observed::Observed;
 use crate::{
     commands, conditions, counters, depict, facts, flaws, history, invariants, message, notes,
-    offers, settings, tree,
+    offers, settings, tree, waits,
 };
 
 /// An etcd cluster, its clients, and the storage node that their lock protects.
@@ -264,6 +264,10 @@ impl Presentation for Etcd {
         } else {
             vec![kit::buttons(world, node)]
         }
+    }
+
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+        waits::of(world, node)
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -16,6 +16,7 @@ mod settings;
 mod status;
 mod system;
 mod tag;
+mod waits;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};
 pub use system::MultiPaxos;

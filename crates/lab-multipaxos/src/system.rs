@@ -19,7 +19,7 @@ use verify::{Monitor, Named};
 
 use crate::{
     ballots, checks, commands, depict, facts, flaws, invariants, message, note, panels, settings,
-    status,
+    status, waits,
 };
 
 /// Servers that agree on a sequence of requests, and their clients.
@@ -233,6 +233,10 @@ impl Presentation for MultiPaxos {
 
     fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {
         panels::all(world, &seen.rounds, window)
+    }
+
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+        waits::of(world, node)
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -15,6 +15,7 @@ mod scenarios;
 mod settings;
 mod status;
 mod system;
+mod waits;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};
 pub use system::Paxos;

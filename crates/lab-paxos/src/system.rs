@@ -16,7 +16,9 @@ use sim::{Event, Step, World};
 use verify::{Monitor, Named};
 
 use crate::invariants::Past;
-use crate::{ballots, commands, depict, facts, flaws, invariants, message, note, settings, status};
+use crate::{
+    ballots, commands, depict, facts, flaws, invariants, message, note, settings, status, waits,
+};
 
 /// Servers that choose one value, and clients that propose values.
 #[derive(Debug)]
@@ -206,6 +208,14 @@ impl Presentation for Paxos {
 
     fn panels(&self, world: &World<Cluster>, seen: &Seen, _: Window) -> Vec<Panel> {
         ballots::panels(world.config(), seen)
+    }
+
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+        waits::of(world, node)
+    }
+
+    fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
+        waits::diagnosis(world)
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

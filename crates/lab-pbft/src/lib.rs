@@ -21,6 +21,7 @@ mod settings;
 mod status;
 mod system;
 mod trace;
+mod waits;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};
 pub use service::Store;

@@ -19,7 +19,7 @@ use verify::{Monitor, Named};
 use crate::service::Store;
 use crate::{
     certificates, checks, commands, depict, facts, flaws, invariants, message, note, note_context,
-    settings, status, trace,
+    settings, status, trace, waits,
 };
 
 /// The replicas of a key-value store, some of which may be Byzantine, and its clients.
@@ -240,6 +240,14 @@ impl Presentation for Pbft {
 
     fn panels(&self, world: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
         certificates::panels(world)
+    }
+
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+        waits::of(world, node)
+    }
+
+    fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
+        waits::diagnosis(world)
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

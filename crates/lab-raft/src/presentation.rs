@@ -57,6 +57,15 @@ impl Presentation for RaftKv {
         panels
     }
 
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+        let Some(client) = process(world, node)?.client() else {
+            return raft_view::wait::<Self>(world, node);
+        };
+        let kv::Phase::Asking { server, .. } = client.phase() else { return None };
+        let (request, reply) = (("request", &["request", "read"][..]), ("reply", &["reply"][..]));
+        Some(kit::Wait::reply(world, node, *server, kit::Exchange { request, reply }))
+    }
+
     fn narrate(&self, world: &World<Cluster>) -> Narration {
         raft_view::narrate::<Self>(world)
     }

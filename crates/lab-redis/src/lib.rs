@@ -19,6 +19,7 @@ mod settings;
 mod status;
 mod system;
 mod tags;
+mod waits;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};
 pub use system::Redis;

@@ -18,7 +18,7 @@ use verify::{Monitor, Named};
 use crate::ledger::Ledger;
 use crate::nodes::{self, Nodes};
 use crate::{
-    commands, counters, depict, facts, flaws, invariants, message, note, settings, status,
+    commands, counters, depict, facts, flaws, invariants, message, note, settings, status, waits,
 };
 
 /// Clients that take a lock in Redis before they write to a storage node.
@@ -219,6 +219,14 @@ impl Presentation for Redis {
     fn panels(&self, world: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
         let consoles = world.redis().client_ids().iter().map(|id| commands::console(world, id));
         consoles.map(Panel::Console).chain([Panel::Table(facts::keys(world))]).collect()
+    }
+
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+        waits::of(world, node)
+    }
+
+    fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
+        waits::diagnosis(world)
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -19,6 +19,7 @@ mod settings;
 mod status;
 mod system;
 mod truth;
+mod waits;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};
 pub use system::Registry;

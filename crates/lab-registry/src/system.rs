@@ -19,7 +19,7 @@ use verify::{Monitor, Named};
 
 use crate::history::History;
 use crate::nodes::{self, Nodes};
-use crate::{depict, facts, flaws, invariants, message, metrics, note, settings, status};
+use crate::{depict, facts, flaws, invariants, message, metrics, note, settings, status, waits};
 
 /// Instances that register, a registry that tracks them, and callers that look them up.
 #[derive(Clone, Debug, Default)]
@@ -237,6 +237,14 @@ impl Presentation for Registry {
         let panels =
             [Panel::Chart(history.chart(world.now())), Panel::Table(facts::instances(world))];
         panels.into_iter().chain(consoles).collect()
+    }
+
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+        waits::of(world, node)
+    }
+
+    fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
+        waits::diagnosis(world)
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

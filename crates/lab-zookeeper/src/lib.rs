@@ -26,6 +26,7 @@ mod status;
 mod system;
 mod tags;
 mod trace;
+mod waits;
 mod words;
 
 pub use replay::REPLAY;

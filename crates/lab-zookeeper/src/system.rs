@@ -21,6 +21,7 @@ use zookeeper::{Client, ClientTimer, Code, Message, Note, Op, Output, Server, Se
 use crate::observed_state::ObservedState;
 use crate::{
     conditions, depict, facts, flaws, messages, monitors, notes, offers, panels, settings, status,
+    waits,
 };
 
 /// ZooKeeper servers and their clients, with a stream between each two nodes.
@@ -295,6 +296,14 @@ impl Presentation for ZooKeeper {
 
     fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {
         panels::all(world, &ObservedState::of(seen), window)
+    }
+
+    fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
+        waits::of(world, node)
+    }
+
+    fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
+        kit::diagnose_election(world, "sync limit")
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -5,6 +5,7 @@ mod choices;
 mod news;
 mod scenario;
 mod steps;
+mod waiting;
 
 use std::fmt;
 use std::ops::RangeInclusive;
@@ -22,6 +23,7 @@ pub use choices::{
 pub use news::{Followed, News, Outlook};
 pub use scenario::{Scenario, Shows};
 pub use steps::{LaneBar, LaneState, StepInput, StepRecord, Transmission};
+pub use waiting::{Need, Waiting};
 
 use crate::metrics::{Histogram, Metrics, Series};
 use crate::system_entry::Flaw;
@@ -71,6 +73,12 @@ pub trait Simulation {
     fn steps(&mut self, range: RangeInclusive<u64>) -> Vec<Rc<StepRecord>>;
     /// How many of the steps played so far are at or before this time.
     fn steps_until(&self, at_us: u64) -> u64;
+    /// What a node is waiting for at the playhead, and what became of each missing message. None if
+    /// it is down or waits for nothing.
+    fn waiting(&mut self, node: ActorId) -> Option<Waiting>;
+    /// Why the cluster is stalled, in at most 70 characters. None in a healthy run and during an
+    /// ordinary election.
+    fn diagnosis(&self) -> Option<String>;
     /// Everything about the selected thing.
     fn inspect(&mut self, what: &Selection) -> Inspection;
     /// Actions on the selected thing, or on the leader when nothing is selected. For a node the

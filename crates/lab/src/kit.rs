@@ -20,6 +20,7 @@ mod adapter;
 mod cluster;
 mod data;
 mod description;
+mod diagnosis;
 mod drift;
 mod fuzzing;
 mod invariants;
@@ -37,11 +38,13 @@ mod templates;
 mod terms;
 mod trace;
 mod value;
+mod waits;
 
 pub use adapter::{Protocol, TimerSpec};
 pub use cluster::{Cluster, Config, Seen};
 pub use data::{Data, Datum, Names, Order, Written};
 pub use description::{CommandLine, Description, LeaderElection, ReplicatedLog, Spec, SystemRef};
+pub use diagnosis::{Quorum, diagnose_election, outage};
 pub use drift::{BOUNDED_DRIFT, excess_drift};
 pub use fuzzing::{FuzzSpec, Fuzzing, draw_settings, pick_node};
 pub use invariants::{Invariant, Memory, invariant, monitors};
@@ -59,3 +62,4 @@ pub use templates::{Fields, MessageText, NoteData, Sentences, facts, fill, liste
 pub use terms::Term;
 pub use trace::AsFacts;
 pub use value::{Disk, Message, Node, Note, Timer, Value, notes, outputs};
+pub use waits::{Exchange, Requirement, Wait};

@@ -24,10 +24,10 @@ pub mod tree;
 pub use contract::{
     Asks, Band, Branch, Change, Fact, FactGroup, FaultLine, Followed, Frame, Goal, Inspection,
     InvariantState, InvariantStatus, LaneBar, LaneState, Mark, MarkKind, MenuAction, MenuGroup,
-    Narration, News, NextPausePoint, OpenError, OpensAt, Outlook, Plan, PlanState, Position,
+    Narration, Need, News, NextPausePoint, OpenError, OpensAt, Outlook, Plan, PlanState, Position,
     Progress, Recorded, Refused, Scenario, Selection, SettingForm, SettingKind, Shows, Simulation,
     Skipped, StepInput, StepRecord, Stop, Story, StoryLine, Timeline, Transmission, Travel,
-    TreeLook, TreeView, ViolationReport,
+    TreeLook, TreeView, ViolationReport, Waiting,
 };
 pub use difference::{Difference, first_difference};
 pub use metrics::{
@@ -35,7 +35,7 @@ pub use metrics::{
     Requests, Series, Signal, Times, Unit, exact_seconds, spaced,
 };
 pub use pace::{AtPausePoints, Companion, Pace};
-pub use run_controller::{RunController, open};
+pub use run_controller::{RunController, loss_text, open};
 /// Model checks, linearizability checks, and fuzz runs for the command line.
 pub use verify::{Rng, fuzz, linear, search};
 

@@ -16,6 +16,7 @@ mod times;
 pub use alerts::Alert;
 pub(crate) use counts::Counts;
 pub use csv::{Csv, exact_seconds};
+pub(crate) use leaders::is_connected;
 pub use series::{Histogram, Series, Signal, Unit};
 pub(crate) use series::{Operated, Recorder, Sample};
 pub use times::Times;

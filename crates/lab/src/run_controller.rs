@@ -33,6 +33,7 @@ mod replay;
 mod sentences;
 mod story;
 mod view;
+mod waiting;
 
 use self::event_log::{EventLog, StepExtras};
 use self::goal::End;
@@ -40,6 +41,7 @@ use self::marks::{chosen_mark, code, more_important};
 use self::narration::Narrator;
 use self::pause_points::PausePoint;
 use self::replay::Replay;
+pub use self::waiting::loss_text;
 
 /// A run of one system, with its history.
 pub struct RunController<S: SystemView> {

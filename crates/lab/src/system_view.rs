@@ -11,7 +11,7 @@ use verify::Subject;
 use crate::contract::{
     Fact, FactGroup, MarkKind, MenuGroup, Narration, SettingForm, TreeLook, TreeView,
 };
-use crate::kit::Roster;
+use crate::kit::{Roster, Wait};
 use crate::metrics::{Counter, RequestEvent};
 use crate::status::{Epoch, Status};
 use crate::system_entry::Flaw;
@@ -111,6 +111,10 @@ pub trait SystemView: Subject {
     fn say(world: &World<Self>, node: NodeId, note: &NoteOf<Self>) -> NoteText;
     /// The narration when only the current state is known.
     fn narrate(world: &World<Self>) -> Narration;
+    /// What a node is waiting for.
+    fn wait(world: &World<Self>, node: NodeId) -> Option<Wait>;
+    /// See [`Simulation::diagnosis`](crate::Simulation::diagnosis).
+    fn diagnosis(world: &World<Self>) -> Option<String>;
     /// The current term, epoch or view.
     fn epoch(world: &World<Self>) -> Option<Epoch>;
     /// The node that actions apply to when nothing is selected.

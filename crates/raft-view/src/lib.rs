@@ -21,6 +21,7 @@ mod notes;
 mod offers;
 mod quorum;
 mod status;
+mod waits;
 
 pub use admin::{Admin, server_named};
 pub use assumptions::{ASSUMPTIONS, LOST_DISK, broken_assumption};
@@ -39,3 +40,4 @@ pub use notes::{SENTENCES, mark, note};
 pub use offers::{admin_offers, ignores_timeout};
 pub use quorum::{quorum_panel, quorums};
 pub use status::{candidate, epoch, status};
+pub use waits::wait;

@@ -73,7 +73,7 @@ pub(crate) fn tally<T: HasRaft>(raft: &Raft<T::Op>) -> Option<Tally> {
 }
 
 /// The voters that a leader knows to have this entry on disk.
-fn replicas<T: HasRaft>(raft: &Raft<T::Op>, index: u64) -> NodeSet {
+pub(crate) fn replicas<T: HasRaft>(raft: &Raft<T::Op>, index: u64) -> NodeSet {
     let Role::Leader { progress, .. } = raft.role() else { return NodeSet::default() };
     let has = |voter: &NodeId| {
         if *voter == raft.id() {

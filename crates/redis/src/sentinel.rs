@@ -106,7 +106,13 @@ impl Sentinel {
 
     /// How many Sentinels it knows to consider the master down, if it does so itself.
     pub fn down_reports(&self) -> u64 {
-        if self.is_sdown() { 1 + self.reports.len() as u64 } else { 0 }
+        self.reporters().count()
+    }
+
+    /// The Sentinels that [`Self::down_reports`] counts.
+    pub fn reporters(&self) -> NodeSet {
+        let others = self.reports.iter().map(|(other, _)| other);
+        others.chain([self.id]).filter(|_| self.is_sdown()).collect()
     }
 
     /// Whether the master is objectively down: a quorum agrees.

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use lab::{LaneBar, MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight};
+use lab::{
+    LaneBar, MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight, loss_text,
+};
 use scene::{ActorId, Group, Life, Scene};
 use sim::Loss;
 
@@ -265,12 +267,7 @@ impl Arrow {
         let fate = match self.end.map(|end| end.loss) {
             None => "in flight",
             Some(None) => "delivered",
-            Some(Some(Loss::Chance)) => "lost in the network",
-            Some(Some(Loss::Cut)) => "lost in the partition",
-            Some(Some(Loss::Down)) => "lost because the receiver was down",
-            Some(Some(Loss::Dropped)) => "dropped",
-            Some(Some(Loss::Overflow)) => "lost at a full buffer",
-            Some(Some(Loss::Broken)) => "lost with its connection",
+            Some(Some(loss)) => loss_text(loss),
         };
         let [from, to] = [self.message.from, self.message.to].map(|node| diagram.name(node));
         format!("{} from {from} to {to}: {fate}.", self.label())

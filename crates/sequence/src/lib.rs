@@ -11,6 +11,7 @@ mod draw;
 mod drawing;
 mod export;
 mod filter;
+mod why;
 
 pub use axis::Scale;
 pub use diagram::{Arrow, Diagram, End, Lane, Mark, MarkShape, Span, SpanKind};
@@ -18,3 +19,4 @@ pub use draw::{View, draw};
 pub use drawing::{Drawing, Hit, Item, Pen, Target, svg};
 pub use export::{Export, Format};
 pub use filter::{Filter, Heartbeats};
+pub use why::{Explanation, Reason, why};

@@ -14,7 +14,7 @@ use verify::{ActionError, ChangeSet, Monitor, Subject};
 use super::value::Encoded;
 use super::{
     CommandLine, Condition, Disk, Memo, Message, Node, Note, Roster, RoundEvent, Rounds, Settings,
-    SystemRef, Timer, script, terms,
+    SystemRef, Timer, Wait, script, terms,
 };
 use crate::contract::{
     Fact, FactGroup, MarkKind, MenuGroup, Narration, SettingForm, TreeLook, TreeView,
@@ -280,6 +280,14 @@ impl SystemView for Cluster {
 
     fn narrate(world: &World<Self>) -> Narration {
         world.config().which.narrate(world)
+    }
+
+    fn wait(world: &World<Self>, node: NodeId) -> Option<Wait> {
+        world.config().which.wait(world, node)
+    }
+
+    fn diagnosis(world: &World<Self>) -> Option<String> {
+        world.config().which.diagnosis(world)
     }
 
     fn epoch(world: &World<Self>) -> Option<Epoch> {

@@ -6,7 +6,7 @@ use sim::{Event, World};
 
 use super::{
     Cluster, Config, Data, Fields, Memo, Message, Node, Note, NoteData, RoundEvent, Seen, Term,
-    listed, script,
+    Wait, diagnose_election, listed, script,
 };
 use crate::contract::{Fact, FactGroup, MarkKind, MenuGroup, Narration};
 use crate::status::{Epoch, Role};
@@ -59,6 +59,15 @@ pub trait Presentation {
     fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel>;
     /// The narration when only the current state is known.
     fn narrate(&self, world: &World<Cluster>) -> Narration;
+    /// What a node is waiting for. None if it is down or waits for nothing.
+    fn wait(&self, _: &World<Cluster>, _: NodeId) -> Option<Wait> {
+        None
+    }
+    /// See [`Simulation::diagnosis`](crate::Simulation::diagnosis): by default, why no leader can
+    /// be elected.
+    fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
+        diagnose_election(world, "election timeout")
+    }
 
     /// The epoch on the timeline: by default the highest of any server.
     fn epoch(&self, world: &World<Cluster>) -> Option<Epoch> {

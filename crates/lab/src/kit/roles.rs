@@ -90,7 +90,10 @@ fn shared(world: &World<Cluster>, word: &str) -> Result<Vec<NodeId>, ActionError
     })
 }
 
-fn with_role(world: &World<Cluster>, wanted: fn(Role) -> bool) -> impl Iterator<Item = NodeId> {
+pub(super) fn with_role(
+    world: &World<Cluster>,
+    wanted: fn(Role) -> bool,
+) -> impl Iterator<Item = NodeId> {
     let Config { roster, which, .. } = world.config();
     roster.servers().filter(move |node| wanted(which.status(world, *node).role))
 }

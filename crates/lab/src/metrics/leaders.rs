@@ -238,7 +238,7 @@ fn sync_overdue_at<S: SystemView>(world: &World<S>, node: NodeId) -> Option<Micr
 }
 
 /// Whether messages can pass in both directions.
-fn is_connected<S: SystemView>(world: &World<S>, one: NodeId, other: NodeId) -> bool {
+pub(crate) fn is_connected<S: SystemView>(world: &World<S>, one: NodeId, other: NodeId) -> bool {
     let (faults, now) = (world.active_faults(), world.now());
     let passes = |from, to| !faults.blocks(from, to, now) && !faults.clogs(from, to);
     world.setup().network.loss_permille < Fault::LOSS_PERMILLE_MAX

@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use protocol::Micros;
+use protocol::{Micros, NodeId};
 use scene::{ActorId, Window};
 use sim::saved::SavedRun;
 
@@ -11,7 +11,7 @@ use super::{End, RunController};
 use crate::contract::{
     Change, Followed, Frame, Inspection, MenuAction, MenuGroup, Narration, NextPausePoint, OpensAt,
     Outlook, Position, Progress, Recorded, Refused, Selection, SettingForm, Simulation, StepRecord,
-    Story, Timeline, Travel, TreeLook, TreeView,
+    Story, Timeline, Travel, TreeLook, TreeView, Waiting,
 };
 use crate::metrics::{Histogram, Series};
 use crate::system_view::SystemView;
@@ -98,6 +98,14 @@ impl<S: SystemView> Simulation for RunController<S> {
 
     fn steps_until(&self, at_us: u64) -> u64 {
         self.trail.until(Micros(at_us))
+    }
+
+    fn waiting(&mut self, node: ActorId) -> Option<Waiting> {
+        self.why_not(NodeId(node))
+    }
+
+    fn diagnosis(&self) -> Option<String> {
+        S::diagnosis(self.world())
     }
 
     fn inspect(&mut self, what: &Selection) -> Inspection {

@@ -1,0 +1,43 @@
+//! What members and clients wait for.
+
+use etcd::Phase;
+use lab::kit::{Cluster, Exchange, Requirement, Wait};
+use protocol::NodeId;
+use sim::World;
+
+use crate::nodes::Nodes;
+use crate::system::Etcd;
+
+const CALL: Exchange =
+    Exchange { request: ("request", &["request"]), reply: ("reply", &["reply"]) };
+const CONNECT: Exchange = Exchange {
+    request: ("connection request", &["connect"]),
+    reply: ("handshake", &["connected"]),
+};
+const WRITE: Exchange =
+    Exchange { request: ("write", &["write"]), reply: ("reply", &["write-reply"]) };
+const DELETION: Exchange = Exchange::unasked("watch event", &["watch-response"]);
+
+pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
+    let Some(client) = world.client(id) else { return raft_view::wait::<Etcd>(world, id) };
+    let call = client.calls().next().map(|(_, member)| {
+        let exchange = if client.is_connected() { CALL } else { CONNECT };
+        Wait::reply(world, id, member.unwrap_or(client.endpoint()), exchange)
+    });
+    call.or_else(|| contest(world, id, client.endpoint()))
+}
+
+fn contest(world: &World<Cluster>, id: NodeId, endpoint: NodeId) -> Option<Wait> {
+    let phase = world.app(id)?.contender()?.phase();
+    if matches!(phase, Phase::Writing { .. }) {
+        return Some(Wait::reply(world, id, world.etcd().storage_id()?, WRITE));
+    }
+    let Phase::Waiting(key) = phase else { return None };
+    let owner = world.contenders().find(|(_, it)| it.key() == Some(key));
+    let owner = owner.map_or("its owner".to_owned(), |(owner, _)| world.name(owner));
+    let requirement = Requirement {
+        remark: Some(format!("The key is deleted when {owner} releases it or its lease expires.")),
+        ..Requirement::any("The deletion of the key before its own", [endpoint], DELETION)
+    };
+    Some(Wait::new(format!("Why is it not the turn of {}?", world.name(id)), requirement))
+}

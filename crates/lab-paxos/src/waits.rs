@@ -1,0 +1,67 @@
+//! What proposers, learners and clients wait for.
+
+use lab::kit::{Cluster, Exchange, Quorum, Requirement, Value, Wait};
+use paxos::{Ballot, Learning, Node, Phase, Proposer, Server};
+use protocol::{NodeId, NodeSet};
+use sim::World;
+
+use crate::system::nodes;
+
+const PROPOSE: Exchange =
+    Exchange { request: ("request", &["propose"]), reply: ("reply", &["chosen"]) };
+const PREPARE: Exchange =
+    Exchange { request: ("Prepare", &["prepare"]), reply: ("Promise", &["promise", "refused"]) };
+const ACCEPT: Exchange =
+    Exchange { request: ("Accept", &["accept"]), reply: ("acceptance", &["accepted", "refused"]) };
+const CHOSEN: Exchange = Exchange::unasked("chosen value", &["chosen"]);
+
+pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
+    match world.process(node)?.get::<Node>() {
+        Node::Client(client) => {
+            client.open().map(|_| Wait::reply(world, node, client.proposer(), PROPOSE))
+        }
+        Node::Server(server) => of_server(world, node, server),
+    }
+}
+
+fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
+    let (config, name) = (nodes(world.config()), world.name(node));
+    let votes = |what, need, have, exchange, ballot: Ballot| {
+        Requirement::quorum(what, (config.acceptors, need), have, exchange).unless(&|acceptor| {
+            let acceptor = world.process(acceptor).map(Value::get).and_then(Node::server)?;
+            let higher = acceptor.acceptor()?.promised().filter(|it| ballot < *it)?;
+            Some(format!("has promised the higher ballot {higher}"))
+        })
+    };
+    let phase = server.proposer().map_or(Phase::Idle, Proposer::phase);
+    if let Phase::Preparing { ballot, promises, .. } = phase {
+        let what = format!("Promises for ballot {ballot}");
+        let promises = votes(what, config.promises_needed(), promises, PREPARE, ballot);
+        return Some(Wait::new(format!("Why has {name} not proposed a value?"), promises));
+    }
+    let learner = server.learner().filter(|it| it.chosen().is_none())?;
+    let proposal = if let Phase::Proposing(proposal) = phase {
+        proposal
+    } else {
+        learner.accepted().iter().max_by_key(|(_, acceptors)| acceptors.count())?.0
+    };
+    let question = format!("Why has {name} not learned a value?");
+    let first = config.learners.first()?;
+    if config.learning == Learning::Distinguished && first != node {
+        return Some(Wait::on(world, question, first, CHOSEN));
+    }
+    let have: NodeSet = learner.accepted().get(proposal).copied().unwrap_or_default();
+    let what = format!("Acceptances of {} in ballot {}", proposal.value, proposal.ballot);
+    Some(Wait::new(
+        question,
+        votes(what, config.acceptances_needed(), have, ACCEPT, proposal.ballot),
+    ))
+}
+
+pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
+    let config = nodes(world.config());
+    let acceptors =
+        Quorum::of("acceptors", (config.acceptors, config.quorums.both(config.acceptors)));
+    let (votes, timeout) = ("Promises", "ballot timeout");
+    Quorum { collectors: config.proposers, votes, timeout, ..acceptors }.diagnose(world)
+}

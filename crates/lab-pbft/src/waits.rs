@@ -1,0 +1,121 @@
+//! What replicas and clients wait for.
+
+use lab::kit::{Cluster, Exchange, Quorum, Requirement, Wait};
+use pbft::{Client, Number, Phase, Progress, Signed};
+use protocol::{NodeId, NodeSet};
+use sim::World;
+
+use crate::certificates::phase;
+use crate::service::Store;
+use crate::system::{Node, Replica, byzantine, nodes, replica};
+
+const REQUEST: Exchange =
+    Exchange { request: ("request", &["request"]), reply: ("reply", &["reply"]) };
+const PRE_PREPARE: Exchange = Exchange::unasked("PRE-PREPARE", &["pre-prepare"]);
+const PREPARE: Exchange = Exchange::unasked("PREPARE", &["prepare"]);
+const COMMIT: Exchange = Exchange::unasked("COMMIT", &["commit"]);
+const VIEW_CHANGE: Exchange = Exchange::unasked("VIEW-CHANGE", &["view-change"]);
+const NEW_VIEW: Exchange = Exchange::unasked("NEW-VIEW", &["new-view"]);
+
+pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
+    let mut wait = match world.process(node)?.get::<Node>() {
+        Node::Client(client) => of_client(world, node, client)?,
+        Node::Replica(own, _) if own.is_active() => ordering(world, node, own)?,
+        Node::Replica(own, _) => view_change(world, node, own),
+    };
+    for requirement in &mut wait.requirements {
+        requirement.obstacles.extend(byzantine(world).map(|it| (it, "is Byzantine".to_owned())));
+    }
+    Some(wait)
+}
+
+fn of_client(world: &World<Cluster>, node: NodeId, client: &Client<Store>) -> Option<Wait> {
+    client.open()?;
+    let (config, replies) = (nodes(world.config()), client.replies());
+    let matching = |result| -> NodeSet {
+        replies.iter().filter(|(_, other)| *other == result).map(|(from, _)| from).collect()
+    };
+    let have = replies.values().map(matching).max_by_key(|it| it.count()).unwrap_or_default();
+    let quorum = (config.replicas(), config.replies_needed());
+    let requirement = Requirement::quorum("Matching replies".to_owned(), quorum, have, REQUEST)
+        .unless(&|from| replies.get(from).map(|_| "sent a different result".to_owned()));
+    Some(Wait {
+        requirements: vec![requirement],
+        ..Wait::reply(world, node, client.primary(), REQUEST)
+    })
+}
+
+/// The wait for the lowest sequence number that the replica has not executed.
+fn ordering(world: &World<Cluster>, node: NodeId, own: &Replica) -> Option<Wait> {
+    let (config, name) = (nodes(world.config()), world.name(node));
+    let (number, primary) = (own.state().executed.next(), config.primary(own.view()));
+    let Some(progress) = own.progress(number).filter(|it| it.phase != Phase::Empty) else {
+        let is_expected = own.progress(number).is_some() || own.waiting().next().is_some();
+        let question = format!("Why is {name} not pre-prepared?");
+        return (is_expected && node != primary)
+            .then(|| Wait::on(world, question, primary, PRE_PREPARE));
+    };
+    let what = format!("The PRE-PREPARE for sequence number {}", number.0);
+    let accepted = Requirement { need: 0, ..Requirement::any(&what, [], PRE_PREPARE) };
+    let backups = config.replicas().iter().filter(|it| *it != primary).collect();
+    let prepares = (backups, config.prepares_needed());
+    let prepares =
+        Requirement::quorum("Matching PREPAREs".to_owned(), prepares, progress.prepares, PREPARE);
+    let (goal, requirements) = match progress.phase {
+        Phase::PrePrepared => {
+            let obstacle = |it| obstacle(world, it, number, &progress);
+            (format!("is {name} not prepared"), vec![accepted, prepares.unless(&obstacle)])
+        }
+        Phase::Prepared => {
+            let (what, quorum) =
+                ("Matching COMMITs".to_owned(), (config.replicas(), config.quorum()));
+            let commits = Requirement::quorum(what, quorum, progress.commits, COMMIT)
+                .unless(&|it| obstacle(world, it, number, &progress));
+            (format!("has {name} not committed"), vec![accepted, prepares, commits])
+        }
+        Phase::Empty | Phase::Committed | Phase::Executed => return None,
+    };
+    Some(Wait { question: format!("Why {goal}?"), requirements, depends_on: NodeSet::default() })
+}
+
+/// Why another replica does not send the vote that a replica with this progress needs.
+fn obstacle(
+    world: &World<Cluster>,
+    other: NodeId,
+    number: Number,
+    own: &Progress,
+) -> Option<String> {
+    let theirs = replica(world, other)?;
+    let text = match phase(world, theirs, number) {
+        _ if own.contradictions.contains(other) => "voted for another request",
+        _ if !theirs.is_active() => "has moved to a view change",
+        Phase::Empty => "has not accepted a PRE-PREPARE",
+        Phase::PrePrepared if own.phase == Phase::Prepared => "is not prepared",
+        Phase::PrePrepared | Phase::Prepared | Phase::Committed | Phase::Executed => return None,
+    };
+    Some(text.to_owned())
+}
+
+fn view_change(world: &World<Cluster>, node: NodeId, own: &Replica) -> Wait {
+    let (config, view) = (nodes(world.config()), own.view());
+    let have = own.view_changes().filter(|it| it.view == view).map(Signed::signer).collect();
+    let what = format!("VIEW-CHANGEs for view {}", view.0);
+    let votes = Requirement::quorum(what, (config.replicas(), config.quorum()), have, VIEW_CHANGE)
+        .unless(&|other| {
+            let theirs = replica(world, other)?.view();
+            (theirs != view).then(|| format!("is in view {}", theirs.0))
+        });
+    let mut wait =
+        Wait::new(format!("Why has {} not entered view {}?", world.name(node), view.0), votes);
+    let primary = Some(config.primary(view)).filter(|it| *it != node);
+    let new_view =
+        primary.map(|it| Requirement::any("The NEW-VIEW of the primary", [it], NEW_VIEW));
+    wait.requirements.extend(new_view);
+    wait
+}
+
+pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
+    let config = nodes(world.config());
+    let replicas = Quorum::of("replicas", (config.replicas(), config.quorum()));
+    Quorum { timeout: "request timeout", ..replicas }.diagnose(world)
+}

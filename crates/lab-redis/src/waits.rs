@@ -1,0 +1,116 @@
+//! What clients, replicas and Sentinels wait for, and why nobody can get the lock.
+
+use lab::kit::{Cluster, Exchange, Quorum, Requirement, Wait, outage};
+use protocol::{NodeId, NodeSet, majority};
+use redis::{Client, Deployment, Failover, Node, Phase, Sentinel, Upstream};
+use sim::World;
+
+use crate::nodes::Nodes;
+use crate::status;
+
+const COMMAND: Exchange =
+    Exchange { request: ("command", &["command"]), reply: ("reply", &["reply"]) };
+const WRITE: Exchange =
+    Exchange { request: ("write", &["write"]), reply: ("reply", &["write-reply"]) };
+const SYNC: Exchange =
+    Exchange { request: ("PSYNC", &["sync"]), reply: ("dataset", &["full-resync"]) };
+const POLL: Exchange =
+    Exchange { request: ("query", &["is-master-down"]), reply: ("reply", &["master-state"]) };
+const PROMOTE: Exchange =
+    Exchange { request: ("REPLICAOF", &["replicaof"]), reply: ("role report", &["pong"]) };
+
+pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
+    match world.node(id)? {
+        Node::Client(client) => of_client(world, id, client),
+        Node::Sentinel(sentinel) => of_sentinel(world, id, sentinel),
+        Node::Server(server) => {
+            let (master, _) =
+                server.upstream().filter(|(_, link)| !matches!(link, Upstream::Up))?;
+            Some(Wait::on(
+                world,
+                format!("Why is {} not replicating?", world.name(id)),
+                master,
+                SYNC,
+            ))
+        }
+        Node::Storage(..) => None,
+    }
+}
+
+fn of_client(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wait> {
+    let config = world.redis();
+    let remark = match client.phase() {
+        Phase::Acquiring => None,
+        Phase::Waiting => Some("Its last attempt failed, and it waits to retry.".to_owned()),
+        Phase::Writing { .. } => return Some(Wait::reply(world, id, config.storage_id(), WRITE)),
+        Phase::Idle | Phase::Holding | Phase::Orphaned => return None,
+    };
+    let requirement = if config.deployment == Deployment::Redlock {
+        let have = client.attempt().map(|it| it.granted).unwrap_or_default();
+        Requirement::quorum("Masters that granted it".to_owned(), masters(world), have, COMMAND)
+    } else {
+        Requirement::any("The lock on the master", [client.master()], COMMAND)
+    };
+    let refuses = |server| {
+        if world.server(server)?.is_delayed() {
+            return Some("waits out its restart delay".to_owned());
+        }
+        let holder = world.lock(server).filter(|lock| lock.writer != id)?.writer;
+        Some(format!("has granted the lock to {}", world.name(holder)))
+    };
+    let question = format!("Why does {} not hold the lock?", world.name(id));
+    Some(Wait::new(question, Requirement { remark, ..requirement.unless(&refuses) }))
+}
+
+fn of_sentinel(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Option<Wait> {
+    let config = world.redis();
+    let question = format!("Why has {} not replaced the master?", world.name(id));
+    let (what, need, have) = match sentinel.failover() {
+        Failover::Promoting(_, replica) => {
+            return Some(Wait::on(world, question, replica, PROMOTE));
+        }
+        Failover::Electing(epoch, votes) => {
+            (format!("Votes in epoch {epoch}"), config.votes_needed(), votes)
+        }
+        _ if !sentinel.is_sdown() => return None,
+        Failover::Idle | Failover::Scheduled | Failover::BackingOff => {
+            let what = "Sentinels that report the master down".to_owned();
+            (what, config.quorum.into(), sentinel.reporters())
+        }
+    };
+    let disagrees = |other| {
+        (!world.sentinel(other)?.is_sdown()).then(|| "does not consider its master down".to_owned())
+    };
+    let requirement = Requirement::quorum(what, (config.sentinel_ids(), need), have, POLL);
+    Some(Wait::new(question, requirement.unless(&disagrees)))
+}
+
+fn masters(world: &World<Cluster>) -> (NodeSet, u64) {
+    let servers = world.redis().server_ids();
+    (servers, majority(servers.count()))
+}
+
+pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
+    let config = world.redis();
+    let clients = config.client_ids();
+    if config.deployment == Deployment::Redlock {
+        return Quorum { collectors: clients, ..Quorum::of("masters", masters(world)) }
+            .diagnose(world);
+    }
+    if config.deployment != Deployment::Sentinel {
+        let server = config.server_ids().first()?;
+        let state = outage(world, server, clients)?;
+        return Some(format!(
+            "No locks: {} is {state}, and there is no failover",
+            world.name(server)
+        ));
+    }
+    if status::masters(world).any(|master| outage(world, master, clients).is_none()) {
+        return None;
+    }
+    if config.server_ids().iter().all(|server| outage(world, server, clients).is_some()) {
+        return Some("No locks: clients can reach no running Redis server".to_owned());
+    }
+    let sentinels = Quorum::of("Sentinels", (config.sentinel_ids(), config.votes_needed()));
+    Some(format!("No failover: {}", sentinels.shortfall(world)?))
+}

@@ -1,0 +1,75 @@
+//! What callers, instances and servers wait for, and why the registry is not up to date.
+
+use lab::kit::{Cluster, Exchange, Requirement, Wait, diagnose_election, outage};
+use protocol::{NodeId, NodeSet};
+use registry::{Backend, Caller, Node, Phase, Row, Server};
+use sim::World;
+
+use crate::nodes::Nodes;
+use crate::system::Registry;
+
+const CALL: Exchange =
+    Exchange { request: ("request", &["request"]), reply: ("response", &["response"]) };
+const DISCOVER: Exchange =
+    Exchange { request: ("lookup", &["discover"]), reply: ("instance list", &["discover-reply"]) };
+const REGISTER: Exchange =
+    Exchange { request: ("registration", &["register"]), reply: ("reply", &["update-reply"]) };
+const SYNC: Exchange =
+    Exchange { request: ("sync request", &["sync"]), reply: ("table", &["sync-reply"]) };
+
+pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
+    let name = world.name(id);
+    match world.node(id)? {
+        Node::Caller(caller) => of_caller(world, id, caller),
+        Node::Instance(it) => (it.phase() == Phase::Serving && !it.is_registered()).then(|| {
+            Wait::on(world, format!("Why is {name} not registered?"), it.server(), REGISTER)
+        }),
+        Node::Server(server) => (!server.is_ready()).then(|| {
+            let peers = world.registry().server_ids().iter().filter(|peer| *peer != id);
+            let table = Requirement::any("The table of a peer", peers, SYNC);
+            Wait::new(format!("Why is {name} not serving?"), table)
+        }),
+        Node::Member(_) => {
+            let mut wait = raft_view::wait::<Registry>(world, id)?;
+            // All of Raft's messages are of one kind here.
+            for Requirement { exchange, .. } in &mut wait.requirements {
+                exchange.reply.1 = &["raft"];
+                if !exchange.request.1.is_empty() {
+                    exchange.request.1 = &["raft"];
+                }
+            }
+            Some(wait)
+        }
+    }
+}
+
+fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> Option<Wait> {
+    if let Some(attempt) = caller.attempts().next() {
+        let wait = Wait::reply(world, id, attempt.to, CALL);
+        return Some(Wait { depends_on: NodeSet::default(), ..wait });
+    }
+    let question = format!("Why has {} no instance to call?", world.name(id));
+    caller.targets().is_empty().then(|| {
+        let mut wait = Wait::on(world, question, caller.server(), DISCOVER);
+        wait.requirements[0].remark =
+            caller.cached().map(|_| "Its last list has no passing instance.".to_owned());
+        wait
+    })
+}
+
+pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
+    let config = world.registry();
+    if config.backend == Backend::Consistent {
+        return diagnose_election(world, "election timeout");
+    }
+    let (servers, callers) = (config.server_ids(), config.caller_ids());
+    if servers.iter().all(|server| outage(world, server, callers).is_some()) {
+        return Some("The registry is unavailable: callers get no new instance lists".to_owned());
+    }
+    let keeps_dead = |id: &NodeId| {
+        let is_dead = |row: &Row| world.node(row.endpoint.registration.instance).is_none();
+        world.server(*id).is_some_and(Server::is_preserving) && world.rows(*id).iter().any(is_dead)
+    };
+    let name = world.name(servers.iter().find(keeps_dead)?);
+    Some(format!("Self-preservation: {name} keeps listing an instance that is down"))
+}

@@ -1,0 +1,95 @@
+//! What servers and clients wait for.
+
+use lab::kit::{Cluster, Exchange, Requirement, Wait};
+use protocol::NodeId;
+use sim::World;
+use zab::{LeaderPhase, Learning, Role};
+use zookeeper::{Client, Link, Server};
+
+use crate::depict::server::same_votes;
+use crate::system::{client, config, server};
+
+const REQUEST: Exchange =
+    Exchange { request: ("request", &["request"]), reply: ("reply", &["reply"]) };
+const CONNECT: Exchange = Exchange {
+    request: ("connection request", &["connect"]),
+    reply: ("handshake", &["connect", "hangup"]),
+};
+const VOTE: Exchange =
+    Exchange { request: ("notification", &["notification"]), reply: ("vote", &["notification"]) };
+const DISCOVERY: Exchange = Exchange::unasked("FOLLOWERINFO", &["followerinfo"]);
+const EPOCH: Exchange =
+    Exchange { request: ("LEADERINFO", &["leaderinfo"]), reply: ("ACKEPOCH", &["ackepoch"]) };
+const HISTORY: Exchange =
+    Exchange { request: ("NEWLEADER", &["newleader"]), reply: ("ACK", &["ack"]) };
+const PROPOSAL: Exchange =
+    Exchange { request: ("PROPOSAL", &["proposal"]), reply: ("ACK", &["ack"]) };
+
+pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
+    match server(world, node) {
+        Some(server) => of_server(world, node, server),
+        None => of_client(world, node, client(world, node)?),
+    }
+}
+
+fn of_client(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<Wait> {
+    let question = format!("Why is {} not connected?", world.name(node));
+    let is_pending = 0 < client.waiting();
+    match client.link() {
+        Link::Connected(server) => is_pending.then(|| Wait::reply(world, node, server, REQUEST)),
+        Link::Connecting(server) => Some(Wait::on(world, question, server, CONNECT)),
+        Link::Idle => (is_pending || client.session().is_some()).then(|| {
+            let servers = config(world).zab.voters.iter();
+            let requirement = Requirement::any("A server that accepts it", servers, CONNECT);
+            let is_looking = |it| {
+                matches!(server(world, it)?.zab().role(), Role::Looking(_))
+                    .then(|| "serves no clients while it looks for a leader".to_owned())
+            };
+            Wait::new(question, requirement.unless(&is_looking))
+        }),
+    }
+}
+
+fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
+    let (zab, name) = (server.zab(), world.name(node));
+    let votes = |what: &str, have, exchange| {
+        let quorum = (zab.config().voters, zab.config().quorum());
+        Requirement::quorum(what.to_owned(), quorum, have, exchange)
+    };
+    let idle = format!("Why is {name} not serving?");
+    Some(match zab.role() {
+        Role::Looking(election) => {
+            let differs = |voter| {
+                let heard = election.received.of(voter).filter(|it| it.round == zab.round());
+                heard.map(|_| "last voted for another server".to_owned())
+            };
+            let requirement = votes("Matching votes", same_votes(server), VOTE).unless(&differs);
+            Wait::new(format!("Why has {name} no leader?"), requirement)
+        }
+        Role::Following(following) => {
+            let exchange = match following.learning {
+                Learning::Asked => Exchange { request: DISCOVERY.reply, reply: EPOCH.request },
+                Learning::Accepted => Exchange { request: EPOCH.reply, reply: HISTORY.request },
+                Learning::Synchronised => {
+                    Exchange { request: HISTORY.reply, reply: ("UPTODATE", &["uptodate"]) }
+                }
+                Learning::Serving => return None,
+            };
+            Wait::on(world, idle, following.leader, exchange)
+        }
+        Role::Leading(leading) => match leading.phase {
+            LeaderPhase::Discovery => {
+                Wait::new(idle, votes("Connected servers", leading.connected, DISCOVERY))
+            }
+            LeaderPhase::Proposed => Wait::new(idle, votes("ACKEPOCHs", leading.accepted, EPOCH)),
+            LeaderPhase::Synchronisation => {
+                Wait::new(idle, votes("ACKs of NEWLEADER", leading.synchronised, HISTORY))
+            }
+            LeaderPhase::Broadcast => {
+                let oldest = zab.log().with(zab.delivered() + 1, |entry| entry.zxid)?;
+                let acks = votes("ACKs of the proposal", zab.acknowledged_by(oldest), PROPOSAL);
+                Wait::new(format!("Why has {name} not committed {oldest}?"), acks)
+            }
+        },
+    })
+}

@@ -1,0 +1,147 @@
+//! Why a cluster cannot make progress, from its state and its faults alone.
+
+use protocol::{NodeId, NodeSet};
+use sim::World;
+use sim::delay::Delay;
+
+use super::Cluster;
+use super::roles::{leaders, with_role};
+use crate::metrics::{is_connected, spaced};
+use crate::status::Role;
+
+/// A quorum that a system needs, with its words for a diagnosis.
+#[derive(Clone, Copy, Debug)]
+pub struct Quorum {
+    /// The voters.
+    pub voters: NodeSet,
+    /// How many of them are needed.
+    pub need: u64,
+    /// The nodes that may collect their votes.
+    pub collectors: NodeSet,
+    /// The voters in a sentence: `servers`.
+    pub noun: &'static str,
+    /// Their replies at the start of a sentence: `Votes`.
+    pub votes: &'static str,
+    /// The name of [`Description::peer_timeout`](super::Description::peer_timeout).
+    pub timeout: &'static str,
+}
+
+/// The diagnosis of a system whose servers elect a leader among themselves.
+pub fn diagnose_election(world: &World<Cluster>, timeout: &'static str) -> Option<String> {
+    let which = world.config().which;
+    // With flexible quorums, a leader needs fewer servers than an election.
+    let is_followed = |leader: NodeId| {
+        let status = which.status(world, leader);
+        runs(world, leader) && status.is_quorum(contacts(world, leader))
+    };
+    if leaders(world).iter().any(is_followed) {
+        return None;
+    }
+    let mut quorums = which.quorums(world).into_iter();
+    quorums.find_map(|it| Quorum { timeout, ..Quorum::of("servers", it) }.diagnose(world))
+}
+
+impl Quorum {
+    /// Voters that collect each other's votes, given with the size of their quorum.
+    pub const fn of(noun: &'static str, (voters, need): (NodeSet, u64)) -> Self {
+        Self { voters, need, collectors: voters, noun, votes: "Votes", timeout: "election timeout" }
+    }
+
+    /// Why it cannot be formed at all, or not in time.
+    pub fn diagnose(&self, world: &World<Cluster>) -> Option<String> {
+        self.shortfall(world).map(|why| format!("No quorum: {why}")).or_else(|| self.delay(world))
+    }
+
+    /// Why it cannot be formed at all, as the second half of a sentence.
+    pub fn shortfall(&self, world: &World<Cluster>) -> Option<String> {
+        let Self { voters, need, noun, .. } = *self;
+        let all = voters.count();
+        let up: NodeSet = voters.iter().filter(|node| is_up(world, *node)).collect();
+        let running: NodeSet = up.iter().filter(|node| runs(world, *node)).collect();
+        for (count, state) in [(up.count(), "up"), (running.count(), "up and not paused")] {
+            if count < need {
+                let verb = if count == 1 { "is" } else { "are" };
+                return Some(format!("{count} of {all} {noun} {verb} {state}"));
+            }
+        }
+        let collectors = || self.collectors.iter().filter(|node| runs(world, *node));
+        let reach = collectors().map(|node| contacts(world, node).intersection(voters).count());
+        (reach.max()? < need).then(|| {
+            if world.active_faults().partition.is_empty() || self.collectors != voters {
+                format!("fewer than {need} of {all} {noun} can be reached")
+            } else if running == voters {
+                format!("no side of the partition has {need} of {all} {noun}")
+            } else {
+                format!("no side of the partition has {need} of {all} {noun} running")
+            }
+        })
+    }
+
+    /// During an election, the mean delay that keeps the votes from arriving before the timeout.
+    fn delay(&self, world: &World<Cluster>) -> Option<String> {
+        with_role(world, |role| role == Role::Candidate).next()?;
+        if !leaders(world).is_empty() {
+            return None;
+        }
+        let (faults, setup, config) = (world.active_faults(), world.setup(), world.config());
+        let limit_us = config.which.peer_timeout(config)?.0;
+        let for_quorum = |delay_us: &dyn Fn(NodeId) -> u64| {
+            let running = self.voters.iter().filter(|node| runs(world, *node));
+            let mut all: Vec<u64> = running.map(delay_us).collect();
+            all.sort_unstable();
+            all.get(usize::try_from(self.need).ok()?.checked_sub(1)?).copied()
+        };
+        let fsync_us = for_quorum(&|node| {
+            mean_us(*faults.stalls.get(node).or(faults.disks.get(node)).unwrap_or(&setup.fsync))
+        })?;
+        let trip_us = |a: NodeId, b: NodeId| {
+            let delay = faults.delay(a, b).unwrap_or(setup.network.delay);
+            if a == b { 0 } else { 2 * mean_us(delay.scaled(faults.factor(a, b))) }
+        };
+        let collectors = self.collectors.iter().filter(|node| runs(world, *node));
+        let trip_us = collectors.filter_map(|a| for_quorum(&|b| trip_us(a, b))).min()?;
+        let Self { votes, timeout, .. } = self;
+        if limit_us < fsync_us {
+            Some(format!("{votes} wait {} for fsync, longer than the {timeout}", spaced(fsync_us)))
+        } else {
+            (limit_us < trip_us).then(|| {
+                format!("A round trip takes {}, longer than the {timeout}", spaced(trip_us))
+            })
+        }
+    }
+}
+
+/// Why one node serves none of these others: `down`, `paused` or `unreachable`.
+pub fn outage(world: &World<Cluster>, node: NodeId, users: NodeSet) -> Option<&'static str> {
+    if !is_up(world, node) {
+        Some("down")
+    } else if !runs(world, node) {
+        Some("paused")
+    } else {
+        let is_cut_off = users.iter().all(|user| !is_connected(world, node, user));
+        (is_cut_off && !users.is_empty()).then_some("unreachable")
+    }
+}
+
+/// A node that is about to start counts as up.
+fn is_up(world: &World<Cluster>, node: NodeId) -> bool {
+    world.host(node).is_some_and(|host| host.is_up() || host.boots == 0)
+}
+
+fn runs(world: &World<Cluster>, node: NodeId) -> bool {
+    is_up(world, node) && world.host(node).is_some_and(|host| !host.paused)
+}
+
+/// The running nodes that exchange messages with this one, including itself.
+fn contacts(world: &World<Cluster>, node: NodeId) -> NodeSet {
+    let running = world.hosts().map(|(other, _)| other).filter(|other| runs(world, *other));
+    running.filter(|other| *other == node || is_connected(world, node, *other)).collect()
+}
+
+const fn mean_us(delay: Delay) -> u64 {
+    match delay {
+        Delay::Constant { us } => us,
+        Delay::Uniform { min_us, max_us } => min_us.midpoint(max_us),
+        Delay::Exponential { min_us, mean_us } => min_us + mean_us,
+    }
+}

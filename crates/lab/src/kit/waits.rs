@@ -1,0 +1,126 @@
+//! What a node waits for, as its system describes it. The run controller adds what became of each
+//! missing message.
+
+use protocol::{NodeId, NodeSet};
+use sim::World;
+
+use super::Cluster;
+use super::roles::{leaders, with_role};
+use crate::status::Role;
+
+/// What a node waits for.
+#[derive(Clone, Debug)]
+pub struct Wait {
+    /// See [`Waiting::question`](crate::Waiting::question).
+    pub question: String,
+    /// The conditions for its progress.
+    pub requirements: Vec<Requirement>,
+    /// The nodes whose own waits may explain this one.
+    pub depends_on: NodeSet,
+}
+
+/// Messages that a node needs from some number of others.
+#[derive(Clone, Debug)]
+pub struct Requirement {
+    /// What is counted: `Votes in term 3`.
+    pub what: String,
+    /// The nodes that can provide it.
+    pub from: NodeSet,
+    /// Those that have done so.
+    pub have: NodeSet,
+    /// How many must.
+    pub need: u64,
+    /// The messages involved.
+    pub exchange: Exchange,
+    /// Obstacles that only the system knows, as the rest of a sentence about a node.
+    pub obstacles: Vec<(NodeId, String)>,
+    /// A sentence to add while the requirement is not met.
+    pub remark: Option<String>,
+}
+
+/// A request and its reply: the name of each in a sentence, and its kinds.
+#[derive(Clone, Copy, Debug)]
+pub struct Exchange {
+    /// What the waiting node sends.
+    pub request: (&'static str, &'static [&'static str]),
+    /// What it waits for.
+    pub reply: (&'static str, &'static [&'static str]),
+}
+
+impl Exchange {
+    /// A message that is sent without a request.
+    pub const fn unasked(name: &'static str, kinds: &'static [&'static str]) -> Self {
+        Self { request: ("request", &[]), reply: (name, kinds) }
+    }
+}
+
+impl Requirement {
+    /// Replies from a quorum, given as its voters and its size.
+    pub fn quorum(what: String, quorum: (NodeSet, u64), have: NodeSet, exchange: Exchange) -> Self {
+        let (from, need) = quorum;
+        Self { what, from, have, need, exchange, obstacles: Vec::new(), remark: None }
+    }
+
+    /// One reply from any of these nodes.
+    pub fn any(what: &str, from: impl IntoIterator<Item = NodeId>, exchange: Exchange) -> Self {
+        Self::quorum(what.to_owned(), (from.into_iter().collect(), 1), NodeSet::default(), exchange)
+    }
+
+    /// Adds the obstacle of each node that has one.
+    #[must_use]
+    pub fn unless(mut self, obstacle: &dyn Fn(NodeId) -> Option<String>) -> Self {
+        self.obstacles.extend(self.from.iter().filter_map(|node| Some((node, obstacle(node)?))));
+        self
+    }
+}
+
+impl Wait {
+    /// A wait with one requirement.
+    pub fn new(question: String, requirement: Requirement) -> Self {
+        Self { question, requirements: vec![requirement], depends_on: NodeSet::default() }
+    }
+
+    /// A wait for one message from a server, which may in turn depend on the leader.
+    pub fn on(
+        world: &World<Cluster>,
+        question: String,
+        server: NodeId,
+        exchange: Exchange,
+    ) -> Self {
+        let what = format!("The {} from {}", exchange.reply.0, world.name(server));
+        let mut depends_on = leaders(world);
+        depends_on.insert(server);
+        Self { depends_on, ..Self::new(question, Requirement::any(&what, [server], exchange)) }
+    }
+
+    /// A client's wait for the reply to its request.
+    pub fn reply(
+        world: &World<Cluster>,
+        client: NodeId,
+        server: NodeId,
+        exchange: Exchange,
+    ) -> Self {
+        Self::on(world, format!("Why has {} no reply?", world.name(client)), server, exchange)
+    }
+
+    /// A follower's wait for a leader. None if the one that it follows still leads.
+    pub fn leader(
+        world: &World<Cluster>,
+        node: NodeId,
+        followed: Option<NodeId>,
+        exchange: Exchange,
+    ) -> Option<Self> {
+        let leaders = leaders(world);
+        if followed.is_some_and(|it| leaders.contains(it)) {
+            return None;
+        }
+        let requirement = Requirement {
+            remark: leaders.is_empty().then(|| "No running server is the leader.".to_owned()),
+            ..Requirement::any("A message from a leader", leaders.iter().chain(followed), exchange)
+        };
+        Some(Self {
+            depends_on: with_role(world, |role| role == Role::Candidate).take(1).collect(),
+            ..Self::new(format!("Why has {} no leader?", world.name(node)), requirement)
+        })
+    }
+}

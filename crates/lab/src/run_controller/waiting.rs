@@ -1,0 +1,241 @@
+//! "Why not?": adds to a system's [`Wait`](crate::kit::Wait) what became of each missing message.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use protocol::{NodeId, NodeSet};
+use scene::PacketKind;
+use sim::{Loss, PacketState, World};
+
+use super::RunController;
+use crate::contract::{Need, StepRecord, Transmission, Waiting};
+use crate::kit::{Exchange, Requirement};
+use crate::system_view::SystemView;
+
+/// How many steps are searched for the missing messages.
+const LOOK_BACK: u64 = 1_024;
+
+/// Why the reply of one node is missing. Nodes with the same obstacle share a sentence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Obstacle {
+    /// The node is in this state: `down`.
+    Is(String),
+    /// The rest of a sentence about the node.
+    Said(String),
+    /// The request or the reply is in this state: `in flight`.
+    Pending(Leg, &'static str),
+    /// The request or the reply was lost.
+    Lost(Leg, Loss),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Leg {
+    Request,
+    Reply,
+}
+
+/// The messages of one exchange between a waiting node and a peer.
+struct Inquiry<'a, S: SystemView> {
+    world: &'a World<S>,
+    records: &'a [Rc<StepRecord>],
+    exchange: Exchange,
+    node: NodeId,
+    peer: NodeId,
+}
+
+/// The delivery or the loss of a message.
+struct Ending<'a> {
+    step: u64,
+    leg: Leg,
+    message: &'a Transmission,
+    loss: Option<Loss>,
+}
+
+impl<S: SystemView> RunController<S> {
+    /// See [`Simulation::waiting`](crate::Simulation::waiting).
+    pub(super) fn why_not(&mut self, node: NodeId) -> Option<Waiting> {
+        self.world().process(node)?;
+        let wait = S::wait(self.world(), node)?;
+        let last = self.world().steps();
+        let records = self.replayed((last + 1).saturating_sub(LOOK_BACK)..=last);
+        let world = self.world();
+        let (mut needs, mut steps) = (Vec::new(), BTreeSet::new());
+        if world.host(node)?.paused {
+            let details = vec![format!("{} is paused.", world.name(node))];
+            needs.push(Need { is_met: false, text: "A running process".to_owned(), details });
+        }
+        needs
+            .extend(wait.requirements.iter().map(|it| need(world, &records, node, it, &mut steps)));
+        for other in wait.depends_on.iter().filter(|other| *other != node) {
+            for mut it in S::wait(world, other).into_iter().flat_map(|wait| wait.requirements) {
+                it.what = format!("{}, at {}", it.what, world.name(other));
+                needs.push(need(world, &records, other, &it, &mut steps));
+            }
+        }
+        Some(Waiting { question: wait.question, needs, steps })
+    }
+}
+
+/// Adds the steps that it refers to to `steps`.
+fn need<S: SystemView>(
+    world: &World<S>,
+    records: &[Rc<StepRecord>],
+    node: NodeId,
+    requirement: &Requirement,
+    steps: &mut BTreeSet<u64>,
+) -> Need {
+    let Requirement { what, from, have, need, exchange, obstacles, remark } = requirement;
+    let count = have.intersection(*from).count().min(*need);
+    let is_met = count == *need;
+    let mut groups: Vec<(Obstacle, NodeSet)> = Vec::new();
+    for peer in from.iter() {
+        let inquiry = Inquiry { world, records, exchange: *exchange, node, peer };
+        if have.contains(peer) {
+            let mut replies = inquiry.endings().filter(|it| it.leg == Leg::Reply);
+            steps.extend(replies.find(|it| it.loss.is_none()).map(|it| it.step));
+        } else if !is_met {
+            let known = obstacles.iter().find(|(other, _)| *other == peer);
+            let obstacle = inquiry.obstacle(known.map(|(_, text)| text.as_str()));
+            steps.extend(inquiry.endings().next().filter(|it| it.loss.is_some()).map(|it| it.step));
+            let is_shared = !matches!(obstacle, Obstacle::Said(_));
+            match groups.iter_mut().find(|(other, _)| is_shared && *other == obstacle) {
+                Some((_, peers)) => _ = peers.insert(peer),
+                None => groups.push((obstacle, [peer].into_iter().collect())),
+            }
+        }
+    }
+    let sentences = groups.iter().map(|(obstacle, peers)| {
+        obstacle.sentence(&S::roster(world.config()).names(peers.iter()), *peers, *exchange)
+    });
+    let is_counted = 1 < *need || 0 < count;
+    Need {
+        is_met,
+        text: if is_counted { format!("{what}: {count} of {need}") } else { what.clone() },
+        details: sentences.chain(remark.clone().filter(|_| !is_met)).collect(),
+    }
+}
+
+impl Obstacle {
+    fn sentence(&self, names: &str, peers: NodeSet, exchange: Exchange) -> String {
+        let is_one = peers.count() == 1;
+        let (is, was) = if is_one { ("is", "was") } else { ("are", "were") };
+        let subject = |leg: &Leg| {
+            let (name, way) = match leg {
+                Leg::Request => (exchange.request.0, "to"),
+                Leg::Reply => (exchange.reply.0, "from"),
+            };
+            match name.strip_suffix('y') {
+                _ if is_one || name.ends_with('s') => format!("The {name} {way} {names}"),
+                Some(stem) => format!("The {stem}ies {way} {names}"),
+                None => format!("The {name}s {way} {names}"),
+            }
+        };
+        match self {
+            Self::Is(state) => format!("{names} {is} {state}."),
+            Self::Said(text) => format!("{names} {text}."),
+            Self::Pending(leg, state) => format!("{} {is} {state}.", subject(leg)),
+            Self::Lost(leg, loss) => format!("{} {was} {}.", subject(leg), loss_text(*loss)),
+        }
+    }
+}
+
+/// The fate of a lost message, as the end of a sentence: `lost in the partition`.
+pub const fn loss_text(loss: Loss) -> &'static str {
+    match loss {
+        Loss::Chance => "lost in the network",
+        Loss::Cut => "lost in the partition",
+        Loss::Down => "lost because the receiver was down",
+        Loss::Dropped => "dropped",
+        Loss::Overflow => "lost at a full buffer",
+        Loss::Broken => "lost with the connection",
+    }
+}
+
+impl<'a, S: SystemView> Inquiry<'a, S> {
+    /// The most lasting obstacle. `known` is the one that the system names.
+    fn obstacle(&self, known: Option<&str>) -> Obstacle {
+        let host = self.world.host(self.peer).expect("every node has a machine");
+        let is = |state: &str| Obstacle::Is(state.to_owned());
+        let (request, reply) = (self.exchange.request.0, self.exchange.reply.0);
+        if !host.is_up() {
+            return is(if host.boots == 0 { "not started" } else { "down" });
+        }
+        if host.paused {
+            return is("paused");
+        }
+        let present = self.partition().or_else(|| known.map(|it| Obstacle::Said(it.to_owned())));
+        if let Some(obstacle) = present.or_else(|| self.pending()) {
+            return obstacle;
+        }
+        match self.endings().next() {
+            Some(Ending { leg, loss: Some(loss), .. }) => Obstacle::Lost(leg, loss),
+            _ if host.syncing.is_some() => is("waiting for an fsync"),
+            Some(Ending { leg: Leg::Request, .. }) => {
+                Obstacle::Said(format!("has received the {request}, and has sent no {reply} since"))
+            }
+            Some(Ending { message, .. }) if message.view.kind == PacketKind::Refused => {
+                Obstacle::Said(format!("last answered “{}”", message.view.label))
+            }
+            Some(_) | None => Obstacle::Said(format!("has not sent the {reply} yet")),
+        }
+    }
+
+    fn partition(&self) -> Option<Obstacle> {
+        let (faults, now) = (self.world.active_faults(), self.world.now());
+        let is_asked = !self.exchange.request.1.is_empty();
+        let is_blocked = faults.blocks(self.peer, self.node, now)
+            || is_asked && faults.blocks(self.node, self.peer, now);
+        (is_blocked && self.peer != self.node).then(|| match self.endings().next() {
+            Some(Ending { leg, loss: Some(Loss::Cut), .. }) => Obstacle::Lost(leg, Loss::Cut),
+            Some(_) | None => Obstacle::Is(format!(
+                "cut off from {} by the partition",
+                self.world.name(self.node)
+            )),
+        })
+    }
+
+    /// The reply, or else the request, if it is on its way or waits to leave.
+    fn pending(&self) -> Option<Obstacle> {
+        let faults = self.world.active_faults();
+        let legs = [(Leg::Reply, self.peer, self.node), (Leg::Request, self.node, self.peer)];
+        legs.into_iter().find_map(|(leg, from, to)| {
+            let is_leg = |from, to, kind| self.leg(from, to, kind) == Some(leg);
+            let mut packets = self.world.packets();
+            let packet = packets.find(|(id, it)| is_leg(id.from(), id.to(), S::kind(&it.message)));
+            let is_slow = 1 < faults.factor(from, to) || faults.delay(from, to).is_some();
+            let state = match packet.map(|(_, it)| it.state) {
+                Some(PacketState::Held(_)) => "held",
+                Some(_) if faults.clogs(from, to) => "held on a clogged link",
+                Some(PacketState::Waiting) => "queued at the receiver",
+                Some(PacketState::Flying) if is_slow => "in flight on a slow link",
+                Some(PacketState::Flying) => "in flight",
+                None => {
+                    let mut held = self.world.host(from)?.held();
+                    held.find(|(to, message, _)| is_leg(from, *to, S::kind(message)))?;
+                    "waiting for an fsync"
+                }
+            };
+            Some(Obstacle::Pending(leg, state))
+        })
+    }
+
+    fn leg(&self, from: NodeId, to: NodeId, kind: &'static str) -> Option<Leg> {
+        if (from, to) == (self.peer, self.node) && self.exchange.reply.1.contains(&kind) {
+            return Some(Leg::Reply);
+        }
+        let is_request = (from, to) == (self.node, self.peer);
+        (is_request && self.exchange.request.1.contains(&kind)).then_some(Leg::Request)
+    }
+
+    /// The deliveries and losses of requests and replies, latest first.
+    fn endings(&self) -> impl Iterator<Item = Ending<'a>> {
+        self.records.iter().rev().flat_map(move |record| {
+            let lost = record.losses.iter().map(|(message, loss)| (message, Some(*loss)));
+            let all = lost.chain(record.delivered().map(|message| (message, None)));
+            all.filter_map(move |(message, loss)| {
+                let leg = self.leg(NodeId(message.from), NodeId(message.to), message.kind)?;
+                Some(Ending { step: record.step, leg, message, loss })
+            })
+        })
+    }
+}

@@ -1,0 +1,122 @@
+//! "Why?": the steps that led to an event, and the few that tell its story.
+
+mod causes;
+
+use std::collections::BTreeSet;
+
+use lab::{NoteText, StepInput, StepRecord, Weight, loss_text};
+
+use self::causes::History;
+use crate::diagram::Diagram;
+
+/// The most reasons in an explanation.
+const REASONS_MAX: usize = 5;
+/// How many messages an event is traced back through.
+const HOPS_MAX: usize = 6;
+
+/// Why an event happened.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Explanation {
+    /// The event in a sentence. Empty if there is nothing to explain.
+    pub title: String,
+    /// At most five steps, oldest first. The last one is the event.
+    pub reasons: Vec<Reason>,
+    /// All steps that took part. A message took part if the step that delivered or lost it did.
+    pub steps: BTreeSet<u64>,
+}
+
+/// One step of an explanation.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Reason {
+    /// The step.
+    pub step: u64,
+    /// What happened, in a sentence.
+    pub text: String,
+    /// The rule that it follows, with its source. Empty for a fault or a lost message.
+    pub rule: String,
+}
+
+/// Explains the latest decision, fault or violation up to this step.
+pub fn why(diagram: &Diagram, step: u64) -> Explanation {
+    let history = History(&diagram.steps);
+    let Some(event) = history.before(step.saturating_add(1)).find(|it| is_notable(it)) else {
+        return Explanation::default();
+    };
+    let chain = history.chain(event, HOPS_MAX);
+    let root = chain.last().copied().unwrap_or(event);
+    let (quorum, conflicts) = (history.quorum(event), history.conflicts(diagram, event));
+    let obstacles = [history.obstacles(root), history.obstacles(event)].concat();
+
+    let mut steps = BTreeSet::new();
+    for decision in conflicts.iter().copied().chain([event]) {
+        history.trace(decision, HOPS_MAX, &mut steps);
+    }
+    steps.extend(obstacles.iter().map(|it| it.step));
+
+    // In order of importance, since only the first few are kept.
+    let (major, minor): (Vec<_>, Vec<_>) = chain.iter().copied().partition(|it| is_notable(it));
+    let causes = [conflicts, obstacles, vec![root], major, minor].concat();
+    let last = reason(diagram, event).unwrap_or_default();
+    let mut reasons = Vec::from_iter(tally(diagram, event, &quorum));
+    let mut listed = BTreeSet::from([event.step]);
+    let unlisted = causes.into_iter().filter(|it| listed.insert(it.step));
+    reasons.extend(unlisted.filter_map(|it| reason(diagram, it)));
+    reasons.truncate(REASONS_MAX - 1);
+    reasons.sort_by_key(|it| it.step);
+    let title = violation(event).unwrap_or_else(|| last.text.clone());
+    reasons.push(last);
+    Explanation { title, reasons, steps }
+}
+
+fn is_notable(record: &StepRecord) -> bool {
+    matches!(record.input, StepInput::Fault { .. })
+        || !record.violations.is_empty()
+        || is_decision(record)
+}
+
+fn is_decision(record: &StepRecord) -> bool {
+    record.notes.iter().any(|(note, _)| note.weight == Weight::Meaningful)
+}
+
+fn violation(record: &StepRecord) -> Option<String> {
+    record.violations.first().map(|(name, evidence)| format!("{name} violated: {evidence}."))
+}
+
+/// The first meaningful note of a step, or else its first with a mark, or else its last.
+fn main_note(record: &StepRecord) -> Option<&NoteText> {
+    let notes = || record.notes.iter();
+    let meaningful = notes().find(|(note, _)| note.weight == Weight::Meaningful);
+    let main = meaningful.or_else(|| notes().find(|(_, mark)| mark.is_some()));
+    main.or(record.notes.last()).map(|(note, _)| note)
+}
+
+fn reason(diagram: &Diagram, record: &StepRecord) -> Option<Reason> {
+    let plain = |text| Reason { step: record.step, text, rule: String::new() };
+    if let StepInput::Fault { sentence, .. } = &record.input {
+        return Some(plain(sentence.clone()));
+    }
+    if let Some((note, node)) = main_note(record).zip(record.node) {
+        let text = format!("{} {}", diagram.name(node), note.text);
+        return Some(Reason { rule: note.rule.clone(), ..plain(text) });
+    }
+    let lost = record.losses.first().map(|(message, loss)| {
+        let [from, to] = [message.from, message.to].map(|node| diagram.name(node));
+        format!("“{}” from {from} to {to} is {}.", message.view.label, loss_text(*loss))
+    });
+    violation(record).or(lost).map(plain)
+}
+
+/// Names all senders of a quorum, if there are several.
+fn tally(diagram: &Diagram, event: &StepRecord, quorum: &[&StepRecord]) -> Option<Reason> {
+    let messages: Vec<_> = quorum.iter().filter_map(|it| it.delivered()).collect();
+    let senders: BTreeSet<_> = messages.iter().map(|it| it.from).collect();
+    let names: Vec<_> = senders.iter().map(|node| diagram.name(*node)).collect();
+    let (last, others) = names.split_last().filter(|(_, others)| !others.is_empty())?;
+    let (name, others) = (diagram.name(event.node?), others.join(", "));
+    let rule = quorum.iter().find_map(|it| main_note(it)).map(|note| note.rule.clone());
+    Some(Reason {
+        step: event.step,
+        text: format!("The messages from {others} and {last} complete the quorum of {name}."),
+        rule: rule.unwrap_or_default(),
+    })
+}

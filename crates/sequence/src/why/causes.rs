@@ -1,0 +1,204 @@
+//! The causes of a step among earlier ones: messages, quorums, faults and conflicting decisions.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use lab::{MarkKind, RequestEvent, StepInput, StepRecord};
+use scene::{ActorId, Life, PacketKind};
+use sim::Loss;
+
+use super::is_decision;
+use crate::diagram::Diagram;
+
+/// Consecutive steps.
+#[derive(Clone, Copy)]
+pub(super) struct History<'a>(pub(super) &'a [Rc<StepRecord>]);
+
+impl<'a> History<'a> {
+    /// The steps before this one, latest first.
+    pub(super) fn before(self, step: u64) -> impl Iterator<Item = &'a StepRecord> {
+        self.0[..self.0.partition_point(|it| it.step < step)].iter().rev().map(|it| &**it)
+    }
+
+    fn get(self, step: u64) -> Option<&'a StepRecord> {
+        self.before(step + 1).next().filter(|it| it.step == step)
+    }
+
+    /// The step that produced the message of this one, or its write. A timer and a new request
+    /// begin a story of their own.
+    fn origin(self, record: &StepRecord) -> Option<&'a StepRecord> {
+        if matches!(record.requests[..], [(_, RequestEvent::Asked)]) {
+            return None;
+        }
+        if let StepInput::Message(message) = &record.input {
+            return self.get(message.made_in?);
+        }
+        self.get(record.parent.filter(|_| matches!(record.input, StepInput::Synced(_)))?)
+    }
+
+    /// The origin of a step, the origin of that one, and so on.
+    pub(super) fn chain(self, record: &StepRecord, hops: usize) -> Vec<&'a StepRecord> {
+        std::iter::successors(self.origin(record), |it| self.origin(it)).take(hops).collect()
+    }
+
+    /// Adds a step to `steps`, with its quorum and the origins of both.
+    pub(super) fn trace(self, record: &'a StepRecord, hops: usize, steps: &mut BTreeSet<u64>) {
+        let mut front = vec![record];
+        for _ in 0..=hops {
+            front.retain(|it| steps.insert(it.step));
+            let mut voters: Vec<_> = front.iter().flat_map(|it| self.quorum(it)).collect();
+            voters.retain(|it| steps.insert(it.step));
+            front = front.iter().chain(&voters).filter_map(|it| self.origin(it)).collect();
+        }
+    }
+
+    /// The steps that counted towards the quorum that this step completes, including itself. Empty
+    /// if it completes none.
+    pub(super) fn quorum(self, record: &'a StepRecord) -> Vec<&'a StepRecord> {
+        let Some(node) = record.node else { return Vec::new() };
+        let own = |step| self.before(step).filter(move |it| it.node == Some(node));
+        let Some(mut opening) = own(record.step).next().filter(|it| completes(it, record)) else {
+            return Vec::new();
+        };
+        let mut counted = vec![record];
+        for earlier in own(opening.step) {
+            let Some(rise) = rise(earlier, opening, node) else { break };
+            counted.extend((0 < rise).then_some(opening));
+            opening = earlier;
+        }
+        let messages: Vec<_> = counted.iter().filter_map(|it| it.delivered()).collect();
+        let Some(last) = messages.first() else { return Vec::new() };
+        // A candidate's tally also ends when a leader's message arrives.
+        if messages.iter().any(|it| it.kind != last.kind) {
+            return Vec::new();
+        }
+        // Equal messages may have arrived before the count began.
+        let mut senders: BTreeSet<_> = messages.iter().map(|it| it.from).collect();
+        let early = own(opening.step + 1).filter(|it| {
+            it.delivered().is_some_and(|it| {
+                (&it.view.tag, it.view.tone, it.kind) == (&last.view.tag, last.view.tone, last.kind)
+                    && !it.view.tag.is_empty()
+                    && senders.insert(it.from)
+            })
+        });
+        counted.extend(early.take(opening.tally.as_ref().map_or(0, |it| it.have)));
+        counted
+    }
+
+    /// The faults and losses behind a timeout or a broken connection, and the pause that delayed a
+    /// step.
+    pub(super) fn obstacles(self, record: &StepRecord) -> Vec<&'a StepRecord> {
+        let Some(node) = record.node else { return Vec::new() };
+        let since = || self.before(record.step).take_while(|it| record.parent < Some(it.step));
+        let mut found = Vec::new();
+        if record.parent.is_some() {
+            let paused = since().find(|it| life(it, node) == Life::Paused);
+            found.extend(paused.and_then(|it| self.stop(it, node)));
+        }
+        if let StepInput::Closed(peer) = record.input {
+            found.extend(self.stop(record, peer).or_else(|| self.cut(record, (peer, node))));
+        }
+        if matches!(record.input, StepInput::Timer { is_timeout: true, .. }) {
+            let heard = record.parent.and_then(|it| self.get(it)?.delivered());
+            found.extend(heard.and_then(|it| self.stop(record, it.from)));
+            let loss = since().find_map(|it| {
+                let lost = it.losses.iter().find(|(it, _)| it.to == node || it.from == node)?;
+                Some((it, lost))
+            });
+            if let Some((step, (message, loss))) = loss {
+                found.extend(match loss {
+                    Loss::Cut => self.cut(step, (message.from, message.to)),
+                    Loss::Down => self.stop(step, message.to),
+                    Loss::Chance | Loss::Dropped | Loss::Broken | Loss::Overflow => None,
+                });
+                found.push(step);
+            }
+        }
+        found
+    }
+
+    /// The fault that stopped a node, if it is not running after this step.
+    fn stop(self, record: &StepRecord, node: ActorId) -> Option<&'a StepRecord> {
+        let now = life(record, node);
+        self.onset(record, &|it| now != Life::Up && life(it, node) == now)
+    }
+
+    /// The fault that blocked a link, if it is blocked after this step.
+    fn cut(self, record: &StepRecord, link: (ActorId, ActorId)) -> Option<&'a StepRecord> {
+        self.onset(record, &|it| it.cuts.contains(&link))
+    }
+
+    /// The fault since which a condition has held.
+    fn onset(
+        self,
+        until: &StepRecord,
+        holds: &dyn Fn(&StepRecord) -> bool,
+    ) -> Option<&'a StepRecord> {
+        let first = self.before(until.step + 1).take_while(|it| holds(it)).last()?;
+        let was_seen = self.0.first().is_some_and(|it| it.step < first.step);
+        (was_seen && matches!(first.input, StepInput::Fault { .. })).then_some(first)
+    }
+
+    /// For a violation, the decision of each other node that its evidence names, and the latest
+    /// fault of a named node.
+    pub(super) fn conflicts(self, diagram: &Diagram, record: &StepRecord) -> Vec<&'a StepRecord> {
+        let Some((_, evidence)) = record.violations.first() else { return Vec::new() };
+        let named = diagram.lanes.iter().filter(|lane| mentions(evidence, &lane.name));
+        let named: Vec<_> = named.collect();
+        let marks: Vec<MarkKind> = record.notes.iter().filter_map(|(_, mark)| *mark).collect();
+        let is_alike = |it: &&StepRecord| {
+            it.notes.iter().any(|(_, mark)| mark.is_some_and(|mark| marks.contains(&mark)))
+        };
+        let others = named.iter().filter(|lane| Some(lane.node) != record.node);
+        let decisions = others.filter_map(|lane| {
+            let own = || self.before(record.step).filter(|it| it.node == Some(lane.node));
+            own().find(is_alike).or_else(|| own().find(|it| is_decision(it)))
+        });
+        let fault = self.before(record.step).find(|it| {
+            matches!(&it.input, StepInput::Fault { words, heals: false, .. }
+                if named.iter().any(|lane| mentions(words, &lane.name)))
+        });
+        decisions.take(2).chain(fault).collect()
+    }
+}
+
+fn life(record: &StepRecord, node: ActorId) -> Life {
+    record.lanes[usize::from(node)].life
+}
+
+fn mentions(text: &str, name: &str) -> bool {
+    text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == name)
+}
+
+fn commits(record: &StepRecord) -> bool {
+    record.notes.iter().any(|(_, mark)| *mark == Some(MarkKind::Commit))
+}
+
+/// Whether a step completes the quorum that its node was collecting after its previous step.
+fn completes(previous: &StepRecord, record: &StepRecord) -> bool {
+    let Some(before) = &previous.tally else { return false };
+    let is_over = record.tally.as_ref().is_none_or(|after| {
+        after.label != before.label || before.have < after.have && after.have == after.need
+    });
+    let is_vote = match &record.input {
+        StepInput::Message(it) => {
+            before.have + 1 == before.need && it.view.kind != PacketKind::Refused
+        }
+        StepInput::Synced(_) => before.have + 1 == before.need,
+        // An election may wait for better votes after it has its quorum.
+        StepInput::Timer { .. } => before.have == before.need,
+        StepInput::Start
+        | StepInput::Closed(_)
+        | StepInput::Command(_)
+        | StepInput::Fault { .. } => false,
+    };
+    is_vote && (is_over || commits(record))
+}
+
+/// How much a tally grew between two steps of a node. None if the later one began a new count.
+fn rise(earlier: &StepRecord, later: &StepRecord, node: ActorId) -> Option<usize> {
+    let (before, after) = earlier.tally.as_ref().zip(later.tally.as_ref())?;
+    let [was, is] = [earlier, later].map(|it| &it.lanes[usize::from(node)].bar);
+    let is_same = before.label == after.label && was == is && !commits(later);
+    after.have.checked_sub(before.have).filter(|_| is_same)
+}
