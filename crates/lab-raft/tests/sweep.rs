@@ -42,11 +42,10 @@ fn a_seed_is_one_run_and_another_seed_another() {
     assert_ne!(one.digest, other.digest);
 }
 
-/// Three disks are lost, and the only possible leader needs the votes of all four survivors. Two of
-/// them keep campaigning by an old configuration. Without pre-vote that is slow, but legal.
+/// The majority that phase 2 heals is none any more when the wait for new work begins.
 #[test]
-fn an_election_that_lost_disks_make_slow_is_no_violation() {
-    assert_eq!((FUZZER.play)(340_609, None).found, None);
+fn a_run_goes_on_if_its_healed_core_cannot_decide() {
+    assert_eq!((FUZZER.play)(708, None).found, None);
 }
 
 /// Found by a fuzz run: a leader took one copy of a request, restarted, and refused the other.

@@ -295,9 +295,14 @@ impl<S: Fuzzed> Driver<S> {
         }
         let begin = self.run.world().now();
         let Some(mut wait) = Wait::begin(self.run.world(), demand) else {
-            // After a late membership change, too many disks may be lost for a majority.
+            // After a late membership change, the healed core may no longer be a majority, and too
+            // many disks may be lost for any.
             let left = core::left(self.run.world());
-            assert!(!S::deciding(self.run.world())(left), "healing ends every fault");
+            let is_healed = demand == Demand::All;
+            assert!(
+                !(is_healed && S::deciding(self.run.world())(left)),
+                "healing ends every fault"
+            );
             return None;
         };
         let length_us = wait.end.0 - begin.0;
