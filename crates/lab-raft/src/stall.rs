@@ -169,6 +169,10 @@ pub(crate) fn search(config: &ClusterConfig) -> Micros {
 
 #[cfg(test)]
 mod tests {
+    use sim::saved::SavedRun;
+    use sim::{Setup, Step};
+    use verify::Subject;
+
     use super::*;
 
     #[test]
@@ -258,5 +262,19 @@ mod tests {
             assert!(!card.words.ends_with('.') && !card.source.is_empty());
             assert!(CARDS[..place].iter().all(|other| other.name != card.name));
         }
+    }
+
+    #[test]
+    fn an_overwritten_configuration_outlasts_healing_only_if_a_disk_is_lost() {
+        let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
+        let config = ClusterConfig::new(4, 0).with_spare(1).to_run();
+        let mut world = World::<Cluster>::new(config, Setup { network, fsync, seed });
+        assert_eq!(StallCause::Overruled.expected_in(&world), Expected::WhileBroken);
+        for words in ["start s1", "wipe s1"] {
+            let choice = Cluster::choice(&world, words).unwrap();
+            world.apply(&Step { at: Micros(0), choice }, &mut Vec::new()).unwrap();
+        }
+        assert_eq!(StallCause::Overruled.expected_in(&world), Expected::Always);
+        assert_eq!(StallCause::Disrupted.expected_in(&world), Expected::WhileBroken);
     }
 }

@@ -116,14 +116,14 @@ fn kept(outcome: &Outcome) -> Vec<&'static str> {
     counts.filter(|(count, _)| count.times > 0).map(|(_, card)| card.name).collect()
 }
 
-/// Found by fuzz runs, each as a violation.
+/// Found by fuzz runs.
 #[test]
 fn what_kept_a_majority_is_named_at_the_seeds_that_showed_it() {
     for (seed, class) in [
         (56_681, "overwritten configuration"),
-        (130_563, "no requests reach the leader"),
+        (1_040, "no requests reach the leader"),
         (146_279, "leader partly connected"),
-        (135_945, "quorum lost by reconfiguration"),
+        (57_456, "quorum lost by reconfiguration"),
         (507_091, "disruptive removed server"),
     ] {
         assert_eq!(kept(&(FUZZER.play)(seed, None)), [class], "seed {seed}");
