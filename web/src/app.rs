@@ -11,6 +11,7 @@ mod diagram;
 mod drawer;
 mod editor;
 mod experiments;
+mod explain;
 mod memory;
 mod messages;
 mod model_check;
@@ -256,6 +257,8 @@ pub(crate) struct App {
     focus: FocusKeeper,
     /// The timer that hides the note of a link.
     note_timer: Option<Later>,
+    /// The explanation beside the picture, while it is open.
+    explained: Option<crate::look::ByAddress<crate::panels::Explained>>,
     arranged: Option<arrange::Chosen>,
     frames: FrameSource,
     address: AddressBar,

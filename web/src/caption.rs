@@ -9,7 +9,7 @@ use lab::{Narration, ViolationReport};
 use sim::saved::Arrangement;
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
-use crate::intent::Intent;
+use crate::intent::{Action, Intent, row_of};
 use crate::look::{paper, seconds, verdict};
 
 /// The text of the caption.
@@ -72,7 +72,7 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let is_question = matches!(props.sentences, Sentences::Question(_));
     html! {
         <div class={classes!("caption-row", is_question.then_some("question"), props.violation.is_some().then_some("has-violation"))}>
-            <div class="narration">{ sentences(&props.sentences) }</div>
+            <div class="narration">{ sentences(&props.sentences, &props.intent) }</div>
             if let Some(it) = &props.violation { { violation(it, &props.intent) } }
             <div class="caption-side">
                 { crate::sequence_view::switch(props.arrangement, &props.intent) }
@@ -82,12 +82,14 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     }
 }
 
-fn sentences(sentences: &Sentences) -> Html {
+fn sentences(sentences: &Sentences, intent: &Callback<Intent>) -> Html {
     match sentences {
         Sentences::Event(Narration { headline: text, detail: reason, rule }) => {
-            html! { <>{ headline(text) }{ detail(reason, rule) }</> }
+            html! { <>{ headline(text) }{ detail(reason, rule, intent) }</> }
         }
-        Sentences::Planned(text, source) => html! { <>{ headline(text) }{ detail("", source) }</> },
+        Sentences::Planned(text, source) => {
+            html! { <>{ headline(text) }{ detail("", source, intent) }</> }
+        }
         Sentences::Question(text) => headline(text),
         Sentences::Pair(both) => html! {
             { for both.iter().map(|(name, text)| html! {
@@ -107,9 +109,11 @@ fn headline(text: &str) -> Html {
     html! { <p class={classes!("headline", size)} title={size.map(|_| text.to_owned())}>{ text.to_owned() }</p> }
 }
 
-fn detail(reason: &str, source: &str) -> Html {
+fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
     html! {
         <p class="detail" title={format!("{source} {reason}")}>
+            <button type="button" id="do-why" class="link-button" title={row_of(Action::Why).title()}
+                onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ "Why?" }</button>
             if !source.is_empty() { <cite class="rule" title={paper(source)}>{ source.to_owned() }</cite> }
             if !source.is_empty() && !reason.is_empty() { { " · " } }
             { reason.to_owned() }
@@ -122,6 +126,7 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     let Violation { report, run, is_now, .. } = violation;
     let step = report.step;
     let go = violation.intent.reform(move |_| Intent::AfterStep(step));
+    let why = violation.intent.reform(move |_| Intent::Explain(step));
     let close = intent.reform(|_| Intent::CloseViolation);
     let run = run.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
     html! {
@@ -130,6 +135,7 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
                 <b>{ format!("{}{run} at {}: {}. ", verdict(report), seconds(report.at_us), report.invariant) }</b>
                 <span class="evidence">{ report.words.trim_end_matches('.').to_owned() }{ "." }</span>
                 if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
+                { " " }<button type="button" id="why-violation" class="link-button" onclick={why}>{ "Why?" }</button>
             </p>
             <div class="violation-buttons">
                 <button type="button" id="close-violation" class="button quiet small" aria-label="Close the report" title="Close the report" onclick={close}>{ "✕" }</button>

@@ -117,7 +117,7 @@ fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
     let body = || {
         html! {
             <>
-                { group("menu-group narrow-only", &[Action::Gallery, Action::Details, Action::Arrange, Action::Lecture, Action::Share]) }
+                { group("menu-group narrow-only", &[Action::Gallery, Action::Details, Action::Arrange, Action::Why, Action::Lecture, Action::Share]) }
                 if let Some(to_both) = to_both {
                     <div class="menu-group">
                         { switch("to-both", "Apply faults to both runs", *to_both, &set_both) }

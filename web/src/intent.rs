@@ -32,6 +32,8 @@ pub(crate) enum Intent {
     Seek(u64),
     /// Goes to right after a step.
     AfterStep(u64),
+    /// Goes to right after a step, and explains it.
+    Explain(u64),
     /// Plays until something happens.
     Until(Goal),
     /// Tell only what the selected node did, or everything again.

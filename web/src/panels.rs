@@ -17,6 +17,7 @@ mod plan;
 mod quorum;
 mod state;
 mod tree;
+mod why;
 
 pub(crate) use drawer::{Drawer, DrawerProps, PANEL_ID, tab_id};
 pub(crate) use event_log::EVENT_LOG_ID;
@@ -27,3 +28,4 @@ pub(crate) use plan::NOW_ID;
 pub(crate) use tree::{
     Tree, TreeProps, card_gauge_ids, room_within, sign_id, thumbnail as tree_thumbnail,
 };
+pub(crate) use why::{Explained, Why};

@@ -92,8 +92,7 @@ fn json(value: &Edn<'_>) -> Value {
     match value {
         Edn::Nil => Value::Null,
         Edn::Int(number) => Value::from(*number),
-        Edn::Key(text) | Edn::Symbol(text) => Value::from(*text),
-        Edn::Str(text) => Value::from(text.to_string()),
+        Edn::Key(text) | Edn::Symbol(text) | Edn::Str(text) => Value::from(text.to_string()),
         Edn::Vector(items) | Edn::List(items) => items.iter().map(json).collect(),
         Edn::Tagged(_, inner) => json(inner),
         Edn::Map(map) => map

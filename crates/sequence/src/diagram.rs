@@ -6,7 +6,7 @@ use std::rc::Rc;
 use lab::{
     LaneBar, MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight, loss_text,
 };
-use scene::{ActorId, Group, Life, Scene};
+use scene::{ActorId, Group, Life, PacketKind, Scene};
 use sim::Loss;
 
 /// Consecutive steps of a run as lanes, arrows, spans and marks. It grows by [`Diagram::push`].
@@ -42,6 +42,8 @@ pub struct Arrow {
     pub message: Rc<Transmission>,
     /// None while it is in flight.
     pub end: Option<End>,
+    /// Whether it belongs to a retry that failed exactly as the attempt before it did.
+    pub is_repeat: bool,
 }
 
 /// The delivery or the loss of a message.
@@ -152,19 +154,49 @@ impl Diagram {
     pub fn push(&mut self, record: Rc<StepRecord>) {
         for message in &record.sends {
             self.in_flight.insert(message.id.clone(), self.arrows.len());
-            self.arrows.push(Arrow { message: Rc::clone(message), end: None });
+            self.arrows.push(Arrow { message: Rc::clone(message), end: None, is_repeat: false });
         }
         let lost = record.losses.iter().map(|(message, why)| (message, Some(*why)));
         for (message, loss) in record.delivered().map(|it| (it, None)).into_iter().chain(lost) {
             let end = Some(End { step: record.step, at_us: record.at_us, loss });
             match self.in_flight.remove(&message.id) {
-                Some(at) => self.arrows[at].end = end,
-                None => self.arrows.push(Arrow { message: Rc::clone(message), end }),
+                Some(at) => {
+                    self.arrows[at].end = end;
+                    self.fold_repeat(at);
+                }
+                None => {
+                    self.arrows.push(Arrow { message: Rc::clone(message), end, is_repeat: false })
+                }
             }
         }
         self.push_spans(&record);
         self.push_marks(&record);
         self.steps.push(record);
+    }
+
+    /// Marks a failure that equals the last message on its link, and the request that a refusal answers.
+    fn fold_repeat(&mut self, at: usize) {
+        const LOOK_BACK: usize = 64;
+        let failure = |it: &Arrow| {
+            (it.end.and_then(|end| end.loss), it.message.view.kind == PacketKind::Refused)
+        };
+        let (earlier, this) = (at.saturating_sub(LOOK_BACK)..at, &self.arrows[at]);
+        let (loss, is_refusal) = failure(this);
+        let is_on_link =
+            |it: &&Arrow| (it.message.from, it.message.to) == (this.message.from, this.message.to);
+        let is_same = |it: &Arrow| {
+            it.message.view.tag == this.message.view.tag && failure(it) == failure(this)
+        };
+        if (loss.is_some() || is_refusal)
+            && self.arrows[earlier.clone()].iter().rfind(is_on_link).is_some_and(is_same)
+        {
+            let made_in = this.message.made_in.filter(|_| is_refusal);
+            self.arrows[at].is_repeat = true;
+            let request = self.arrows[earlier]
+                .iter_mut()
+                .rfind(|it| it.end.is_some_and(|end| Some(end.step) == made_in));
+            request.into_iter().for_each(|it| it.is_repeat = true);
+        }
     }
 
     fn push_spans(&mut self, record: &StepRecord) {

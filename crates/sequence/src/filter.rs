@@ -19,7 +19,7 @@ pub struct Filter {
     pub made_in: Option<BTreeSet<u64>>,
 }
 
-/// Whether heartbeats and their replies have arrows.
+/// Whether heartbeats, their replies and repeated failures have arrows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Heartbeats {
     /// They have none.
@@ -34,7 +34,7 @@ impl Filter {
     pub fn shows(&self, arrow: &Arrow) -> bool {
         let message = &arrow.message;
         let is_made = |steps: &BTreeSet<u64>| message.made_in.is_some_and(|it| steps.contains(&it));
-        (self.heartbeats == Heartbeats::Shown || !message.view.tag.is_empty())
+        (self.heartbeats == Heartbeats::Shown || !message.view.tag.is_empty() && !arrow.is_repeat)
             && self.has_lane(Some(message.from))
             && self.has_lane(Some(message.to))
             && !self.hidden_kinds.contains(message.kind)

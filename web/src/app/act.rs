@@ -41,6 +41,7 @@ impl App {
             Intent::Partition(names) => self.partition(&names),
             Intent::Seek(at_us) => self.go(Travel::To(at_us)),
             Intent::AfterStep(step) => self.go(Travel::AfterStep(step)),
+            Intent::Explain(step) => self.explain_step(step),
             Intent::Until(goal) => {
                 document::close_dialog();
                 let at_us = self.pane.run.lab.position().at_us;
@@ -151,6 +152,7 @@ impl App {
             Action::Metrics => self.focus_tab(Tab::Metrics),
             Action::Legend => self.focus_tab(Tab::Legend),
             Action::Tree => self.toggle_view(),
+            Action::Why => self.toggle_why(),
             Action::Arrange => self.next_arrangement(),
             Action::Theme => self.set_theme(self.preferences.theme.next()),
             Action::Lecture => self.toggle_lecture(),
@@ -382,6 +384,8 @@ impl App {
             self.notice = None;
         } else if self.pane.selection.is_some() || self.pane.trees.node.is_some() {
             self.select(None);
+        } else if self.explained.is_some() {
+            self.toggle_why();
         } else if self.lecture {
             self.toggle_lecture();
         } else if self.drawer.is_open {

@@ -171,7 +171,11 @@ impl Pane {
         let (diagram, view) = (&self.diagram.diagram, &self.diagram.view);
         let choice = |group, label: String, option, is_on| Choice { group, label, option, is_on };
         let general = [
-            ("Heartbeats", DiagramOption::Heartbeats, view.filter.heartbeats == Heartbeats::Shown),
+            (
+                "Heartbeats and retries",
+                DiagramOption::Heartbeats,
+                view.filter.heartbeats == Heartbeats::Shown,
+            ),
             ("True time scale", DiagramOption::TrueScale, view.scale == Scale::True),
         ];
         let general =

@@ -69,6 +69,7 @@ impl App {
         self.panes().for_each(Pane::refresh_table);
         self.pane.refresh_panels();
         self.refresh_diagrams();
+        self.refresh_why();
         // A pause is announced with the events that led to it.
         if self.shows(Tab::Events) || !self.player.playing {
             self.pane

@@ -35,6 +35,8 @@ pub(super) struct Pane {
     pub(super) diagram: DiagramPane,
     /// The options of the diagram's filter.
     pub(super) choices: Rc<[Choice]>,
+    /// Why its cluster is stalled, if it is.
+    pub(super) diagnosis: Option<String>,
     pub(super) window: Window,
     pub(super) pointer: Pointer,
     /// The messages as they were last painted.
@@ -99,6 +101,7 @@ impl Pane {
             shown: Shown::new(run.lab.as_mut(), room, &look),
             diagram: DiagramPane::new(&run.saved, room),
             choices: Rc::default(),
+            diagnosis: None,
             run,
             selection: None,
             trees,

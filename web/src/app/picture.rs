@@ -31,6 +31,7 @@ impl App {
         html! {
             <div class={classes!("picture", self.beside.is_some().then_some("is-pair"))} id="stage" tabindex="-1" {ontouchend}>
                 { for self.panes_in_order().into_iter().map(|pane| self.pane(pane)) }
+                { self.why_panel() }
             </div>
         }
     }
@@ -53,6 +54,10 @@ impl App {
                     <Stage picture={pane.picture()} reading={pane.shown.reading.clone()}
                         canvas={pane.canvas_node.clone()} pointed={pane.pointed.clone()} intent={pane.intent.clone()} />
                 </div>
+                if let Some(diagnosis) = pane.diagnosis.clone() {
+                    <button type="button" class="diagnosis" title={row_of(Action::Why).title()}
+                        onclick={pane.intent.reform(|_| Intent::Do(Action::Why))}>{ diagnosis }</button>
+                }
                 <div class="key-table" ref={pane.table.node.clone()}>
                     if let Some(view) = view { { views(view, &pane.intent) } }
                     if has_tree {

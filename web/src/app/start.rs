@@ -56,6 +56,7 @@ impl App {
             beside: None,
             to_both: true,
             difference: None,
+            explained: None,
             arranged: super::arrange::of_link(&said),
             player,
             lecture: said.contains(LECTURE) || address::has("lecture=on"),

@@ -66,6 +66,7 @@ pub(crate) enum Action {
     Legend,
     Tree,
     Arrange,
+    Why,
     Theme,
     Lecture,
     FullScreen,
@@ -155,7 +156,7 @@ impl Row {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static INTENTS: [Row; 64] = [
+pub(crate) static INTENTS: [Row; 65] = [
     row(Action::PlayPause, "play", "Play", "Play or pause", &[key(" ")]).of(Area::Time),
     row(Action::Forward, "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).of(Area::Time).repeating(),
     row(Action::Back, "back", "Step back", "Step one event back", &[key("ArrowLeft")]).of(Area::Time).repeating(),
@@ -214,6 +215,7 @@ pub(crate) static INTENTS: [Row; 64] = [
     row(Action::Legend, "legend", "Legend", "Explain the shapes and marks of the picture", &[]),
     row(Action::Tree, "tree", "Tree", "Switch between the tree and the logs", &[key("t")]),
     row(Action::Arrange, "arrange", "Switch view", "Switch between the cluster, the sequence diagram and both", &[shift("t")]),
+    row(Action::Why, "why", "Why?", "Explain the last event, and what waiting nodes need", &[shift("w")]),
     row(Action::Theme, "theme", "Switch theme", "Switch between light, dark and projector themes", &[key("d")]),
     row(Action::Lecture, "lecture", "Present", "Enter or leave the lecture view", &[key("c")]),
     row(Action::FullScreen, "full-screen", "Full screen", "Enter or leave full screen", &[key("f")]),

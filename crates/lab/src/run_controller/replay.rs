@@ -310,11 +310,13 @@ fn lane<S: SystemView>(world: &World<S>, node: NodeId, view: &NodeView) -> LaneS
         let label = if view.headline.is_empty() { &view.role } else { &view.headline };
         LaneBar { label: label.clone(), tone: gauge.tone, is_strong: true }
     });
+    // Without leaders a colour stands for a value.
+    let has_leader = S::has_leader(world.config());
     let role = || {
         let (name, epoch) = (S::texts(world.config()).epoch_name, status.epoch?);
         Some(LaneBar {
             label: format!("{}, {name} {epoch}", view.role),
-            tone: status.tone(),
+            tone: if has_leader { status.tone() } else { view.tone.unwrap_or_default() },
             is_strong: matches!(status.role, Role::Leader | Role::LeaderElect),
         })
     };

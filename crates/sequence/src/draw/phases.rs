@@ -51,12 +51,15 @@ impl Sheet<'_> {
             }
         }
         let face = Face::Tag;
-        // Headings help only where the messages between two lanes are too many to label.
-        let is_crowded = |it: &Phase| 2 < arrows.iter().filter(|arrow| it.covers(arrow)).count();
-        let has_phases = 2 * all.iter().filter(|it| is_crowded(it)).count() >= all.len();
-        all.retain(|it| {
-            has_phases && width(&it.name, face) + 10.0 <= it.right - it.left.max(self.area.x)
-        });
+        all.retain(|it| width(&it.name, face) + 10.0 <= it.right - it.left.max(self.area.x));
+        // Headings for only some of the messages would mislead.
+        let ended = arrows.iter().filter(|it| it.arrow.end.is_some() && self.area.x <= it.from.x);
+        if ended
+            .filter(|it| !it.arrow.message.view.tag.is_empty())
+            .any(|it| !all.iter().any(|phase| phase.covers(it)))
+        {
+            return Vec::new();
+        }
         all.retain(|Phase { name, left, right }| {
             let left = left.max(self.area.x);
             let band = Rect::new(left + 1.0, 2.0, right - left - 2.0, self.area.bottom() - 2.0);

@@ -54,7 +54,7 @@ impl Sheet<'_> {
 
     fn bar(&mut self, bar: &LaneBar, area: Rect) {
         self.block(area, 7.0, Pen::fill(self.colour(bar.tone), 1.0), None);
-        if bar.is_strong || 60.0 < self.pitch() {
+        if bar.is_strong || 60.0 < self.pitch() && 180.0 < area.width {
             self.caption(area, &bar.label);
         }
     }

@@ -1,0 +1,92 @@
+//! The card beside the picture: why the last event happened, and what a waiting node still needs.
+
+use lab::{Need, Selection, Waiting};
+use scene::ActorId;
+use sequence::{Explanation, Reason};
+use sim::saved::Arrangement;
+use yew::{Callback, Html, Properties, classes, function_component, html};
+
+use crate::intent::{Action, Intent};
+use crate::look::{ByAddress, paper};
+
+/// The explanation of a moment.
+#[derive(Default)]
+pub(crate) struct Explained {
+    /// The causes of the last event. None while the run plays.
+    pub(crate) why: Option<Explanation>,
+    /// The nodes that wait, with their names.
+    pub(crate) waiting: Vec<(ActorId, String, Waiting)>,
+    /// The index of the selected one among them.
+    pub(crate) shown: Option<usize>,
+}
+
+/// See [`Why`].
+#[derive(Properties, PartialEq)]
+pub(crate) struct WhyProps {
+    /// Its content.
+    pub(crate) explained: ByAddress<Explained>,
+    /// Whether the sequence diagram is shown.
+    pub(crate) has_diagram: bool,
+    /// Called with what the user asks for.
+    pub(crate) intent: Callback<Intent>,
+}
+
+/// The card. The question about a selected node that waits takes the place of the causes.
+#[function_component]
+pub(crate) fn Why(props: &WhyProps) -> Html {
+    let (Explained { why, waiting, shown }, intent) = (&*props.explained, &props.intent);
+    let node = |(at, (id, name, _)): (usize, &(ActorId, String, Waiting))| {
+        let (id, is_shown) = (*id, *shown == Some(at));
+        let onclick =
+            intent.reform(move |_| Intent::Select((!is_shown).then_some(Selection::Actor(id))));
+        html! { <button type="button" class="button small" aria-pressed={is_shown.to_string()} {onclick}>{ name.clone() }</button> }
+    };
+    let body = match (shown.map(|at| &waiting[at].2), why) {
+        (Some(it), _) => {
+            html! { <><h2>{ it.question.clone() }</h2><ul class="needs">{ for it.needs.iter().map(need) }</ul></> }
+        }
+        (None, None) => html! { <h2>{ "Pause the run for an explanation." }</h2> },
+        (None, Some(it)) if it.reasons.is_empty() => {
+            html! { <h2>{ "Nothing has happened yet." }</h2> }
+        }
+        (None, Some(it)) => html! {
+            <><h2>{ it.title.clone() }</h2><ol class="reasons">{ for it.reasons.iter().map(|it| reason(it, intent)) }</ol></>
+        },
+    };
+    html! {
+        <aside class="why" aria-label="Explanation" tabindex="0">
+            <button type="button" id="close-why" class="button quiet small" aria-label="Close the explanation" title="Close (Esc)"
+                onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ "✕" }</button>
+            <div aria-live="polite">{ body }</div>
+            if why.is_some() && !props.has_diagram {
+                <button type="button" id="show-messages" class="link-button" onclick={intent.reform(|_| Intent::Arrange(Arrangement::Sequence))}>{ "Show the messages" }</button>
+            }
+            if !waiting.is_empty() {
+                <div class="why-not" role="group" aria-label="Waiting nodes">
+                    <b>{ "Why not?" }</b>{ for waiting.iter().enumerate().map(node) }
+                </div>
+            }
+        </aside>
+    }
+}
+
+fn reason(reason: &Reason, intent: &Callback<Intent>) -> Html {
+    let step = reason.step;
+    html! {
+        <li>
+            <button type="button" class="reason" title="Go to this step" onclick={intent.reform(move |_| Intent::AfterStep(step))}>{ reason.text.clone() }</button>
+            if !reason.rule.is_empty() { <p class="hint" title={paper(&reason.rule)}>{ reason.rule.clone() }</p> }
+        </li>
+    }
+}
+
+fn need(need: &Need) -> Html {
+    let (class, sign, name) =
+        if need.is_met { ("is-met", "✓ ", "Has: ") } else { ("is-missing", "✗ ", "Needs: ") };
+    html! {
+        <li>
+            <b class={classes!(class)}><span aria-hidden="true">{ sign }</span><span class="unseen">{ name }</span>{ need.text.clone() }</b>
+            { for need.details.iter().map(|it| html! { <p class="hint">{ it.clone() }</p> }) }
+        </li>
+    }
+}
