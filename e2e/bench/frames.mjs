@@ -1,8 +1,10 @@
-// The script time of a frame on a full stage. Usage: node frames.mjs [ring] [pair] [sentinel] [redlock] [etcd] [registry]; all by default.
+// The script time of a frame on a full stage. Usage: node frames.mjs [ring] [pair] [sentinel] [redlock] [etcd] [registry] [sequence] [both]; all by default.
+// With `open`: the time to open the sequence diagram in a one-hour run.
 
 import { launch } from "../lib/browser.mjs";
 import { serve } from "../lib/server.mjs";
 
+const view = (name) => ["[[action]]", 'at = "0s"', `do = "view ${name}"`];
 const STAGES = {
   // Messages travel longer than election timers run, so that everyone asks for votes without end.
   ring: { lab: "raft", delay: "constant 330ms", config: ["servers = 9", "clients = 2"], packetsMin: 200 },
@@ -21,6 +23,8 @@ const STAGES = {
   },
   redlock: { lab: "redis", delay: "constant 10ms", config: ['deployment = "redlock"', "servers = 7", "clients = 5"], packetsMin: 1 },
   registry: { lab: "registry", delay: "constant 10ms", config: ['backend = "available"', "instances = 12", "callers = 4"], packetsMin: 1 },
+  sequence: { lab: "pbft", delay: "constant 10ms", config: ["clients = 2", ...view("sequence")], packetsMin: 1 },
+  both: { lab: "raft", delay: "constant 10ms", config: ["servers = 5", "clients = 2", ...view("both")], packetsMin: 1 },
 };
 const BEGIN_US = 3_000_000;
 const PLAY_MS = 6000;
@@ -29,6 +33,9 @@ const names = process.argv.slice(2);
 const server = await serve();
 const browser = await launch();
 try {
+  if (names.includes("open")) {
+    console.log(`longest_ms ${Math.round(await longestOpening())}`);
+  }
   for (const [name, { lab, delay, config, packetsMin }] of Object.entries(STAGES)) {
     if (names.length > 0 && !names.includes(name)) {
       continue;
@@ -73,4 +80,29 @@ try {
 } finally {
   await browser.close();
   await server.close();
+}
+
+/** The longest time from the click on Sequence to its first painting, at several points of a one-hour run. */
+async function longestOpening() {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  await page.goto(server.url);
+  await page.waitForFunction(() => window.synod?.state);
+  return page.evaluate(async () => {
+    const { synod } = window;
+    await synod.open('lab = "raft"\n[config]\nservers = 5\nclients = 2\n');
+    await synod.pause();
+    let longest = 0;
+    for (const minute of [60, 1, 13, 29, 47, 59]) {
+      document.getElementById("show-cluster").click();
+      await synod.seek(minute * 60_000_000);
+      await synod.settled();
+      const began = performance.now();
+      document.getElementById("show-sequence").click();
+      do {
+        await new Promise((done) => requestAnimationFrame(done));
+      } while (!document.querySelector(".sequence canvas[width]"));
+      longest = Math.max(longest, performance.now() - began);
+    }
+    return longest;
+  });
 }

@@ -46,6 +46,21 @@ const ROWS: &[Row] = &[
         read: || frame_time("sentinel"),
     },
     Row { what: "script time per frame, etcd", budget: "8 ms", read: || frame_time("etcd") },
+    Row {
+        what: "script time per frame, sequence diagram",
+        budget: "8 ms",
+        read: || frame_time("sequence"),
+    },
+    Row {
+        what: "script time per frame, cluster and diagram",
+        budget: "8 ms",
+        read: || frame_time("both"),
+    },
+    Row {
+        what: "opening the sequence diagram in a one-hour run",
+        budget: "100 ms",
+        read: opening_time,
+    },
     Row { what: "script time per frame, Redlock", budget: "8 ms", read: || frame_time("redlock") },
     Row {
         what: "script time per frame, service registry",
@@ -140,6 +155,13 @@ fn frame_time(stage: &str) -> Outcome<Reading> {
         return Ok(Reading::Unread("the page reported no result"));
     };
     Ok(script_time(&number, &format!("{packets} packets: "), LIMIT_TENTHS))
+}
+
+fn opening_time() -> Outcome<Reading> {
+    Ok(match in_browser("e2e/bench/frames.mjs", &["open"])?("longest_ms") {
+        Some(ms) => Reading::Measured { value: format!("at most {ms} ms"), held: Some(ms <= 100) },
+        None => Reading::Unread("the page reported no result"),
+    })
 }
 
 fn crowd_time() -> Outcome<Reading> {
