@@ -60,7 +60,7 @@ pub const SCENARIOS: &[Scenario] = &with_keys(lab::scenarios![
         "revocations-dropped" at 9_100_000,
         "detached-lock-key" at 6_000_000,
         "lock-key-keeps-lease" at 3_000_000,
-        "immortal-leases" at 20_000_000,
+        "immortal-leases" at 18_500_000,
         "lease-checkpoints" at 7_000_000,
         "lost-delete" at 4_000_000,
         "tombstone-kept" at 1_100_000,
