@@ -55,8 +55,8 @@ fn ordering(world: &World<Cluster>, node: NodeId, own: &Replica) -> Option<Wait>
         return (is_expected && node != primary)
             .then(|| Wait::on(world, question, primary, PRE_PREPARE));
     };
-    let what = format!("The PRE-PREPARE for sequence number {}", number.0);
-    let accepted = Requirement { need: 0, ..Requirement::any(&what, [], PRE_PREPARE) };
+    let accepted = format!("The PRE-PREPARE for sequence number {}", number.0);
+    let met = |what: &str| Requirement { need: 0, ..Requirement::any(what, [], PREPARE) };
     let backups = config.replicas().iter().filter(|it| *it != primary).collect();
     let prepares = (backups, config.prepares_needed());
     let prepares =
@@ -64,14 +64,17 @@ fn ordering(world: &World<Cluster>, node: NodeId, own: &Replica) -> Option<Wait>
     let (goal, requirements) = match progress.phase {
         Phase::PrePrepared => {
             let obstacle = |it| obstacle(world, it, number, &progress);
-            (format!("is {name} not prepared"), vec![accepted, prepares.unless(&obstacle)])
+            (format!("is {name} not prepared"), vec![met(&accepted), prepares.unless(&obstacle)])
         }
         Phase::Prepared => {
             let (what, quorum) =
                 ("Matching COMMITs".to_owned(), (config.replicas(), config.quorum()));
             let commits = Requirement::quorum(what, quorum, progress.commits, COMMIT)
                 .unless(&|it| obstacle(world, it, number, &progress));
-            (format!("has {name} not committed"), vec![accepted, prepares, commits])
+            (
+                format!("has {name} not committed"),
+                vec![met(&accepted), met("Matching PREPAREs"), commits],
+            )
         }
         Phase::Empty | Phase::Committed | Phase::Executed => return None,
     };

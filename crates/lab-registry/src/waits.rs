@@ -26,7 +26,12 @@ pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
         }),
         Node::Server(server) => (!server.is_ready()).then(|| {
             let peers = world.registry().server_ids().iter().filter(|peer| *peer != id);
-            let table = Requirement::any("The table of a peer", peers, SYNC);
+            let table = Requirement {
+                remark: Some(
+                    "After a restart, it waits one TTL for instances to register.".to_owned(),
+                ),
+                ..Requirement::any("A complete table", peers, SYNC)
+            };
             Wait::new(format!("Why is {name} not serving?"), table)
         }),
         Node::Member(_) => {

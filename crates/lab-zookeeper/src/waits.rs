@@ -4,7 +4,7 @@ use lab::kit::{Cluster, Exchange, Requirement, Wait};
 use protocol::NodeId;
 use sim::World;
 use zab::{LeaderPhase, Learning, Role};
-use zookeeper::{Client, Link, Server};
+use zookeeper::{Client, Link, Running, Server, Stage};
 
 use crate::depict::server::same_votes;
 use crate::system::{client, config, server};
@@ -15,6 +15,7 @@ const CONNECT: Exchange = Exchange {
     request: ("connection request", &["connect"]),
     reply: ("handshake", &["connect", "hangup"]),
 };
+const DELETION: Exchange = Exchange::unasked("watch event", &["watch"]);
 const VOTE: Exchange =
     Exchange { request: ("notification", &["notification"]), reply: ("vote", &["notification"]) };
 const DISCOVERY: Exchange = Exchange::unasked("FOLLOWERINFO", &["followerinfo"]);
@@ -36,7 +37,8 @@ fn of_client(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<Wa
     let question = format!("Why is {} not connected?", world.name(node));
     let is_pending = 0 < client.waiting();
     match client.link() {
-        Link::Connected(server) => is_pending.then(|| Wait::reply(world, node, server, REQUEST)),
+        Link::Connected(server) if is_pending => Some(Wait::reply(world, node, server, REQUEST)),
+        Link::Connected(server) => turn(world, node, client, server),
         Link::Connecting(server) => Some(Wait::on(world, question, server, CONNECT)),
         Link::Idle => (is_pending || client.session().is_some()).then(|| {
             let servers = config(world).zab.voters.iter();
@@ -48,6 +50,19 @@ fn of_client(world: &World<Cluster>, node: NodeId, client: &Client) -> Option<Wa
             Wait::new(question, requirement.unless(&is_looking))
         }),
     }
+}
+
+/// The wait of a contender for a lock or the leadership.
+fn turn(world: &World<Cluster>, node: NodeId, client: &Client, server: NodeId) -> Option<Wait> {
+    let Running::Contender(contender) = &client.recipe()?.running else { return None };
+    let Stage::Waiting(path) = &contender.stage else { return None };
+    let requirement = Requirement {
+        remark: Some(
+            "A contender's znode lasts until it is released or its session ends.".to_owned(),
+        ),
+        ..Requirement::any(&format!("The deletion of {path}"), [server], DELETION)
+    };
+    Some(Wait::new(format!("Why is it not the turn of {}?", world.name(node)), requirement))
 }
 
 fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
@@ -64,7 +79,14 @@ fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wa
                 heard.map(|_| "last voted for another server".to_owned())
             };
             let requirement = votes("Matching votes", same_votes(server), VOTE).unless(&differs);
-            Wait::new(format!("Why has {name} no leader?"), requirement)
+            let has_quorum =
+                requirement.need <= requirement.have.intersection(requirement.from).count();
+            let mut wait = Wait::new(format!("Why has {name} no leader?"), requirement);
+            wait.requirements.extend(has_quorum.then(|| Requirement {
+                remark: Some("It waits briefly in case a better vote arrives.".to_owned()),
+                ..Requirement::any("The end of the election", [], VOTE)
+            }));
+            wait
         }
         Role::Following(following) => {
             let exchange = match following.learning {

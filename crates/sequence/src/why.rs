@@ -38,13 +38,13 @@ pub struct Reason {
 
 /// Explains the latest decision, fault or violation up to this step.
 pub fn why(diagram: &Diagram, step: u64) -> Explanation {
-    let history = History(&diagram.steps);
+    let history = History(diagram);
     let Some(event) = history.before(step.saturating_add(1)).find(|it| is_notable(it)) else {
         return Explanation::default();
     };
     let chain = history.chain(event, HOPS_MAX);
     let root = chain.last().copied().unwrap_or(event);
-    let (quorum, conflicts) = (history.quorum(event), history.conflicts(diagram, event));
+    let (quorum, conflicts) = (history.quorum(event), history.conflicts(event));
     let obstacles = [history.obstacles(root), history.obstacles(event)].concat();
 
     let mut steps = BTreeSet::new();

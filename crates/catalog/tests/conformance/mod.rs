@@ -6,9 +6,11 @@
 
 mod actions;
 mod captions;
+mod diagrams;
 mod faults;
 mod growth;
 mod harness;
 mod metrics;
 mod progress;
 mod verdicts;
+mod waits;

@@ -118,9 +118,13 @@ impl Wait {
             remark: leaders.is_empty().then(|| "No running server is the leader.".to_owned()),
             ..Requirement::any("A message from a leader", leaders.iter().chain(followed), exchange)
         };
+        let is_deposed = |it| (!leaders.contains(it)).then(|| "no longer leads".to_owned());
         Some(Self {
             depends_on: with_role(world, |role| role == Role::Candidate).take(1).collect(),
-            ..Self::new(format!("Why has {} no leader?", world.name(node)), requirement)
+            ..Self::new(
+                format!("Why has {} no leader?", world.name(node)),
+                requirement.unless(&is_deposed),
+            )
         })
     }
 }

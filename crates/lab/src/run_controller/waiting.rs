@@ -22,6 +22,8 @@ enum Obstacle {
     Is(String),
     /// The rest of a sentence about the node.
     Said(String),
+    /// The node has not sent the reply.
+    Silent,
     /// The request or the reply is in this state: `in flight`.
     Pending(Leg, &'static str),
     /// The request or the reply was lost.
@@ -132,6 +134,10 @@ impl Obstacle {
         };
         match self {
             Self::Is(state) => format!("{names} {is} {state}."),
+            Self::Silent => {
+                let has = if is_one { "has" } else { "have" };
+                format!("{names} {has} not sent the {} yet.", exchange.reply.0)
+            }
             Self::Said(text) => format!("{names} {text}."),
             Self::Pending(leg, state) => format!("{} {is} {state}.", subject(leg)),
             Self::Lost(leg, loss) => format!("{} {was} {}.", subject(leg), loss_text(*loss)),
@@ -176,7 +182,7 @@ impl<'a, S: SystemView> Inquiry<'a, S> {
             Some(Ending { message, .. }) if message.view.kind == PacketKind::Refused => {
                 Obstacle::Said(format!("last answered “{}”", message.view.label))
             }
-            Some(_) | None => Obstacle::Said(format!("has not sent the {reply} yet")),
+            Some(_) | None => Obstacle::Silent,
         }
     }
 

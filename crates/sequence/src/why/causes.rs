@@ -1,23 +1,24 @@
 //! The causes of a step among earlier ones: messages, quorums, faults and conflicting decisions.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use std::rc::Rc;
 
-use lab::{MarkKind, RequestEvent, StepInput, StepRecord};
+use lab::{MarkKind, RequestEvent, StepInput, StepRecord, Transmission, Weight};
 use scene::{ActorId, Life, PacketKind};
 use sim::Loss;
 
-use super::is_decision;
+use super::{is_decision, main_note};
 use crate::diagram::Diagram;
 
-/// Consecutive steps.
+/// The steps of a diagram.
 #[derive(Clone, Copy)]
-pub(super) struct History<'a>(pub(super) &'a [Rc<StepRecord>]);
+pub(super) struct History<'a>(pub(super) &'a Diagram);
 
 impl<'a> History<'a> {
     /// The steps before this one, latest first.
     pub(super) fn before(self, step: u64) -> impl Iterator<Item = &'a StepRecord> {
-        self.0[..self.0.partition_point(|it| it.step < step)].iter().rev().map(|it| &**it)
+        let steps = &self.0.steps;
+        steps[..steps.partition_point(|it| it.step < step)].iter().rev().map(|it| &**it)
     }
 
     fn get(self, step: u64) -> Option<&'a StepRecord> {
@@ -55,6 +56,31 @@ impl<'a> History<'a> {
     /// The steps that counted towards the quorum that this step completes, including itself. Empty
     /// if it completes none.
     pub(super) fn quorum(self, record: &'a StepRecord) -> Vec<&'a StepRecord> {
+        let (counted, named) = (self.counted(record), self.named(record));
+        if counted.len() < named.len() { named } else { counted }
+    }
+
+    /// The deliveries of equal messages from the nodes that a decision names.
+    fn named(self, record: &'a StepRecord) -> Vec<&'a StepRecord> {
+        let Some(last) = record.delivered() else { return Vec::new() };
+        let decisions = || record.notes.iter().filter(|(it, _)| it.weight == Weight::Meaningful);
+        let is_named =
+            |node: &ActorId| decisions().any(|(it, _)| mentions(&it.text, self.0.name(*node)));
+        let mut senders: BTreeSet<_> =
+            self.0.lanes.iter().map(|lane| lane.node).filter(is_named).collect();
+        senders.remove(&last.to);
+        if !senders.contains(&last.from) {
+            return Vec::new();
+        }
+        let count = senders.len();
+        let equal = self.before(record.step + 1).filter(|it| {
+            it.delivered().is_some_and(|it| is_equal(it, last) && senders.remove(&it.from))
+        });
+        equal.take(count).collect()
+    }
+
+    /// The steps that raised the tally that this step completes.
+    fn counted(self, record: &'a StepRecord) -> Vec<&'a StepRecord> {
         let Some(node) = record.node else { return Vec::new() };
         let own = |step| self.before(step).filter(move |it| it.node == Some(node));
         let Some(mut opening) = own(record.step).next().filter(|it| completes(it, record)) else {
@@ -75,11 +101,7 @@ impl<'a> History<'a> {
         // Equal messages may have arrived before the count began.
         let mut senders: BTreeSet<_> = messages.iter().map(|it| it.from).collect();
         let early = own(opening.step + 1).filter(|it| {
-            it.delivered().is_some_and(|it| {
-                (&it.view.tag, it.view.tone, it.kind) == (&last.view.tag, last.view.tone, last.kind)
-                    && !it.view.tag.is_empty()
-                    && senders.insert(it.from)
-            })
+            it.delivered().is_some_and(|it| is_equal(it, last) && senders.insert(it.from))
         });
         counted.extend(early.take(opening.tally.as_ref().map_or(0, |it| it.have)));
         counted
@@ -135,24 +157,39 @@ impl<'a> History<'a> {
         holds: &dyn Fn(&StepRecord) -> bool,
     ) -> Option<&'a StepRecord> {
         let first = self.before(until.step + 1).take_while(|it| holds(it)).last()?;
-        let was_seen = self.0.first().is_some_and(|it| it.step < first.step);
+        let was_seen = self.0.steps.first().is_some_and(|it| it.step < first.step);
         (was_seen && matches!(first.input, StepInput::Fault { .. })).then_some(first)
     }
 
-    /// For a violation, the decision of each other node that its evidence names, and the latest
-    /// fault of a named node.
-    pub(super) fn conflicts(self, diagram: &Diagram, record: &StepRecord) -> Vec<&'a StepRecord> {
+    /// For a violation, the earlier decisions of the nodes that its evidence names, and their
+    /// latest fault.
+    pub(super) fn conflicts(self, record: &StepRecord) -> Vec<&'a StepRecord> {
         let Some((_, evidence)) = record.violations.first() else { return Vec::new() };
-        let named = diagram.lanes.iter().filter(|lane| mentions(evidence, &lane.name));
+        let named = self.0.lanes.iter().filter(|lane| mentions(evidence, &lane.name));
         let named: Vec<_> = named.collect();
+        // A violation may show only when the write of a decision reaches the disk.
+        let own = if record.notes.is_empty() { self.origin(record) } else { Some(record) };
+        let is_rival = |it: &StepRecord| {
+            own.is_some_and(|own| it.step < own.step && verb(it).is_some() && verb(it) == verb(own))
+        };
+        if named.is_empty() {
+            let differs =
+                |it: &&StepRecord| is_rival(it) && main_note(it) != own.and_then(main_note);
+            let rivals = self.before(record.step).filter(differs);
+            return Vec::from_iter(rivals.min_by_key(|it| Reverse(overlap(it, evidence))));
+        }
         let marks: Vec<MarkKind> = record.notes.iter().filter_map(|(_, mark)| *mark).collect();
         let is_alike = |it: &&StepRecord| {
             it.notes.iter().any(|(_, mark)| mark.is_some_and(|mark| marks.contains(&mark)))
         };
-        let others = named.iter().filter(|lane| Some(lane.node) != record.node);
-        let decisions = others.filter_map(|lane| {
+        let decisions = named.iter().filter_map(|lane| {
             let own = || self.before(record.step).filter(|it| it.node == Some(lane.node));
-            own().find(is_alike).or_else(|| own().find(|it| is_decision(it)))
+            let same =
+                own().filter(|it| is_rival(it)).min_by_key(|it| Reverse(overlap(it, evidence)));
+            if Some(lane.node) == record.node {
+                return same;
+            }
+            same.or_else(|| own().find(is_alike)).or_else(|| own().find(|it| is_decision(it)))
         });
         let fault = self.before(record.step).find(|it| {
             matches!(&it.input, StepInput::Fault { words, heals: false, .. }
@@ -160,6 +197,24 @@ impl<'a> History<'a> {
         });
         decisions.take(2).chain(fault).collect()
     }
+}
+
+/// Whether two messages to one node say the same. Heartbeats have no tag, and say nothing.
+fn is_equal(one: &Transmission, other: &Transmission) -> bool {
+    (one.to, one.kind, one.view.tone) == (other.to, other.kind, other.view.tone)
+        && one.view.tag == other.view.tag
+        && !one.view.tag.is_empty()
+}
+
+/// The first word of what a node did in a step: `votes`.
+fn verb(record: &StepRecord) -> Option<&str> {
+    main_note(record)?.text.split(' ').next()
+}
+
+/// How many words of a step's note occur in the evidence of a violation.
+fn overlap(record: &StepRecord, evidence: &str) -> usize {
+    let words = main_note(record).map_or("", |it| &it.text).split(|it: char| !it.is_alphanumeric());
+    words.filter(|word| !word.is_empty() && mentions(evidence, word)).count()
 }
 
 fn life(record: &StepRecord, node: ActorId) -> Life {
