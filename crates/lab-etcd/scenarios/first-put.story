@@ -1,0 +1,19 @@
+100ms s1 sends PreVote for term 1.
+120ms s1 requests votes for term 1.
+142ms s1 wins term 1 with the votes of s1, s2.
+163ms s1 commits entry 1: 2 of 3 servers have it.
+500ms  c2 receives the command “watch mode”.
+500ms c2 asks s2 to watch mode.
+1s  c1 receives the command “put mode fast”.
+1s c1 sends “put mode fast” to s1.
+1.031s s1 commits entry 2: 2 of 3 servers have it.
+1.031s s1 applies “put mode fast” as revision 2.
+1.041s c1 receives the reply to “put mode fast”: OK, rev 2.
+1.051s c2 receives PUT mode = fast, at revision 2.
+1.5s  c1 receives the command “put mode safe”.
+1.5s c1 sends “put mode safe” to s1.
+1.531s s1 commits entry 3: 2 of 3 servers have it.
+1.531s s1 applies “put mode safe” as revision 3.
+1.541s c1 receives the reply to “put mode safe”: OK, rev 3.
+1.551s c2 receives PUT mode = safe, at revision 3.
+digest 778bb66d66c9e3ce
