@@ -42,7 +42,7 @@ fn a_search_finds_the_flaws_that_say_so_and_its_run_violates_the_same_property()
 #[test]
 fn recalled_steps_give_the_same_search_as_steps_that_are_made() {
     for system in SYSTEMS {
-        let checker = system.search.unwrap();
+        let Some(checker) = system.search else { continue };
         let flaws = system.flaws.iter().filter(|flaw| flaw.searched).map(|flaw| Some(flaw.name));
         for flaw in flaws.chain([None]) {
             let (run, usual) = (checker.usual)(flaw);

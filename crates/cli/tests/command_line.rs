@@ -95,7 +95,8 @@ fn built_in_scenarios_are_listed_and_written() {
     let names = list.lines().filter_map(|line| line.split_whitespace().next());
     for name in names {
         let toml = synod(&["scenarios", name], "").out;
-        let breaks = toml.contains("expect = \"breaks ");
+        let breaks =
+            ["breaks", "violates"].iter().any(|it| toml.contains(&format!("expect = \"{it} ")));
         assert_eq!(synod(&["run", "-"], &toml).status, i32::from(breaks), "{name}");
     }
     let unknown = synod(&["scenarios", "nonesuch"], "");

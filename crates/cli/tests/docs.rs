@@ -249,7 +249,8 @@ fn every_field_and_code_of_a_trace_of_pbft_is_in_its_document() {
 }
 
 fn are_in(names: &BTreeSet<String>, page: &str, document: &str) {
-    for name in names {
+    // A field for each follower is documented by that of s1.
+    for name in names.iter().filter(|it| !it.ends_with("matchIndex") || it.starts_with("s1 ")) {
         assert!(document.contains(&format!("`{name}`")), "{page} does not name {name}");
     }
 }

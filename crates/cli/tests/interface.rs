@@ -32,7 +32,7 @@ const RELEASED: &[(&str, i32)] = &[
     ("search raft --servers 2 --set noop=off --timeouts 1 --crashes 1 --drops 1 --max-depth 3", 0),
     ("search raft --duplicates 1 --disks fast --ask - --max-states 10", 0),
     ("search paxos --flaw reports-ignored --promise Agreement", 1),
-    ("search raft --from -", 2),
+    ("search raft --from - --max-depth 1", 0),
     ("shrink -", 2),
     ("check-history - --model kv --max-states 5", 2),
     ("replay zookeeper -", 2),

@@ -36,7 +36,7 @@ fn operation(call: &Call) -> Option<(&Bytes, Operation)> {
     if let Put(put) = request {
         is_plain(put).then(|| (&put.key, Operation::Write(value(&put.value))))
     } else if let Range(range) = request {
-        let is_current = range.revision == 0 && !range.keys_only;
+        let is_current = range.revision == 0 && !range.keys_only && !request.is_serializable();
         Some((single(&range.keys).filter(|_| is_current)?, Operation::Read))
     } else if let DeleteRange(delete) = request {
         Some((single(&delete.keys)?, Operation::Write(Value::Null)))

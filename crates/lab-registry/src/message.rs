@@ -96,12 +96,11 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
     let has_peers = config.backend == Backend::Available && 1 < config.servers;
     match kind {
         "request" | "discover" => config.caller_ids(),
-        "response" => config.instance_ids(),
         "connect" if is_etcd => {
             config.server_ids().union(config.instance_ids()).union(config.caller_ids())
         }
         "raft" | "replicate" if is_etcd && 1 < config.servers => config.server_ids(),
-        "register" | "heartbeat" | "deregister" => config.instance_ids(),
+        "response" | "register" | "heartbeat" | "deregister" => config.instance_ids(),
         "update-reply" | "discover-reply" => config.server_ids(),
         "replicate" | "sync" | "sync-reply" if has_peers => config.server_ids(),
         "check" if config.checks.is_some() => config.server_ids(),

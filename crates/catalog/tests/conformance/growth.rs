@@ -56,10 +56,17 @@ fn excess(begin: &dyn Fn() -> Lab) -> Option<String> {
     let compare = |steps| {
         let (short, us) = cost(begin, steps, SHORT_US);
         let (long, _) = cost(begin, 12 * short.steps + 1, 10 * us);
-        (!long.is_within(12, short))
-            .then(|| format!("{} ms: {short}; ten times: {long}", us / 1_000))
+        (!long.is_within(12, short)).then(|| {
+            (
+                12 * short.steps < long.steps,
+                format!("{} ms: {short}; ten times: {long}", us / 1_000),
+            )
+        })
     };
-    compare(SHORT_STEPS).and_then(|_| compare(3 * SHORT_STEPS))
+    compare(SHORT_STEPS)?;
+    let (is_busier, excess) = compare(3 * SHORT_STEPS)?;
+    // A leader in a minority retransmits ever more slots, until its window is full.
+    if is_busier { compare(9 * SHORT_STEPS).map(|(_, excess)| excess) } else { Some(excess) }
 }
 
 fn with_faults(deployment: &Deployment, faults: &[&str]) -> Lab {

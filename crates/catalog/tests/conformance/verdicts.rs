@@ -77,7 +77,7 @@ fn an_expected_violation_in_a_scenario_names_its_assumption_and_a_node() {
 }
 
 /// The verdict of `check-history` on a run up to its playhead. None if it has no such history.
-fn is_linearizable(lab: &mut Lab) -> Option<bool> {
+fn verdict(lab: &mut Lab) -> Option<Verdict> {
     let (run, mut text) = (lab.0.saved(OpensAt::Start), Vec::new());
     synod_catalog::find(&run.lab)?.history?(&run, End::Time(lab.now()), &mut text)
         .expect("it opens");
@@ -85,13 +85,17 @@ fn is_linearizable(lab: &mut Lab) -> Option<bool> {
     let lines = models.into_iter().find_map(|model| read(&mut text.as_slice(), model).ok());
     let verdict = check(&lines.expect("it has one of the models").history, Bound::USUAL);
     assert_ne!(verdict, Verdict::Unknown);
-    Some(verdict == Verdict::Linearizable)
+    Some(verdict)
 }
 
-fn disagreement(frame: &Frame, is_linearizable: bool) -> Option<&'static str> {
+fn disagreement(frame: &Frame, verdict: Verdict) -> Option<&'static str> {
     let mut violated = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
-    if is_linearizable {
-        violated.any(|it| it.name == "Linearizability").then_some("the history is linearizable")
+    if verdict == Verdict::Linearizable {
+        // A history has values but no revisions, so it cannot show a wrong one.
+        let is_visible =
+            frame.violation.as_ref().is_none_or(|it| !it.words.contains("returned revision"));
+        (is_visible && violated.any(|it| it.name == "Linearizability"))
+            .then_some("the history is linearizable")
     } else {
         (frame.violation.is_none() && frame.unchecked.is_empty())
             .then_some("all invariants hold, but the history is not linearizable")
@@ -116,7 +120,7 @@ fn split_brain(deployment: &Deployment, duplicates: u16) -> Option<Lab> {
 fn the_summary_agrees_with_the_check_of_the_history() {
     assert_all_systems(|system| {
         let breach = |name: String, mut lab: Lab| {
-            let why = disagreement(&lab.frame(), is_linearizable(&mut lab)?)?;
+            let why = disagreement(&lab.frame(), verdict(&mut lab)?)?;
             Some(format!("{name}: {why}"))
         };
         let variants =
@@ -134,12 +138,13 @@ fn the_summary_agrees_with_the_check_of_the_history() {
 
 #[test]
 fn the_contract_fails_for_a_bug_and_for_a_cause_without_a_node() {
+    const NOT_LINEARIZABLE: Verdict = Verdict::NotLinearizable(lab::linear::CallId(0));
     assert!(false_alarm(&mut Lab::played(&scenario("oldest-ballot"))).is_some());
     let mut frame = Lab::played(&scenario("two-liars")).frame();
-    assert_eq!((unexplained(&frame), disagreement(&frame, false)), (None, None));
+    assert_eq!((unexplained(&frame), disagreement(&frame, NOT_LINEARIZABLE)), (None, None));
     frame.invariants[0].broken_assumption = Some("Too many replicas are Byzantine.".to_owned());
     frame.violation = None;
-    assert!(unexplained(&frame).is_some() && disagreement(&frame, false).is_some());
+    assert!(unexplained(&frame).is_some() && disagreement(&frame, NOT_LINEARIZABLE).is_some());
 }
 
 #[test]
@@ -154,7 +159,7 @@ fn a_stale_local_read_violates_linearizability_and_names_its_server() {
         ],
     );
     let mut lab = Lab::played(&run);
-    assert_eq!(is_linearizable(&mut lab), Some(false));
+    assert_eq!(verdict(&mut lab), Some(false));
     let violation = lab.frame().violation.unwrap();
     assert_eq!(
         (violation.invariant.as_str(), violation.at_us / (100 * MS)),

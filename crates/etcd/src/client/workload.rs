@@ -12,7 +12,7 @@ use crate::api::{Reply, Request, Response, Watch};
 /// The keys of the plain requests. Nothing else in the workload writes them.
 const KEYS: [&str; 3] = ["app/a", "app/b", "app/c"];
 /// The keys that are written under leases, and deleted together.
-const LEASED_KEYS: [&str; 2] = ["app/tmp/a", "app/tmp/b"];
+const LEASED_KEYS: [&str; 2] = ["app/ttl/a", "app/tmp/b"];
 
 /// The requests that a client makes by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -79,7 +79,7 @@ impl Memory {
             (0, _) => mvcc::Request::Range(Range { revision: past, ..all }),
             (1, _) => mvcc::Request::Range(Range { serializable: true, ..all }),
             (2, _) => mvcc::Request::Compact(past),
-            (3, _) => mvcc::Request::DeleteRange(DeleteRange::new(KeyRange::prefix("app/tmp/"))),
+            (3, _) => mvcc::Request::DeleteRange(DeleteRange::new(KeyRange::prefix("app/ttl/"))),
             (4 | 5, Some(lease)) => mvcc::Request::Put(put.with_lease(lease)),
             (6, Some(lease)) => return Request::LeaseKeepAlive(lease),
             _ => return Request::grant(1),
@@ -121,7 +121,7 @@ impl Client {
             _ => {
                 let (prev_kv, require_leader, progress_notify) =
                     (below(2) == 0, below(2) == 0, below(2) == 0);
-                let keys = KeyRange::prefix(if place < 4 { "app/" } else { "app/tmp/" });
+                let keys = KeyRange::prefix(if place < 4 { "app/" } else { "app/ttl/" });
                 let watch = Watch { keys, start: past, prev_kv, require_leader, progress_notify };
                 self.watch(CallId::WORKLOAD, watch, None, out);
                 return self.think(out);

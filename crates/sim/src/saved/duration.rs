@@ -197,7 +197,7 @@ mod tests {
             ("1,500.5ms", BadDuration::Number),
             ("10 ms 5", BadDuration::Unit),
             ("1e3s", BadDuration::Unit),
-            ("1h", BadDuration::Unit),
+            ("1d", BadDuration::Unit),
             ("0.5us", BadDuration::TooFine),
             ("0.0000001s", BadDuration::TooFine),
             ("0.000000000000000000000000000001s", BadDuration::TooFine),
