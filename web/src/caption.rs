@@ -112,7 +112,7 @@ fn headline(text: &str) -> Html {
 fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
     html! {
         <p class="detail" title={format!("{source} {reason}")}>
-            <button type="button" id="do-why" class="link-button" title={row_of(Action::Why).title()}
+            <button type="button" id="do-why" class="why-link" title={row_of(Action::Why).title()}
                 onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ "Why?" }</button>
             if !source.is_empty() { <cite class="rule" title={paper(source)}>{ source.to_owned() }</cite> }
             if !source.is_empty() && !reason.is_empty() { { " · " } }
@@ -135,7 +135,7 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
                 <b>{ format!("{}{run} at {}: {}. ", verdict(report), seconds(report.at_us), report.invariant) }</b>
                 <span class="evidence">{ report.words.trim_end_matches('.').to_owned() }{ "." }</span>
                 if let Some(assumption) = &report.broken_assumption { { " " }<span class="broken-assumption">{ assumption }</span> }
-                { " " }<button type="button" id="why-violation" class="link-button" onclick={why}>{ "Why?" }</button>
+                { " " }<button type="button" id="why-violation" class="why-link" onclick={why}>{ "Why?" }</button>
             </p>
             <div class="violation-buttons">
                 <button type="button" id="close-violation" class="button quiet small" aria-label="Close the report" title="Close the report" onclick={close}>{ "✕" }</button>

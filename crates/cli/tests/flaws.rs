@@ -10,7 +10,7 @@ use sim::saved::{duration::show_us, link};
 use crate::common::synod;
 
 /// Flaws that need more seeds than all others.
-const RARE: [&str; 1] = ["change-without-own-commit"];
+const RARE: [&str; 2] = ["change-without-own-commit", "accept-without-promise"];
 
 /// The document of a system, and its path.
 fn document(system: &str) -> (String, String) {

@@ -59,7 +59,7 @@ pub(crate) fn Why(props: &WhyProps) -> Html {
                 onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ "✕" }</button>
             <div aria-live="polite">{ body }</div>
             if why.is_some() && !props.has_diagram {
-                <button type="button" id="show-messages" class="link-button" onclick={intent.reform(|_| Intent::Arrange(Arrangement::Sequence))}>{ "Show the messages" }</button>
+                <button type="button" id="show-messages" class="why-link" onclick={intent.reform(|_| Intent::Arrange(Arrangement::Sequence))}>{ "Show the messages" }</button>
             }
             if !waiting.is_empty() {
                 <div class="why-not" role="group" aria-label="Waiting nodes">
