@@ -29,8 +29,11 @@ function measure(page) {
     const ownText = (element) =>
       element.selectedOptions?.[0].text ??
       [...element.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE).map((node) => node.data).join(" ");
-    const stage = box(picture.querySelector(".stage-room"));
-    const drawn = [...picture.querySelectorAll(".cluster :is(.actor, .tier-title)")].map(box);
+    const [room, parts] = picture.querySelector(".shows-sequence")
+      ? [".sequence", ".sequence canvas"]
+      : [".stage-room", ".cluster :is(.actor, .tier-title)"];
+    const stage = box(picture.querySelector(room));
+    const drawn = [...picture.querySelectorAll(parts)].map(box);
     const extent = (from, to) => Math.max(...drawn.map((it) => it[to])) - Math.min(...drawn.map((it) => it[from]));
     const texts = [...document.querySelectorAll(".headline, .crumb-title, .verb, .key-table :is(.cell-text, .grid .cell, th, .grid-remark)")];
     return {
