@@ -1,7 +1,8 @@
 //! Fuzz runs: all three backends, with times short enough for faults to outlast a lease.
 
-use lab::fuzz::{FaultProfile, FaultWithRepair, StallCause};
-use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
+use lab::Role;
+use lab::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, StallCause};
+use lab::kit::{self, Cluster, Description, FuzzSpec, Fuzzing, Memo};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use registry::{Backend, Behaviour, CallerNote, Note, Phase, Server};
 use sim::saved::Setting;
@@ -82,11 +83,18 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         "no-instance",
         "ejected",
     ],
-    stalls: &[StallCause {
-        name: "stale lists",
-        words: "callers receive no list, or their lists do not converge on the running instances",
-        source: "Chandra and Toueg, Unreliable Failure Detectors",
-    }],
+    stalls: &[
+        StallCause {
+            name: "stale lists",
+            words: "callers receive no list, or their lists do not converge on the running instances",
+            source: "Chandra and Toueg, Unreliable Failure Detectors",
+        },
+        StallCause {
+            name: "slow leader",
+            words: "etcd's leader is outside the healthy majority, and answers too late for the callers' timeout",
+            source: "etcd documentation, Tuning",
+        },
+    ],
     requests: &["request", "discover"],
     faults: &[
         "instance crash without restart",
@@ -185,6 +193,15 @@ impl Fuzzing for Registry {
             }
         }
         *served == world.registry().caller_ids() && (!is_healed(world) || has_converged(world))
+    }
+
+    /// Heartbeats can keep a leader in office whose reads take longer than a caller waits.
+    fn diagnose(&self, _: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
+        let mut outside = world.registry().server_ids().without(core).iter();
+        let is_slow = world.registry().backend == Backend::Consistent
+            && outside.any(|id| self.status(world, id).role == Role::Leader);
+        let expected = if is_slow { Expected::WhileBroken } else { Expected::Never };
+        Diagnosis { stall: usize::from(is_slow), expected }
     }
 }
 

@@ -101,11 +101,15 @@ impl Check for MonotonicReads {
             }
         }
         let (caller, Cached { listing, from, .. }) = received(world, events)?;
-        let (index, sent) = (listing.index, world.arrival().map_or(world.now(), |(_, sent)| sent));
+        // A duplicate may be of any age.
+        let made =
+            |(id, sent): (sim::PacketId, Micros)| if id.copy() == 0 { sent } else { Micros(0) };
+        let (index, sent) = (listing.index, world.arrival().map_or(world.now(), made));
         let (before, sent_before) = self.last.insert(caller, (index, sent))?;
         (index < before).then(|| {
             let (caller, server) = (world.name(caller), world.name(*from));
-            let cause = if config.backend == Backend::Single && sent_before <= self.booted {
+            let has_restarted = 1 < world.machine(*from).boots && sent_before <= self.booted;
+            let cause = if config.backend == Backend::Single && has_restarted {
                 Some(format!("{server} restarted with an empty registry."))
             } else {
                 config
