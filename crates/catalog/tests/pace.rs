@@ -56,6 +56,7 @@ fn scenarios() -> impl Iterator<Item = SavedRun> {
 
 #[test]
 fn every_planned_sentence_stays_until_it_is_read() {
+    let mut too_long = Vec::new();
     for run in scenarios() {
         let mut audience = Audience::new(&run);
         audience.watch(run.until_us);
@@ -74,8 +75,11 @@ fn every_planned_sentence_stays_until_it_is_read() {
                 run.title
             );
         }
-        assert!(audience.now_ms < 180_000.0, "{} takes {:.0} ms", run.title, audience.now_ms);
+        if 180_000.0 <= audience.now_ms {
+            too_long.push(format!("{} takes {:.0} ms", run.title, audience.now_ms));
+        }
     }
+    assert!(too_long.is_empty(), "{too_long:#?}");
 }
 
 #[test]

@@ -89,33 +89,27 @@
 4.583472s s1 commits entry 16: 2 of 3 servers have it.
 4.583472s s1 applies a transaction whose comparisons hold, and is at revision 13.
 4.603472s c2 receives PUT election/2 = c1, at revision 13.
+4.9s  The faults on the link between s1 and s3 are healed.
 4.951s c1 does not know whether “lease revoke 2” took effect: deadline exceeded.
-6.047485s s3 requests votes for term 5.
-7.540472s s1 steps down as leader of term 4: s3 has a higher term.
-7.647485s s3 requests votes for term 6.
-7.669485s s3 wins term 6 with the votes of s1, s3.
-7.690485s s3 commits entry 17: 2 of 3 servers have it.
-7.690485s s3 restarts the countdown of 2 leases, and adds 1 s.
-8s  The faults on the link between s1 and s3 are healed.
-13.690485s s3 finds that lease 2 has expired.
-13.711485s s3 commits entry 18: 2 of 3 servers have it.
-13.711485s s3 revokes lease 2, and is at revision 14.
-13.731485s c2 receives DELETE election/2, at revision 14.
-13.731485s c2 sends “get election/*” to s2.
-13.791485s c2 receives the reply to “get election/*”: no key.
-13.791485s c2 sends “get election/4” to s2.
-13.851485s c2 receives the reply to “get election/4”: election/4 = c2.
-13.851485s c2 wins the election with election/4, created at revision 3.
-14.151485s c2 sends “txn: put election/4” to s2.
-14.192485s s3 commits entry 19: 2 of 3 servers have it.
-14.192485s s3 applies a transaction whose comparisons hold, and is at revision 15.
-14.212485s c2 receives the reply to “txn: put election/4”: SUCCESS, rev 15.
-14.512485s c2 sends “txn: put election/4” to s2.
-14.553485s s3 commits entry 20: 2 of 3 servers have it.
-14.553485s s3 applies a transaction whose comparisons hold, and is at revision 16.
-14.573485s c2 receives the reply to “txn: put election/4”: SUCCESS, rev 16.
-14.873485s c2 sends “txn: put election/4” to s2.
-14.914485s s3 commits entry 21: 2 of 3 servers have it.
-14.914485s s3 applies a transaction whose comparisons hold, and is at revision 17.
-14.934485s c2 receives the reply to “txn: put election/4”: SUCCESS, rev 17.
-digest 84c6ec3e014e9a08
+9.563472s s1 finds that lease 2 has expired.
+9.584472s s1 commits entry 17: 2 of 3 servers have it.
+9.584472s s1 revokes lease 2, and is at revision 14.
+9.604472s c2 receives DELETE election/2, at revision 14.
+9.604472s c2 sends “get election/*” to s2.
+9.664472s c2 receives the reply to “get election/*”: no key.
+9.664472s c2 sends “get election/4” to s2.
+9.724472s c2 receives the reply to “get election/4”: election/4 = c2.
+9.724472s c2 wins the election with election/4, created at revision 3.
+10.024472s c2 sends “txn: put election/4” to s2.
+10.065472s s1 commits entry 18: 2 of 3 servers have it.
+10.065472s s1 applies a transaction whose comparisons hold, and is at revision 15.
+10.085472s c2 receives the reply to “txn: put election/4”: SUCCESS, rev 15.
+10.385472s c2 sends “txn: put election/4” to s2.
+10.426472s s1 commits entry 19: 2 of 3 servers have it.
+10.426472s s1 applies a transaction whose comparisons hold, and is at revision 16.
+10.446472s c2 receives the reply to “txn: put election/4”: SUCCESS, rev 16.
+10.746472s c2 sends “txn: put election/4” to s2.
+10.787472s s1 commits entry 20: 2 of 3 servers have it.
+10.787472s s1 applies a transaction whose comparisons hold, and is at revision 17.
+10.807472s c2 receives the reply to “txn: put election/4”: SUCCESS, rev 17.
+digest c69b6b2337678bbf

@@ -83,21 +83,4 @@
 18.082s c1 receives the reply to “move-leader s1”: OK.
 18.083s s1 commits entry 10: 2 of 3 servers have it.
 18.083s s1 restarts the countdown of 3 leases, and adds 1 s.
-24s  c1 receives the command “move-leader 2”.
-24s c1 sends “endpoint status” to s1.
-24s c1 sends “endpoint status” to s2.
-24s c1 sends “endpoint status” to s3.
-24.02s c1 receives the reply to “endpoint status”: Raft index 10.
-24.02s c1 sends “move-leader s2” to s1.
-24.02s c1 receives the reply to “endpoint status”: Raft index 10.
-24.02s c1 receives the reply to “endpoint status”: Raft index 10.
-24.03s s1 starts a leadership transfer to s2 and stops accepting requests.
-24.03s s1 sends TimeoutNow to s2.
-24.04s s2 receives TimeoutNow from s1.
-24.04s s2 requests votes for term 5.
-24.051s s1 steps down as leader of term 4: s2 has a higher term.
-24.062s s2 wins term 5 with the votes of s1, s2.
-24.082s c1 receives the reply to “move-leader s2”: OK.
-24.083s s2 commits entry 11: 2 of 3 servers have it.
-24.083s s2 restarts the countdown of 3 leases, and adds 1 s.
-digest 8ef3b240296f6230
+digest f8a6bc570ac1ea1d

@@ -159,7 +159,7 @@ fn a_stale_local_read_violates_linearizability_and_names_its_server() {
         ],
     );
     let mut lab = Lab::played(&run);
-    assert_eq!(verdict(&mut lab), Some(false));
+    assert!(matches!(verdict(&mut lab), Some(Verdict::NotLinearizable(_))));
     let violation = lab.frame().violation.unwrap();
     assert_eq!(
         (violation.invariant.as_str(), violation.at_us / (100 * MS)),
