@@ -1,5 +1,7 @@
 //! Output about members and endpoints. The expected text is that of `etcdctl` 3.4.23.
 
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
+
 use synod_etcdctl::{Header, Health, Invocation, Member, Printed, Reply, Status};
 
 const HEADER: Header = Header {

@@ -165,7 +165,7 @@ impl Diagram {
                     self.fold_repeat(at);
                 }
                 None => {
-                    self.arrows.push(Arrow { message: Rc::clone(message), end, is_repeat: false })
+                    self.arrows.push(Arrow { message: Rc::clone(message), end, is_repeat: false });
                 }
             }
         }

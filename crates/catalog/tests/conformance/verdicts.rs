@@ -125,7 +125,7 @@ fn the_summary_agrees_with_the_check_of_the_history() {
         };
         let variants =
             Deployment::variants(system).into_iter().filter(|_| system.history.is_some());
-        let split = variants.enumerate().flat_map(|(nth, it)| {
+        let split = variants.enumerate().filter_map(|(nth, it)| {
             let of = |duplicates| breach(it.to_string(), split_brain(&it, duplicates)?);
             of(0).or_else(|| (nth == 0).then(|| of(500))?)
         });
