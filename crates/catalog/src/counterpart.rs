@@ -25,7 +25,7 @@ const STEPS_MAX: u32 = 200_000;
 const REPLICAS_MIN: u64 = 4;
 
 /// Translates a run. Each planned action happens at the time at which it happens in the original, and
-/// without its caption, which tells the original's story. [`differences`](crate::differences) lists
+/// without its caption, which tells the original's story. [`differences`](crate::differences()) lists
 /// what could not be carried over.
 pub fn counterpart(saved: &SavedRun, system: &SystemEntry) -> Result<Counterpart, OpenError> {
     let old = crate::find(&saved.lab).expect("an open run has a system");

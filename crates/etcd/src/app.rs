@@ -1,7 +1,7 @@
 //! The program on a client node: recipes and an `etcdctl` console, which share one [`Client`].
 //!
 //! It runs at most one of each recipe at a time. A recipe is a state machine that gives the client
-//! commands through a [`Context`], and recognises its own outputs by their [`CallId`].
+//! commands through a [`Context`], and recognises its own outputs by their [`CallId`](crate::CallId).
 
 mod action;
 mod cache;

@@ -8,7 +8,7 @@ use scene::shapes::{number, points};
 use scene::svg::{Theme, document, text};
 use scene::{Point, Rect};
 
-/// The result of [`draw`](crate::draw).
+/// The result of [`draw`](crate::draw()).
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Drawing {
     /// Width and height, in CSS pixels.

@@ -1,6 +1,6 @@
 //! The sequence diagram of a run, derived from [`lab::StepRecord`]s.
 //!
-//! A [`Diagram`] has lanes, arrows, spans and marks in simulated time. [`draw`] lays it out as a
+//! A [`Diagram`] has lanes, arrows, spans and marks in simulated time. [`draw()`] lays it out as a
 //! [`Drawing`], which the page paints on a canvas and [`svg`] writes as a document.
 //!
 //! Invariant: no protocol is named here.
