@@ -22,7 +22,7 @@ export function recorded(name) {
   const story = readFileSync(place + name.replace(".toml", ".story"), "utf8");
   const [, number, unit] = text.match(/^until = "([\d.]+)(ms|s)"$/m);
   const untilUs = Number(number) * (unit === "s" ? 1e6 : 1e3);
-  const expect = text.match(/^expect = "(.*)"$/m)?.[1] ?? "holds";
+  const expect = text.match(/^expect = "(.*)"$/m)?.[1].replace(/^breaks /, "violates ") ?? "holds";
   return { text, untilUs, expect, digest: story.match(/^digest ([0-9a-f]{16})$/m)[1] };
 }
 

@@ -32,7 +32,7 @@ test("scenarios have the digest and the verdict that they have without a browser
     assert.equal(await here(), digest, `${name}, forward`);
     const { lamps: invariants, skipped } = (await state()).frame;
     const violated = invariants.filter((it) => it.state === "Broken").map((it) => it.name);
-    const expected = expect.replace(/^breaks /, "");
+    const expected = expect.replace(/^violates /, "");
     assert.ok(expect === "holds" ? violated.length === 0 : violated.includes(expected), `${name}: ${expect}, but ${violated}`);
     assert.deepEqual(skipped, [], name);
     await arrive(seek, untilUs / 3);

@@ -12,7 +12,7 @@ use crate::api::{Reply, Request, Response, Watch};
 /// The keys of the plain requests. Nothing else in the workload writes them.
 const KEYS: [&str; 3] = ["app/a", "app/b", "app/c"];
 /// The keys that are written under leases, and deleted together.
-const LEASED_KEYS: [&str; 2] = ["app/ttl/a", "app/tmp/b"];
+const LEASED_KEYS: [&str; 2] = ["app/ttl/a", "app/ttl/b"];
 
 /// The requests that a client makes by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
