@@ -8,7 +8,7 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /** The limit of every wait. Only a failing test reaches it, so it allows for a heavily loaded machine. */
-export const TIMEOUT_MS = 60000;
+export const TIMEOUT_MS = 20000;
 const POLL_MS = 25;
 
 /** Repeats `check` until it does not throw, and returns its result. It must only read the page. */

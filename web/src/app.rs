@@ -35,7 +35,7 @@ mod view;
 
 use catalog::glossary::Word;
 use lab::Difference;
-use sim::saved::SavedRun;
+use saved::SavedRun;
 use yew::html::Scope;
 use yew::{AttrValue, Callback, Component, Context, Html, NodeRef};
 

@@ -4,8 +4,8 @@ mod key;
 mod table;
 
 use lab::{Flaw, Goal, Selection, Shows};
+use saved::Arrangement;
 use scene::{ActorId, Folding};
-use sim::saved::Arrangement;
 pub(crate) use table::{Action, Area, INTENTS, Row, row_of};
 
 use crate::ports::keyboard::{Focus, Press};

@@ -1,8 +1,8 @@
 //! Job A as the page runs it: behind the trait object `lab::Simulation`, with history and monitors.
 
 use lab::{OpensAt, Simulation, Stop};
+use saved::{SavedRun, Setting};
 use sim::delay::Delay;
-use sim::saved::{SavedRun, Setting};
 
 use crate::{FIRST_REQUEST, REQUEST_EVERY};
 

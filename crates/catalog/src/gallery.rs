@@ -1,7 +1,7 @@
 //! The gallery: the scenarios as the page lists them, their thumbnails, and a search over them.
 
 use lab::{Flaw, Frame, Scenario, Shows, Stop, SystemEntry, Travel, TreeLook, TreeView, Window};
-use sim::saved::{Expect, SavedRun, file, pair};
+use saved::{Expect, SavedRun, file, pair};
 
 /// A scenario of the gallery.
 #[derive(Clone, Debug, PartialEq, Eq)]

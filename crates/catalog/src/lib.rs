@@ -16,7 +16,7 @@ mod settings;
 pub mod slices;
 
 use lab::{Metrics, Scenario, Simulation, Stop, SystemEntry, Travel, Window};
-use sim::saved::SavedRun;
+use saved::SavedRun;
 
 pub use counterpart::{Counterpart, counterpart, to_anybody};
 pub use differences::differences;
@@ -64,9 +64,8 @@ pub fn scenarios() -> impl Iterator<Item = &'static Scenario> {
 /// The scenario or comparison with this name or title, in any letter case.
 pub fn scenario(name: &str) -> Option<&'static Scenario> {
     let name = letters(name);
-    let has_title = |it: &&Scenario| {
-        sim::saved::file::read(it.toml).is_ok_and(|run| letters(&run.title) == name)
-    };
+    let has_title =
+        |it: &&Scenario| saved::file::read(it.toml).is_ok_and(|run| letters(&run.title) == name);
     scenarios().find(|it| letters(it.slug) == name).or_else(|| scenarios().find(has_title))
 }
 

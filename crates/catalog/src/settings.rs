@@ -1,7 +1,7 @@
 //! Settings across systems: which of them mean the same, and how to read and change them in a run.
 
 use lab::{SettingForm, SystemEntry};
-use sim::saved::{SavedRun, Setting};
+use saved::{SavedRun, Setting};
 
 /// The keys of the cluster size.
 const SIZE: &[&str] = &["servers", "replicas"];

@@ -2,9 +2,9 @@
 //! covered, cut or missing, and no link runs through a node.
 
 use lab::{Stop, Travel, Window};
+use saved::SavedRun;
 use scene::layout::{Body, Layout, Place, Plan, Token, Traffic};
 use scene::{Rect, Scene, StateLine};
-use sim::saved::SavedRun;
 use synod_catalog::{SYSTEMS, comparisons, gallery};
 
 const DESKTOP: (f64, f64) = (1280.0, 450.0);

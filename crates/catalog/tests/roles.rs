@@ -2,7 +2,7 @@
 //! are the same everywhere.
 
 use lab::{PlanState, Stop, Travel, Window};
-use sim::saved::file;
+use saved::file;
 
 const SCRIPT: &str = r#"
 [[action]]

@@ -6,7 +6,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 use lab::{Frame, InvariantState, PlanState, Scenario, Simulation, Stop, Travel, Window};
-use sim::saved::{Expect, SavedRun, duration::show_us, file, link};
+use saved::{Expect, SavedRun, duration::show_us, file, link};
 
 const DESCRIBED: [&str; 6] = ["etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
 

@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 use lab::{PlanState, Stop, Travel, Window};
-use sim::saved::{Action, SavedRun, duration, file};
+use saved::{Action, SavedRun, duration, file};
 use synod_catalog::SYSTEMS;
 
 /// A way to do each task: how long after the task is set, and what the reader does.

@@ -7,8 +7,8 @@ use std::ops::ControlFlow;
 
 use lab::Flaw;
 use lab::fuzz::{Found, Fuzzer, Outcome};
+use saved::duration::show_us;
 use serde_json::json;
-use sim::saved::duration::show_us;
 
 use crate::fuzz::{Fuzz, violation_json};
 use crate::progress::Progress;

@@ -5,10 +5,10 @@ use std::path::Path;
 
 use clap::ValueEnum;
 use lab::{Simulation, Stop, Travel};
+use saved::SavedRun;
 use scene::layout::arrange;
 use scene::svg::{self, Theme};
 use sequence::{Export, Filter, Format};
-use sim::saved::SavedRun;
 
 use crate::{Failure, output, play, source, values};
 

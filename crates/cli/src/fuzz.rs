@@ -7,8 +7,8 @@ use std::ops::{ControlFlow, Range};
 
 use lab::SystemEntry;
 use lab::fuzz::{Count, Found, Fuzzer, Outcome, Report};
+use saved::duration::show_us;
 use serde_json::{Value, json};
-use sim::saved::duration::show_us;
 
 use crate::batch::Jobs;
 use crate::progress::Progress;

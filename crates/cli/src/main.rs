@@ -74,8 +74,8 @@ fn carry_out(command: Command) -> Result<u8, Failure> {
         }
         Command::Show { run } => {
             let text = match source::open_both(&run)? {
-                (first, Some(second)) => sim::saved::pair::write(&first, &second),
-                (saved, None) => sim::saved::file::write(&saved),
+                (first, Some(second)) => saved::pair::write(&first, &second),
+                (saved, None) => saved::file::write(&saved),
             };
             write!(out, "{text}")?;
         }

@@ -7,9 +7,9 @@ use std::io::{self, Write};
 use lab::fuzz::{LINEARIZABILITY, PROGRESS};
 use lab::search::{Bounds, Counterexample, Disks, End, ModelChecker, Progress, Timeouts};
 use lab::{Flaw, SystemEntry};
+use saved::alias::{standard_key, stored_key};
+use saved::{ClockMode, SavedRun, Setting};
 use serde_json::json;
-use sim::saved::alias::{standard_key, stored_key};
-use sim::saved::{ClockMode, SavedRun, Setting};
 
 use crate::{Failure, output, progress, source, values};
 

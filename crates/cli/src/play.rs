@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use catalog::{MetricSpread, Seeds};
 use lab::trace::{End, Task, TraceError};
 use lab::{Alert, Frame, OpensAt, Simulation, Stop, Travel};
-use sim::saved::SavedRun;
+use saved::SavedRun;
 
 use crate::batch::Jobs;
 use crate::memory::MemoryLimit;

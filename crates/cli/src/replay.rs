@@ -4,7 +4,7 @@ use std::ffi::OsString;
 use std::io::Write;
 
 use lab::SystemEntry;
-use sim::saved::text::line_ends;
+use saved::text::line_ends;
 
 use crate::{Failure, source, values};
 

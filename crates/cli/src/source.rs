@@ -5,7 +5,7 @@ use std::fs;
 use std::io::{self, Read};
 use std::path::Path;
 
-use sim::saved::{self, BadFile, SavedRun, file, is_link, link, pair, text};
+use saved::{BadFile, SavedRun, file, is_link, link, pair, text};
 
 use crate::{Failure, values};
 

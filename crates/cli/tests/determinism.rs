@@ -2,8 +2,8 @@
 //! and through a file.
 
 use lab::{Simulation, Stop, Travel};
+use saved::{SavedRun, file, link};
 use serde_json::Value;
-use sim::saved::{SavedRun, file, link};
 
 use crate::common::synod;
 

@@ -9,8 +9,8 @@ use std::path::{Path, PathBuf};
 use lab::kit::Cluster;
 use lab_raft::ClusterConfig;
 use protocol::Micros;
+use saved::{SavedRun, alias, file, normalize};
 use serde_json::{Value, json};
-use sim::saved::{SavedRun, alias, file, normalize};
 use sim::{Setup, World};
 use verify::{ActionError, Subject};
 
@@ -115,7 +115,7 @@ fn every_word_that_is_read_is_explained() {
     let document = text("docs/scenario.md");
     let faults = text("crates/sim/src/fault_words.rs");
     let script = text("crates/lab-raft/src/script.rs");
-    let files = text("crates/sim/src/saved/file/read.rs");
+    let files = text("crates/saved/src/file/read.rs");
     let common = text("crates/lab/src/kit/script.rs");
     let roles = text("crates/lab/src/kit/roles.rs");
     let verbs = quoted(&faults, "pub fn parse(", "fn heal(");

@@ -5,8 +5,8 @@ use std::fmt::Write;
 
 use lab::trace::{End, Task};
 use lab::{MetricTable, Metrics, OpensAt, Stop, Travel, Window};
+use saved::{SavedRun, read};
 use serde_json::Value;
-use sim::saved::{SavedRun, read};
 
 /// What the trace says, in plain counts.
 #[derive(Debug, Default, PartialEq)]

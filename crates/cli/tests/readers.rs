@@ -10,7 +10,6 @@ use lab::history::{self, BadLine};
 use lab::linear::Model;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use sim::saved;
 
 const SCENARIOS: &[&str] = &[
     include_str!("../../lab-raft/scenarios/leader-crash.toml"),

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use sim::saved::{ClockMode, Intervention, SavedRun, link};
+use saved::{ClockMode, Intervention, SavedRun, link};
 
 use crate::common::synod;
 

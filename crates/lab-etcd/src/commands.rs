@@ -7,9 +7,9 @@ use etcdctl::{Invocation, ParseError, quote};
 use lab::kit::{self, Cluster, CommandLine, Config};
 use mvcc::Bytes;
 use protocol::NodeId;
+use saved::check::TEXT_MAX;
 use scene::ConsolePanel;
 use sim::World;
-use sim::saved::check::TEXT_MAX;
 use verify::ActionError;
 
 use crate::nodes::{self, Nodes};

@@ -7,7 +7,7 @@ use lab::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, Fuzzer};
 use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::Change;
-use sim::saved::Setting;
+use saved::Setting;
 use sim::{Event, World};
 use verify::Rng;
 

@@ -3,7 +3,7 @@
 use lab::kit::AsFacts;
 use lab::search::ModelChecker;
 use lab::{Scenario, Shows, SystemEntry};
-use sim::saved::{Action, SavedRun, Trigger};
+use saved::{Action, SavedRun, Trigger};
 
 use crate::flaws::FLAWS;
 use crate::fuzzing::FUZZER;

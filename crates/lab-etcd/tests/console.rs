@@ -2,7 +2,7 @@
 
 use lab::OpensAt;
 use lab::kit::CommandLine;
-use sim::saved::{file, link, normalize};
+use saved::{file, link, normalize};
 use synod_lab_etcd::Etcd;
 
 use crate::harness::Lab;

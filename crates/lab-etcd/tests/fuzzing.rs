@@ -2,7 +2,7 @@
 
 use lab::fuzz::Report;
 use lab::{Stop, Travel, Window};
-use sim::saved::link;
+use saved::link;
 use synod_lab_etcd::ENTRY;
 
 #[test]

@@ -1,9 +1,9 @@
 //! A cluster that a test drives through the consoles of its clients.
 
 use lab::{Simulation, Stop, Travel, Window};
+use saved::{SavedRun, Setting};
 use scene::Panel;
 use sim::delay::Delay;
-use sim::saved::{SavedRun, Setting};
 use synod_lab_etcd::ENTRY;
 
 /// Long enough for a recipe to take several steps through the log.

@@ -1,8 +1,8 @@
 //! The picture shows the messages, the state of each server, and the quorum that it is collecting.
 
 use lab::{Travel, Window};
+use saved::{SavedRun, file};
 use scene::{Scene, Tally};
-use sim::saved::{SavedRun, file};
 use synod_lab_multipaxos::{ENTRY, SCENARIOS};
 
 fn scene_at(run: &SavedRun, at_us: u64) -> Scene {

@@ -213,8 +213,8 @@ fn kept_promises(world: &World<Cluster>, past: &Past) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use saved::SavedRun;
     use sim::Setup;
-    use sim::saved::SavedRun;
     use verify::Subject;
 
     use super::*;

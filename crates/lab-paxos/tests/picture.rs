@@ -8,7 +8,7 @@ use synod_lab_paxos::ENTRY;
 /// disks take 1 ms.
 fn adopted_value(more: &str, at_us: u64) -> Scene {
     let text = include_str!("../scenarios/adopted-value.toml");
-    let run = sim::saved::file::read(text).expect("a scenario is valid");
+    let run = saved::file::read(text).expect("a scenario is valid");
     let mut lab = (ENTRY.open)(&run).expect("a scenario opens");
     if !more.is_empty() {
         lab.travel(Travel::To(122_500), u32::MAX);

@@ -5,7 +5,7 @@ use lab::kit::Cluster;
 use lab::{SystemView, Weight};
 use paxos::Node;
 use protocol::{Micros, NodeId};
-use sim::saved::{SavedRun, Setting};
+use saved::{SavedRun, Setting};
 use sim::{Choice, Event, Fault, Setup, Step, World};
 use synod_lab_paxos::Paxos;
 use verify::{Plan, RandomFaults, Run, Subject};

@@ -3,7 +3,7 @@
 use lab::fuzz::Fuzzer;
 use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
-use sim::saved::SavedRun;
+use saved::SavedRun;
 
 use crate::checks::FUZZ;
 use crate::flaws::FLAWS;

@@ -1,7 +1,7 @@
 //! The standard commands for Byzantine behaviour are aliases of the stored ones.
 
 use lab::{PlanState, Travel, Window};
-use sim::saved::file;
+use saved::file;
 use synod_lab_pbft::ENTRY;
 
 /// The digest of a short run in which s1 gets this command. None if the command is not carried out.

@@ -40,8 +40,7 @@ fn every_note_of_a_fuzz_run_has_its_sentence() {
 
 #[test]
 fn before_the_first_request_no_replica_has_got_anywhere() {
-    let run =
-        sim::saved::file::read("lab = \"pbft\"\n[config]\nthink = \"off\"").expect("it is valid");
+    let run = saved::file::read("lab = \"pbft\"\n[config]\nthink = \"off\"").expect("it is valid");
     let mut lab = (ENTRY.open)(&run).expect("it opens");
     lab.travel(Travel::To(5_000), 1_000);
     let scene = lab.frame(lab::Window::default()).scene;

@@ -1,7 +1,7 @@
 //! The message counts in the scenario with thirteen replicas match the metrics.
 
 use lab::{Travel, Window};
-use sim::saved::{SavedRun, Setting, file};
+use saved::{SavedRun, Setting, file};
 use synod_lab_pbft::ENTRY;
 
 const PHASES: [&str; 3] = ["pre-prepare", "prepare", "commit"];

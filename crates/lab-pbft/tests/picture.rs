@@ -1,8 +1,8 @@
 //! The picture shows requests by letter and colour, quorums as they fill, and Byzantine replicas.
 
 use lab::{Stop, Travel, Window};
+use saved::file;
 use scene::{Actor, Panel, Scene, Shape, Tally, Tone};
-use sim::saved::file;
 use synod_lab_pbft::ENTRY;
 
 fn scene_at(slug: &str, at_us: u64) -> Scene {

@@ -5,8 +5,8 @@ use std::rc::Rc;
 use kv::How;
 use lab::kit::{Config, NodeGroup, Roster, Settings};
 use protocol::{Micros, NodeId, Span};
-use sim::saved::Setting;
-use sim::saved::duration::show_us;
+use saved::Setting;
+use saved::duration::show_us;
 use verify::Named;
 
 use crate::flaws::{FLAWS, KINDS};
@@ -226,7 +226,7 @@ mod tests {
         ] {
             let error = ClusterConfig::read(&[setting(key, value)]).unwrap_err();
             assert!(
-                error.contains(part) && error.contains(sim::saved::alias::standard_key(key)),
+                error.contains(part) && error.contains(saved::alias::standard_key(key)),
                 "{error}"
             );
         }

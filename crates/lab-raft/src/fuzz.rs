@@ -7,7 +7,7 @@ use lab::kit::{Cluster, Config, FuzzSpec, Fuzzing, Memo, Node, Note, notes};
 use protocol::{Micros, NodeId, NodeSet, SortedMap, Span};
 use raft::{Index, Term};
 use raft_view::HasRaft;
-use sim::saved::{SavedRun, Setting};
+use saved::{SavedRun, Setting};
 use sim::{Choice, Event, World};
 use verify::Rng;
 use verify::fuzz::{self, Diagnosis, FaultProfile, Fuzzer};

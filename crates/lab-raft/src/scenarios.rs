@@ -1,7 +1,7 @@
 //! The entry of this lab in the catalog, and its scenario files.
 
 use lab::{Scenario, SystemEntry};
-use sim::saved::SavedRun;
+use saved::SavedRun;
 
 use crate::flaws::FLAWS;
 use crate::fuzz::FUZZER;

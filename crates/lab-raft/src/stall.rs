@@ -169,7 +169,7 @@ pub(crate) fn search(config: &ClusterConfig) -> Micros {
 
 #[cfg(test)]
 mod tests {
-    use sim::saved::SavedRun;
+    use saved::SavedRun;
     use sim::{Setup, Step};
     use verify::Subject;
 

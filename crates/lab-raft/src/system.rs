@@ -12,7 +12,7 @@ use lab::{RequestEvent, Role, Status, Texts};
 use protocol::{Micros, NodeId, NodeSet};
 use raft::{Entry, Index, Raft};
 use raft_view::HasRaft;
-use sim::saved::Setting;
+use saved::Setting;
 use sim::{Choice, Event, Step, World};
 use verify::linear::{Ending, Heard};
 use verify::{ChangeSet, Monitor, Named};

@@ -6,7 +6,7 @@ use lab::{
     Change, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, SystemView, Travel,
 };
 use protocol::Micros;
-use sim::saved::{SavedRun, Setting};
+use saved::{SavedRun, Setting};
 use sim::{Event, Setup, System, World};
 use synod_lab_raft::{ClusterConfig, RaftKv};
 use verify::{ActionError, Named, Plan, Run, Subject};
@@ -88,7 +88,7 @@ fn only_what_is_sent_can_be_lost_by_kind() {
 fn nothing_is_sent_that_is_not_among_the_kinds() {
     let mut seen = std::collections::BTreeSet::new();
     for scenario in synod_lab_raft::SCENARIOS {
-        let saved = sim::saved::file::read(scenario.toml).expect("the file is valid");
+        let saved = saved::file::read(scenario.toml).expect("the file is valid");
         let config = Cluster::read(RaftKv::WHICH, &saved).expect("its settings are");
         let plan = Plan::<Cluster>::read(&saved, &config).expect("its script is known");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };

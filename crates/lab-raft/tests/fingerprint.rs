@@ -2,8 +2,8 @@
 
 use lab::kit::{Cluster, Node};
 use protocol::{Micros, NodeId};
+use saved::Network;
 use sim::delay::Delay;
-use sim::saved::Network;
 use sim::{Choice, Fault, PacketId, Setup, Step, World};
 use synod_lab_raft::ClusterConfig;
 

@@ -3,7 +3,7 @@
 
 use lab::kit::Cluster;
 use protocol::Micros;
-use sim::saved::link;
+use saved::link;
 use sim::{Setup, World};
 use synod_lab_raft::RaftKv;
 use verify::{Named, Plan, Run, Subject};

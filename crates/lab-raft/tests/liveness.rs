@@ -3,7 +3,7 @@
 
 use lab::kit::Cluster;
 use protocol::Micros;
-use sim::saved::{Intervention, SavedRun, link};
+use saved::{Intervention, SavedRun, link};
 use sim::{Setup, World};
 use synod_lab_raft::{FUZZER, RaftKv, stall};
 use verify::fuzz::{Fuzzed, Outcome, PROGRESS, Report};

@@ -1,7 +1,7 @@
 //! Scheduling by hand: the clock stands still, and the reader picks every event from an inbox.
 
 use lab::{Goal, MenuGroup, Simulation, Stop, Travel};
-use sim::saved::{ClockMode, SavedRun};
+use saved::{ClockMode, SavedRun};
 
 fn open(clock: ClockMode) -> Box<dyn Simulation> {
     let run = SavedRun { clock, ..synod_lab_raft::first() };

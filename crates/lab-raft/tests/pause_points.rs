@@ -2,7 +2,7 @@
 
 use lab::kit::Cluster;
 use lab::{Frame, NextPausePoint, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
-use sim::saved::{Expect, SavedRun, file};
+use saved::{Expect, SavedRun, file};
 use synod_lab_raft::RaftKv;
 use verify::Named;
 

@@ -2,8 +2,8 @@
 
 use lab::kit::Cluster;
 use lab::{RunController, Simulation, Stop, Travel, Window};
+use saved::{SavedRun, file};
 use scene::{Actor, Panel, Scene};
-use sim::saved::{SavedRun, file};
 use synod_lab_raft::{RaftKv, SCENARIOS, first};
 use verify::Named;
 

@@ -6,7 +6,7 @@ use lab::{
     Change, InvariantState, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, Travel,
 };
 use protocol::majority;
-use sim::saved::SavedRun;
+use saved::SavedRun;
 use synod_lab_raft::RaftKv;
 use verify::Named;
 

@@ -3,8 +3,8 @@
 
 use lab::kit::Node;
 use protocol::{Micros, NodeId};
+use saved::Network;
 use sim::delay::Delay;
-use sim::saved::Network;
 use sim::{Choice, Fault, PacketId, Setup};
 use synod_lab_raft::ClusterConfig;
 use synod_lab_raft::coverage::CoverageGoal;

@@ -2,7 +2,7 @@
 
 use lab::kit::Cluster;
 use lab::{InvariantState, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
-use sim::saved::{Expect, SavedRun, Trigger, file, link};
+use saved::{Expect, SavedRun, Trigger, file, link};
 use synod_lab_raft::{RaftKv, SCENARIOS};
 use verify::Named;
 

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use lab::kit::Cluster;
 use lab::{InvariantState, PlanState, RunController, Scenario, Simulation, Stop, Travel};
-use sim::saved::{Action, Expect, duration::show_us, file, link};
+use saved::{Action, Expect, duration::show_us, file, link};
 use synod_lab_raft::{RaftKv, SCENARIOS};
 use verify::Named;
 

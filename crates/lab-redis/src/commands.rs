@@ -3,9 +3,9 @@
 use lab::kit::{self, Cluster, CommandLine, Config};
 use protocol::{Micros, NodeId};
 use redis::{Action, Bytes, Client, Command, Exchange, Reply, join_line, split_line};
+use saved::duration::{parse_us, show_us};
 use scene::ConsolePanel;
 use sim::World;
-use sim::saved::duration::{parse_us, show_us};
 use verify::ActionError;
 
 use crate::nodes::{self, Nodes};

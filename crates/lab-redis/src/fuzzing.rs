@@ -4,8 +4,8 @@ use lab::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, StallCause};
 use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo, pick_node};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use redis::Deployment;
+use saved::Setting;
 use sim::World;
-use sim::saved::Setting;
 use verify::Rng;
 
 use crate::nodes::{self, Nodes};

@@ -1,7 +1,7 @@
 //! Typed commands and settings: good ones survive in links and files, bad ones change nothing.
 
 use lab::OpensAt;
-use sim::saved::{file, link, normalize};
+use saved::{file, link, normalize};
 use synod_lab_redis::ENTRY;
 
 use crate::harness::{Lab, saved};

@@ -2,7 +2,7 @@
 
 use lab::fuzz::Report;
 use lab::{Stop, Travel};
-use sim::saved::link;
+use saved::link;
 use synod_lab_redis::ENTRY;
 
 use crate::harness::Lab;

@@ -1,9 +1,9 @@
 //! A run that a test drives as a user would.
 
 use lab::{Frame, Simulation, Stop, Travel, Window};
+use saved::{SavedRun, Setting, file};
 use scene::{Actor, Panel};
 use sim::delay::Delay;
-use sim::saved::{SavedRun, Setting, file};
 use synod_lab_redis::{ENTRY, SCENARIOS};
 
 pub(crate) struct Lab(pub(crate) Box<dyn Simulation>);

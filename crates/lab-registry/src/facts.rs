@@ -4,9 +4,9 @@ use lab::kit::{Cluster, Fields, facts};
 use lab::{Fact, FactGroup};
 use protocol::{NodeId, NodeSet};
 use registry::{Backend, Caller, Endpoint, Instance, Node, Phase, Server};
+use saved::duration::show_us;
 use scene::TablePanel;
 use sim::World;
-use sim::saved::duration::show_us;
 
 use crate::message::health;
 use crate::nodes::Nodes;

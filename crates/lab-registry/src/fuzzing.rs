@@ -5,7 +5,7 @@ use lab::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, StallCause};
 use lab::kit::{self, Cluster, Description, FuzzSpec, Fuzzing, Memo};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use registry::{Backend, Behaviour, CallerNote, Note, Phase, Server};
-use sim::saved::Setting;
+use saved::Setting;
 use sim::{ActiveFaults, Event, World};
 use verify::Rng;
 

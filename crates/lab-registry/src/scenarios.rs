@@ -3,7 +3,7 @@
 use lab::fuzz::Fuzzer;
 use lab::kit::AsFacts;
 use lab::{Scenario, SystemEntry};
-use sim::saved::{SavedRun, Setting};
+use saved::{SavedRun, Setting};
 
 use crate::flaws::FLAWS;
 use crate::fuzzing::FUZZ;

@@ -1,6 +1,6 @@
 //! The consoles and the settings: what they print, and how they refuse bad input.
 
-use sim::saved::{Setting, normalize};
+use saved::{Setting, normalize};
 use synod_lab_registry::ENTRY;
 
 use crate::deployment::{BACKENDS, saved};

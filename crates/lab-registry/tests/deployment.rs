@@ -3,8 +3,8 @@
 use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, NodeSet};
 use registry::{CallerNote, Config, Health, Node, Note, Output};
+use saved::{SavedRun, Setting};
 use sim::delay::Delay;
-use sim::saved::{SavedRun, Setting};
 use sim::{Event, Setup, Step, World};
 use synod_lab_registry::Registry;
 use verify::{Named, Plan, Run, Subject};

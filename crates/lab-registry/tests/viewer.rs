@@ -1,8 +1,8 @@
 //! A run as the page sees it: frames, consoles and metrics.
 
 use lab::{Frame, Simulation, Stop, Travel, Window};
+use saved::{SavedRun, file};
 use scene::{ChartPanel, Panel};
-use sim::saved::{SavedRun, file};
 use synod_lab_registry::{ENTRY, SCENARIOS};
 
 use crate::deployment::saved;

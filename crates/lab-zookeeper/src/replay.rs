@@ -7,9 +7,9 @@ use lab::json_lines::object;
 use lab::kit::{Cluster, Node};
 use lab::replay::{BadRecording, Difference, ReplayFn, Replayed};
 use protocol::{Micros, NodeId};
+use saved::Network;
 use serde_json::{Value, json};
 use sim::delay::Delay;
-use sim::saved::Network;
 use sim::{Choice, Event, Setup, Step, World};
 use zookeeper::{Answer, ClientCommand, Config, Outcome, Output, SessionState, command};
 

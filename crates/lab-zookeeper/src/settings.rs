@@ -6,7 +6,7 @@
 
 use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values};
 use protocol::{Micros, NodeId};
-use sim::saved::duration::show_us;
+use saved::duration::show_us;
 use zookeeper::{ClientConfig, Config, Connects, Service};
 
 use crate::flaws::{FLAWS, KINDS, Kind};
@@ -214,7 +214,7 @@ fn roster(config: &Config) -> Roster {
 
 #[cfg(test)]
 mod tests {
-    use sim::saved::Setting;
+    use saved::Setting;
 
     use super::*;
 
@@ -246,7 +246,7 @@ mod tests {
         let document = include_str!("../../../docs/scenario.md");
         let (_, ours) = document.split_once("## ZooKeeper").expect("it has a part of its own");
         for setting in SETTINGS {
-            let key = sim::saved::alias::standard_key(setting.key);
+            let key = saved::alias::standard_key(setting.key);
             assert!(ours.contains(&format!("| `{key}` |")), "{key}");
         }
         for flaw in FLAWS {

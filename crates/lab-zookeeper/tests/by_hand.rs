@@ -3,7 +3,7 @@
 //! clock are in `search.rs`.
 
 use lab::{Stop, Travel};
-use sim::saved::{Intervention, SavedRun, Setting, link};
+use saved::{Intervention, SavedRun, Setting, link};
 use synod_lab_zookeeper::ENTRY;
 
 /// A run by hand, with default settings, network and disks. Of the three servers, s3 is elected

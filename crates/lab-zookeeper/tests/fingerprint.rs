@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use lab::kit::{Cluster, Node};
 use protocol::{Micros, NodeId};
+use saved::{Network, SavedRun, Setting};
 use sim::delay::Delay;
-use sim::saved::{Network, SavedRun, Setting};
 use sim::{Choice, Event, Fault, PacketId, Setup, Step, World};
 use synod_lab_zookeeper::ZooKeeper;
 use verify::Subject;

@@ -8,7 +8,7 @@ use lab::kit::Cluster;
 use lab::{
     InvariantState, PlanState, RunController, Scenario, Selection, Simulation, Stop, Travel, Window,
 };
-use sim::saved::{Action, Expect, duration::show_us, file, link};
+use saved::{Action, Expect, duration::show_us, file, link};
 use synod_lab_zookeeper::{ENTRY, SCENARIOS, ZooKeeper};
 
 /// The scenarios that play by themselves. A task waits for the reader.
@@ -230,16 +230,16 @@ fn an_epoch_in_which_nothing_is_proposed_is_only_established() {
 
 #[test]
 fn stat_prints_the_fields_of_zk_cli() {
-    let act = |ms: u64, words: &str| sim::saved::Intervention {
+    let act = |ms: u64, words: &str| saved::Intervention {
         at_us: ms * 1_000,
         nth: 0,
         words: words.to_owned(),
     };
-    let run = sim::saved::SavedRun {
-        config: vec![sim::saved::Setting { key: "clients".to_owned(), value: "1".to_owned() }],
+    let run = saved::SavedRun {
+        config: vec![saved::Setting { key: "clients".to_owned(), value: "1".to_owned() }],
         interventions: vec![act(500, "c1 create -e /a xyz"), act(800, "c1 stat /a")],
         until_us: 1_500_000,
-        ..sim::saved::SavedRun::new("zookeeper")
+        ..saved::SavedRun::new("zookeeper")
     };
     let mut lab = RunController::<Cluster>::open_as(&ZooKeeper, &run).expect("the run is valid");
     while lab.travel(Travel::To(run.until_us), 1_000).stop == Stop::Budget {}

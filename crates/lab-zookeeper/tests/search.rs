@@ -9,7 +9,7 @@ use std::hash::Hasher;
 use lab::kit::{Cluster, Node};
 use lab::{Stop, Travel};
 use protocol::NodeId;
-use sim::saved::{ClockMode, Intervention, SavedRun, Setting, link};
+use saved::{ClockMode, Intervention, SavedRun, Setting, link};
 use sim::{Choice, Fault, FixedHasher, Setup, Step, World};
 use synod_lab_zookeeper::{ENTRY, MODEL_CHECKER, ZooKeeper};
 use verify::search::{Bounds, Counterexample, End, Progress, Timeouts};

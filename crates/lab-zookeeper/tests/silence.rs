@@ -2,8 +2,8 @@
 //! hears nobody, keeps resending its vote.
 
 use lab::{Stop, Travel, Window};
+use saved::{Intervention, SavedRun};
 use sim::delay::Delay;
-use sim::saved::{Intervention, SavedRun};
 use synod_lab_zookeeper::ENTRY;
 
 #[test]

@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use lab::kit::{Cluster, Node, Value};
 use protocol::{Micros, NodeId};
+use saved::{Network, SavedRun};
 use sim::delay::Delay;
-use sim::saved::{Network, SavedRun};
 use sim::{Choice, Event, Fault, Setup, Step, World};
 use verify::{Plan, RandomFaults, Run, Subject};
 use zab::GaveUp;

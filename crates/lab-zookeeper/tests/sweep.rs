@@ -2,7 +2,7 @@
 
 use lab::kit::Cluster;
 use protocol::Micros;
-use sim::saved::{SavedRun, link};
+use saved::{SavedRun, link};
 use sim::{Setup, World};
 use synod_lab_zookeeper::{FUZZER, ZooKeeper};
 use verify::fuzz::{Outcome, PROGRESS, Report};

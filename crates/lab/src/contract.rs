@@ -11,10 +11,10 @@ use std::fmt;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
+use saved::SavedRun;
+use saved::check::Place;
 use scene::{ActorId, Folding, Scene, Tone, TreeDrawing, Window};
 use serde::Serialize;
-use sim::saved::SavedRun;
-use sim::saved::check::Place;
 
 pub use ahead::NextPausePoint;
 pub use choices::{

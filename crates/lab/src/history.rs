@@ -3,8 +3,8 @@
 
 use std::io::Write;
 
+use saved::SavedRun;
 use serde::Serialize;
-use sim::saved::SavedRun;
 use verify::Named;
 use verify::linear::{Call, Ending, HasHistory, Model, Operation, Record, Value};
 

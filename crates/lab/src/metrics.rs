@@ -3,8 +3,8 @@
 
 use std::fmt;
 
+use saved::duration::show_us;
 use serde::Serialize;
-use sim::saved::duration::show_us;
 
 mod alerts;
 mod counts;

@@ -4,8 +4,8 @@
 //! `checkpoints`, `pause_points` and `epochs` hold only what the current plan produces.
 
 use protocol::Micros;
-use sim::saved::check::Place;
-use sim::saved::{Expect, Moment, RecordedDigest, SavedRun};
+use saved::check::Place;
+use saved::{Expect, Moment, RecordedDigest, SavedRun};
 use sim::{Checkpoints, Setup, Step, Steps, Trace, World};
 use verify::{Named, Plan, Run, Turn};
 
@@ -68,7 +68,7 @@ pub struct RunController<S: SystemView> {
     /// The last single step, by its number: what happened in it.
     stepped: Option<(u64, String)>,
     recorded_digests: Vec<Option<u16>>,
-    redo: Vec<sim::saved::Intervention>,
+    redo: Vec<saved::Intervention>,
     branches: Vec<SavedBranch>,
     branches_opened: u32,
     violation_reported: u64,
@@ -87,7 +87,7 @@ struct Epoch {
 /// An abandoned branch of the run.
 struct SavedBranch {
     number: u32,
-    interventions: Vec<sim::saved::Intervention>,
+    interventions: Vec<saved::Intervention>,
     recorded_digests: Vec<Option<u16>>,
     from: Micros,
     tip: Micros,
@@ -108,14 +108,14 @@ impl<S: SystemView> RunController<S> {
     /// Opens a saved run of one of the systems that share this type.
     pub fn open_as(which: S::SystemRef, saved: &SavedRun) -> Result<Self, OpenError> {
         let refused = |words: String, place| OpenError { words, place: Some(place) };
-        sim::saved::validate(saved).map_err(|bad| refused(bad.to_string(), bad.place))?;
+        saved::validate(saved).map_err(|bad| refused(bad.to_string(), bad.place))?;
         let config = S::read(which, saved)
             .map_err(|words| OpenError { words, place: Self::bad_setting(which, saved) })?;
         let plan = Plan::read(saved, &config)
             .map_err(|bad| refused(bad.to_string(), Place::Condition(bad.action)))?;
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
         let world = World::new(config, setup);
-        let script = saved.script.iter().map(sim::saved::Action::command);
+        let script = saved.script.iter().map(saved::Action::command);
         if let Some((at, why)) = Plan::nonsense(&world, script) {
             return Err(refused(format!("Action {}: {why}", at + 1), Place::Action(at)));
         }
@@ -171,7 +171,7 @@ impl<S: SystemView> RunController<S> {
     /// The first setting that the lab cannot read.
     fn bad_setting(which: S::SystemRef, saved: &SavedRun) -> Option<Place> {
         let mut run = SavedRun { config: Vec::new(), ..saved.clone() };
-        let is_bad = |setting: &sim::saved::Setting| {
+        let is_bad = |setting: &saved::Setting| {
             run.config.push(setting.clone());
             S::read(which, &run).is_err()
         };

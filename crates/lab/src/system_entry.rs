@@ -1,7 +1,7 @@
 //! The catalog entry of a system: what the page, the command line and the tests can do with it.
 
+use saved::SavedRun;
 use serde::Serialize;
-use sim::saved::SavedRun;
 use verify::fuzz::Fuzzer;
 use verify::search::ModelChecker;
 

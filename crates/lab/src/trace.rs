@@ -9,9 +9,9 @@ use std::fmt;
 use std::io::{self, Write};
 
 use protocol::{Micros, NodeId};
+use saved::{ClockMode, Moment, SavedRun};
 use serde::Serialize;
 use serde_json::value::RawValue;
-use sim::saved::{ClockMode, Moment, SavedRun};
 use sim::{
     Choice, Event, Fault, MessageOf, NoteOf, OutputOf, PacketId, Setup, Step, System, World,
     fault_words,
@@ -115,7 +115,7 @@ pub(crate) fn open<S: SystemView>(
     saved: &SavedRun,
 ) -> Result<(Run<S>, Plan<S>), TraceError> {
     let open = |why: String| TraceError::Open(OpenError { words: why, place: None });
-    sim::saved::validate(saved).map_err(|bad| open(bad.to_string()))?;
+    saved::validate(saved).map_err(|bad| open(bad.to_string()))?;
     let config = S::read(which, saved).map_err(open)?;
     let plan = Plan::<S>::read(saved, &config).map_err(|bad| open(bad.to_string()))?;
     let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };

@@ -9,12 +9,12 @@ mod spans;
 
 use std::collections::BTreeSet;
 
+use saved::SavedRun;
+use saved::duration::show_us;
 use scene::layout::Anchor;
 use scene::measure::{Face, width};
 use scene::svg::Theme;
 use scene::{ActorId, Point, Rect, Tone, within};
-use sim::saved::SavedRun;
-use sim::saved::duration::show_us;
 
 use crate::axis::{Axis, Scale, ratio};
 use crate::diagram::{Diagram, SpanKind};

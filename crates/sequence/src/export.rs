@@ -5,9 +5,9 @@ mod text;
 use std::ops::RangeInclusive;
 
 use lab::{Simulation, Window};
+use saved::SavedRun;
+use saved::duration::show_us;
 use scene::svg::Theme;
-use sim::saved::SavedRun;
-use sim::saved::duration::show_us;
 
 use crate::diagram::Diagram;
 use crate::draw::{View, draw, natural_size};

@@ -6,7 +6,7 @@
 use std::fmt;
 use std::str::FromStr;
 
-use crate::saved::duration::{BadDuration, join_units, parse_us, show_us};
+use crate::duration::{BadDuration, join_units, parse_us, show_us};
 
 /// A distribution of durations in microseconds. Every duration drawn is at most [`Delay::CAP_US`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

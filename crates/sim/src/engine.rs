@@ -20,9 +20,17 @@ use crate::hosts::Hosts;
 use crate::packet::{Packet, PacketId, PacketState, Packets};
 use crate::reads::ReadLog;
 use crate::refused::Refused;
-use crate::saved::Network;
 use crate::stream::Streams;
 use crate::system::{Choice, Event, Link, Step};
+
+/// The network between all nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Network {
+    /// How long a message travels, one way.
+    pub delay: Delay,
+    /// How many per thousand messages are lost, 0 to 1000.
+    pub loss_permille: u16,
+}
 
 /// The parameters of a world, besides the system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,9 +5,9 @@ use std::fmt;
 use protocol::{Micros, NodeId, NodeSet};
 
 use crate::delay::Delay;
+use crate::duration::{parse_us, show_us};
 use crate::fault::{Bridge, Fault, Place, Rhythm};
 use crate::packet::PacketId;
-use crate::saved::duration::{parse_us, show_us};
 
 mod machine;
 mod network;

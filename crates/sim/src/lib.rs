@@ -1,5 +1,5 @@
 //! The simulator: a world of processes, their network, disks and clocks, the faults that can happen
-//! to them, the history of a run, and the saved form of a run.
+//! to them, and the history of a run.
 //!
 //! Left out: disk corruption.
 
@@ -12,6 +12,7 @@ mod check;
 mod clocks;
 pub mod delay;
 mod due;
+pub mod duration;
 mod effect_handler;
 mod engine;
 mod fault;
@@ -25,7 +26,6 @@ mod line;
 mod packet;
 mod reads;
 mod refused;
-pub mod saved;
 mod stream;
 mod system;
 mod wire;
@@ -33,7 +33,7 @@ mod world;
 
 pub use active_faults::ActiveFaults;
 pub use clocks::Clocks;
-pub use engine::{Engine, Setup};
+pub use engine::{Engine, Network, Setup};
 pub use fault::{Bridge, Fault, KindLoss, Place, Rhythm};
 pub use fingerprint::FixedHasher;
 pub use history::{Checkpoints, Kind, Steps, Trace};

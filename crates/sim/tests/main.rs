@@ -2,9 +2,5 @@
 
 mod echo;
 mod effects;
-mod million_links;
 mod refusals;
-mod runs;
-mod saved_links;
-mod saved_round_trip;
 mod streams;

@@ -1,8 +1,8 @@
 //! Impossible steps are refused: they are not adjusted until they fit, and they change nothing.
 
 use protocol::{Micros, NodeId, NodeSet};
+use synod_sim::Network;
 use synod_sim::delay::Delay;
-use synod_sim::saved::Network;
 use synod_sim::{
     Bridge, Choice, Event, Fault, KindLoss, PacketId, Place, Refused, Rhythm, Setup, Step, World,
 };

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use protocol::{Canonical, Digest, Effects, Input, Micros, NodeId, NodeSet, Now, Process, Span};
+use synod_sim::Network;
 use synod_sim::delay::Delay;
-use synod_sim::saved::Network;
 use synod_sim::{
     Choice, Event, Fault, KindLoss, Link, Loss, PacketId, PacketState, Place, Refused, Setup, Step,
     System, World,

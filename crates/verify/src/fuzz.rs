@@ -12,7 +12,7 @@
 //! violation replays from the link of its run.
 
 use protocol::{Digest, Micros, NodeId, NodeSet, Span, majority};
-use sim::saved::{SavedRun, Setting};
+use saved::{SavedRun, Setting};
 use sim::{Event, World};
 
 use crate::linear::HasHistory;

@@ -3,8 +3,8 @@
 use std::fmt;
 
 use protocol::{Micros, NodeId};
+use saved::{Action, ClockMode, Intervention, SavedRun, Trigger};
 use sim::fault_words::BadWords;
-use sim::saved::{Action, ClockMode, Intervention, SavedRun, Trigger};
 use sim::{Choice, Event, Step, System, World};
 
 use crate::change_set::ChangeSet;

@@ -5,7 +5,7 @@
 //! exactly like the original.
 
 use protocol::Micros;
-use sim::saved::ClockMode;
+use saved::ClockMode;
 use sim::{Choice, Event, Step, World};
 
 use crate::change_set::ChangeSet;

@@ -1,8 +1,8 @@
 //! Carries out what the user asks for.
 
 use lab::{Change, Selection, Stop, Travel};
+use saved::ClockMode;
 use scene::{ActorId, Group};
-use sim::saved::ClockMode;
 use yew::{AttrValue, Context};
 
 use super::pair::last_intervention_us;

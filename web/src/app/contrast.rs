@@ -2,7 +2,7 @@
 
 use catalog::{Seeds, differences};
 use lab::OpensAt;
-use sim::saved::SavedRun;
+use saved::SavedRun;
 
 use super::{App, Msg, Notice};
 use crate::batch::BatchProgress;

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use lab::Simulation;
+use saved::SavedRun;
 use scene::svg::Theme;
 use scene::{Point, Scene, within};
 use sequence::{Diagram, Drawing, Heartbeats, Scale, SpanKind, Target, View};
-use sim::saved::SavedRun;
 use yew::NodeRef;
 
 use super::pane::Measured;

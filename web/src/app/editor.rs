@@ -2,7 +2,7 @@
 
 use catalog::glossary;
 use lab::OpensAt;
-use sim::saved::{SavedRun, file};
+use saved::{SavedRun, file};
 
 use super::run::{self, Origin};
 use super::{App, Dialog, Notice};

@@ -1,7 +1,7 @@
 //! "Why?" and "Why not?": the explanation of the playhead, and the highlight that it puts on the diagram.
 
 use lab::{Selection, Travel};
-use sim::saved::Arrangement;
+use saved::Arrangement;
 use yew::{Html, html};
 
 use super::App;

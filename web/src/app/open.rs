@@ -1,8 +1,8 @@
 //! Opens another run in place of this one: a scenario, a link, a file, other settings.
 
 use lab::{Flaw, OpenError, OpensAt, Shows, Travel};
-use sim::saved::check::Place;
-use sim::saved::{SavedRun, alias};
+use saved::check::Place;
+use saved::{SavedRun, alias};
 
 use super::course::{Course, LECTURE};
 use super::point::PausedByDialog;

@@ -1,8 +1,8 @@
 //! Advances the run in each frame of the page, and paints the moving parts.
 
 use lab::Stop;
+use saved::Arrangement;
 use scene::Point;
-use sim::saved::Arrangement;
 
 use super::pane::{Motion, Pane};
 use super::{App, Part};

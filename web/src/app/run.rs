@@ -1,8 +1,8 @@
 //! The open run with its origin, and the reading of links and files.
 
 use lab::{SettingForm, SettingKind, Simulation, SystemEntry};
-use sim::saved::link::BadLink;
-use sim::saved::{self, ClockMode, SavedRun, Setting, is_link, link, normalize};
+use saved::link::BadLink;
+use saved::{ClockMode, SavedRun, Setting, is_link, link, normalize};
 
 use crate::look::ByAddress;
 

@@ -1,10 +1,10 @@
 //! Exports the run as a link, a file or an image.
 
 use lab::{OpensAt, Window};
+use saved::{SavedRun, file, pair};
 use scene::layout::arrange;
 use scene::svg::{Beneath, Theme as Colours, paint_with_words};
 use sequence::{Export, Format};
-use sim::saved::{SavedRun, file, pair};
 
 use super::trees::encode;
 use super::{App, Dialog, Notice, Shared};

@@ -116,7 +116,7 @@ impl App {
     pub(super) fn watch_sizes(&mut self) {
         let link = self.link.clone();
         self.track.watch(Part::Track, &link);
-        let has_diagram = self.arrangement() != sim::saved::Arrangement::Cluster;
+        let has_diagram = self.arrangement() != saved::Arrangement::Cluster;
         for pane in self.panes() {
             pane.find_canvas();
             if has_diagram {

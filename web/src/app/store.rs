@@ -1,7 +1,7 @@
 //! Saves what survives a reload: the run, in the address and in the tab's storage, and the preferences.
 
 use lab::OpensAt;
-use sim::saved::link;
+use saved::link;
 use yew::Context;
 
 use super::{App, Msg};

@@ -1,8 +1,8 @@
 //! The view of a run with a tree: the tree or the logs, whose tree, and the selected node.
 
 use lab::{OpensAt, Selection, TreeLook};
+use saved::{SavedRun, link, pair};
 use scene::{ActorId, Folding};
-use sim::saved::{SavedRun, link, pair};
 
 use super::App;
 use super::act::text_notice;

@@ -1,7 +1,6 @@
 //! The buttons beside the caption: Continue in a scenario, the introduction in a free run.
 
 use lab::{Frame, Plan, PlanState};
-use sim::saved;
 use yew::{AttrValue, Callback, Html, classes, html};
 
 use crate::intent::{Action, Intent, row_of};

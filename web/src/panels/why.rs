@@ -1,9 +1,9 @@
 //! The card beside the picture: why the last event happened, and what a waiting node still needs.
 
 use lab::{Need, Selection, Waiting};
+use saved::Arrangement;
 use scene::ActorId;
 use sequence::{Explanation, Reason};
-use sim::saved::Arrangement;
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent};

@@ -1,7 +1,7 @@
 //! Saves a text or a picture as a file, and opens a file that the user chose.
 
 use js_sys::{Array, Uint8Array};
-use sim::saved::text;
+use saved::text;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     Blob, BlobPropertyBag, CanvasRenderingContext2d, File, FileReader, HtmlAnchorElement,

@@ -2,8 +2,8 @@
 
 use std::borrow::Cow;
 
+use saved::{Action, SavedRun, Trigger};
 use sim::delay::Delay;
-use sim::saved::{Action, SavedRun, Trigger};
 
 /// A placement of servers, with its latencies.
 #[derive(Clone, Debug, PartialEq, Eq)]

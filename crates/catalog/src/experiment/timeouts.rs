@@ -1,7 +1,7 @@
 //! Which timeouts? Short ones fail over quickly, but take a pause of the leader for a crash.
 
 use lab::{SettingForm, spaced};
-use sim::saved::{Action, SavedRun, Trigger};
+use saved::{Action, SavedRun, Trigger};
 
 use super::{Cell, Experiment, Measure, Note, Row, Setup};
 use crate::batch::{Outcome, Unit};

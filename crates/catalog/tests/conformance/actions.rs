@@ -2,8 +2,8 @@
 //! listed as done, and the page offers only what can be done.
 
 use lab::{PlanState, SystemEntry};
+use saved::{Action, SavedRun, Trigger, normalize};
 use scene::Group;
-use sim::saved::{Action, SavedRun, Trigger, normalize};
 
 use super::faults::{offers, representatives};
 use super::harness::{Deployment, Lab, MS, SECOND, assert_all_systems, scripted};

@@ -2,8 +2,8 @@
 //! picture of the same step, and the sentence stays the same afterwards.
 
 use lab::{Frame, PlanState, Selection, Stop, Travel};
+use saved::{SavedRun, file};
 use scene::{Actor, Group, LogRow, Panel, Scene, Shape};
-use sim::saved::{SavedRun, file};
 
 use super::faults::faults;
 use super::harness::{Deployment, Lab, MS, SECOND, assert_all_systems, scenario, scripted};

@@ -6,8 +6,8 @@ use std::fmt;
 use lab::{
     Asks, Frame, Goal, Selection, SettingKind, Simulation, Stop, SystemEntry, Travel, Window,
 };
+use saved::{Action, SavedRun, Setting, Trigger, file};
 use scene::{Actor, Group};
-use sim::saved::{Action, SavedRun, Setting, Trigger, file};
 use synod_catalog::{SYSTEMS, find};
 
 pub(super) const MS: u64 = 1_000;

@@ -5,8 +5,8 @@ use lab::history::read;
 use lab::linear::{Bound, Model, Verdict, check};
 use lab::trace::End;
 use lab::{Change, Frame, InvariantState, OpensAt};
+use saved::file;
 use scene::Group;
-use sim::saved::file;
 
 use super::faults::{faults, representatives};
 use super::harness::{Deployment, Lab, MS, SECOND, assert_all_systems, scenario, scripted};

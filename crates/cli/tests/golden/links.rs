@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use lab::{SettingForm, SettingKind};
-use sim::saved::{SavedRun, link};
+use saved::{SavedRun, link};
 
 use super::{open, settle};
 use crate::common::synod;

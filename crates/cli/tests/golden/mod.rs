@@ -13,7 +13,7 @@ use std::fs;
 use std::path::Path;
 
 use lab::Simulation;
-use sim::saved::SavedRun;
+use saved::SavedRun;
 
 /// Opens a run in its system.
 fn open(run: &SavedRun) -> Box<dyn Simulation> {

@@ -8,8 +8,8 @@
 use std::fmt::Write;
 
 use lab::{PlanState, Simulation, Stop, StoryLine, Travel, Window};
-use sim::saved::duration::show_us;
-use sim::saved::{SavedRun, file};
+use saved::duration::show_us;
+use saved::{SavedRun, file};
 
 use super::{compare, open, scenario, settle};
 use crate::common::synod;

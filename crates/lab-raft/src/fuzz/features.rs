@@ -1,7 +1,7 @@
 //! The optional features in fuzz runs: membership changes, snapshots and reads without the log.
 
+use saved::{SavedRun, Setting};
 use sim::delay::Delay;
-use sim::saved::{SavedRun, Setting};
 use verify::Rng;
 
 use crate::config::ClusterConfig;

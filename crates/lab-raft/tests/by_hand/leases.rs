@@ -3,8 +3,8 @@
 
 use std::path::Path;
 
+use saved::{Intervention, Network, SavedRun, Setting, link};
 use sim::delay::Delay;
-use sim::saved::{Intervention, Network, SavedRun, Setting, link};
 use synod_lab_raft::ENTRY;
 
 use crate::by_hand::broken;

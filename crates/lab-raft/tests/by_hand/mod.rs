@@ -17,8 +17,8 @@ use std::path::Path;
 use found::{BY_HAND, SLOW};
 use lab::kit::Cluster;
 use lab::{Stop, Travel};
+use saved::{ClockMode, Intervention, SavedRun, Setting, link};
 use scripts::SCRIPTS;
-use sim::saved::{ClockMode, Intervention, SavedRun, Setting, link};
 use synod_lab_raft::{ENTRY, MODEL_CHECKER, RaftKv};
 use verify::{Named, Subject};
 

@@ -3,7 +3,7 @@
 
 use std::path::Path;
 
-use sim::saved::{Intervention, SavedRun, Setting};
+use saved::{Intervention, SavedRun, Setting};
 use synod_lab_raft::{ENTRY, FUZZER};
 use verify::fuzz::PROGRESS;
 

@@ -4,7 +4,7 @@ use kv::{ClientCommand, NodeCommand, Note, Output};
 use lab::kit::{self, Cluster, Node};
 use lab::{RunController, Simulation, Stop, Travel, Window};
 use protocol::{Micros, NodeId};
-use sim::saved::SavedRun;
+use saved::SavedRun;
 use sim::{Choice, Event, Setup, Step, World};
 use synod_lab_raft::ClusterConfig;
 use verify::{Plan, Run, Subject};

@@ -3,8 +3,8 @@
 use lab::kit::{Cluster, Node, notes};
 use protocol::{Micros, NodeId, Span};
 use raft::Note;
+use saved::{Network, SavedRun};
 use sim::delay::Delay;
-use sim::saved::{Network, SavedRun};
 use sim::{Choice, Event, Fault, Setup, Step, World};
 use synod_lab_raft::ClusterConfig;
 use verify::{Plan, RandomFaults, Run, Subject};

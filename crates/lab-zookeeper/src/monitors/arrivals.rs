@@ -47,7 +47,7 @@ impl Arrivals {
 #[cfg(test)]
 mod tests {
     use protocol::NodeId;
-    use sim::saved::SavedRun;
+    use saved::SavedRun;
     use sim::{Choice, Fault, Setup, Step};
     use verify::Subject;
 

@@ -69,7 +69,7 @@ impl Monitor<Cluster> for DurableOnQuorum {
 #[cfg(test)]
 mod tests {
     use protocol::Micros;
-    use sim::saved::SavedRun;
+    use saved::SavedRun;
     use sim::{Choice, Fault, Setup, Step};
 
     use verify::Subject;

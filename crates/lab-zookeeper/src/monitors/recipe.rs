@@ -166,8 +166,8 @@ impl Monitor<Cluster> for OneFirst {
 mod tests {
     use super::*;
     use protocol::Micros;
+    use saved::file;
     use sim::Setup;
-    use sim::saved::file;
     use verify::{Plan, Run, Subject};
 
     use crate::system::ZooKeeper;

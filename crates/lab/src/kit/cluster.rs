@@ -5,8 +5,8 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId};
+use saved::SavedRun;
 use scene::{Panel, Scene, Window};
-use sim::saved::SavedRun;
 use sim::{Choice, Event, Link, Step, System, World};
 use verify::linear::{HasHistory, Heard, Model};
 use verify::{ActionError, ChangeSet, Monitor, Subject};

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 
 use protocol::{Micros, NodeId, NodeSet, majority};
-use sim::saved::Setting;
+use saved::Setting;
 use sim::{Event, Link, Step, World};
 use verify::linear::Heard;
 use verify::{ActionError, ChangeSet, Monitor};

@@ -1,6 +1,6 @@
 //! Model checks of a described system.
 
-use sim::saved::Setting;
+use saved::Setting;
 use sim::{Choice, World};
 use verify::search::{Bounds, Disks, Searched, Timeouts};
 

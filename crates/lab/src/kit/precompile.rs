@@ -5,7 +5,7 @@
 
 use std::hint::black_box;
 
-use sim::saved::SavedRun;
+use saved::SavedRun;
 use verify::{fuzz, search};
 
 use super::{Cluster, SystemRef};

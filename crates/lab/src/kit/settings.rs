@@ -1,8 +1,8 @@
 //! The settings of a system as rows. Files, links, the form and its help read the same row.
 
-use sim::saved::Setting;
-use sim::saved::alias::standard_key;
-use sim::saved::duration::{parse_us, show_us};
+use saved::Setting;
+use saved::alias::standard_key;
+use saved::duration::{parse_us, show_us};
 
 use crate::contract::{SettingForm, SettingKind};
 use crate::metrics::spaced;

@@ -1,7 +1,7 @@
 //! Changes a run by hand: interventions, undo, branches.
 
 use protocol::Micros;
-use sim::saved::{Intervention, normalize};
+use saved::{Intervention, normalize};
 
 use super::{End, RunController, SavedBranch};
 use crate::contract::Refused;
@@ -16,7 +16,7 @@ impl<S: SystemView> RunController<S> {
         let choice = S::choice(self.world(), &words).map_err(|why| Refused(why.why()))?;
         S::check_typed(self.world().config(), &words).map_err(Refused)?;
         self.world().check_at(self.at, &choice).map_err(|refused| Refused(refused.to_string()))?;
-        if self.run.interventions_done() >= sim::saved::check::ACTIONS_MAX {
+        if self.run.interventions_done() >= saved::check::ACTIONS_MAX {
             return Err(Refused(
                 "This run has reached the maximum number of interventions".to_owned(),
             ));

@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId};
+use saved::SavedRun;
 use scene::{ActorId, Window};
-use sim::saved::SavedRun;
 
 use super::{End, RunController};
 use crate::contract::{

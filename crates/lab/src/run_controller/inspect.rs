@@ -1,8 +1,8 @@
 //! Details of the selected thing, and the settings of a run.
 
 use protocol::{Micros, NodeId};
-use sim::saved::SavedRun;
-use sim::saved::duration::show_us;
+use saved::SavedRun;
+use saved::duration::show_us;
 use sim::{Clocks, Fault, PacketId, PacketState, Syncing, World};
 
 use super::RunController;

@@ -1,8 +1,8 @@
 //! Turns a run made by hand, or found by a model check, into a story with captions.
 
+use saved::check::ACTIONS_MAX;
+use saved::{Action, SavedRun, Trigger};
 use sim::World;
-use sim::saved::check::ACTIONS_MAX;
-use sim::saved::{Action, SavedRun, Trigger};
 
 use super::RunController;
 use crate::contract::Refused;

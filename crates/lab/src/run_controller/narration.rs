@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use protocol::Micros;
-use sim::saved::Action;
+use saved::Action;
 use sim::{Choice, Event, World};
 use verify::{ActionState, Run, Turn};
 

@@ -1,9 +1,9 @@
 //! The picture at the playhead: the scene, the timeline, invariants and faults.
 
 use protocol::{Micros, NodeId};
+use saved::duration::show_us;
+use saved::{Action, ClockMode, Intervention, Trigger};
 use scene::{Actor, Dial, Fate, Group, Life, Link, LinkState, Packet, Scene, Tone, Window};
-use sim::saved::duration::show_us;
-use sim::saved::{Action, ClockMode, Intervention, Trigger};
 use sim::{ActiveFaults, PacketId, PacketState};
 use verify::{ActionState, Property, SkippedIntervention, Violation};
 

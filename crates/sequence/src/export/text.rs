@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use lab::{StepInput, StepRecord};
+use saved::duration::show_us;
 use scene::ActorId;
-use sim::saved::duration::show_us;
 
 use crate::diagram::Diagram;
 use crate::filter::Filter;

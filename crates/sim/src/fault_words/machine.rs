@@ -3,8 +3,8 @@
 use protocol::NodeId;
 
 use super::{BadWords, distribution, duration, named, number};
+use crate::duration::show_us;
 use crate::fault::Fault;
-use crate::saved::duration::show_us;
 
 type Name<'a> = &'a dyn Fn(&str) -> Option<NodeId>;
 

@@ -7,8 +7,8 @@ mod clocks;
 mod network;
 
 use protocol::{Micros, NodeId, NodeSet};
+use synod_sim::Network;
 use synod_sim::delay::Delay;
-use synod_sim::saved::Network;
 use synod_sim::{Choice, Event, Fault, Loss, PacketId, Setup, Step, World};
 
 use crate::echo::{self, Echo};

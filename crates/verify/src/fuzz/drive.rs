@@ -2,8 +2,8 @@
 //! of the rest. After each repair, new work must complete.
 
 use protocol::{Micros, NodeId, NodeSet};
+use saved::{Intervention, SavedRun};
 use sim::delay::Delay;
-use sim::saved::{Intervention, SavedRun};
 use sim::{Event, PacketId, Setup, Step, World};
 
 use super::clients;

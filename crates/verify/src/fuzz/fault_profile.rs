@@ -1,7 +1,7 @@
 //! Draws the settings and the fault rates of a run from its seed, before it begins.
 
+use saved::{Network, SavedRun, Setting};
 use sim::delay::Delay;
-use sim::saved::{Network, SavedRun, Setting};
 
 use super::kind::Kind;
 use super::{FaultProfile, Fuzzed};

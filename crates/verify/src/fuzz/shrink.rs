@@ -3,7 +3,7 @@
 //! it tries other seeds and times (`vary.rs`).
 
 use protocol::Micros;
-use sim::saved::{Intervention, SavedRun, Setting};
+use saved::{Intervention, SavedRun, Setting};
 use sim::{Choice, Event, Setup, World};
 
 use super::vary::{Moments, vary};

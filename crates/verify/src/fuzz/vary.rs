@@ -6,8 +6,8 @@
 //! The tries are random, but their seed comes from the run, so the same run always shrinks to the
 //! same result.
 
+use saved::{Intervention, Network, SavedRun};
 use sim::delay::Delay;
-use sim::saved::{Intervention, Network, SavedRun};
 
 use super::reorder::{is_wordy, reorder};
 use super::shrink::{Oracle, Short};
@@ -224,7 +224,7 @@ mod tests {
     use super::super::Found;
     use super::*;
     use protocol::Micros;
-    use sim::saved::Setting;
+    use saved::Setting;
 
     fn broken(run: &SavedRun, at_us: u64) -> Found {
         let step = run.interventions.len() as u64;

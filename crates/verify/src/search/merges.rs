@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use std::hash::{Hash, Hasher};
 
 use protocol::NodeId;
-use sim::saved::SavedRun;
+use saved::SavedRun;
 use sim::{Choice, Event, FixedHasher, World};
 
 use super::bounds::{BadBounds, Bounds};

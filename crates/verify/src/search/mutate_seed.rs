@@ -9,7 +9,7 @@
 use std::ops::Range;
 
 use protocol::{Micros, NodeId};
-use sim::saved::Setting;
+use saved::Setting;
 use sim::{Choice, Event, Fault};
 
 use super::bounds::{Bounds, Timeouts};

@@ -5,7 +5,7 @@
 //! their times and nothing is mutated. Otherwise all steps happen at time 0.
 
 use protocol::Micros;
-use sim::saved::{SavedRun, Setting};
+use saved::{SavedRun, Setting};
 
 use super::bounds::Bounds;
 use super::mutate_seed::mutate_seed;

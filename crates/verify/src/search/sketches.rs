@@ -11,7 +11,7 @@ use std::hash::{BuildHasher, BuildHasherDefault};
 use std::rc::Rc;
 
 use protocol::NodeId;
-use sim::saved::SavedRun;
+use saved::SavedRun;
 use sim::{Choice, Event, FixedHasher, PacketId, World};
 
 use super::bounds::Bounds;

@@ -2,7 +2,7 @@
 //! steps, and messages that the network lost or duplicated become faults.
 
 use protocol::{Micros, Process, SortedMap};
-use sim::saved::SavedRun;
+use saved::SavedRun;
 use sim::{Choice, Event, Fault, MessageOf, PacketId, Setup, World};
 
 use super::Searched;

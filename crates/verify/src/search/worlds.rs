@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use sim::saved::SavedRun;
+use saved::SavedRun;
 use sim::{Choice, Event, Reads};
 
 use super::bounds::Bounds;

@@ -5,8 +5,8 @@ use std::rc::Rc;
 
 use catalog::batch::Spread;
 use catalog::experiment::{Experiment, Measure, Note, Row};
+use saved::file;
 use scene::shapes::number;
-use sim::saved::file;
 use yew::{Callback, Html, MouseEvent, classes, html};
 
 use crate::intent::Intent;

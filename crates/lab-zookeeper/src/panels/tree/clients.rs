@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use lab::kit::Cluster;
 use protocol::NodeId;
+use saved::duration::show_us;
 use scene::{Tone, TreeWatch, TreeWatcher};
 use sim::World;
-use sim::saved::duration::show_us;
 use zookeeper::{
     Contender, Link, Message, Path, Reach, SessionId, SessionState, ToClient, WatchKind,
 };

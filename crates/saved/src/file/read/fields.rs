@@ -4,9 +4,9 @@
 use toml::de::{DeInteger, DeString, DeTable, DeValue};
 
 use super::BadFile;
-use crate::delay::Delay;
-use crate::saved::check::tidy_text;
-use crate::saved::duration::parse_us;
+use crate::check::tidy_text;
+use crate::duration::parse_us;
+use sim::delay::Delay;
 
 /// A table of the file, and its place there.
 pub(super) struct Fields<'t> {

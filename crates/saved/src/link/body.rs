@@ -13,15 +13,15 @@ use serde::{Deserialize, Serialize};
 
 use super::lesson::Lesson;
 use super::{BadLink, Form};
-use crate::delay::Delay;
-use crate::saved::check::{
+use crate::check::{
     ACTIONS_MAX, RECORDED_DIGESTS_MAX, SETTINGS_MAX, tidy_text, tidy_words, validate,
 };
-use crate::saved::dictionary::{BadWords, pack, unpack};
-use crate::saved::pack::{fold_us, unfold_us};
-use crate::saved::{
+use crate::dictionary::{BadWords, pack, unpack};
+use crate::pack::{fold_us, unfold_us};
+use crate::{
     Action, ClockMode, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting, Trigger,
 };
+use sim::delay::Delay;
 
 /// The bytes of a run, and the form of link that they need.
 pub(super) fn to_bytes(run: &SavedRun) -> (Form, Vec<u8>) {

@@ -1,8 +1,8 @@
 //! Every kind of bad link has its own error.
 
 use super::*;
-use crate::saved::check::{Fault, Place};
-use crate::saved::{Action, Expect, Setting, Trigger};
+use crate::check::{Fault, Place};
+use crate::{Action, Expect, Setting, Trigger};
 
 /// A link with this flag and body, and a checksum that holds.
 fn sealed(flag: u8, body: &[u8]) -> String {

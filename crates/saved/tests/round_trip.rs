@@ -5,9 +5,9 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
-use synod_sim::delay::Delay;
-use synod_sim::saved::check::{TIME_US_MAX, tidy_text, validate};
-use synod_sim::saved::{
+use sim::delay::Delay;
+use synod_saved::check::{TIME_US_MAX, tidy_text, validate};
+use synod_saved::{
     Action, ClockMode, Expect, Intervention, Moment, Network, RecordedDigest, SavedRun, Setting,
     Trigger, file, link,
 };
@@ -128,7 +128,7 @@ proptest! {
         if link.len() <= link::LINK_MAX {
             prop_assert_eq!(link::decode(&link), Ok(run));
         } else {
-            prop_assert_eq!(link::decode(&link), Err(synod_sim::saved::BadLink::TooLong(link.len())));
+            prop_assert_eq!(link::decode(&link), Err(synod_saved::BadLink::TooLong(link.len())));
         }
     }
 

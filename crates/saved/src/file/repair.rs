@@ -4,7 +4,7 @@ use std::borrow::Cow;
 
 use toml::de::DeTable;
 
-use crate::saved::text::line_ends;
+use crate::text::line_ends;
 
 /// The text as TOML, if programs have changed it. A text that is TOML stays as it is. Lines keep
 /// their numbers.

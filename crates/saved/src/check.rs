@@ -6,7 +6,7 @@
 use std::fmt;
 
 use super::{Action, Expect, Intervention, RecordedDigest, SavedRun, Setting, Trigger};
-use crate::delay::{BadDelay, Delay};
+use sim::delay::{BadDelay, Delay};
 
 /// The longest title, in characters.
 pub const TITLE_MAX: usize = 80;

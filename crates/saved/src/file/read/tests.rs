@@ -1,11 +1,11 @@
 //! Reads a file as a person writes it, and refuses every wrong one with its line.
 
 use super::*;
-use crate::delay::Delay;
-use crate::saved::Network;
-use crate::saved::check::Fault;
-use crate::saved::file::write;
-use crate::saved::normalize;
+use crate::Network;
+use crate::check::Fault;
+use crate::file::write;
+use crate::normalize;
+use sim::delay::Delay;
 
 const SCENARIO: &str = r#"format = 1
 lab = "raft"
@@ -296,7 +296,7 @@ fn what_is_not_toml_is_refused_with_its_line() {
     assert!(matches!(read(&deep), Err(BadFile::NotToml { line: 1, .. })));
     for text in [" ", "“ ", "> ", "s="] {
         let long = text.repeat(FILE_MAX / text.len() - 1);
-        assert!(crate::saved::read(&format!("{long}=")).is_err(), "in no time");
+        assert!(crate::read(&format!("{long}=")).is_err(), "in no time");
     }
     let huge = "#".repeat(FILE_MAX + 1);
     assert_eq!(read(&huge), Err(BadFile::TooLong(FILE_MAX + 1)));

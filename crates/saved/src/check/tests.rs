@@ -1,7 +1,7 @@
 //! Breaks every rule once, and checks what tidying keeps.
 
 use super::*;
-use crate::saved::Moment;
+use crate::Moment;
 
 fn run() -> SavedRun {
     let at = |at_us| Intervention { at_us, nth: 0, words: "crash s1".to_owned() };

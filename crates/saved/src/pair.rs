@@ -68,7 +68,7 @@ fn split(text: &str) -> Option<(usize, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::saved::{Action, Intervention, Setting, Trigger, read};
+    use crate::{Action, Intervention, Setting, Trigger, read};
 
     fn runs() -> [SavedRun; 2] {
         let mut first = SavedRun::new("raft");

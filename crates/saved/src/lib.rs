@@ -6,7 +6,6 @@
 pub mod alias;
 pub mod check;
 mod dictionary;
-pub mod duration;
 pub mod file;
 pub mod link;
 pub mod normalize;
@@ -14,7 +13,8 @@ mod pack;
 pub mod pair;
 pub mod text;
 
-use crate::delay::Delay;
+use sim::delay::Delay;
+pub use sim::{Network, duration};
 
 pub use self::check::{BadRun, validate};
 pub use self::file::BadFile;
@@ -124,15 +124,6 @@ pub struct Setting {
     pub key: String,
     /// Its value.
     pub value: String,
-}
-
-/// The network between all nodes.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Network {
-    /// How long a message travels, one way.
-    pub delay: Delay,
-    /// How many per thousand messages are lost, 0 to 1000.
-    pub loss_permille: u16,
 }
 
 /// Whether time passes by itself.

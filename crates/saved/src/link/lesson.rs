@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::BadLink;
 use super::body::AtMost;
-use crate::saved::check::{ACTIONS_MAX, QUESTIONS_MAX, tidy_text, tidy_words};
-use crate::saved::{Action, Expect, SavedRun};
+use crate::check::{ACTIONS_MAX, QUESTIONS_MAX, tidy_text, tidy_words};
+use crate::{Action, Expect, SavedRun};
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Lesson<'a> {

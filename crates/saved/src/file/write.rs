@@ -2,8 +2,8 @@
 
 use std::fmt::{self, Write};
 
-use crate::saved::duration::show_us;
-use crate::saved::{Action, ClockMode, Expect, SavedRun, Trigger};
+use crate::duration::show_us;
+use crate::{Action, ClockMode, Expect, SavedRun, Trigger};
 
 /// Writes a run as a file.
 pub fn write(run: &SavedRun) -> String {

@@ -10,14 +10,14 @@ use std::fmt;
 use toml::de::{DeTable, DeValue};
 
 use self::fields::Fields;
-use crate::delay::BadDelay;
-use crate::saved::alias::{stored_condition, stored_key};
-use crate::saved::check::{ACTIONS_MAX, BadRun, Place, tidy_text, tidy_words, validate};
-use crate::saved::duration::BadDuration;
-use crate::saved::file::repair::repair;
-use crate::saved::{
+use crate::alias::{stored_condition, stored_key};
+use crate::check::{ACTIONS_MAX, BadRun, Place, tidy_text, tidy_words, validate};
+use crate::duration::BadDuration;
+use crate::file::repair::repair;
+use crate::{
     Action, ClockMode, Expect, Intervention, Moment, RecordedDigest, SavedRun, Setting, Trigger,
 };
+use sim::delay::BadDelay;
 
 /// The longest file that is read, in bytes.
 pub const FILE_MAX: usize = 1 << 20;

@@ -1,0 +1,6 @@
+//! The integration tests of this crate, linked as one binary.
+
+mod links;
+mod million_links;
+mod round_trip;
+mod runs;
