@@ -1,4 +1,4 @@
-//! Model checks of all systems. `docs/search.md` has the counts of whole searches.
+//! Model checks of all systems. `docs/results/model-checking.md` has the counts of whole searches.
 
 use lab::search::{Begun, Bounds, Counterexample, Disks, End, Progress, Timeouts, Walk};
 use lab::{Stop, Travel, Window};

@@ -1,5 +1,5 @@
 //! Finds a violation for each injected bug, and writes the document of a system:
-//! `docs/flaws.md` for Raft, `docs/flaws-zookeeper.md` for ZooKeeper, and so on.
+//! `docs/results/bugs/SYSTEM.md`.
 
 use std::fmt::Write as _;
 use std::io::Write;
@@ -116,7 +116,7 @@ fn document(wanted: &Fuzz, fuzzer: &Fuzzer, cases: &[Case]) -> String {
          The run is shrunk: interventions that the violation does not need are removed.\n\
          {varied}\
          The fuzzer is not tuned to the bugs, and finds no violation without them \
-         (`docs/sweep.md`).\n\n\
+         (`docs/reference/fuzzing.md`).\n\n\
          `synod fuzz {name} --bugs --seeds {}..{} --write {path}` writes this file.\n\
          `crates/cli/tests/flaws.rs` replays every row.\n\n\
          | bug | rule | violated invariant | seed | interventions | steps | at |\n\

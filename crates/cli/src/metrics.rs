@@ -1,5 +1,5 @@
 //! The metrics of a run as a file: CSV for spreadsheets, or the text form of Prometheus with times
-//! (`OpenMetrics`), which `promtool` imports. `docs/metrics.md` documents both.
+//! (`OpenMetrics`), which `promtool` imports. `docs/reference/metrics.md` documents both.
 
 use std::ffi::OsStr;
 use std::io::{self, Write};

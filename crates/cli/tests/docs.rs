@@ -1,6 +1,6 @@
-//! The documents are correct: every example in `docs/scenario.md` can be read, every word that the
-//! parsers know is explained there, `docs/trace.md` shows real lines, and the pages about traces name
-//! every field.
+//! The documents are correct: every example in `docs/reference/scenario.md` can be read, every word
+//! that the parsers know is explained there, `docs/reference/trace.md` shows real lines, and the
+//! pages about traces name every field.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -70,7 +70,7 @@ fn world() -> World<Cluster> {
 #[test]
 fn every_action_in_the_document_reads() {
     let world = world();
-    let blocks = blocks(&text("docs/scenario.md"), "words");
+    let blocks = blocks(&text("docs/reference/scenario.md"), "words");
     assert!(blocks.len() >= 5);
     for words in blocks.iter().flat_map(|block| block.lines()) {
         match Cluster::choice(&world, &normalize::action(words)) {
@@ -83,7 +83,7 @@ fn every_action_in_the_document_reads() {
 
 #[test]
 fn every_condition_in_the_document_reads() {
-    let blocks = blocks(&text("docs/scenario.md"), "conditions");
+    let blocks = blocks(&text("docs/reference/scenario.md"), "conditions");
     assert_eq!(blocks.len(), 2);
     for words in blocks.iter().flat_map(|block| block.lines()) {
         let read = Cluster::condition(&ClusterConfig::new(5, 4).to_run(), words);
@@ -93,7 +93,7 @@ fn every_condition_in_the_document_reads() {
 
 #[test]
 fn every_file_in_the_documents_opens() {
-    for document in ["docs/scenario.md", "docs/trace.md"] {
+    for document in ["docs/reference/scenario.md", "docs/reference/trace.md"] {
         let files = blocks(&text(document), "toml");
         assert!(!files.is_empty(), "{document} shows no file");
         for toml in files {
@@ -112,7 +112,7 @@ const PARTS: [&str; 15] = [
 
 #[test]
 fn every_word_that_is_read_is_explained() {
-    let document = text("docs/scenario.md");
+    let document = text("docs/reference/scenario.md");
     let faults = text("crates/sim/src/fault_words.rs");
     let script = text("crates/lab-raft/src/script.rs");
     let files = text("crates/saved/src/file/read.rs");
@@ -138,11 +138,11 @@ fn every_word_that_is_read_is_explained() {
     assert!(fields.len() >= 14 && fields.contains("landmark"), "{fields:?}");
     let all = [verbs, conditions, actions, roles, operations, fields];
     for word in all.iter().flatten().filter(|word| !PARTS.contains(&word.as_str())) {
-        assert!(explains(&document, word), "docs/scenario.md does not explain “{word}”");
+        assert!(explains(&document, word), "docs/reference/scenario.md does not explain “{word}”");
     }
     for pair in ["leader", "leader elected", "no leader", "logs agree", "in doubt", "network.delay"]
     {
-        assert!(explains(&document, pair), "docs/scenario.md does not explain “{pair}”");
+        assert!(explains(&document, pair), "docs/reference/scenario.md does not explain “{pair}”");
     }
 }
 
@@ -150,7 +150,7 @@ fn every_word_that_is_read_is_explained() {
 fn every_setting_and_every_flaw_of_every_system_is_explained() {
     for system in catalog::SYSTEMS {
         let own = format!("docs/systems/{}.md", system.name);
-        let page = if path(&own).exists() { &own } else { "docs/scenario.md" };
+        let page = if path(&own).exists() { &own } else { "docs/reference/scenario.md" };
         let document = text(page);
         let run = (system.open)(&SavedRun::new(system.name)).unwrap();
         // The last four are those of every run, which have names of their own in a file.
@@ -164,7 +164,7 @@ fn every_setting_and_every_flaw_of_every_system_is_explained() {
 
 #[test]
 fn the_file_that_is_shown_first_is_one_that_synod_writes_back() {
-    let document = text("docs/scenario.md");
+    let document = text("docs/reference/scenario.md");
     let run = file::read(&blocks(&document, "toml")[0]).unwrap();
     assert_eq!(file::read(&file::write(&run)), Ok(run));
 }
@@ -187,7 +187,7 @@ fn stable(line: &str) -> Value {
 /// With `UPDATE=1` in the environment this rewrites the document; read the diff.
 #[test]
 fn the_lines_in_the_document_are_those_of_the_run() {
-    let document = text("docs/trace.md");
+    let document = text("docs/reference/trace.md");
     let toml = blocks(&document, "toml").remove(0);
     let shown = blocks(&document, "json").remove(0);
     let trace = synod(&["run", "-", "--trace", "-"], &toml).out;
@@ -206,7 +206,7 @@ fn the_lines_in_the_document_are_those_of_the_run() {
     let real: Vec<String> = shown.lines().map(real).collect();
     if std::env::var_os("UPDATE").is_some() {
         let updated = document.replace(&shown, &real.join("\n"));
-        fs::write(path("docs/trace.md"), updated).unwrap();
+        fs::write(path("docs/reference/trace.md"), updated).unwrap();
         return;
     }
     for (shown, real) in shown.lines().zip(&real) {
@@ -220,7 +220,7 @@ fn every_field_and_code_of_a_trace_is_in_its_document() {
     let mut names = names_in_traces(scenarios);
     names.extend(names_in_trace(EVERY_SETTING));
     assert!(names.len() > 80, "{}", names.len());
-    are_in(&names, "docs/trace.md", &text("docs/trace.md"));
+    are_in(&names, "docs/reference/trace.md", &text("docs/reference/trace.md"));
 }
 
 #[test]
@@ -233,8 +233,8 @@ fn every_field_and_code_of_a_trace_of_a_described_system_is_in_its_document() {
             notes.lines().filter_map(|line| Some(line.split_once(['\t', ' '])?.0.to_owned())),
         );
         assert!(names.len() > 80, "{}", names.len());
-        let page = format!("docs/trace-{name}.md");
-        are_in(&names, &page, &(text("docs/trace.md") + &text(&page)));
+        let page = format!("docs/reference/trace/{name}.md");
+        are_in(&names, &page, &(text("docs/reference/trace.md") + &text(&page)));
     }
 }
 
@@ -244,8 +244,8 @@ fn every_field_and_code_of_a_trace_of_pbft_is_in_its_document() {
     let notes = text("crates/lab-pbft/src/notes.txt");
     names.extend(notes.lines().filter_map(|line| Some(line.split_once('\t')?.0.to_owned())));
     assert!(names.len() > 80, "{}", names.len());
-    let document = text("docs/trace.md") + &text("docs/trace-pbft.md");
-    are_in(&names, "docs/trace-pbft.md", &document);
+    let document = text("docs/reference/trace.md") + &text("docs/reference/trace/pbft.md");
+    are_in(&names, "docs/reference/trace/pbft.md", &document);
 }
 
 fn are_in(names: &BTreeSet<String>, page: &str, document: &str) {
@@ -309,7 +309,8 @@ at = "3s"
 do = "heal all"
 "#;
 
-/// Collects the names of all fields, except the settings, which `docs/scenario.md` explains.
+/// Collects the names of all fields, except the settings, which `docs/reference/scenario.md`
+/// explains.
 fn collect(value: &Value, names: &mut BTreeSet<String>) {
     match value {
         Value::Object(fields) => {

@@ -1,4 +1,4 @@
-//! `docs/flaws.md` and the documents of other systems are correct: every rule that can be switched
+//! The documents in `docs/results/bugs` are correct: every rule that can be switched
 //! off has a row, its seed finds the violation named there, and its link reproduces it.
 
 use std::path::Path;
@@ -14,10 +14,7 @@ const RARE: [&str; 2] = ["change-without-own-commit", "accept-without-promise"];
 
 /// The document of a system, and its path.
 fn document(system: &str) -> (String, String) {
-    let path = match system {
-        "raft" => "docs/flaws.md".to_owned(),
-        other => format!("docs/flaws-{other}.md"),
-    };
+    let path = format!("docs/results/bugs/{system}.md");
     let at = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(&path);
     (std::fs::read_to_string(at).unwrap(), path)
 }

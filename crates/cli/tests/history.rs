@@ -374,7 +374,7 @@ fn repeated_requests_are_seen_by_clients_that_have_no_sessions() {
 
 #[test]
 fn the_document_shows_what_is_said() {
-    let document = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/history.md");
+    let document = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/reference/history.md");
     let document = std::fs::read_to_string(document).unwrap();
     let block = |kind: &str| {
         let start = document.split(&format!("\n```{kind}\n")).nth(1).unwrap();

@@ -80,15 +80,16 @@ fn a_long_run_is_shrunk_to_few_steps_of_the_same_invariant() {
     }
 }
 
-/// The link of a flaw in `docs/flaws.md`.
+/// The link of a flaw in `docs/results/bugs/raft.md`.
 fn documented(flaw: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/flaws.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/results/bugs/raft.md");
     let document = std::fs::read_to_string(path).unwrap();
     let (_, part) = document.split_once(&format!("\n## {flaw}\n")).unwrap();
     link_in(part).to_owned()
 }
 
-/// A lease needs the clock, so shrinking the run of `docs/flaws.md` must not stop the clock.
+/// A lease needs the clock, so shrinking the run of `docs/results/bugs/raft.md` must not stop the
+/// clock.
 #[test]
 fn a_run_that_needs_its_clock_keeps_it() {
     let (said, short) =

@@ -23,7 +23,7 @@ fn fuzz_without_violations(system: &str, seeds: Range<u64>) -> String {
     said.out
 }
 
-/// `docs/sweep.md` has the command for a hundred thousand seeds.
+/// `docs/results/fuzzing.md` has the command for a hundred thousand seeds.
 #[test]
 fn fuzzing_raft_violates_no_invariant_and_covers_everything() {
     let seeds = pick(500, 5_000);
@@ -80,7 +80,7 @@ const NO_ORDERS: [&str; 2] =
 /// Coverage goals that 1,500 seeds may miss; 20,000 reach them.
 const RARE_OF_ZOOKEEPER: [&str; 1] = ["back to election: stale leader epoch"];
 
-/// Coverage goals that 5,000 seeds may miss; 20,000 reach them (`docs/sweep.md`).
+/// Coverage goals that 5,000 seeds may miss; 20,000 reach them (`docs/results/fuzzing.md`).
 const RARE: [&str; 2] = ["client rejected by every server", "session expired"];
 
 /// The rows of a table, each with the number of runs in which it happened.

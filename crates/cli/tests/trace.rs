@@ -1,5 +1,5 @@
-//! Traces are enough for an outsider: a checker that knows only `docs/trace.md` finds no error in a
-//! correct run, and finds lines that were tampered with.
+//! Traces are enough for an outsider: a checker that knows only `docs/reference/trace.md` finds no
+//! error in a correct run, and finds lines that were tampered with.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;

@@ -1,6 +1,6 @@
 //! Traces of ZooKeeper are enough for an outsider: a checker that knows only
-//! `docs/trace-zookeeper.md` finds no error in a correct run, and finds the effects of a broken
-//! rule and of tampering.
+//! `docs/reference/trace/zookeeper.md` finds no error in a correct run, and finds the effects of a
+//! broken rule and of tampering.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -341,7 +341,7 @@ fn the_same_run_gives_the_same_trace_and_the_digest_of_the_run() {
 /// The document names every code, message and field that occurs in runs.
 #[test]
 fn the_document_names_what_a_trace_has() {
-    let document = include_str!("../../../docs/trace-zookeeper.md");
+    let document = include_str!("../../../docs/reference/trace/zookeeper.md");
     for (_, text) in scenarios().into_iter().chain([(String::new(), rough(""))]) {
         for line in trace(&text, &[]) {
             for note in line["notes"].as_array().into_iter().flatten() {

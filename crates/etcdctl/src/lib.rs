@@ -1,7 +1,7 @@
 //! The command line of `etcdctl` 3.4: text to [`Invocation`], and [`Reply`] to text.
 //!
 //! It sends nothing. Flags, output and errors are those of the real program, which recordings check
-//! (`docs/recording.md`). What is not simulated is refused by name.
+//! (`docs/reference/recording.md`). What is not simulated is refused by name.
 
 mod command;
 mod go;

@@ -1,5 +1,6 @@
-//! The calls on single keys as a history (`docs/history.md`): put, get, delete, and a transaction
-//! that compares a value and sets it. The key-value model has no leases, ranges or revisions.
+//! The calls on single keys as a history (`docs/reference/history.md`): put, get, delete, and a
+//! transaction that compares a value and sets it. The key-value model has no leases, ranges or
+//! revisions.
 
 use etcd::{Call, ClientOutput, Failure, Reply, Request, Response};
 use mvcc::{Bytes, Compare, KeyRange, Op, Put, Relation, Target, Txn};

@@ -3,7 +3,7 @@
 
 use lab::Flaw;
 
-/// All flaws, in the order of the menu; `docs/flaws.md` has a row for each.
+/// All flaws, in the order of the menu; `docs/results/bugs/raft.md` has a row for each.
 pub(crate) const FLAWS: &[Flaw] = &[
     Flaw {
         name: "vote-not-durable",

@@ -1,4 +1,4 @@
-//! The commands and conditions of clients in scripts. `docs/scenario.md` lists them all.
+//! The commands and conditions of clients in scripts. `docs/systems/raft.md` lists them all.
 
 use std::rc::Rc;
 

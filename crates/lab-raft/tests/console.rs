@@ -182,11 +182,13 @@ fn roles_stand_in_the_words_of_the_network() {
     }
 }
 
-/// Tries every example of `docs/scenario.md`, if needed after a fault that makes it possible.
+/// Tries every example of the manual, if needed after a fault that makes it possible.
 #[test]
 fn whatever_can_be_typed_has_a_sentence_in_the_story() {
-    let document = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/scenario.md");
-    let document = std::fs::read_to_string(document).expect("it is there");
+    let document = concat!(
+        include_str!("../../../docs/reference/scenario.md"),
+        include_str!("../../../docs/systems/raft.md")
+    );
     let blocks = document.split("\n```").skip(1).step_by(2);
     let words = blocks.filter_map(|block| block.strip_prefix("words\n"));
     let (mut told, prepare) = (0, |lab: &mut RunController<Cluster>, words: &str| {

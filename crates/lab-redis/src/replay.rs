@@ -1,5 +1,5 @@
 //! Replays a recording of `redis-cli`: each command goes from a simulated client to the simulated
-//! server and back (`docs/recording.md`).
+//! server and back (`docs/reference/recording.md`).
 
 use lab::kit::Cluster;
 use lab::replay::{Comparison, Recorded, Session, Terminal};

@@ -1,5 +1,5 @@
 //! What clients of the key-value store did, as a history that can be checked for linearizability
-//! (`docs/history.md`). Every system that replicates the store uses it.
+//! (`docs/reference/history.md`). Every system that replicates the store uses it.
 
 use store::{Answer, ClientOutput, Operation as Asked, Word};
 use verify::linear::{Ending, Heard, Key, Operation, Value};

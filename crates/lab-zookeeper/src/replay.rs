@@ -1,4 +1,4 @@
-//! Replays recordings of a real ZooKeeper on a simulated ensemble (`docs/recording.md`).
+//! Replays recordings of a real ZooKeeper on a simulated ensemble (`docs/reference/recording.md`).
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -240,17 +240,4 @@ mod tests {
         let many = read(&[("servers", "6"), ("observers", "4")]);
         assert!(many.unwrap_err().contains("at most 9"));
     }
-
-    #[test]
-    fn every_setting_and_flaw_is_in_the_document() {
-        let document = include_str!("../../../docs/scenario.md");
-        let (_, ours) = document.split_once("## ZooKeeper").expect("it has a part of its own");
-        for setting in SETTINGS {
-            let key = saved::alias::standard_key(setting.key);
-            assert!(ours.contains(&format!("| `{key}` |")), "{key}");
-        }
-        for flaw in FLAWS {
-            assert!(ours.contains(&format!("`\"{}\"`", flaw.name)), "{}", flaw.name);
-        }
-    }
 }

@@ -1,4 +1,5 @@
-//! The ZooKeeper part of a trace: states and clients. `docs/trace-zookeeper.md` documents every field.
+//! The ZooKeeper part of a trace: states and clients. `docs/reference/trace/zookeeper.md` documents
+//! every field.
 
 use std::collections::BTreeMap;
 

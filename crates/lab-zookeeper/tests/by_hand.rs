@@ -1,6 +1,6 @@
 //! The shortest scripts by hand that show the effect of each flaw. A run that fuzzing finds and
-//! shrinks (`docs/flaws-zookeeper.md`) has at most a fifth more interventions. Scripts without a
-//! clock are in `search.rs`.
+//! shrinks (`docs/results/bugs/zookeeper.md`) has at most a fifth more interventions. Scripts
+//! without a clock are in `search.rs`.
 
 use lab::{Stop, Travel};
 use saved::{Intervention, SavedRun, Setting, link};
@@ -191,7 +191,7 @@ fn nothing_of_a_script_can_be_left_out() {
 
 #[test]
 fn a_shrunk_fuzz_run_is_about_as_short_as_the_script() {
-    let document = include_str!("../../../docs/flaws-zookeeper.md");
+    let document = include_str!("../../../docs/results/bugs/zookeeper.md");
     for hand in BY_HAND {
         let (_, part) = document.split_once(&format!("\n## {}\n", hand.flaw)).expect("it is there");
         let text = part.lines().find(|line| line.starts_with("#s=")).expect("it has a link");

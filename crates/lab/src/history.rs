@@ -1,5 +1,5 @@
 //! Histories of clients as lines of JSON: writes when each operation of a run starts and ends, and
-//! reads such a file. `docs/history.md` documents every field.
+//! reads such a file. `docs/reference/history.md` documents every field.
 
 use std::io::Write;
 

@@ -1,5 +1,5 @@
 //! Replays recordings of real servers on a simulated system, and lists the differences
-//! (`docs/recording.md`).
+//! (`docs/reference/recording.md`).
 
 mod session;
 mod terminal;

@@ -1,5 +1,5 @@
 //! A run as lines of JSON, one for each step: enough for an outsider to check the protocol.
-//! `docs/trace.md` documents every field.
+//! `docs/reference/trace.md` documents every field.
 //!
 //! This module writes steps, messages, timers and disks. The system writes the contents of
 //! messages, states and notes ([`Traced`]). The trace plays a [`Run`] of its own from start to end.

@@ -1,4 +1,4 @@
-//! The conditions on Raft's servers that a script can wait for. `docs/scenario.md` lists them.
+//! The conditions on Raft's servers that a script can wait for. `docs/systems/raft.md` lists them.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! `cargo xtask bench`: the budget table of ARCHITECTURE.md, each row measured or honestly missing.
+//! `cargo xtask bench`: measures the rows of `docs/results/budgets.md`.
 
 use std::sync::OnceLock;
 

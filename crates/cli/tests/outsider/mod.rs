@@ -1,4 +1,4 @@
-//! A checker that an outsider could have written: it knows only `docs/trace.md`.
+//! A checker that an outsider could have written: it knows only `docs/reference/trace.md`.
 //!
 //! It follows the state of every server, line by line, and [`rules`] checks it.
 

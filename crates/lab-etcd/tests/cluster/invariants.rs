@@ -1,5 +1,5 @@
 //! A violation is expected exactly if an assumption is broken. The injected bugs, which
-//! `docs/flaws-etcd.md` lists, cause the unexpected ones.
+//! `docs/results/bugs/etcd.md` lists, cause the unexpected ones.
 
 use super::Test;
 

@@ -76,7 +76,7 @@ fn a_lease_by_a_slow_clock_reads_something_old_and_all_that_is_done_is_needed() 
 
 #[test]
 fn the_shrunk_run_is_at_most_a_fifth_longer() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/flaws.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/results/bugs/raft.md");
     let document = std::fs::read_to_string(path).unwrap();
     let (_, part) = document.split_once(&format!("\n## {FLAW}\n")).unwrap();
     let text = part.lines().find(|line| line.starts_with("#s=")).unwrap();

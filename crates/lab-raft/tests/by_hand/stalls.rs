@@ -80,7 +80,7 @@ fn what_is_done_by_hand_keeps_a_majority_from_getting_anything_done_and_all_of_i
 
 #[test]
 fn the_shrunk_runs_are_at_most_a_fifth_longer() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/flaws.md");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/results/bugs/raft.md");
     let document = std::fs::read_to_string(path).unwrap();
     for stall in STALL_CAUSES {
         let begin = format!("| `{}` |", stall.flaw);

@@ -1,5 +1,5 @@
 //! Traces of described systems: messages, notes and nodes with the fields that people see.
-//! `docs/trace-paxos.md` is an example of their documents.
+//! `docs/reference/trace/paxos.md` is an example of their documents.
 
 use std::collections::BTreeMap;
 use std::marker::PhantomData;

@@ -1,4 +1,4 @@
-//! The alert rules, evaluated at each sample of a run. `docs/metrics.md` lists them.
+//! The alert rules, evaluated at each sample of a run. `docs/reference/metrics.md` lists them.
 
 use protocol::Micros;
 use serde::Serialize;

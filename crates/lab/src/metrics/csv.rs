@@ -1,4 +1,5 @@
-//! Metrics as CSV, for the command line and the page. `docs/metrics.md` documents the format.
+//! Metrics as CSV, for the command line and the page. `docs/reference/metrics.md` documents the
+//! format.
 
 use std::fmt;
 

@@ -1,4 +1,5 @@
-//! The lines of a trace as they are written, field by field in the order of `docs/trace.md`.
+//! The lines of a trace as they are written, field by field in the order of
+//! `docs/reference/trace.md`.
 
 use std::collections::BTreeMap;
 

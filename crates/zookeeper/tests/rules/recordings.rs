@@ -1,6 +1,6 @@
 //! The recordings of a real ZooKeeper are transcribed with their results unchanged.
 //! `crates/cli/tests/replay.rs` plays them on whole ensembles and compares the results;
-//! `docs/recording.md` explains the lines.
+//! `docs/reference/recording.md` explains the lines.
 
 use serde_json::Value;
 
