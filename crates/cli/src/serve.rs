@@ -1,37 +1,50 @@
-//! `synod serve`: serves a built page on this machine.
+//! `synod serve`: serves the page on this machine.
 
-use std::ffi::OsString;
+use std::ffi::{OsStr, OsString};
 use std::io::{self, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use page_server::PageServer;
+use page_server::{PageServer, Site};
 
 use crate::{Failure, source};
+
+/// The page in one file, or nothing. `build.rs` says which builds have it.
+static EMBEDDED: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/synod.html"));
 
 /// Serve the page on localhost
 ///
 /// Prints its URL. Press Ctrl+C to stop.
 #[derive(clap::Args)]
+#[command(
+    override_usage = "synod serve [OPTIONS] [RUN]\n       synod serve [OPTIONS] <PAGE> [RUN]"
+)]
 pub(crate) struct Serve {
-    /// The dist/ directory that `cargo xtask build` writes, or the file synod.html in it
-    page: PathBuf,
-    /// The run to open: a scenario name, a file or a link
-    run: Option<OsString>,
+    /// The run to open: a scenario name, a file or a link. Or a page to serve instead of the
+    /// built-in one: the dist/ directory that `cargo xtask build` writes, or synod.html in it
+    #[arg(value_name = "RUN|PAGE")]
+    first: Option<OsString>,
+    /// The run to open, after a page
+    #[arg(value_name = "RUN")]
+    second: Option<OsString>,
     /// The port to listen on [default: the first free port from 8080]
     #[arg(long, value_name = "NUMBER")]
     port: Option<u16>,
 }
 
+impl Serve {
+    /// The page and the run that the arguments name. A single argument is a run unless it is a page.
+    fn page_and_run(&self) -> (Option<&Path>, Option<&OsStr>) {
+        match (self.first.as_deref(), self.second.as_deref()) {
+            (Some(run), None) if !is_page(Path::new(run)) => (None, Some(run)),
+            (page, run) => (page.map(Path::new), run),
+        }
+    }
+}
+
 /// Serves until the program is stopped.
 pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
-    let page = &asked.page;
-    if !is_page(page) {
-        return Err(Failure::Run(format!(
-            "“{}” is not a built page. In a checkout, `cargo xtask build` writes one to dist/",
-            page.display()
-        )));
-    }
-    let link = match &asked.run {
+    let (page, run) = asked.page_and_run();
+    let link = match run {
         None => String::new(),
         Some(run) => {
             let (saved, second) = source::open_both(run)?;
@@ -39,11 +52,36 @@ pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
             link.ok_or_else(|| Failure::Run("The run is too long for a link".to_owned()))?
         }
     };
+    let site = match page {
+        Some(page) => on_disk(page)?,
+        None if !EMBEDDED.is_empty() => Site::Embedded(EMBEDDED),
+        None => in_checkout(Path::new(env!("SYNOD_CHECKOUT")))?,
+    };
     let server = PageServer::listen(asked.port).map_err(Failure::Run)?;
     writeln!(out, "Synod is at http://{}/{link} (Ctrl+C stops it).", server.address()?)?;
     out.flush()?;
-    server.serve(site(page));
+    server.serve(&site);
     Ok(())
+}
+
+fn on_disk(page: &Path) -> Result<Site, Failure> {
+    if !is_page(page) {
+        return Err(Failure::Run(format!(
+            "“{}” is not a built page. In a checkout, `cargo xtask build` writes one to dist/",
+            page.display()
+        )));
+    }
+    Ok(Site::Disk(site(page).to_owned()))
+}
+
+/// A program without an embedded page serves that of the checkout in which it was built.
+fn in_checkout(checkout: &Path) -> Result<Site, Failure> {
+    on_disk(&checkout.join("dist")).map_err(|_| {
+        Failure::Run(format!(
+            "The page is not built yet. Run `cargo xtask build` in {}",
+            checkout.display()
+        ))
+    })
 }
 
 /// `index.html` needs the files beside it.

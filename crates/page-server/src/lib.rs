@@ -1,7 +1,8 @@
-//! Serves the built page to this machine: a folder, or the one file `synod.html`.
+//! Serves the built page to this machine: a folder, or the one file `synod.html` from disk or memory.
 //!
 //! Left out: anything a visitor from another machine would need. It answers on the loopback address only.
 
+use std::borrow::Cow;
 use std::io::{self, BufRead, BufReader, Read, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
 use std::path::{Component, Path, PathBuf};
@@ -13,6 +14,29 @@ const PORT: u16 = 8080;
 const PORTS_TRIED: u16 = 20;
 /// A request line and its headers are never longer.
 const REQUEST_BYTES_MAX: u64 = 16 * 1024;
+const HTML: &str = "text/html; charset=utf-8";
+
+/// What a server answers with.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Site {
+    /// A folder with `index.html`, or a page in one file. It is read for each request.
+    Disk(PathBuf),
+    /// A page in one file that is part of the program.
+    Embedded(&'static [u8]),
+}
+
+impl Site {
+    /// The content type and the body for the target of a request.
+    fn content(&self, target: &str) -> Option<(&'static str, Cow<'static, [u8]>)> {
+        match self {
+            Self::Disk(site) => {
+                let file = file_for(target, site)?;
+                Some((content_type(&file), std::fs::read(&file).ok()?.into()))
+            }
+            Self::Embedded(page) => path_of(target)?.is_empty().then(|| (HTML, (*page).into())),
+        }
+    }
+}
 
 /// A server that has its port and answers nobody yet.
 #[derive(Debug)]
@@ -41,17 +65,17 @@ impl PageServer {
         self.listener.local_addr()
     }
 
-    /// Answers every request from this folder, or with this one file, for as long as the program runs.
-    pub fn serve(&self, site: &Path) {
+    /// Answers every request from this site, for as long as the program runs.
+    pub fn serve(&self, site: &Site) {
         for stream in self.listener.incoming().flatten() {
-            let site = site.to_owned();
+            let site = site.clone();
             // A visitor that went away before its answer is no concern of the server.
             thread::spawn(move || drop(answer(stream, &site)));
         }
     }
 }
 
-fn answer(mut stream: TcpStream, site: &Path) -> io::Result<()> {
+fn answer(mut stream: TcpStream, site: &Site) -> io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(10)))?;
     let mut reader = BufReader::new(stream.try_clone()?.take(REQUEST_BYTES_MAX));
     let mut request = String::new();
@@ -63,13 +87,12 @@ fn answer(mut stream: TcpStream, site: &Path) -> io::Result<()> {
     let mut words = request.split(' ');
     let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     let found = match method {
-        "GET" | "HEAD" => file_for(target, site)
-            .and_then(|file| Some((content_type(&file), std::fs::read(&file).ok()?))),
+        "GET" | "HEAD" => site.content(target),
         _ => None,
     };
     let (status, kind, body) = match found {
         Some((kind, body)) => ("200 OK", kind, body),
-        None => ("404 Not Found", "text/plain; charset=utf-8", b"File not found.\n".to_vec()),
+        None => ("404 Not Found", "text/plain; charset=utf-8", b"File not found.\n".into()),
     };
     write!(
         stream,
@@ -84,9 +107,14 @@ fn answer(mut stream: TcpStream, site: &Path) -> io::Result<()> {
     stream.flush()
 }
 
+/// The path in the target of a request, without its first slash.
+fn path_of(target: &str) -> Option<&str> {
+    target.split(['?', '#']).next()?.strip_prefix('/')
+}
+
 /// The file that a request names, where it names one inside the site.
 fn file_for(target: &str, site: &Path) -> Option<PathBuf> {
-    let path = target.split(['?', '#']).next()?.strip_prefix('/')?;
+    let path = path_of(target)?;
     if path.is_empty() && site.is_file() {
         return Some(site.to_owned());
     }
@@ -102,7 +130,7 @@ fn file_for(target: &str, site: &Path) -> Option<PathBuf> {
 
 fn content_type(file: &Path) -> &'static str {
     match file.extension().and_then(|extension| extension.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
+        Some("html") => HTML,
         Some("js") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
         Some("wasm") => "application/wasm",
@@ -123,6 +151,13 @@ mod tests {
         {
             assert_eq!(file_for(outside, &site), None, "{outside}");
         }
+    }
+
+    #[test]
+    fn an_embedded_page_is_served_at_the_root_only() {
+        let site = Site::Embedded(b"page");
+        assert_eq!(site.content("/?x=1"), Some((HTML, b"page".into())));
+        assert_eq!(site.content("/Cargo.toml"), None);
     }
 
     #[test]

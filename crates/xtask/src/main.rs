@@ -1,9 +1,10 @@
-//! What a newcomer types: serve, test, build, bench.
+//! What a newcomer types: serve, test, build, archive, bench.
 //!
 //! Each command installs what it lacks, says so, and stops at the first failure with one sentence.
 #![expect(clippy::print_stdout, clippy::print_stderr, reason = "a command line speaks")]
 #![expect(clippy::disallowed_types, reason = "here time is the machine's, not the simulation's")]
 
+mod archive;
 mod bench;
 mod check;
 mod progress;
@@ -24,6 +25,7 @@ Usage:
   cargo xtask test [--quick]     lint and test every feature; --quick skips the browser tests
   cargo xtask test --long        also large fuzz runs, complete model checks, all themes and sizes
   cargo xtask build              build the site in dist/, including a single-file page
+  cargo xtask archive            build a release archive: `synod` with the page built in
   cargo xtask bench              measure the performance budgets and print them as a table";
 
 fn main() -> ExitCode {
@@ -49,7 +51,10 @@ fn dispatch(words: &[&str]) -> Outcome {
         ["test", "--quick"] => check::check(check::Tier::Quick),
         ["test", "--long"] => check::check(check::Tier::Long),
         ["build"] => build(),
+        ["archive"] => archive::archive(),
         ["bench"] => bench::bench(),
+        // The next two are called by the build script of `synod-cli` and by trunk.
+        ["page"] => site::build_one_file().map(drop),
         ["finish"] => site::finish_staged(),
         ["help" | "--help" | "-h"] => {
             println!("{USAGE}");

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
 
-use page_server::PageServer;
+use page_server::{PageServer, Site};
 
-use crate::shell::{Failure, Outcome, files_below, root, unusable, write};
+use crate::shell::{Failure, Outcome, files_below, root, target_folder, unusable, write};
 use crate::site::{Profile, build};
 use crate::tools;
 
@@ -31,12 +31,12 @@ const WAITING: &str = r#"<!DOCTYPE html>
 pub(crate) fn serve(port: Option<u16>) -> Outcome {
     let server = PageServer::listen(port).map_err(Failure)?;
     let address = server.address().map_err(|error| Failure(error.to_string()))?;
-    let site = root().join("target/site");
+    let site = target_folder().join("site");
     if !site.join("index.html").is_file() {
         std::fs::create_dir_all(&site).map_err(|error| unusable(&site, &error))?;
         write(&site.join("index.html"), WAITING.as_bytes())?;
     }
-    let served = site.clone();
+    let served = Site::Disk(site.clone());
     thread::spawn(move || server.serve(&served));
     println!(
         "Synod will be at http://{address}/ (Ctrl+C stops it). The first build takes a few minutes."
@@ -61,7 +61,7 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
 
 fn rebuild(site: &Path) -> Outcome {
     let begun = Instant::now();
-    build(Profile::Dev, site)?;
+    build(Profile::Serve, site)?;
     println!("Built in {:.1} s.", begun.elapsed().as_secs_f32());
     Ok(())
 }

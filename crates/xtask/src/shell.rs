@@ -36,6 +36,19 @@ pub(crate) fn root() -> &'static Path {
         .expect("the crate lives two folders below the root")
 }
 
+/// Where build output goes.
+pub(crate) fn target_folder() -> PathBuf {
+    let chosen = env::var_os("CARGO_TARGET_DIR").and_then(|it| std::path::absolute(it).ok());
+    chosen.unwrap_or_else(|| root().join("target"))
+}
+
+/// A cargo command whose output is in [`target_folder`], whatever cargo's configuration says.
+pub(crate) fn cargo(arguments: &[&str]) -> Command {
+    let mut cargo = command("cargo", arguments);
+    cargo.env("CARGO_TARGET_DIR", target_folder());
+    cargo
+}
+
 /// Where tools go that only this project uses; git ignores it.
 pub(crate) fn tools_folder() -> PathBuf {
     root().join(".tools")
@@ -135,6 +148,14 @@ pub(crate) fn read_bytes(path: &Path) -> Outcome<Vec<u8>> {
 /// Writes a file whole.
 pub(crate) fn write(path: &Path, content: &[u8]) -> Outcome {
     fs::write(path, content).map_err(|error| unusable(path, &error))
+}
+
+/// Empties a folder, which is made where there is none.
+pub(crate) fn clear(folder: &Path) -> Outcome {
+    if folder.exists() {
+        fs::remove_dir_all(folder).map_err(|error| unusable(folder, &error))?;
+    }
+    fs::create_dir_all(folder).map_err(|error| unusable(folder, &error))
 }
 
 /// Every file below a folder, in order of its path.

@@ -12,15 +12,28 @@ use std::{env, fs};
 use data_encoding::BASE64;
 
 use crate::progress::run_with_progress;
-use crate::shell::{Failure, Outcome, ask, command, read, read_bytes, root, unusable, write};
+use crate::shell::{
+    Background, Failure, Outcome, ask, cargo, clear, command, read, read_bytes, root,
+    target_folder, write,
+};
 
 /// Which of the two builds of the page.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
-    /// Quick to build, for work on the page.
-    Dev,
+    /// Lightly optimised, and quick to build again after a change.
+    Serve,
     /// What is published.
     Release,
+}
+
+impl Profile {
+    /// Its name in `Cargo.toml`, which is also that of its output folder.
+    fn name(self) -> &'static str {
+        match self {
+            Self::Serve => "serve",
+            Self::Release => "release",
+        }
+    }
 }
 
 const TARGET: &str = "wasm32-unknown-unknown";
@@ -32,12 +45,21 @@ pub(crate) const ONE_FILE: &str = "synod.html";
 
 /// Builds the page into a folder, whose old content goes.
 pub(crate) fn build(profile: Profile, folder: &Path) -> Outcome {
+    // The last crates of the page compile one after another, which leaves a core free for this.
+    let _bindgen = Background::start(&mut cargo(&["build", "--package", "synod-bindgen"]))?;
     let bound = bind(profile, &compile(profile)?)?;
     // What trunk would replace.
     let page = read(&root().join("index.html"))?;
     let page: Vec<&str> = page.lines().filter(|line| !line.contains("data-trunk")).collect();
     clear(folder)?;
     finish(&(page.join("\n") + "\n"), &bound, folder)
+}
+
+/// Builds the release page for `synod` to embed, and gives the path of its single file.
+pub(crate) fn build_one_file() -> Outcome<PathBuf> {
+    let folder = target_folder().join("page");
+    build(Profile::Release, &folder)?;
+    Ok(folder.join(ONE_FILE))
 }
 
 /// For trunk's `post_build` hook: puts the page together in the folder that trunk is about to publish.
@@ -54,22 +76,22 @@ pub(crate) fn finish_staged() -> Outcome {
 
 /// The cargo command that compiles the program.
 pub(crate) fn compile_command(profile: Profile) -> Command {
-    let mut cargo = command("cargo", &["build", "--package", "synod-web", "--target", TARGET]);
+    let mut build = cargo(&["build", "--profile", profile.name()]);
+    build.args(["--package", "synod-web", "--target", TARGET]).env("SYNOD_BUILD", build_id());
     if profile == Profile::Release {
-        cargo.arg("--release").env("CARGO_ENCODED_RUSTFLAGS", without_folders().join("\x1f"));
+        build.env("CARGO_ENCODED_RUSTFLAGS", without_folders());
     }
-    cargo.env("SYNOD_BUILD", build_id());
-    cargo
+    build
 }
 
 /// Compiles the program, and gives its path.
 fn compile(profile: Profile) -> Outcome<PathBuf> {
-    let (folder, usual) = match profile {
-        Profile::Dev => ("debug", "1 to 2 minutes for a clean build, seconds after a change"),
-        Profile::Release => ("release", "2 to 4 minutes"),
+    let usual = match profile {
+        Profile::Serve => "a few minutes the first time, less after a change",
+        Profile::Release => "several minutes",
     };
     run_with_progress(&mut compile_command(profile), "Compiling the page", usual)?;
-    Ok(root().join("target").join(TARGET).join(folder).join("synod-web.wasm"))
+    Ok(target_folder().join(TARGET).join(profile.name()).join("synod-web.wasm"))
 }
 
 /// What `synod-bindgen` makes of a program.
@@ -79,8 +101,8 @@ struct Bound {
 }
 
 fn bind(profile: Profile, program: &Path) -> Outcome<Bound> {
-    let folder = root().join("target/bound");
-    let mut bindgen = command("cargo", &["run", "--package", "synod-bindgen", "--"]);
+    let folder = target_folder().join("bound");
+    let mut bindgen = cargo(&["run", "--package", "synod-bindgen", "--"]);
     bindgen.args([program, &folder]).args((profile == Profile::Release).then_some("--no-names"));
     run_with_progress(
         &mut bindgen,
@@ -158,24 +180,17 @@ fn bundle_styles(
     Ok(format!("{before}{LINK}{}\">\n{after}", place("style.css", &styles)?))
 }
 
-/// Empties a folder, which is made where there is none.
-fn clear(folder: &Path) -> Outcome {
-    if folder.exists() {
-        fs::remove_dir_all(folder).map_err(|error| unusable(folder, &error))?;
-    }
-    fs::create_dir_all(folder).map_err(|error| unusable(folder, &error))
-}
-
 /// What the compiler is told so that the page names no folder of the machine that builds it: panics name
 /// their source, and that of other people's crates and of Rust itself stands in somebody's home.
-fn without_folders() -> Vec<String> {
+fn without_folders() -> String {
     let home = env::home_dir().map(|home| home.join(".cargo"));
     let home = env::var_os("CARGO_HOME").map(PathBuf::from).or(home).unwrap_or_default();
     let registries = fs::read_dir(home.join("registry/src")).into_iter().flatten().flatten();
     let sysroot = ask(&mut command("rustc", &["--print", "sysroot"])).unwrap_or_default();
     let rust = Path::new(&sysroot).join("lib/rustlib/src/rust");
     let folders = registries.map(|registry| registry.path()).chain([rust]);
-    folders.map(|folder| format!("--remap-path-prefix={}=", folder.display())).collect()
+    let flags = folders.map(|folder| format!("--remap-path-prefix={}=", folder.display()));
+    flags.collect::<Vec<_>>().join("\x1f")
 }
 
 /// Names the commit that is built, and says when the work tree differs from it.
