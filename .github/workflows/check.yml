@@ -35,6 +35,12 @@ jobs:
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown
       - run: .ci/run
       - uses: actions/upload-artifact@v4
+        with:
+          name: site
+          path: dist
+          if-no-files-found: error
+          overwrite: true
+      - uses: actions/upload-artifact@v4
         if: failure()
         with:
           name: pictures

@@ -456,6 +456,27 @@ fn nothing_large_is_kept_in_the_repository() {
     settle(&complaints);
 }
 
+#[test]
+fn only_a_page_that_passed_the_checks_is_published() {
+    let workflow = |name: &str| {
+        let text = fs::read_to_string(root().join(".github/workflows").join(name)).unwrap();
+        let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
+        lines.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
+    };
+    let (check, pages) = (workflow("check.yml"), workflow("pages.yml"));
+    assert!(check.starts_with("name: check "));
+    assert!(check.contains("run: .ci/run - uses: actions/upload-artifact@v4 with: name: site "));
+    for needed in [
+        "on: workflow_run: workflows: [check] types: [completed] branches: [main] permissions:",
+        "publish: if: github.event.workflow_run.conclusion == 'success' \
+         && github.event.workflow_run.event == 'push' runs-on:",
+        "name: site path: dist run-id: ${{ github.event.workflow_run.id }}",
+    ] {
+        assert!(pages.contains(needed), "pages.yml lacks `{needed}`");
+    }
+    assert!(!pages.contains("configure-pages"), "it fails in a new or private repository");
+}
+
 /// The names in a manifest's `[dependencies]` and `[build-dependencies]`; what tests use is their own affair.
 fn dependencies(manifest: &str) -> Vec<&str> {
     let mut names = Vec::new();
