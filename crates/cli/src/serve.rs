@@ -32,10 +32,14 @@ pub(crate) struct Serve {
 }
 
 impl Serve {
-    /// The page and the run that the arguments name. A single argument is a run unless it is a page.
+    /// The page and the run that the arguments name. A single argument may be either.
     fn page_and_run(&self) -> (Option<&Path>, Option<&OsStr>) {
+        let names_page = |name: &OsStr| {
+            let (path, scenario) = (Path::new(name), catalog::scenario(&name.to_string_lossy()));
+            is_page(path) || (path.is_dir() && scenario.is_none())
+        };
         match (self.first.as_deref(), self.second.as_deref()) {
-            (Some(run), None) if !is_page(Path::new(run)) => (None, Some(run)),
+            (Some(run), None) if !names_page(run) => (None, Some(run)),
             (page, run) => (page.map(Path::new), run),
         }
     }
@@ -102,4 +106,24 @@ fn is_page(page: &Path) -> bool {
         read.is_ok() && start.eq_ignore_ascii_case(b"<!doctype html>")
     };
     starts_like_one(page) || starts_like_one(&page.join("index.html"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_checkout_serves_its_dist_or_names_the_command_that_builds_it() {
+        let checkout = std::env::temp_dir().join(format!("synod-checkout-{}", std::process::id()));
+        let dist = checkout.join("dist");
+        std::fs::create_dir_all(&dist).unwrap();
+        let unbuilt = in_checkout(&checkout);
+        std::fs::write(dist.join("index.html"), "<!DOCTYPE html>").unwrap();
+        let built = in_checkout(&checkout);
+        let alone = Serve { first: Some(dist.clone().into()), second: None, port: None };
+        assert_eq!(alone.page_and_run(), (Some(dist.as_path()), None));
+        std::fs::remove_dir_all(&checkout).unwrap();
+        assert!(matches!(unbuilt, Err(Failure::Run(why)) if why.contains("`cargo xtask build`")));
+        assert_eq!(built.ok(), Some(Site::Disk(dist)));
+    }
 }

@@ -3,6 +3,8 @@
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 mod aliases;
+#[cfg(unix)]
+mod build_script;
 mod command_line;
 mod common;
 mod compatibility;

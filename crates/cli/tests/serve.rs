@@ -49,8 +49,16 @@ fn a_page_is_served_with_its_run() {
 
 #[test]
 fn what_is_no_page_is_refused() {
-    let said = synod(&["serve", "Cargo.toml"], "");
+    let said = synod(&["serve", "Cargo.toml", "duel"], "");
     assert_eq!((said.status, said.out.as_str()), (2, ""));
     assert!(said.err.contains("“Cargo.toml” is not a built page"), "{}", said.err);
-    assert!(synod(&["serve"], "").err.contains("<PAGE>"));
+}
+
+#[test]
+fn a_single_argument_that_is_no_page_is_read_as_a_run() {
+    let said = synod(&["serve", "leader-crsah"], "");
+    assert_eq!((said.status, said.out.as_str()), (2, ""));
+    assert!(said.err.contains("Did you mean “leader-crash”?"), "{}", said.err);
+    let said = synod(&["serve", "src"], "");
+    assert!(said.status == 2 && said.err.contains("“src” is not a built page"), "{}", said.err);
 }
