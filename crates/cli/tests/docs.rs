@@ -1,6 +1,5 @@
-//! The documents are correct: every example in `docs/reference/scenario.md` can be read, every word
-//! that the parsers know is explained there, `docs/reference/trace.md` shows real lines, and the
-//! pages about traces name every field.
+//! The reference and the pages of the systems are complete: their examples parse, they explain every
+//! command, script word, setting, invariant and trace field, and the trace that they show is real.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -22,6 +21,11 @@ fn path(path: &str) -> PathBuf {
 
 fn text(of: &str) -> String {
     fs::read_to_string(path(of)).unwrap()
+}
+
+/// The words of Raft's scripts: those of every system, and its own.
+fn raft_scripts() -> String {
+    text("docs/reference/scenario.md") + &text("docs/systems/raft.md")
 }
 
 /// The text of each block of a kind.
@@ -70,7 +74,7 @@ fn world() -> World<Cluster> {
 #[test]
 fn every_action_in_the_document_reads() {
     let world = world();
-    let blocks = blocks(&text("docs/reference/scenario.md"), "words");
+    let blocks = blocks(&raft_scripts(), "words");
     assert!(blocks.len() >= 5);
     for words in blocks.iter().flat_map(|block| block.lines()) {
         match Cluster::choice(&world, &normalize::action(words)) {
@@ -83,7 +87,7 @@ fn every_action_in_the_document_reads() {
 
 #[test]
 fn every_condition_in_the_document_reads() {
-    let blocks = blocks(&text("docs/reference/scenario.md"), "conditions");
+    let blocks = blocks(&raft_scripts(), "conditions");
     assert_eq!(blocks.len(), 2);
     for words in blocks.iter().flat_map(|block| block.lines()) {
         let read = Cluster::condition(&ClusterConfig::new(5, 4).to_run(), words);
@@ -112,7 +116,7 @@ const PARTS: [&str; 15] = [
 
 #[test]
 fn every_word_that_is_read_is_explained() {
-    let document = text("docs/reference/scenario.md");
+    let document = raft_scripts();
     let faults = text("crates/sim/src/fault_words.rs");
     let script = text("crates/lab-raft/src/script.rs");
     let files = text("crates/saved/src/file/read.rs");
@@ -138,20 +142,19 @@ fn every_word_that_is_read_is_explained() {
     assert!(fields.len() >= 14 && fields.contains("landmark"), "{fields:?}");
     let all = [verbs, conditions, actions, roles, operations, fields];
     for word in all.iter().flatten().filter(|word| !PARTS.contains(&word.as_str())) {
-        assert!(explains(&document, word), "docs/reference/scenario.md does not explain “{word}”");
+        assert!(explains(&document, word), "the manual does not explain “{word}”");
     }
     for pair in ["leader", "leader elected", "no leader", "logs agree", "in doubt", "network.delay"]
     {
-        assert!(explains(&document, pair), "docs/reference/scenario.md does not explain “{pair}”");
+        assert!(explains(&document, pair), "the manual does not explain “{pair}”");
     }
 }
 
 #[test]
-fn every_setting_and_every_flaw_of_every_system_is_explained() {
+fn every_setting_and_injected_bug_is_on_the_page_of_its_system() {
     for system in catalog::SYSTEMS {
-        let own = format!("docs/systems/{}.md", system.name);
-        let page = if path(&own).exists() { &own } else { "docs/reference/scenario.md" };
-        let document = text(page);
+        let page = format!("docs/systems/{}.md", system.name);
+        let document = text(&page);
         let run = (system.open)(&SavedRun::new(system.name)).unwrap();
         // The last four are those of every run, which have names of their own in a file.
         let settings = run.settings();
@@ -159,6 +162,36 @@ fn every_setting_and_every_flaw_of_every_system_is_explained() {
         for word in own.chain(system.flaws.iter().map(|flaw| flaw.name)) {
             assert!(explains(&document, word), "{page} does not explain “{word}”");
         }
+    }
+}
+
+#[test]
+fn every_invariant_is_on_the_page_of_its_system() {
+    for system in catalog::SYSTEMS {
+        let page = format!("docs/systems/{}.md", system.name);
+        let mut document = text(&page);
+        if document.contains("(raft.md#invariants)") {
+            document += &text("docs/systems/raft.md");
+        }
+        // Settings decide which invariants apply.
+        for scenario in system.scenarios {
+            let mut run = (system.open)(&file::read(scenario.toml).unwrap()).unwrap();
+            for invariant in run.frame(lab::Window::default()).invariants {
+                let row = format!("\n| {} | ", invariant.name);
+                assert!(document.contains(&row), "{page} has no row for {}", invariant.name);
+            }
+        }
+    }
+}
+
+#[test]
+fn every_command_is_in_the_reference() {
+    let document = text("docs/reference/commands.md");
+    let help = synod(&["help"], "").out;
+    let listed = help.split_once("Commands:\n").unwrap().1.lines();
+    for line in listed.take_while(|line| !line.is_empty()) {
+        let command = line.split_whitespace().next().unwrap();
+        assert!(explains(&document, command), "docs/reference/commands.md lacks “{command}”");
     }
 }
 

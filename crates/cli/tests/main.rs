@@ -14,6 +14,7 @@ mod flaws;
 mod golden;
 mod history;
 mod interface;
+mod manual;
 mod metrics;
 mod outsider;
 mod readers;

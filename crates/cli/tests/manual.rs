@@ -1,0 +1,153 @@
+//! The manual as a whole: the commands in the guide run and print what it shows, and every link
+//! and path leads somewhere.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd, TextMergeStream};
+
+fn root() -> &'static Path {
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap()
+}
+
+/// The Markdown files in a folder of the repository.
+fn pages_in(folder: &str) -> Vec<PathBuf> {
+    let paths = fs::read_dir(root().join(folder)).unwrap().map(|entry| entry.unwrap().path());
+    paths.filter(|path| path.extension().is_some_and(|it| it == "md")).collect()
+}
+
+/// The Markdown files in a folder and in all folders below it.
+fn pages_below(folder: &str) -> Vec<PathBuf> {
+    let mut pages = pages_in(folder);
+    for entry in fs::read_dir(root().join(folder)).unwrap().map(Result::unwrap) {
+        if entry.path().is_dir() {
+            pages.extend(pages_below(&format!("{folder}/{}", entry.file_name().display())));
+        }
+    }
+    pages
+}
+
+/// The parts of a page that the tests check.
+#[derive(Default)]
+struct Page {
+    /// The targets of links and images.
+    links: Vec<String>,
+    /// The anchors that GitHub derives from the headings.
+    anchors: Vec<String>,
+    /// Inline code.
+    spans: Vec<String>,
+    /// The language and the text of each fenced block.
+    blocks: Vec<(String, String)>,
+}
+
+impl Page {
+    fn read(path: &Path) -> Self {
+        let markdown = fs::read_to_string(path).unwrap();
+        let mut page = Self::default();
+        let (mut language, mut text) = (String::new(), String::new());
+        for event in TextMergeStream::new(Parser::new_ext(&markdown, Options::ENABLE_TABLES)) {
+            if let Event::Start(Tag::Link { dest_url, .. } | Tag::Image { dest_url, .. }) = &event {
+                page.links.push(dest_url.to_string());
+            } else if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = &event {
+                (language, text) = (info.to_string(), String::new());
+            } else if let Event::Start(Tag::Heading { .. }) = event {
+                text.clear();
+            } else if let Event::Text(part) = &event {
+                text.push_str(part);
+            } else if let Event::Code(span) = &event {
+                text.push_str(span);
+                page.spans.push(span.to_string());
+            } else if let Event::End(TagEnd::Heading(_)) = event {
+                page.anchors.push(anchor(&text));
+            } else if let Event::End(TagEnd::CodeBlock) = event {
+                page.blocks.push((language.clone(), text.clone()));
+            }
+        }
+        page
+    }
+}
+
+fn anchor(heading: &str) -> String {
+    let kept = |letter: &char| letter.is_alphanumeric() || matches!(letter, '-' | '_');
+    heading.to_lowercase().replace(' ', "-").chars().filter(kept).collect()
+}
+
+#[test]
+fn every_link_and_every_path_exists() {
+    let mut broken = Vec::new();
+    for path in [pages_in("."), pages_below("docs")].concat() {
+        let page = Page::read(&path);
+        for link in page.links.iter().filter(|link| !link.contains("://")) {
+            let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
+            let target = if file.is_empty() { path.clone() } else { path.with_file_name(file) };
+            let exists = target.exists()
+                && (anchor.is_empty() || Page::read(&target).anchors.iter().any(|it| it == anchor));
+            if !exists {
+                broken.push(format!("{}: {link}", path.display()));
+            }
+        }
+        let is_path = |span: &&String| {
+            ["crates/", "docs/", "e2e/", "web/"].iter().any(|folder| span.starts_with(folder))
+                && !span.contains("SYSTEM")
+                && !span.contains(['*', ' '])
+        };
+        for span in page.spans.iter().filter(is_path).filter(|span| !root().join(span).exists()) {
+            broken.push(format!("{}: `{span}`", path.display()));
+        }
+    }
+    assert!(broken.is_empty(), "not found:\n{}", broken.join("\n"));
+}
+
+/// Runs the examples of each page in order, in an empty folder. `CONTRIBUTING.md` describes how
+/// they are written.
+#[cfg(unix)]
+#[test]
+fn the_commands_in_the_guide_run_as_shown() {
+    let mut commands = 0;
+    for path in pages_in("docs/guide") {
+        let name = path.file_stem().unwrap();
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("guide").join(name);
+        if folder.exists() {
+            fs::remove_dir_all(&folder).unwrap();
+        }
+        fs::create_dir_all(&folder).unwrap();
+        let mut printed = String::new();
+        for (language, text) in Page::read(&path).blocks {
+            match language.as_str() {
+                "toml" => {
+                    let comment = text.lines().next().and_then(|line| line.strip_prefix("# "));
+                    if let Some(file) = comment.filter(|comment| !comment.contains(' ')) {
+                        fs::write(folder.join(file), &text).unwrap();
+                    }
+                }
+                "output" => {
+                    for line in text.lines() {
+                        assert!(printed.contains(line), "“{line}” is not in:\n{printed}");
+                    }
+                }
+                _ => {
+                    for line in text.lines().filter(|line| line.starts_with("synod ")) {
+                        printed = run(line, &folder);
+                        commands += 1;
+                    }
+                }
+            }
+        }
+    }
+    assert!(commands >= 10, "only {commands} commands were found");
+}
+
+/// Runs a line in a shell, checks its exit status, and returns its standard output.
+#[cfg(unix)]
+fn run(line: &str, folder: &Path) -> String {
+    let status = line.split_once("# exit status ").map_or(0, |(_, code)| code.parse().unwrap());
+    // A server never exits, so only its arguments are checked here; `serve.rs` tests the rest.
+    let help = if line.starts_with("synod serve") { "--help" } else { "" };
+    let script = format!("synod() {{ \"$SYNOD\" \"$@\" {help}; }}\n{line}");
+    let mut shell = std::process::Command::new("sh");
+    shell.args(["-c", &script]).env("SYNOD", env!("CARGO_BIN_EXE_synod")).current_dir(folder);
+    let output = shell.output().unwrap();
+    let errors = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(status), "{line}\n{errors}");
+    String::from_utf8(output.stdout).unwrap()
+}
