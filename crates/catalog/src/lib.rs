@@ -6,6 +6,7 @@
 
 pub mod batch;
 mod counterpart;
+pub mod decks;
 mod differences;
 pub mod experiment;
 mod gallery;
@@ -67,6 +68,40 @@ pub fn scenario(name: &str) -> Option<&'static Scenario> {
     let has_title =
         |it: &&Scenario| saved::file::read(it.toml).is_ok_and(|run| letters(&run.title) == name);
     scenarios().find(|it| letters(it.slug) == name).or_else(|| scenarios().find(has_title))
+}
+
+/// The same as [`find`], with a message for a person.
+pub fn named_system(name: &str) -> Result<&'static SystemEntry, String> {
+    find(name).ok_or_else(|| {
+        let known: Vec<&str> = SYSTEMS.iter().map(|system| system.name).collect();
+        format!("Unknown system “{name}” (choose from {})", known.join(", "))
+    })
+}
+
+/// The same as [`scenario`], with a message for a person.
+pub fn named_scenario(name: &str) -> Result<&'static Scenario, String> {
+    scenario(name).ok_or_else(|| {
+        let nearest = saved::nearest(name, scenarios().map(|it| it.slug)).unwrap_or_default();
+        format!("Unknown scenario “{name}”. Did you mean “{nearest}”?")
+    })
+}
+
+/// The built-in scenario that a link names: `#scenario=duel`.
+pub fn linked_scenario(text: &str) -> Option<Result<&'static Scenario, String>> {
+    let is_one_line = !text.trim().contains(['\n', '\r']);
+    saved::deck::link::part(text, "scenario").filter(|_| is_one_line).map(named_scenario)
+}
+
+/// The built-in scenario with exactly these runs.
+pub fn scenario_of(first: &SavedRun, second: Option<&SavedRun>) -> Option<&'static Scenario> {
+    let is_same = |it: &&Scenario| {
+        let runs = decks::Runs::of_scenario(it);
+        let link = |run: &SavedRun| saved::link::encode(&saved::normalize::run(run));
+        link(&runs.first) == link(first) && runs.second.as_ref().map(link) == second.map(link)
+    };
+    // The text search spares parsing every file.
+    let titled = format!("title = \"{}\"", first.title);
+    scenarios().filter(|it| it.toml.contains(&titled)).find(is_same)
 }
 
 fn letters(text: &str) -> String {

@@ -11,11 +11,13 @@ use std::io::{self, Write};
 use std::process::ExitCode;
 
 use crate::args::Command;
+use crate::source::Opened;
 
 mod args;
 mod batch;
 mod bugs;
 mod check_history;
+mod deck;
 mod draw;
 mod edn;
 mod experiment;
@@ -65,17 +67,15 @@ fn carry_out(command: Command) -> Result<u8, Failure> {
             out.write_all(&script)?;
         }
         Command::Link { run, base } => {
-            let (saved, second) = source::open_both(&run)?;
-            let link = source::link_both(&saved, second.as_ref())
-                .ok_or_else(|| Failure::Run("The run is too long for a link".to_owned()))?;
+            let link = source::open_any(&run)?.link()?;
             let base = base.as_deref().unwrap_or_default();
             let base = base.split_once('#').map_or(base, |(base, _)| base);
             writeln!(out, "{base}{link}")?;
         }
         Command::Show { run } => {
-            let text = match source::open_both(&run)? {
-                (first, Some(second)) => saved::pair::write(&first, &second),
-                (saved, None) => saved::file::write(&saved),
+            let text = match source::open_any(&run)? {
+                Opened::Runs(runs) => saved::pair::write_optional(&runs.0, runs.1.as_ref()),
+                Opened::Deck(deck) => saved::deck::write(&deck),
             };
             write!(out, "{text}")?;
         }

@@ -7,11 +7,14 @@ use catalog::{MetricSpread, Seeds};
 use lab::trace::{End, Task, TraceError};
 use lab::{Alert, Frame, OpensAt, Simulation, Stop, Travel};
 use saved::SavedRun;
+use saved::deck::Deck;
 
 use crate::batch::Jobs;
+use crate::deck::Checked;
 use crate::memory::MemoryLimit;
 use crate::metrics::MetricsFormat;
 use crate::output::{self, create};
+use crate::source::Opened;
 use crate::{BUILD, Failure, report, report_json, source, values};
 
 /// The options that `run` and `history` share.
@@ -34,6 +37,9 @@ struct Playing {
 ///
 /// Reports its digest, invariants, plan, alerts, metrics and link. For a comparison it reports both
 /// runs and how they differ, but writes output files only for the first.
+///
+/// For a deck it plays every slide and lists its pause points. The exit status is then 1 if a slide
+/// does not go as planned.
 ///
 /// One of the output files may be - for standard output. The report then goes to standard error.
 #[derive(Clone, clap::Args)]
@@ -123,7 +129,10 @@ pub(crate) fn run(wanted: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
         ("--json", wanted.json.then_some(OsStr::new("-"))),
     ];
     output::check_distinct(&wanted.playing.run, &outputs)?;
-    let (saved, second) = source::open_both(&wanted.playing.run)?;
+    let (saved, second) = match source::open_any(&wanted.playing.run)? {
+        Opened::Runs(runs) => *runs,
+        Opened::Deck(deck) => return run_deck(&deck, wanted, out),
+    };
     let played = play_one(saved, wanted)?;
     let alone = Run { trace: None, history: None, metrics: None, ..wanted.clone() };
     let second = second.map(|saved| play_one(saved, &alone)).transpose()?;
@@ -139,6 +148,22 @@ pub(crate) fn run(wanted: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
         return Ok(1);
     }
     Ok(if all().any(|it| it.stopped_at.is_some()) { 2 } else { 0 })
+}
+
+fn run_deck(deck: &Deck, wanted: &Run, out: &mut dyn Write) -> Result<u8, Failure> {
+    let Run { playing, seeds, trace, history, metrics, json } = wanted;
+    let changes = playing.until_us.or(playing.seed).is_some() || playing.max_memory.is_some();
+    if changes || seeds.is_some() || [trace, history, metrics].iter().any(|it| it.is_some()) {
+        let why = "A deck is played as it is written, and has no output files: only --json applies";
+        return Err(Failure::Run(why.to_owned()));
+    }
+    let checked = Checked::of(deck)?;
+    if *json {
+        output::json(&checked.json(), out)?;
+    } else {
+        checked.report(out)?;
+    }
+    Ok(u8::from(0 < checked.failed()))
 }
 
 fn play_one(mut saved: SavedRun, wanted: &Run) -> Result<Played, Failure> {

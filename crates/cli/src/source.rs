@@ -5,6 +5,8 @@ use std::fs;
 use std::io::{self, Read};
 use std::path::Path;
 
+use catalog::decks;
+use saved::deck::Deck;
 use saved::{BadFile, SavedRun, file, is_link, link, pair, text};
 
 use crate::{Failure, values};
@@ -17,8 +19,50 @@ pub(crate) fn open(name: &OsStr) -> Result<SavedRun, Failure> {
 
 /// The same, with the second run of a comparison.
 pub(crate) fn open_both(name: &OsStr) -> Result<(SavedRun, Option<SavedRun>), Failure> {
+    match open_any(name)? {
+        Opened::Runs(runs) => Ok(*runs),
+        Opened::Deck(_) => Err(Failure::Run(format!(
+            "“{}” is a deck, and this command takes one run. `synod run` checks a deck",
+            shown(name)
+        ))),
+    }
+}
+
+/// What a file, a link or a name holds.
+pub(crate) enum Opened {
+    /// A run, and the run that it is compared with.
+    Runs(Box<(SavedRun, Option<SavedRun>)>),
+    /// A deck.
+    Deck(Deck),
+}
+
+impl Opened {
+    /// Its link, from `#` on.
+    pub(crate) fn link(&self) -> Result<String, Failure> {
+        let (link, kind) = match self {
+            Self::Runs(runs) => (link_both(&runs.0, runs.1.as_ref()), "run"),
+            Self::Deck(deck) => (deck_link(deck), "deck"),
+        };
+        link.ok_or_else(|| Failure::Run(format!("The {kind} is too long for a link")))
+    }
+}
+
+/// The link to a deck, from `#` on, if it is short enough to be opened again.
+pub(crate) fn deck_link(deck: &Deck) -> Option<String> {
+    decks::link(deck).map(|link| format!("#{link}"))
+}
+
+/// Reads a run, a comparison or a deck.
+pub(crate) fn open_any(name: &OsStr) -> Result<Opened, Failure> {
     let (text, place) = source(name)?;
     let failed = |why: &dyn std::fmt::Display| Failure::Run(format!("{place}{why}"));
+    if let Some(deck) = decks::read(&text) {
+        return deck.map(Opened::Deck).map_err(|why| failed(&why));
+    }
+    let text = match catalog::linked_scenario(&text) {
+        Some(scenario) => scenario.map_err(|why| failed(&why))?.toml.to_owned(),
+        None => text,
+    };
     let opens = |saved: SavedRun| -> Result<SavedRun, Failure> {
         let entry = values::system(&saved.lab).map_err(|why| failed(&why))?;
         let saved = SavedRun { lab: entry.name.to_owned(), ..saved };
@@ -27,7 +71,7 @@ pub(crate) fn open_both(name: &OsStr) -> Result<(SavedRun, Option<SavedRun>), Fa
     };
     let saved = opens(saved::read(&text).map_err(|why| failed(&why))?)?;
     let second = pair::second(&text).transpose().map_err(|why| failed(&why))?;
-    Ok((saved, second.map(opens).transpose()?))
+    Ok(Opened::Runs(Box::new((saved, second.map(opens).transpose()?))))
 }
 
 /// True if this name stands for standard input or output.
@@ -80,13 +124,15 @@ fn source(name: &OsStr) -> Result<(String, String), Failure> {
     if is_link(&text) {
         return Ok((text.into_owned(), String::new()));
     }
-    let scenario = catalog::scenario(&text).ok_or_else(|| {
-        Failure::Run(format!(
-            "“{text}” is not a file, a link or a built-in scenario. {}",
-            suggestion(&text)
-        ))
-    })?;
-    Ok((scenario.toml.to_owned(), String::new()))
+    let built_in = catalog::scenario(&text).map(|scenario| scenario.toml);
+    let file =
+        built_in.or_else(|| decks::built_in(&text).map(|deck| deck.toml)).ok_or_else(|| {
+            Failure::Run(format!(
+                "“{text}” is not a file, a link or a built-in scenario. {}",
+                suggestion(&text)
+            ))
+        })?;
+    Ok((file.to_owned(), String::new()))
 }
 
 /// The text of a file or of standard input.

@@ -5,6 +5,7 @@
 
 pub mod alias;
 pub mod check;
+pub mod deck;
 mod dictionary;
 pub mod file;
 pub mod link;
@@ -106,6 +107,13 @@ pub fn is_link(text: &str) -> bool {
     let is_address = !text.trim().contains(['\n', '\r'])
         && begins.iter().any(|begin| text.trim_start().starts_with(begin));
     !text.split(['\n', '\r']).any(names_lab) && (is_address || link::is_in(text))
+}
+
+/// The name that is most similar to a misspelt one.
+pub fn nearest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
+    let typed = typed.to_lowercase();
+    let scored = names.map(|name| (strsim::jaro_winkler(&typed, name), name));
+    scored.max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
 }
 
 /// Whether the invariants of a system hold in a run.

@@ -81,12 +81,28 @@ pub fn is_too_large(run: &SavedRun) -> bool {
 }
 
 fn sealed(form: Form, packing: u8, body: &[u8]) -> String {
-    let flag = form.flags() | packing;
+    format!("{KEY}={}.{}", form.version(), envelope(form.flags() | packing, body))
+}
+
+/// A text as the payload of a link.
+pub(crate) fn seal_text(text: &str) -> String {
+    let payload = envelope(TEXT, &compress_to_vec(text.as_bytes(), 9));
+    if payload.ends_with(['-', '_']) { payload + END } else { payload }
+}
+
+/// The text that [`seal_text`] made a payload of.
+pub(crate) fn open_text(payload: &str) -> Result<String, BadLink> {
+    let (flag, body) = open_envelope(payload)?;
+    let bytes = if flag == TEXT { inflate(&body)? } else { return Err(BadLink::Malformed) };
+    String::from_utf8(bytes).map_err(|_| BadLink::Malformed)
+}
+
+fn envelope(flag: u8, body: &[u8]) -> String {
     let mut bytes = vec![flag];
     put_varint(body.len() as u64, &mut bytes);
     bytes.extend_from_slice(body);
     bytes.extend_from_slice(&checksum(flag, body).to_le_bytes());
-    format!("{KEY}={}.{}", form.version(), BASE64URL_NOPAD.encode(&bytes))
+    BASE64URL_NOPAD.encode(&bytes)
 }
 
 /// The run in a link: a whole address, `#s=…`, `?s=…` or `s=…`, with white space around it and
@@ -111,6 +127,8 @@ const END: &str = "&end";
 const VERSION: u32 = 2;
 const AS_IT_IS: u8 = 0;
 const DEFLATED: u8 = 1;
+/// The flag of a deflated text, which is the file of a deck.
+const TEXT: u8 = 5;
 const CHECKSUM_BYTES: usize = 4;
 /// This many characters hold the flag and the length of any body that fits a link.
 const HEADER_CHARACTERS: usize = 4;

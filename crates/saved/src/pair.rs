@@ -20,18 +20,13 @@ pub fn encode(first: &SavedRun, second: &SavedRun) -> String {
 
 /// Both runs as a file.
 pub fn write(first: &SavedRun, second: &SavedRun) -> String {
-    let mut text = file::write(first);
-    text.push_str("\n# Compared with this run\n[with]\n");
-    for line in file::write(second).lines() {
-        // Each table of a run begins a line, and no text does.
-        let table = ["[[", "["].into_iter().find_map(|open| Some((open, line.strip_prefix(open)?)));
-        match table {
-            Some((open, name)) => text.extend([open, "with.", name]),
-            None => text.push_str(line),
-        }
-        text.push('\n');
-    }
-    text
+    let second = file::nested("with", &file::write(second));
+    format!("{}\n# Compared with this run\n{second}", file::write(first))
+}
+
+/// A run as a file, with the run that it is compared with if there is one.
+pub fn write_optional(first: &SavedRun, second: Option<&SavedRun>) -> String {
+    second.map_or_else(|| file::write(first), |second| write(first, second))
 }
 
 /// The second run of a link or a file, if there is one. The error is a message for a person.
@@ -128,7 +123,7 @@ mod tests {
     #[test]
     fn an_error_in_the_second_run_of_a_file_names_its_line() {
         let text = "lab = \"raft\"\n[with]\nlab = \"pbft\"\nseeds = 2\n";
-        let why = "Line 4: unknown field `seeds`".to_owned();
+        let why = "Line 4: unknown field `seeds`; did you mean `seed`?".to_owned();
         assert_eq!((read(text), second(text)), (Err(why.clone()), Some(Err(why))));
     }
 }

@@ -9,7 +9,7 @@ use std::fmt;
 
 use toml::de::{DeTable, DeValue};
 
-use self::fields::Fields;
+pub(crate) use self::fields::Fields;
 use crate::alias::{stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, BadRun, Place, tidy_text, tidy_words, validate};
 use crate::duration::BadDuration;
@@ -49,6 +49,26 @@ pub enum BadFile {
         line: usize,
         /// The name as it is written.
         name: String,
+        /// The most similar valid name.
+        nearest: &'static str,
+    },
+    /// A text or a list is too long.
+    OverLimit {
+        /// The line.
+        line: usize,
+        /// The name of its field.
+        name: &'static str,
+        /// Its length.
+        count: usize,
+        /// The limit.
+        max: usize,
+        /// What is counted.
+        unit: &'static str,
+    },
+    /// A slide of a deck is of no kind, or of several.
+    SlideKind {
+        /// The line.
+        line: usize,
     },
     /// A field appears twice, in another letter case or under its alias.
     Twice {
@@ -120,13 +140,17 @@ fn read_both(text: &str) -> Result<(SavedRun, Option<SavedRun>), BadFile> {
     if document.get_ref().is_empty() {
         return Err(BadFile::Empty);
     }
-    let root = Fields::new(text, 0, document.get_ref());
+    read_pair(&Fields::new(text, 0, document.get_ref()))
+}
+
+/// Reads the run of a table, and the run that it is compared with.
+pub(crate) fn read_pair(root: &Fields<'_>) -> Result<(SavedRun, Option<SavedRun>), BadFile> {
     let second = root.table("with")?;
-    let run = read_valid(&root, ROOT)?;
+    let run = read_valid(root, ROOT)?;
     Ok((run, second.map(|second| read_valid(&second, &ROOT[1..])).transpose()?))
 }
 
-fn read_valid(root: &Fields<'_>, names: &[&str]) -> Result<SavedRun, BadFile> {
+fn read_valid(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFile> {
     let run = read_run(root, names)?;
     validate(&run).map_err(|why| BadFile::Refused { line: root.line_of(why.place), why })?;
     Ok(run)
@@ -166,7 +190,7 @@ const ROOT: &[&str] = &[
     "moment",
 ];
 
-fn read_run(root: &Fields<'_>, names: &[&str]) -> Result<SavedRun, BadFile> {
+fn read_run(root: &Fields<'_>, names: &[&'static str]) -> Result<SavedRun, BadFile> {
     if let Some(format) = root.whole("format")?
         && format != 1
     {
@@ -344,7 +368,7 @@ impl Fields<'_> {
     }
 }
 
-fn not_toml(text: &str, error: &toml::de::Error) -> BadFile {
+pub(crate) fn not_toml(text: &str, error: &toml::de::Error) -> BadFile {
     let offset = error.span().map_or(0, |span| span.start);
     let message: String = tidy_text(error.message()).chars().take(200).collect();
     BadFile::NotToml { line: fields::line_at(text, offset), message }
@@ -364,8 +388,14 @@ impl fmt::Display for BadFile {
             Self::Empty => {
                 f.write_str("The file is empty. Enter at least a system, such as lab = \"raft\"")
             }
-            Self::UnknownField { line, name } => {
-                write!(f, "Line {line}: unknown field `{name}`")
+            Self::UnknownField { line, name, nearest } => {
+                write!(f, "Line {line}: unknown field `{name}`; did you mean `{nearest}`?")
+            }
+            Self::OverLimit { line, name, count, max, unit } => {
+                write!(f, "Line {line}: `{name}` has {count} {unit}; the maximum is {max}")
+            }
+            Self::SlideKind { line } => {
+                write!(f, "Line {line}: a slide needs exactly one of `title`, `scenario` and `run`")
             }
             Self::Twice { line, name } => {
                 write!(f, "Line {line}: duplicate field `{name}`; remove one")

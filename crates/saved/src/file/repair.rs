@@ -8,7 +8,7 @@ use crate::text::line_ends;
 
 /// The text as TOML, if programs have changed it. A text that is TOML stays as it is. Lines keep
 /// their numbers.
-pub(super) fn repair(text: &str) -> Cow<'_, str> {
+pub(crate) fn repair(text: &str) -> Cow<'_, str> {
     let text = line_ends(text);
     if DeTable::parse(&text).is_ok() {
         return text;

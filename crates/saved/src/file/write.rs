@@ -12,6 +12,20 @@ pub fn write(run: &SavedRun) -> String {
     text
 }
 
+/// A file that [`write()`] made, as the table of this name.
+pub(crate) fn nested(table: &str, file: &str) -> String {
+    let mut text = format!("[{table}]\n");
+    for line in file.lines() {
+        // Each table of a run begins a line, and no text does.
+        match ["[[", "["].into_iter().find_map(|open| Some((open, line.strip_prefix(open)?))) {
+            Some((open, name)) => text.extend([open, table, ".", name]),
+            None => text.push_str(line),
+        }
+        text.push('\n');
+    }
+    text
+}
+
 fn write_run(run: &SavedRun, text: &mut String) -> fmt::Result {
     write_head(run, text)?;
     if !run.config.is_empty() {
@@ -99,7 +113,7 @@ fn write_action(action: &Action, text: &mut String) -> fmt::Result {
 }
 
 /// A basic string of TOML.
-struct Quoted<'a>(&'a str);
+pub(crate) struct Quoted<'a>(pub(crate) &'a str);
 
 impl fmt::Display for Quoted<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -108,6 +122,7 @@ impl fmt::Display for Quoted<'_> {
             match c {
                 '"' => f.write_str("\\\"")?,
                 '\\' => f.write_str("\\\\")?,
+                '\n' => f.write_str("\\n")?,
                 c if c.is_control() => write!(f, "\\u{:04x}", u32::from(c))?,
                 c => f.write_char(c)?,
             }

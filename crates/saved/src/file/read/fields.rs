@@ -9,48 +9,55 @@ use crate::duration::parse_us;
 use sim::delay::Delay;
 
 /// A table of the file, and its place there.
-pub(super) struct Fields<'t> {
+pub(crate) struct Fields<'t> {
     text: &'t str,
     offset: usize,
     table: &'t DeTable<'t>,
 }
 
 /// The line, from 1, of a byte of the text.
-pub(super) fn line_at(text: &str, offset: usize) -> usize {
+pub(crate) fn line_at(text: &str, offset: usize) -> usize {
     text.bytes().take(offset).filter(|byte| *byte == b'\n').count() + 1
 }
 
 impl<'t> Fields<'t> {
-    pub(super) fn new(text: &'t str, offset: usize, table: &'t DeTable<'t>) -> Self {
+    pub(crate) fn new(text: &'t str, offset: usize, table: &'t DeTable<'t>) -> Self {
         Self { text, offset, table }
     }
 
     /// Refuses every field but these. Letter case does not matter.
-    pub(super) fn allow(&self, names: &[&str]) -> Result<(), BadFile> {
+    pub(crate) fn allow(&self, names: &[&'static str]) -> Result<(), BadFile> {
         let mut seen: Vec<&str> = Vec::new();
         let mut keys: Vec<_> = self.table.keys().collect();
         keys.sort_unstable_by_key(|key| key.span().start);
         for key in keys {
-            let line = line_at(self.text, key.span().start);
+            let line = || line_at(self.text, key.span().start);
             let name = names.iter().find(|name| name.eq_ignore_ascii_case(key.get_ref()));
             let shown = || short(key.get_ref());
-            let name = name.ok_or_else(|| BadFile::UnknownField { line, name: shown() })?;
+            let name = name.ok_or_else(|| {
+                let nearest = crate::nearest(&shown(), names.iter().copied()).unwrap_or_default();
+                BadFile::UnknownField { line: line(), name: shown(), nearest }
+            })?;
             if seen.contains(name) {
-                return Err(BadFile::Twice { line, name: shown() });
+                return Err(BadFile::Twice { line: line(), name: shown() });
             }
             seen.push(name);
         }
         Ok(())
     }
 
+    pub(crate) fn has(&self, name: &str) -> bool {
+        self.entry(name).is_some()
+    }
+
     /// Every field, in the order of the file.
-    pub(super) fn in_order(&self) -> Vec<(&'t str, &'t DeValue<'t>)> {
+    pub(crate) fn in_order(&self) -> Vec<(&'t str, &'t DeValue<'t>)> {
         let mut fields: Vec<_> = self.table.iter().collect();
         fields.sort_unstable_by_key(|(key, _)| key.span().start);
         fields.into_iter().map(|(key, value)| (key.get_ref().as_ref(), value.get_ref())).collect()
     }
 
-    pub(super) fn string(&self, name: &str) -> Result<Option<&'t str>, BadFile> {
+    pub(crate) fn string(&self, name: &str) -> Result<Option<&'t str>, BadFile> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::String(string)) => Ok(Some(string.as_ref())),
@@ -59,7 +66,7 @@ impl<'t> Fields<'t> {
     }
 
     /// A list of texts; empty where there is none.
-    pub(super) fn texts(&self, name: &str) -> Result<Vec<&'t str>, BadFile> {
+    pub(crate) fn texts(&self, name: &str) -> Result<Vec<&'t str>, BadFile> {
         let wrong = || self.wrong_type(name, "an array of quoted strings");
         let text = |item: &'t toml::Spanned<DeValue<'t>>| item.get_ref().as_str().ok_or_else(wrong);
         match self.value(name) {
@@ -69,7 +76,7 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(super) fn truth(&self, name: &str) -> Result<Option<bool>, BadFile> {
+    pub(crate) fn truth(&self, name: &str) -> Result<Option<bool>, BadFile> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::Boolean(truth)) => Ok(Some(*truth)),
@@ -83,7 +90,7 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(super) fn whole(&self, name: &str) -> Result<Option<u64>, BadFile> {
+    pub(crate) fn whole(&self, name: &str) -> Result<Option<u64>, BadFile> {
         let wrong = || self.wrong_type(name, "a non-negative whole number");
         match self.value(name) {
             None => Ok(None),
@@ -94,31 +101,31 @@ impl<'t> Fields<'t> {
     }
 
     /// A whole number that fits fewer bits.
-    pub(super) fn small<T: TryFrom<u64>>(&self, name: &str) -> Result<Option<T>, BadFile> {
+    pub(crate) fn small<T: TryFrom<u64>>(&self, name: &str) -> Result<Option<T>, BadFile> {
         let fit = |number| {
             T::try_from(number).map_err(|_| self.wrong_type(name, "a smaller whole number"))
         };
         self.whole(name)?.map(fit).transpose()
     }
 
-    pub(super) fn duration(&self, name: &str) -> Result<Option<u64>, BadFile> {
+    pub(crate) fn duration(&self, name: &str) -> Result<Option<u64>, BadFile> {
         let refused = |why| BadFile::Duration { line: self.line(name), why };
         self.string(name)?.map(|words| parse_us(words.trim()).map_err(refused)).transpose()
     }
 
-    pub(super) fn delay(&self, name: &str) -> Result<Option<Delay>, BadFile> {
+    pub(crate) fn delay(&self, name: &str) -> Result<Option<Delay>, BadFile> {
         let refused = |why| BadFile::Delay { line: self.line(name), why };
         self.string(name)?.map(|words| words.parse().map_err(refused)).transpose()
     }
 
-    pub(super) fn digest(&self, name: &'static str) -> Result<u16, BadFile> {
+    pub(crate) fn digest(&self, name: &'static str) -> Result<u16, BadFile> {
         let digits = self.string(name)?.ok_or_else(|| self.missing(name))?;
         let is_hex = digits.bytes().all(|byte| byte.is_ascii_hexdigit());
         let digest = u16::from_str_radix(digits, 16).ok().filter(|_| is_hex);
         digest.ok_or_else(|| self.wrong_type(name, "four hexadecimal digits in quotes"))
     }
 
-    pub(super) fn table(&self, name: &str) -> Result<Option<Self>, BadFile> {
+    pub(crate) fn table(&self, name: &str) -> Result<Option<Self>, BadFile> {
         match self.value(name) {
             None => Ok(None),
             Some(DeValue::Table(table)) => Ok(Some(Self::new(self.text, self.at(name), table))),
@@ -126,7 +133,7 @@ impl<'t> Fields<'t> {
         }
     }
 
-    pub(super) fn tables(&self, name: &str) -> Result<Vec<Self>, BadFile> {
+    pub(crate) fn tables(&self, name: &str) -> Result<Vec<Self>, BadFile> {
         let wrong = || self.wrong_type(name, "an array of tables");
         let items = match self.value(name) {
             None => return Ok(Vec::new()),
@@ -140,36 +147,36 @@ impl<'t> Fields<'t> {
         items.iter().map(table).collect()
     }
 
-    pub(super) fn missing(&self, name: &'static str) -> BadFile {
+    pub(crate) fn missing(&self, name: &'static str) -> BadFile {
         BadFile::Missing { line: line_at(self.text, self.offset), name }
     }
 
-    pub(super) fn wrong_type(&self, name: &str, wanted: &'static str) -> BadFile {
+    pub(crate) fn wrong_type(&self, name: &str, wanted: &'static str) -> BadFile {
         BadFile::WrongType { line: self.line(name), name: short(name), wanted }
     }
 
     /// The line of a field, or of the table where it has no such field.
-    pub(super) fn line(&self, name: &str) -> usize {
+    pub(crate) fn line(&self, name: &str) -> usize {
         line_at(self.text, self.at(name))
     }
 
     /// The line of a field of the table of this name, or of the table of this number in the list
     /// of this name.
-    pub(super) fn line_within(&self, list: &str, index: usize, name: &str) -> usize {
+    pub(crate) fn line_within(&self, list: &str, index: usize, name: &str) -> usize {
         let table = self.table(list).ok().flatten();
         let item = || self.tables(list).ok().and_then(|items| items.into_iter().nth(index));
         table.or_else(item).map_or_else(|| self.line(list), |table| table.line(name))
     }
 
     /// The line of the text of this number in a list of texts.
-    pub(super) fn line_of_text(&self, list: &str, index: usize) -> usize {
+    pub(crate) fn line_of_text(&self, list: &str, index: usize) -> usize {
         let items = self.value(list).and_then(DeValue::as_array);
         let item = items.and_then(|items| items.get(index));
         item.map_or_else(|| self.line(list), |item| line_at(self.text, item.span().start))
     }
 
     /// The line of the setting of this number.
-    pub(super) fn line_of_setting(&self, index: usize) -> usize {
+    pub(crate) fn line_of_setting(&self, index: usize) -> usize {
         let config = self.table("config").ok().flatten();
         let line = config.and_then(|config| {
             let (name, _) = *config.in_order().get(index)?;

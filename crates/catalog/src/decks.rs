@@ -1,0 +1,146 @@
+//! The built-in decks, and the runs that the slides of any deck stand for.
+
+mod rehearsal;
+
+use lab::{Scenario, Shows, Simulation};
+use saved::deck::{self, Content, Deck, Slide, Table};
+use saved::{SavedRun, file, pair};
+
+pub use self::rehearsal::{Rehearsal, Step, pause_points_reached, rehearse, seek_pause_point};
+
+/// A deck of the course.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BuiltIn {
+    /// Its name in links. A deck about one system has the name of that system.
+    pub name: &'static str,
+    /// Its file.
+    pub toml: &'static str,
+}
+
+impl BuiltIn {
+    /// Reads its file.
+    pub fn deck(&self) -> Deck {
+        deck::read(self.toml).expect("every built-in deck is a valid file")
+    }
+}
+
+macro_rules! course {
+    ($($name:literal),*) => {
+        &[$(BuiltIn { name: $name, toml: include_str!(concat!("../decks/", $name, ".toml")) }),*]
+    };
+}
+
+/// The course, in order.
+pub const COURSE: &[BuiltIn] = course![
+    "raft",
+    "zookeeper",
+    "etcd",
+    "paxos",
+    "multipaxos",
+    "pbft",
+    "redis",
+    "registry",
+    "operations"
+];
+
+/// The deck of this name, or the deck about the system of this name.
+pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
+    let name = crate::find(name).map_or(name, |system| system.name);
+    COURSE.iter().find(|it| it.name.eq_ignore_ascii_case(name))
+}
+
+/// The deck in a file or a link, if the text holds one. Each of its runs is opened once, so that
+/// every error is reported here. The error is a message for a person.
+pub fn read(text: &str) -> Option<Result<Deck, String>> {
+    let deck = if deck::is_deck(text) && text.contains(['\n', '\r']) {
+        deck::read(text).map_err(|why| why.to_string())
+    } else if text.trim().contains(['\n', '\r']) {
+        return None;
+    } else if let Some(name) = deck::link::part(text, "deck") {
+        let names = || COURSE.iter().map(|it| it.name).collect::<Vec<_>>().join(", ");
+        let unknown = || format!("Unknown deck “{name}” (choose from {})", names());
+        return Some(built_in(name).map(BuiltIn::deck).ok_or_else(unknown));
+    } else {
+        deck::link::decode(text)?
+    };
+    Some(deck.and_then(|deck| check(&deck).map(|()| deck)))
+}
+
+/// The fragment of a link to a deck, by name if it is built in; none if it is too long for a link.
+pub fn link(deck: &Deck) -> Option<String> {
+    let mut titled = COURSE.iter().filter(|it| it.toml.contains(&deck.title));
+    let named = titled.find(|it| it.deck() == *deck).map(|it| format!("deck={}", it.name));
+    named.or_else(|| deck::link::encode(deck))
+}
+
+/// Checks that a deck has slides, and that each of them opens.
+pub fn check(deck: &Deck) -> Result<(), String> {
+    if deck.slides.is_empty() {
+        return Err("The deck has no slides. Add a [[slide]] entry".to_owned());
+    }
+    deck.slides.iter().zip(1..).try_for_each(|(slide, number)| {
+        let opens = Runs::of(slide).and_then(|runs| runs.map_or(Ok(()), |it| it.open().map(drop)));
+        opens.map_err(|why| format!("Slide {number}: {why}"))
+    })
+}
+
+/// The run of a slide, or its two compared runs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Runs {
+    /// The run.
+    pub first: SavedRun,
+    /// The run that it is compared with.
+    pub second: Option<SavedRun>,
+    /// The key table that its captions refer to.
+    pub shows: Shows,
+}
+
+type Opened = (Box<dyn Simulation>, Option<Box<dyn Simulation>>);
+
+impl Runs {
+    /// The runs of a slide; none for a title card.
+    pub fn of(slide: &Slide) -> Result<Option<Self>, String> {
+        let mut runs = match &slide.content {
+            Content::Card(_) => return Ok(None),
+            Content::Scenario(name) => Self::of_scenario(crate::named_scenario(name)?),
+            Content::Run(runs) => {
+                Self { first: runs.0.clone(), second: runs.1.clone(), shows: Shows::Tree }
+            }
+        };
+        runs.shows = match slide.table {
+            Some(Table::Tree) => Shows::Tree,
+            Some(Table::Logs) => Shows::Cluster,
+            None => runs.shows,
+        };
+        Ok(Some(runs))
+    }
+
+    /// The runs of a built-in scenario or comparison.
+    pub fn of_scenario(scenario: &Scenario) -> Self {
+        let first = file::read(scenario.toml).expect("every built-in scenario is a valid file");
+        let second = pair::second(scenario.toml).and_then(Result::ok);
+        Self { first, second, shows: scenario.shows }
+    }
+
+    /// Opens both runs at their start.
+    pub fn open(&self) -> Result<Opened, String> {
+        let open = |run: &SavedRun| {
+            let system = crate::named_system(&run.lab)?;
+            let run = SavedRun { lab: system.name.to_owned(), ..run.clone() };
+            (system.open)(&run).map_err(|why| why.to_string())
+        };
+        Ok((open(&self.first)?, self.second.as_ref().map(open).transpose()?))
+    }
+}
+
+/// The title of a slide.
+pub fn title(slide: &Slide) -> String {
+    let title = match &slide.content {
+        Content::Card(card) => card.title.clone(),
+        Content::Run(runs) => runs.0.title.clone(),
+        Content::Scenario(name) => crate::scenario(name)
+            .and_then(|scenario| file::read(scenario.toml).ok())
+            .map_or_else(|| name.clone(), |run| run.title),
+    };
+    if title.is_empty() { "Untitled".to_owned() } else { title }
+}

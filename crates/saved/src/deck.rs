@@ -1,0 +1,92 @@
+//! A deck: title cards and runs, in the order in which a speaker presents them.
+
+pub mod link;
+mod read;
+mod write;
+
+pub use self::read::{BadDeck, is_deck, read};
+pub use self::write::write;
+use crate::{Arrangement, SavedRun};
+
+/// The version of the format, which a file states as `deck = 1`.
+pub const FORMAT: u64 = 1;
+/// The most slides.
+pub const SLIDES_MAX: usize = 100;
+/// The most points on a title card.
+pub const POINTS_MAX: usize = 8;
+/// The longest speaker notes of a slide, in characters.
+pub const NOTES_MAX: usize = 2_000;
+
+/// A talk or a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Deck {
+    /// The title.
+    pub title: String,
+    /// A description in one sentence; may be empty.
+    pub about: String,
+    /// The slides. Only a draft has none.
+    pub slides: Vec<Slide>,
+}
+
+/// One slide.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Slide {
+    /// What the audience sees.
+    pub content: Content,
+    /// The view of its run, in place of the one that the run chooses.
+    pub view: Option<Arrangement>,
+    /// The key table, in a system that has two.
+    pub table: Option<Table>,
+    /// The speaker notes, with their line breaks.
+    pub notes: String,
+}
+
+impl From<Content> for Slide {
+    fn from(content: Content) -> Self {
+        Self { content, view: None, table: None, notes: String::new() }
+    }
+}
+
+/// What a slide shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Content {
+    /// Text.
+    Card(Card),
+    /// The built-in scenario or comparison of this name.
+    Scenario(String),
+    /// A run, and the run that it is compared with.
+    Run(Box<(SavedRun, Option<SavedRun>)>),
+}
+
+/// A title card.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Card {
+    /// The heading.
+    pub title: String,
+    /// A line under the heading; may be empty.
+    pub subtitle: String,
+    /// The items of a list.
+    pub points: Vec<String>,
+}
+
+/// A key table.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Table {
+    /// The tree of znodes or keys.
+    Tree,
+    /// The logs of the servers.
+    Logs,
+}
+
+impl Table {
+    /// All of them.
+    pub const ALL: [Self; 2] = [Self::Tree, Self::Logs];
+
+    /// Its name in a file.
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Tree => "tree",
+            Self::Logs => "logs",
+        }
+    }
+}

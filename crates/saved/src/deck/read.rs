@@ -1,0 +1,137 @@
+//! Reads a deck from TOML. Every error names its line, and its slide if it is in one.
+
+use std::fmt;
+
+use toml::de::DeTable;
+
+use super::{Card, Content, Deck, FORMAT, NOTES_MAX, POINTS_MAX, SLIDES_MAX, Slide, Table};
+use crate::check::{TEXT_MAX, TITLE_MAX, tidy_text};
+use crate::file::{BadFile, FILE_MAX, Fields, not_toml, read_pair, repair};
+use crate::{Arrangement, normalize};
+
+/// Why a deck does not open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BadDeck {
+    /// The slide, counted from 1.
+    pub slide: Option<usize>,
+    /// The cause, with its line.
+    pub why: BadFile,
+}
+
+impl fmt::Display for BadDeck {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.slide {
+            Some(slide) => write!(f, "{} (slide {slide})", self.why),
+            None => self.why.fmt(f),
+        }
+    }
+}
+
+impl From<BadFile> for BadDeck {
+    fn from(why: BadFile) -> Self {
+        Self { slide: None, why }
+    }
+}
+
+/// Is this the text of a deck, even a damaged one?
+pub fn is_deck(text: &str) -> bool {
+    bare_lines(text).any(|line| line.starts_with("deck=") || line.starts_with("[[slide]]"))
+}
+
+/// The beginning of each line, in lower case and without spaces or the marks of quoted mail.
+fn bare_lines(text: &str) -> impl Iterator<Item = String> {
+    let is_noise = |c: &char| c.is_whitespace() || matches!(c, '>' | '\u{feff}');
+    let bare = move |line: &str| line.chars().filter(|c| !is_noise(c)).take(9).collect::<String>();
+    text.split(['\n', '\r']).map(move |line| bare(line).to_lowercase())
+}
+
+/// Reads a deck. The names of scenarios and the words of runs are left to the catalog.
+pub fn read(text: &str) -> Result<Deck, BadDeck> {
+    if FILE_MAX < text.len() {
+        return Err(BadFile::TooLong(text.len()).into());
+    }
+    let text = &*repair(text);
+    let document = DeTable::parse(text).map_err(|error| {
+        let before = text.get(..error.span().map_or(0, |span| span.end)).unwrap_or(text);
+        let slides = bare_lines(before).filter(|line| line.starts_with("[[slide]")).count();
+        BadDeck { slide: (0 < slides).then_some(slides), why: not_toml(text, &error) }
+    })?;
+    let root = Fields::new(text, 0, document.get_ref());
+    let format = root.whole("deck")?.ok_or_else(|| root.missing("deck"))?;
+    if format != FORMAT {
+        return Err(BadFile::Newer { line: root.line("deck"), format }.into());
+    }
+    root.allow(&["deck", "title", "about", "slide"])?;
+    let slides = root.tables("slide")?;
+    within(&root, "slide", slides.len(), (SLIDES_MAX, "slides"))?;
+    let numbered =
+        |(index, slide)| read_slide(slide).map_err(|why| BadDeck { slide: Some(index + 1), why });
+    Ok(Deck {
+        title: line(&root, "title", TITLE_MAX)?,
+        about: line(&root, "about", TEXT_MAX)?,
+        slides: slides.iter().enumerate().map(numbered).collect::<Result<_, _>>()?,
+    })
+}
+
+fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
+    slide.allow(&["title", "subtitle", "points", "scenario", "run", "view", "table", "notes"])?;
+    let is_card = ["title", "subtitle", "points"].iter().any(|name| slide.has(name));
+    let content = match (is_card, slide.has("scenario"), slide.table("run")?) {
+        (true, false, None) => Content::Card(read_card(slide)?),
+        (false, true, None) => Content::Scenario(line(slide, "scenario", TITLE_MAX)?),
+        (false, false, Some(run)) => {
+            let (first, second) = read_pair(&run)?;
+            Content::Run(Box::new((normalize::run(&first), second.as_ref().map(normalize::run))))
+        }
+        _ => return Err(BadFile::SlideKind { line: slide.line("scenario") }),
+    };
+    let views = Arrangement::ALL.map(|view| (view.name(), view));
+    let tables = Table::ALL.map(|table| (table.name(), table));
+    let notes = slide.string("notes")?.unwrap_or_default().trim();
+    within(slide, "notes", notes.chars().count(), (NOTES_MAX, "characters"))?;
+    Ok(Slide {
+        content,
+        view: choice(slide, "view", &views, "\"cluster\", \"sequence\" or \"both\"")?,
+        table: choice(slide, "table", &tables, "\"tree\" or \"logs\"")?,
+        notes: notes.lines().map(tidy_text).collect::<Vec<_>>().join("\n"),
+    })
+}
+
+fn read_card(slide: &Fields<'_>) -> Result<Card, BadFile> {
+    let points: Vec<String> = slide.texts("points")?.into_iter().map(tidy_text).collect();
+    within(slide, "points", points.len(), (POINTS_MAX, "points"))?;
+    let longest = points.iter().map(|point| point.chars().count()).max().unwrap_or(0);
+    within(slide, "points", longest, (TEXT_MAX, "characters in one point"))?;
+    let title = line(slide, "title", TITLE_MAX)?;
+    Ok(Card { title, subtitle: line(slide, "subtitle", TEXT_MAX)?, points })
+}
+
+/// One line of text; empty if the field is left out.
+fn line(fields: &Fields<'_>, name: &'static str, max: usize) -> Result<String, BadFile> {
+    let text = fields.string(name)?.map(tidy_text).unwrap_or_default();
+    within(fields, name, text.chars().count(), (max, "characters"))?;
+    Ok(text)
+}
+
+fn within(
+    fields: &Fields<'_>,
+    name: &'static str,
+    count: usize,
+    (max, unit): (usize, &'static str),
+) -> Result<(), BadFile> {
+    if count <= max {
+        return Ok(());
+    }
+    Err(BadFile::OverLimit { line: fields.line(name), name, count, max, unit })
+}
+
+fn choice<T: Copy>(
+    fields: &Fields<'_>,
+    name: &str,
+    choices: &[(&str, T)],
+    wanted: &'static str,
+) -> Result<Option<T>, BadFile> {
+    let Some(typed) = fields.string(name)? else { return Ok(None) };
+    let found = choices.iter().find(|(word, _)| word.eq_ignore_ascii_case(typed.trim()));
+    found.map(|(_, value)| Some(*value)).ok_or_else(|| fields.wrong_type(name, wanted))
+}

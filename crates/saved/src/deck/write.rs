@@ -1,0 +1,52 @@
+//! Writes a deck as TOML.
+
+use std::fmt::{self, Write};
+
+use super::{Card, Content, Deck, FORMAT, Slide};
+use crate::file::{Quoted, nested};
+use crate::pair;
+
+/// Writes a deck as a file.
+pub fn write(deck: &Deck) -> String {
+    let mut text = String::new();
+    write_deck(deck, &mut text).expect("a String grows");
+    text
+}
+
+fn write_deck(deck: &Deck, text: &mut String) -> fmt::Result {
+    writeln!(text, "deck = {FORMAT}\ntitle = {}", Quoted(&deck.title))?;
+    write_optional("about", &deck.about, text)?;
+    deck.slides.iter().try_for_each(|slide| write_slide(slide, text))
+}
+
+fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
+    writeln!(text, "\n[[slide]]")?;
+    match &slide.content {
+        Content::Card(card) => write_card(card, text)?,
+        Content::Scenario(name) => writeln!(text, "scenario = {}", Quoted(name))?,
+        Content::Run(_) => {}
+    }
+    write_optional("view", slide.view.map_or("", |view| view.name()), text)?;
+    write_optional("table", slide.table.map_or("", |table| table.name()), text)?;
+    write_optional("notes", &slide.notes, text)?;
+    if let Content::Run(runs) = &slide.content {
+        let file = pair::write_optional(&runs.0, runs.1.as_ref());
+        write!(text, "\n{}", nested("slide.run", &file))?;
+    }
+    Ok(())
+}
+
+fn write_card(card: &Card, text: &mut String) -> fmt::Result {
+    writeln!(text, "title = {}", Quoted(&card.title))?;
+    write_optional("subtitle", &card.subtitle, text)?;
+    if !card.points.is_empty() {
+        writeln!(text, "points = [")?;
+        card.points.iter().try_for_each(|point| writeln!(text, "    {},", Quoted(point)))?;
+        writeln!(text, "]")?;
+    }
+    Ok(())
+}
+
+fn write_optional(key: &str, value: &str, text: &mut String) -> fmt::Result {
+    if value.is_empty() { Ok(()) } else { writeln!(text, "{key} = {}", Quoted(value)) }
+}
