@@ -7,6 +7,7 @@ mod arrange;
 mod contrast;
 mod course;
 mod crowd;
+mod deck;
 mod diagram;
 mod drawer;
 mod editor;
@@ -101,6 +102,10 @@ pub(crate) enum Msg {
     ExperimentProgress(String),
     /// A progress line of the comparison with many seeds.
     SeedsProgress(String),
+    /// The browser begins (true) or has finished (false) printing.
+    Printing(bool),
+    /// The clock of the speaker window is due.
+    SpeakerTick,
     /// A pointer event on this stage.
     Pointed(Slot, Pointed),
     /// The user asks for something on this stage.
@@ -142,6 +147,10 @@ pub(crate) enum Dialog {
     Share,
     Help,
     Menu,
+    Overview,
+    Deck,
+    NewPause,
+    Qr,
 }
 
 /// A notice to the user.
@@ -164,6 +173,8 @@ pub(crate) struct Shared {
     pub(crate) start: AttrValue,
     /// The link that opens the run at this moment.
     pub(crate) moment: AttrValue,
+    /// The link by name to the scenario, or the link to the deck, with its label.
+    pub(crate) short: Option<(&'static str, String)>,
     /// Whether the dialog shows `moment` and not `start`.
     pub(crate) with_moment: bool,
     /// The title and the note that stand in it.
@@ -189,8 +200,14 @@ struct Preferences {
 }
 
 impl Preferences {
-    /// Does a run of this origin stop at its pause points?
-    fn pauses(&self, origin: Origin) -> bool {
+    /// Does this run stop at its pause points? By default it does if it asks a question.
+    fn pauses(&self, run: &run::Run) -> bool {
+        let asks = run.saved.script.iter().any(|action| !action.ask.is_empty());
+        self.pause_points.unwrap_or(asks) || self.pauses_for(run.origin)
+    }
+
+    /// The same without regard to questions.
+    fn pauses_for(&self, origin: Origin) -> bool {
         self.pause_points.unwrap_or(matches!(origin, Origin::Scenario | Origin::PausingLink))
     }
 }
@@ -218,6 +235,11 @@ pub(crate) struct App {
     lecture: bool,
     /// The place of the open scenario in the gallery.
     course: Option<Course>,
+    /// The open deck.
+    talk: Option<deck::Talk>,
+    presenting: deck::Presenting,
+    /// The deck that the user is building.
+    deck_draft: deck::DeckDraft,
     drawer: DrawerState,
     dialog: Option<Dialog>,
     /// The position of the context menu in the window.
@@ -288,55 +310,7 @@ impl Component for App {
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         let was_open = self.dialog.is_some();
         self.focus.remember();
-        let redraw = match msg {
-            Msg::Intent(intent) => self.act(ctx, intent),
-            Msg::Asked(request, reply) => self.answer(request, reply),
-            Msg::Frame(arrived) => self.framed(arrived),
-            Msg::Hidden(true) => self.hide(),
-            Msg::Hidden(false) => self.show(),
-            Msg::Preferences => self.update_preferences(),
-            Msg::Sized(part, size) => self.resize(part, size),
-            Msg::AddressChanged(link) => self.open_address(&link),
-            Msg::WriteAddress => self.write_address(ctx),
-            Msg::FullScreenRefused => {
-                self.notice = Some(act::text_notice("The browser does not allow full screen here"));
-                true
-            }
-            Msg::Copied(worked) => {
-                if self.dialog == Some(Dialog::Share) {
-                    self.shared.copied = Some(worked);
-                } else {
-                    self.notice = Some(act::text_notice(if worked { COPIED } else { NOT_COPIED }));
-                }
-                true
-            }
-            Msg::FilePicked => {
-                let read = ctx.link().callback(Msg::FileRead);
-                self.opening = crate::ports::files::Opening::start(view::FILE_FIELD, read);
-                false
-            }
-            Msg::FileRead(read) => self.file_read(read),
-            Msg::NoteExpired => {
-                self.notice.take_if(|notice| matches!(notice, Notice::Foreign(..))).is_some()
-            }
-            Msg::DialogClosed => {
-                self.dialog = None;
-                self.dialog_closed();
-                self.open_dialog = None;
-                true
-            }
-            Msg::ModelCheckProgress(line) => self.update_model_check(&line),
-            Msg::ExperimentProgress(line) => self.update_experiment(&line),
-            Msg::SeedsProgress(line) => self.update_seeds(&line),
-            Msg::Pointed(slot, pointed) => {
-                let turned = pointed.begins() && self.turn_to(slot);
-                self.pointed(ctx, &pointed) || turned
-            }
-            Msg::OnStage(slot, intent) => {
-                self.turn_to(slot);
-                self.act(ctx, intent)
-            }
-        };
+        let redraw = self.receive(ctx, msg);
         if !was_open && self.dialog.is_some() && self.player.playing {
             self.pause_for_dialog();
         }
@@ -376,12 +350,81 @@ impl Component for App {
             self.follow_events();
         }
         self.follow_plan();
+        self.brief_speaker();
+        if std::mem::take(&mut self.presenting.prints) {
+            document::print();
+        }
         self.paint();
         self.measure();
     }
 }
 
 impl App {
+    /// Handles a message. Returns whether the page must be rendered again.
+    fn receive(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Intent(intent) => self.act(ctx, intent),
+            Msg::Asked(request, reply) => self.answer(request, reply),
+            Msg::Frame(arrived) => self.framed(arrived),
+            Msg::Hidden(true) => self.hide(),
+            Msg::Hidden(false) => self.show(),
+            Msg::Preferences => self.update_preferences(),
+            Msg::Sized(part, size) => self.resize(part, size),
+            Msg::AddressChanged(link) => self.open_address(&link),
+            Msg::WriteAddress => self.write_address(ctx),
+            Msg::FullScreenRefused => {
+                self.notice = Some(act::text_notice("The browser does not allow full screen here"));
+                true
+            }
+            Msg::Copied(worked) => {
+                if self.dialog == Some(Dialog::Share) {
+                    self.shared.copied = Some(worked);
+                } else {
+                    self.notice = Some(act::text_notice(if worked { COPIED } else { NOT_COPIED }));
+                }
+                true
+            }
+            Msg::FilePicked => {
+                let read = ctx.link().callback(Msg::FileRead);
+                self.opening = crate::ports::files::Opening::start(view::FILE_FIELD, read);
+                false
+            }
+            Msg::FileRead(read) => self.file_read(read),
+            Msg::NoteExpired => {
+                self.notice.take_if(|notice| matches!(notice, Notice::Foreign(..))).is_some()
+            }
+            Msg::DialogClosed => {
+                self.dialog = None;
+                self.dialog_closed();
+                self.open_dialog = None;
+                true
+            }
+            Msg::ModelCheckProgress(line) => self.update_model_check(&line),
+            Msg::ExperimentProgress(line) => self.update_experiment(&line),
+            Msg::SeedsProgress(line) => self.update_seeds(&line),
+            Msg::Printing(begins) => {
+                if begins {
+                    self.prepare_handout();
+                } else {
+                    self.presenting.handout = None;
+                }
+                true
+            }
+            Msg::SpeakerTick => {
+                self.brief_speaker();
+                false
+            }
+            Msg::Pointed(slot, pointed) => {
+                let turned = pointed.begins() && self.turn_to(slot);
+                self.pointed(ctx, &pointed) || turned
+            }
+            Msg::OnStage(slot, intent) => {
+                self.turn_to(slot);
+                self.act(ctx, intent)
+            }
+        }
+    }
+
     /// Runs a timer while the note of a link is shown.
     fn time_note(&mut self) {
         if !matches!(self.notice, Some(Notice::Foreign(..))) {

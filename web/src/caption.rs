@@ -19,6 +19,8 @@ pub(crate) enum Sentences {
     Event(Narration),
     /// A sentence of the scenario, and the scenario's source.
     Planned(AttrValue, AttrValue),
+    /// The title and the description of a slide that has not begun.
+    Opening(AttrValue, AttrValue),
     /// A question or a task of the scenario.
     Question(AttrValue),
     /// The name and the latest event of each compared run.
@@ -31,6 +33,7 @@ impl Sentences {
         match self {
             Self::Event(narration) => narration.headline.clone(),
             Self::Planned(text, _) | Self::Question(text) => text.to_string(),
+            Self::Opening(title, about) => format!("{title}. {about}"),
             Self::Pair(both) => {
                 both.each_ref().map(|(name, text)| format!("{name}: {text}")).join(" ")
             }
@@ -90,6 +93,9 @@ fn sentences(sentences: &Sentences, intent: &Callback<Intent>) -> Html {
         Sentences::Planned(text, source) => {
             html! { <>{ headline(text) }{ detail("", source, intent) }</> }
         }
+        Sentences::Opening(title, about) => html! {
+            <div class="opening"><h2>{ title.clone() }</h2><p title={about.clone()}>{ about.clone() }</p></div>
+        },
         Sentences::Question(text) => headline(text),
         Sentences::Pair(both) => html! {
             { for both.iter().map(|(name, text)| html! {

@@ -2,6 +2,7 @@
 
 mod bugs;
 mod compare;
+mod deck_editor;
 mod editor;
 mod experiments;
 mod frame;
@@ -10,6 +11,9 @@ mod glossary;
 mod help;
 mod menu;
 mod model_check;
+mod new_pause;
+mod overview;
+mod qr;
 mod settings;
 mod share;
 mod thumbnail;
@@ -17,6 +21,7 @@ mod time;
 
 pub(crate) use bugs::Bugs;
 pub(crate) use compare::Compare;
+pub(crate) use deck_editor::DeckEditor;
 pub(crate) use editor::{Draft, Editor, TEXT_ID};
 pub(crate) use experiments::{ExperimentProgress, Experiments};
 pub(crate) use frame::frame;
@@ -25,6 +30,9 @@ pub(crate) use glossary::Glossary;
 pub(crate) use help::Help;
 pub(crate) use menu::Menu;
 pub(crate) use model_check::{ModelCheck, ModelCheckProgress};
+pub(crate) use new_pause::PauseForm;
+pub(crate) use overview::Overview;
+pub(crate) use qr::qr_code;
 pub(crate) use settings::Settings;
 pub(crate) use share::Share;
 pub(crate) use time::Time;

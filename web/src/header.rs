@@ -125,6 +125,7 @@ fn Tools(ToolsProps { to_both, intent }: &ToolsProps) -> Html {
                     </div>
                 }
                 { group("menu-group", &[Action::Compare, Action::Experiments, Action::ModelCheck, Action::Bugs, Action::Editor]) }
+                { group("menu-group", &[Action::AddPause, Action::AddToDeck, Action::DeckEditor]) }
                 { group("menu-group", &[Action::Metrics, Action::Settings, Action::OpenFile, Action::SaveFile]) }
                 { group("menu-group", &[Action::Glossary, Action::Legend, Action::Help, Action::Theme, Action::FullScreen]) }
             </>

@@ -1,8 +1,10 @@
 //! What the user can ask for, and which key press asks for what.
 
+mod deck;
 mod key;
 mod table;
 
+pub(crate) use deck::{DeckIntent, Edit, Field, NewPause};
 use lab::{Flaw, Goal, Selection, Shows};
 use saved::Arrangement;
 use scene::{ActorId, Folding};
@@ -90,6 +92,8 @@ pub(crate) enum Intent {
     Word(String),
     /// Filters the glossary.
     Filter(String),
+    /// Something about a deck.
+    Deck(DeckIntent),
     /// Dismisses a notice.
     Dismiss,
     /// Closes the report of a violation.
@@ -257,6 +261,17 @@ pub(crate) fn of_press(press: &Press, single_keys: SingleKeys) -> Option<Intent>
     let refused =
         (press.repeat && !row.repeats) || (key.is_single() && single_keys == SingleKeys::Off);
     if refused || is_taken(press) { None } else { Some(Intent::Do(row.action)) }
+}
+
+/// In a deck, the keys of presentation programs and remotes replace three keys of the page.
+pub(crate) fn in_deck(intent: Intent) -> Intent {
+    let replaced = [
+        (Action::PausePoints, Action::Blank),
+        (Action::Compare, Action::Overview),
+        (Action::Experiments, Action::QrCode),
+    ];
+    let found = replaced.into_iter().find(|(usual, _)| intent == Intent::Do(*usual));
+    found.map_or(intent, |(_, action)| Intent::Do(action))
 }
 
 fn server_of(press: &Press) -> Option<usize> {

@@ -54,6 +54,8 @@ pub(crate) struct FooterProps {
     pub(crate) playback: Playback,
     /// In the lecture view, which has no header: the title of the run.
     pub(crate) lecture: Option<AttrValue>,
+    /// In a deck, the number of the slide: `3 of 7`.
+    pub(crate) slide: Option<AttrValue>,
     /// The length of the timeline, in CSS pixels.
     pub(crate) width: f64,
     /// The element around the timeline.
@@ -76,6 +78,10 @@ pub(crate) fn Footer(props: &FooterProps) -> Html {
             </div>
             <div class="track-room" ref={props.track.clone()}>{ track::track(props) }</div>
             <div class="clock"><span id={CLOCK_ID}></span></div>
+            if let Some(slide) = &props.slide {
+                <button type="button" id="do-overview" class="button small slide-counter" title={row_of(Action::Overview).title()}
+                    onclick={intent.reform(|_| Intent::Do(Action::Overview))}>{ slide.clone() }</button>
+            }
             if let Some(title) = &props.lecture {
                 <h1 class="crumb-title">{ title.clone() }</h1>
                 { bug_badge(props.frame.flaw) }

@@ -6,7 +6,9 @@ use lab::{Scenario, Shows, Simulation};
 use saved::deck::{self, Content, Deck, Slide, Table};
 use saved::{SavedRun, file, pair};
 
-pub use self::rehearsal::{Rehearsal, Step, pause_points_reached, rehearse, seek_pause_point};
+pub use self::rehearsal::{
+    Rehearsal, Step, pause_points_reached, rehearse, seek_pause_point, seek_time,
+};
 
 /// A deck of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,7 +1,10 @@
 //! The gallery: the scenarios as the page lists them, their thumbnails, and a search over them.
 
 use lab::{Flaw, Frame, Scenario, Shows, Stop, SystemEntry, Travel, TreeLook, TreeView, Window};
-use saved::{Expect, SavedRun, file, pair};
+use saved::deck::{Content, Slide};
+use saved::{Expect, SavedRun, Trigger};
+
+use crate::decks::Runs;
 
 /// A scenario of the gallery.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -10,8 +13,6 @@ pub struct Card {
     pub system: &'static str,
     /// The title of its section.
     pub section: &'static str,
-    /// Whether it belongs to the lesson of its system, which is the first section.
-    pub in_lesson: bool,
     /// Its title.
     pub title: String,
     /// Its description, which says what to watch.
@@ -60,6 +61,8 @@ pub struct Thumbnail {
 
 /// The most steps in one call of `travel`.
 const STEPS: u32 = 10_000;
+/// The latest moment in the thumbnail of a deck's own run, so that it is quick to draw.
+const THUMBNAIL_US_MAX: u64 = 1_000_000;
 
 /// The comparisons: two runs side by side.
 pub const COMPARISONS: &[Scenario] = lab::scenarios![
@@ -85,8 +88,26 @@ pub fn gallery(system: &SystemEntry) -> Vec<Card> {
     system.scenarios.iter().map(card).collect()
 }
 
+/// The card of a slide that has a run. That of a deck's own run shows its first timed pause point.
+pub fn slide_card(slide: &Slide) -> Option<Card> {
+    if let Content::Scenario(name) = &slide.content {
+        return crate::scenario(name).map(card);
+    }
+    let runs = Runs::of(slide).ok()??;
+    let pause_points = runs.first.script.iter().filter(|action| action.is_pause_point());
+    let mut times = pause_points.filter_map(|action| match action.trigger {
+        Trigger::At(us) => Some(us),
+        Trigger::When(_) => None,
+    });
+    let at_us = times.next().unwrap_or(THUMBNAIL_US_MAX).min(THUMBNAIL_US_MAX);
+    Some(card_of(runs, "", at_us))
+}
+
 fn card(scenario: &Scenario) -> Card {
-    let run = file::read(scenario.toml).expect("every scenario of the catalog is a valid file");
+    card_of(Runs::of_scenario(scenario), scenario.section, scenario.at_us)
+}
+
+fn card_of(Runs { first: run, second, shows }: Runs, section: &'static str, at_us: u64) -> Card {
     let system = crate::find(&run.lab).expect("every scenario names a system of the catalog");
     let violates = match &run.expect {
         Some(Expect::Breaks(invariant)) => Some(invariant.clone()),
@@ -95,16 +116,15 @@ fn card(scenario: &Scenario) -> Card {
     let bug = run.config.iter().find(|setting| setting.key == "flaw");
     Card {
         system: system.title,
-        section: scenario.section,
-        in_lesson: system.scenarios.first().is_some_and(|first| first.section == scenario.section),
+        section,
         title: run.title.clone(),
         about: run.about.clone(),
         violates,
         bug: bug.and_then(|bug| system.flaws.iter().find(|flaw| flaw.name == bug.value)),
-        with: pair::second(scenario.toml).and_then(Result::ok),
+        with: second,
         run,
-        thumbnail_us: scenario.at_us,
-        shows: scenario.shows,
+        thumbnail_us: at_us,
+        shows,
     }
 }
 

@@ -21,7 +21,9 @@ use saved::SavedRun;
 
 pub use counterpart::{Counterpart, counterpart, to_anybody};
 pub use differences::differences;
-pub use gallery::{COMPARISONS, Card, Thumbnail, comparisons, gallery, search, thumbnail};
+pub use gallery::{
+    COMPARISONS, Card, Thumbnail, comparisons, gallery, search, slide_card, thumbnail,
+};
 pub use model_check::ModelCheck;
 pub use seeds::{MetricSpread, Seeds};
 pub use settings::size_key;
@@ -86,10 +88,23 @@ pub fn named_scenario(name: &str) -> Result<&'static Scenario, String> {
     })
 }
 
-/// The built-in scenario that a link names: `#scenario=duel`.
-pub fn linked_scenario(text: &str) -> Option<Result<&'static Scenario, String>> {
+/// The runs of a link that names a built-in scenario: `#scenario=duel`. A part `&then=` holds a run
+/// whose interventions and moment apply to them.
+pub fn linked_scenario(text: &str) -> Option<Result<decks::Runs, String>> {
     let is_one_line = !text.trim().contains(['\n', '\r']);
-    saved::deck::link::part(text, "scenario").filter(|_| is_one_line).map(named_scenario)
+    let name = saved::deck::link::part(text, "scenario").filter(|_| is_one_line)?;
+    Some(named_scenario(name).and_then(|scenario| {
+        let mut runs = decks::Runs::of_scenario(scenario);
+        if let Some(then) = saved::deck::link::part(text, "then") {
+            let SavedRun { interventions, digests, moment, .. } =
+                saved::read(&format!("#s={then}"))?;
+            if let Some(second) = &mut runs.second {
+                second.interventions.clone_from(&interventions);
+            }
+            runs.first = SavedRun { interventions, digests, moment, ..runs.first };
+        }
+        Ok(runs)
+    }))
 }
 
 /// The built-in scenario with exactly these runs.

@@ -26,16 +26,6 @@ fn every_scenario_has_a_card_and_a_thumbnail() {
 }
 
 #[test]
-fn each_system_has_one_lesson_at_its_start() {
-    for system in SYSTEMS {
-        let mut in_lesson: Vec<bool> = gallery(system).iter().map(|card| card.in_lesson).collect();
-        in_lesson.dedup();
-        assert_eq!(in_lesson, [true, false], "{}", system.name);
-    }
-    assert!(comparisons().iter().all(|card| !card.in_lesson));
-}
-
-#[test]
 fn search_ignores_case_and_hyphens_and_needs_every_word() {
     let template = gallery(&SYSTEMS[0]).remove(0);
     let card = |title: &str, about: &str, question: &str| {

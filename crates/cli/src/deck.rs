@@ -19,7 +19,8 @@ impl<'a> Checked<'a> {
     /// Plays every slide.
     pub(crate) fn of(deck: &'a Deck) -> Result<Self, Failure> {
         let played = deck.slides.iter().map(|slide| {
-            let rehearsal = Runs::of(slide)?.as_ref().map(decks::rehearse).transpose()?;
+            let rehearse = |runs| decks::rehearse(&runs, slide.start_us);
+            let rehearsal = Runs::of(slide)?.map(rehearse).transpose()?;
             Ok((decks::title(slide), rehearsal))
         });
         Ok(Self { deck, slides: played.collect::<Result<_, String>>().map_err(Failure::Run)? })

@@ -60,7 +60,10 @@ pub(crate) fn open_any(name: &OsStr) -> Result<Opened, Failure> {
         return deck.map(Opened::Deck).map_err(|why| failed(&why));
     }
     let text = match catalog::linked_scenario(&text) {
-        Some(scenario) => scenario.map_err(|why| failed(&why))?.toml.to_owned(),
+        Some(runs) => {
+            let runs = runs.map_err(|why| failed(&why))?;
+            pair::write_optional(&runs.first, runs.second.as_ref())
+        }
         None => text,
     };
     let opens = |saved: SavedRun| -> Result<SavedRun, Failure> {

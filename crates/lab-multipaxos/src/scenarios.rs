@@ -30,7 +30,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
 
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
-    "Multi-Paxos in 10 minutes":
+    "Multi-Paxos basics":
         "one-phase" at 88_000,
         "adopted-slot" at 150_000,
         "filled-gap" at 150_000,

@@ -30,7 +30,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
 
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
-    "Paxos in 10 minutes":
+    "Paxos basics":
         "two-phases" at 57_000,
         "adopted-value" at 116_000,
         "late-proposer" at 99_000,

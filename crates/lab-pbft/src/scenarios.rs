@@ -29,7 +29,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
 
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
-    "PBFT in 10 minutes":
+    "PBFT basics":
         "normal-case" at 36_000,
         "silent-primary" at 340_000,
         "two-stories" at 36_000,

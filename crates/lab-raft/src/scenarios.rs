@@ -28,7 +28,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
 
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = lab::scenarios![
-    "Raft in 20 minutes":
+    "Raft basics":
         "introduction" at 309_000,
         "first-election" at 166_000,
         "split-vote" at 120_000,

@@ -50,7 +50,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
 
 /// The scenario files, in the order of the gallery.
 pub const SCENARIOS: &[Scenario] = scenarios![
-    "ZooKeeper in 20 minutes":
+    "ZooKeeper basics":
         "first-write" at 647_000: Tree,
         "server-election" at 19_000: Cluster,
         "election" at 3_240_000: Tree,

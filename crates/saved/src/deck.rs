@@ -16,6 +16,8 @@ pub const SLIDES_MAX: usize = 100;
 pub const POINTS_MAX: usize = 8;
 /// The longest speaker notes of a slide, in characters.
 pub const NOTES_MAX: usize = 2_000;
+/// The latest time at which a slide can open, in microseconds: the page plays up to it first.
+pub const START_US_MAX: u64 = 600_000_000;
 
 /// A talk or a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,13 +39,15 @@ pub struct Slide {
     pub view: Option<Arrangement>,
     /// The key table, in a system that has two.
     pub table: Option<Table>,
+    /// The simulated time at which its run opens, in microseconds.
+    pub start_us: u64,
     /// The speaker notes, with their line breaks.
     pub notes: String,
 }
 
 impl From<Content> for Slide {
     fn from(content: Content) -> Self {
-        Self { content, view: None, table: None, notes: String::new() }
+        Self { content, view: None, table: None, start_us: 0, notes: String::new() }
     }
 }
 

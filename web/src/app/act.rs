@@ -23,6 +23,10 @@ impl App {
         let had_menu = !intent.keeps_menu_open() && document::close_popover();
         let had_notice =
             self.notice.take_if(|it| matches!(it, Notice::Text(_) | Notice::Foreign(..))).is_some();
+        // Whatever the presenter does next ends a blank screen.
+        if std::mem::take(&mut self.presenting.is_blank) {
+            return true;
+        }
         // Escape closes one thing at a time.
         if intent == Intent::Do(Action::Leave) && (had_menu || had_notice && self.dialog.is_none())
         {
@@ -83,18 +87,28 @@ impl App {
             Intent::Draft(text) => self.write(text),
             Intent::Word(word) => self.look_up(&word),
             Intent::Filter(text) => self.filter = text,
+            Intent::Deck(intent) => self.act_on_deck(intent),
             Intent::Dismiss => self.notice = None,
             Intent::CloseViolation => self.close_violation(),
         }
         true
     }
 
+    #[expect(clippy::too_many_lines, reason = "one line for each action")]
     fn perform(&mut self, action: Action) {
+        if self.dialog == Some(Dialog::Qr) {
+            // Any key of the remote or the speaker window puts the code away.
+            return document::close_dialog();
+        }
+        self.join_deck(action);
+        if self.perform_in_deck(action) {
+            return;
+        }
         match action {
             Action::PlayPause if self.player.playing => self.pause(),
             Action::PlayPause => self.play(),
             Action::Continue => self.continue_lesson(),
-            Action::NextScenario => self.next_scenario(),
+            Action::NextScenario | Action::NextSlide => self.next_scenario(),
             Action::Introduction => self.open_introduction(),
             Action::Forward => self.go(Travel::Step),
             Action::Back => self.go(Travel::Back),
@@ -159,6 +173,23 @@ impl App {
             Action::FullScreen => self.toggle_full_screen(),
             Action::Help => self.dialog = Some(Dialog::Help),
             Action::Leave => self.leave(),
+            Action::StartPresenting => self.start_presenting(),
+            Action::Blank => self.blank(),
+            Action::Overview => self.show_overview(),
+            Action::Speaker => self.open_speaker_window(),
+            Action::QrCode => self.show_qr_code(),
+            Action::Print => {
+                self.prepare_handout();
+                self.presenting.prints = true;
+            }
+            Action::AddPause => self.ask_for_pause(),
+            Action::AddToDeck => self.add_to_deck(),
+            Action::DeckEditor => self.open_deck_editor(),
+            Action::PresentDraft => self.present_draft(),
+            Action::CopyDeckLink => self.copy_deck_link(),
+            Action::SaveDeck => self.save_deck(),
+            Action::DeckAsText => self.edit_deck_as_text(),
+            Action::EditOpenDeck => self.edit_open_deck(),
         }
     }
 
@@ -174,7 +205,7 @@ impl App {
         self.refresh_panels();
     }
 
-    fn copy(&self, text: &str) {
+    pub(super) fn copy(&self, text: &str) {
         clipboard::copy(text, &self.link.callback(Msg::Copied));
     }
 
@@ -298,6 +329,7 @@ impl App {
     }
 
     fn changed(&mut self) {
+        self.leave_plan();
         let on_the_way = self.player.leave_way();
         let beside = self.beside.as_mut().map(|beside| beside.run.lab.as_mut() as _);
         self.player.tell_change(self.pane.run.lab.as_mut(), beside);
@@ -367,6 +399,13 @@ impl App {
         self.replace(saved);
     }
 
+    /// Opens a dialog, in place of the open one if there is one.
+    pub(super) fn switch_dialog(&mut self, dialog: Dialog) {
+        if self.dialog.replace(dialog).is_some() {
+            self.focus.request("dialog-close");
+        }
+    }
+
     fn close_menu(&self) {
         if self.dialog == Some(Dialog::Menu) {
             document::close_dialog();
@@ -386,9 +425,9 @@ impl App {
             self.select(None);
         } else if self.explained.is_some() {
             self.toggle_why();
-        } else if self.lecture {
+        } else if self.escape_ends_lecture() {
             self.toggle_lecture();
-        } else if self.drawer.is_open {
+        } else if self.drawer.is_open && !self.lecture {
             self.toggle_drawer();
         }
     }
@@ -400,10 +439,10 @@ impl App {
     }
 
     pub(super) fn name_page(&self) {
-        document::set_title(&format!("{} · Synod", self.pane.run.title()));
+        document::set_title(&format!("{} · Synod", self.title()));
     }
 
-    fn toggle_full_screen(&self) {
+    pub(super) fn toggle_full_screen(&self) {
         let refused = |worked: bool| (!worked).then_some(Msg::FullScreenRefused);
         document::toggle_full_screen(&self.link.batch_callback(refused));
     }

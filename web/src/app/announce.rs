@@ -14,6 +14,12 @@ impl App {
     pub(super) fn sentences(&self) -> Sentences {
         let text = |text: &str| AttrValue::from(text.to_owned());
         let frame = &self.pane.shown.frame;
+        if let Some(card) = self.talk.as_ref().and_then(super::deck::Talk::card) {
+            return Sentences::Opening(text(&card.title), card.points.join(" ").into());
+        }
+        if self.is_at_slide_start() && frame.pause_point.is_none() {
+            return Sentences::Opening(self.title(), text(&self.pane.run.saved.about));
+        }
         let asked = question(frame).filter(|_| !self.player.playing);
         if let Some(question) = open_task(frame).or(asked) {
             return Sentences::Question(text(question));

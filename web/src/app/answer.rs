@@ -68,6 +68,10 @@ impl App {
         match request {
             Request::Open(text) => {
                 let opened = self.open_text(&text);
+                if opened.is_ok() && self.talk.is_none() {
+                    // A program that plays a run does not expect it to stop at a question.
+                    self.player.pause_points = self.preferences.pauses_for(self.pane.run.origin);
+                }
                 self.answer_on_arrival(opened, reply);
             }
             Request::Settled => reply.answer(&done()),

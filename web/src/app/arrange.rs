@@ -37,7 +37,14 @@ const fn link_option(arrangement: Arrangement) -> &'static str {
 /// The arrangement that this link asks for.
 pub(super) fn of_link(link: &str) -> Option<Chosen> {
     let arrangement = Arrangement::ALL.into_iter().find(|it| link.contains(link_option(*it)))?;
-    Some(Chosen { arrangement, views_done: None })
+    Some(Chosen::lasting(arrangement))
+}
+
+impl Chosen {
+    /// A choice that the script does not override.
+    pub(super) const fn lasting(arrangement: Arrangement) -> Self {
+        Self { arrangement, views_done: None }
+    }
 }
 
 impl App {

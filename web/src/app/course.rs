@@ -37,6 +37,7 @@ impl App {
     /// Shows the stage alone, or everything again.
     pub(super) fn toggle_lecture(&mut self) {
         self.lecture = !self.lecture;
+        self.presenting.by_remote = false;
         if self.lecture {
             // The lecture view has no inspector.
             self.select(None);
@@ -70,11 +71,14 @@ impl App {
     /// Is the introduction offered beside the caption?
     pub(super) fn offers_introduction(&self) -> bool {
         let is_free_run = self.pane.run.origin == Origin::Page && self.beside.is_none();
-        is_free_run && !self.lecture && !address::is_embedded()
+        is_free_run && self.talk.is_none() && !self.lecture && !address::is_embedded()
     }
 
     /// Has the user changed a run that follows a script?
     pub(super) fn is_off_plan(&self) -> bool {
+        if let Some(talk) = &self.talk {
+            return talk.left_plan_at.is_some();
+        }
         let frame = &self.pane.shown.settled;
         frame.can_undo
             && frame.plan.iter().any(|plan| plan.pause_point)

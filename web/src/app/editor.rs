@@ -5,7 +5,7 @@ use lab::OpensAt;
 use saved::{SavedRun, file};
 
 use super::run::{self, Origin};
-use super::{App, Dialog, Notice};
+use super::{App, Dialog, Notice, store};
 use crate::dialogs::{Draft, TEXT_ID};
 use crate::look::ByAddress;
 use crate::ports::document;
@@ -30,8 +30,7 @@ impl App {
     pub(super) fn record(&mut self) {
         match self.pane.run.lab.record() {
             Ok(recorded) => {
-                self.fill_draft(&recorded.run);
-                self.draft.own = true;
+                self.write(file::write(&recorded.run));
                 self.notice = recorded.differs.map(|why| Notice::Text(why.into()));
             }
             Err(why) => self.notice = Some(Notice::Text(why.0.into())),
@@ -39,22 +38,35 @@ impl App {
     }
 
     fn fill_draft(&mut self, saved: &SavedRun) {
-        self.draft = Draft { text: file::write(saved).into(), ..Draft::default() };
+        self.forget_draft();
+        self.draft.text = file::write(saved).into();
+    }
+
+    fn forget_draft(&mut self) {
+        if std::mem::take(&mut self.draft).own {
+            let _kept = store::keep_editor_text("");
+        }
     }
 
     /// Keeps the text that the user has typed.
     pub(super) fn write(&mut self, text: String) {
-        self.draft = Draft { text: text.into(), own: true, wrong: None };
+        let is_unsaved = !store::keep_editor_text(&text);
+        self.draft = Draft { text: text.into(), own: true, is_unsaved, wrong: None };
     }
 
-    /// Opens the text as a run in place of this one. An error names its line.
+    /// Opens the text as a run in place of this one, or as the user's deck. An error names its line.
     pub(super) fn apply_draft(&mut self) {
         let text = self.draft.text.clone();
-        let (line, words) = match run::read_file(&text) {
-            Err(why) => line_of(&why),
-            Ok(saved) => match self.open(saved.clone(), Origin::Page) {
+        let (line, words) = match (catalog::decks::read(&text), run::read_file(&text)) {
+            (Some(Ok(deck)), _) => {
+                self.forget_draft();
+                return self.adopt_deck(deck);
+            }
+            (Some(Err(why)), _) | (None, Err(why)) => line_of(&why),
+            (None, Ok(saved)) => match self.open(saved.clone(), Origin::Page) {
                 Ok(()) => {
-                    self.draft = Draft::default();
+                    self.open_second(&text);
+                    self.forget_draft();
                     document::close_dialog();
                     return;
                 }

@@ -1,5 +1,6 @@
 //! Opens another run in place of this one: a scenario, a link, a file, other settings.
 
+use catalog::decks::Runs;
 use lab::{Flaw, OpenError, OpensAt, Shows, Travel};
 use saved::check::Place;
 use saved::{SavedRun, alias};
@@ -10,9 +11,9 @@ use super::recall::Recall;
 use super::run::{self, Origin, Run};
 use super::shown::Shown;
 use super::trees::view_of;
-use super::{App, Dialog, Notice};
+use super::{App, Dialog, Notice, Trouble, TroubleKind};
 use crate::dialogs::Card;
-use crate::intent::Tab;
+use crate::intent::{Tab, View};
 use crate::look::ByAddress;
 use crate::panels::PANEL_ID;
 use crate::ports::document;
@@ -48,7 +49,7 @@ impl App {
 
     /// Opens the first run of another system.
     pub(super) fn show_system(&mut self, name: &str) {
-        if name == self.pane.run.system.name {
+        if name == self.pane.run.system.name && self.talk.is_none() {
             return;
         }
         let opened =
@@ -61,10 +62,14 @@ impl App {
     /// Opens a scenario of the gallery, and shows its script with its questions.
     pub(super) fn open_scenario(&mut self, place: usize) {
         let Some(card) = self.cards.get(place) else { return };
-        let (saved, shows) = (card.it.run.clone(), card.it.shows);
-        let with = card.it.with.clone();
-        self.open_lesson(saved, shows);
-        if let Some(Err(why)) = with.map(|with| self.stand_beside(with)) {
+        let (first, second) = (card.it.run.clone(), card.it.with.clone());
+        self.open_runs(Runs { first, second, shows: card.it.shows });
+    }
+
+    /// Opens a scenario or a comparison.
+    pub(super) fn open_runs(&mut self, Runs { first, second, shows }: Runs) {
+        self.open_lesson(first, shows);
+        if let Some(Err(why)) = second.map(|with| self.stand_beside(with)) {
             self.notice = Some(Notice::Text(why.into()));
         }
     }
@@ -138,10 +143,12 @@ impl App {
     /// Opens another version of this run. Returns whether it opened.
     pub(super) fn reopen(&mut self, saved: SavedRun) -> bool {
         let origin = self.pane.run.origin;
-        // The other run of a comparison stays.
-        let beside = self.beside.take();
+        self.leave_plan();
+        // The other run of a comparison stays, and so does the deck.
+        let (beside, talk) = (self.beside.take(), self.talk.take());
         let opened = self.open(saved, origin);
-        self.beside = beside;
+        (self.beside, self.talk) = (beside, talk);
+        self.player.pause_points |= self.talk.is_some();
         self.difference = None;
         if let Err(why) = &opened {
             self.notice = Some(Notice::Text(why.clone().into()));
@@ -158,6 +165,9 @@ impl App {
 
     /// Opens a link, a fragment or the text of a file. The error is a message for the user.
     pub(super) fn open_text(&mut self, text: &str) -> Result<(), String> {
+        if let Some(opened) = self.open_deck_or_named(text) {
+            return opened;
+        }
         match run::read(text) {
             Ok((saved, origin)) => {
                 let is_link = origin != Origin::File;
@@ -185,6 +195,30 @@ impl App {
         }
     }
 
+    /// Opens a deck, or a link that names a built-in scenario, if the text is one.
+    pub(super) fn open_deck_or_named(&mut self, text: &str) -> Option<Result<(), String>> {
+        let is_file = text.trim().contains(['\n', '\r']);
+        let link = if is_file { "" } else { text };
+        let opened = match super::deck::read(text) {
+            Some(deck) => deck.map(|deck| self.open_deck(deck, link)),
+            None => catalog::linked_scenario(text)?.map(|mut runs| {
+                runs.shows = match view_of(link) {
+                    Some(View::Tree) => Shows::Tree,
+                    Some(View::Logs) => Shows::Cluster,
+                    None => runs.shows,
+                };
+                self.open_runs(runs);
+                self.arranged = super::arrange::of_link(link);
+                self.lecture |= link.contains(LECTURE);
+            }),
+        };
+        if let Err(cause) = opened.clone() {
+            let kind = if is_file { TroubleKind::File } else { TroubleKind::Link };
+            self.notice = Some(Notice::Trouble(Trouble { cause, kind }));
+        }
+        Some(opened)
+    }
+
     /// Opens a run in place of this one, and keeps this one to return to.
     pub(super) fn open(&mut self, saved: SavedRun, origin: Origin) -> Result<(), String> {
         let old = self.pane.run.lab.saved(OpensAt::Moment);
@@ -196,11 +230,12 @@ impl App {
         Ok(())
     }
 
-    fn install(&mut self, saved: SavedRun, origin: Origin) -> Result<(), String> {
+    pub(super) fn install(&mut self, saved: SavedRun, origin: Origin) -> Result<(), String> {
         let travel = saved.moment.is_some();
         let system = run::find_system(&saved.lab)?;
         let run = Run::open(system, saved, origin)?;
         self.end_comparison();
+        self.talk = None;
         self.pane.diagram.reset(&run.saved);
         if run.saved.script.iter().any(|action| action.view().is_some()) {
             self.arranged = None;
@@ -217,7 +252,7 @@ impl App {
         self.player.pending_seek = None;
         self.paused_by_dialog = PausedByDialog::Nothing;
         self.player.restart(self.pane.run.lab.position().at_us);
-        self.player.pause_points = self.preferences.pauses(origin);
+        self.player.pause_points = self.preferences.pauses(&self.pane.run);
         let look = self.pane.trees.look(None, self.pane.table.size);
         let room = self.pane.stage.size;
         self.pane.shown = Shown::new(self.pane.run.lab.as_mut(), room, &look);

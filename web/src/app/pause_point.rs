@@ -8,7 +8,7 @@ use crate::caption::{open_task, question};
 use crate::ports::frames::now_ms;
 
 /// How many steps the page looks ahead for the next pause point, to say so if there is none.
-const STEPS_MAX: u32 = 4_000;
+pub(super) const STEPS_MAX: u32 = 4_000;
 const NEVER: &str = "The next pause point is not reached before the scenario ends, so the run keeps playing. \
     Undo your changes or restart to reach it.";
 /// A press so soon after arriving at a question is ignored: it was meant to skip the animation.

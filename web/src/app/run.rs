@@ -11,10 +11,7 @@ pub(crate) type System = &'static SystemEntry;
 
 /// Finds the system of this name. The error is a message for the user.
 pub(super) fn find_system(name: &str) -> Result<System, String> {
-    catalog::find(name).ok_or_else(|| {
-        let known: Vec<&str> = catalog::SYSTEMS.iter().map(|system| system.name).collect();
-        format!("Unknown system “{name}” (choose from {})", known.join(", "))
-    })
+    catalog::named_system(name)
 }
 
 /// A run that is open.

@@ -1,7 +1,7 @@
 //! Exports the run as a link, a file or an image.
 
 use lab::{OpensAt, Window};
-use saved::{SavedRun, file, pair};
+use saved::{SavedRun, pair};
 use scene::layout::arrange;
 use scene::svg::{Beneath, Theme as Colours, paint_with_words};
 use sequence::{Export, Format};
@@ -24,7 +24,7 @@ impl App {
     pub(super) fn share(&mut self) {
         self.pause();
         let SavedRun { title, about, .. } = SavedRun::clone(&self.pane.run.saved);
-        self.shared = Shared { with_moment: true, ..Shared::default() };
+        self.shared = Shared { with_moment: true, short: self.short_link(), ..Shared::default() };
         self.dialog = Some(Dialog::Share);
         self.share_as(title, about);
     }
@@ -52,12 +52,18 @@ impl App {
 
     /// Saves the run as a readable file.
     pub(super) fn save_file(&mut self) {
-        let text = match self.titled(OpensAt::Moment) {
-            (first, Some(second)) => pair::write(&first, &second),
-            (run, None) => file::write(&run),
-        };
-        let name = self.file_name("toml");
-        self.report_download(files::save(&name, "application/toml", &text).then_some(&name));
+        if self.dialog == Some(Dialog::Editor) {
+            return self.save_toml("draft", &self.draft.text.clone());
+        }
+        let (first, second) = self.titled(OpensAt::Moment);
+        let text = pair::write_optional(&first, second.as_ref());
+        self.save_toml(self.file_name("").trim_end_matches('.'), &text);
+    }
+
+    /// Saves a text as a TOML file that is named after a title.
+    pub(super) fn save_toml(&mut self, title: &str, text: &str) {
+        let name = format!("{}.toml", slug(title));
+        self.report_download(files::save(&name, "application/toml", text).then_some(&name));
     }
 
     /// Saves the picture as SVG.

@@ -7,18 +7,20 @@ use yew::{Callback, Component, NodeRef};
 
 use super::answer::State;
 use super::course::{Course, LECTURE};
+use super::deck::{DeckDraft, Presenting};
 use super::drawer::DrawerState;
 use super::pane::{Measured, Pane};
 use super::player::{PendingSeek, Player, SPEEDS};
 use super::run::{Origin, Run, System};
 use super::shown::Size;
 use super::trees::{Trees, view_of};
-use super::{App, Msg, Notice, Part, Preferences, Shared, Subscriptions, run, store};
+use super::{App, Dialog, Msg, Notice, Part, Preferences, Shared, Subscriptions, run, store};
 use crate::dialogs::Draft;
-use crate::intent::{Action, Intent, of_press};
+use crate::intent::{Action, Intent, in_deck, of_press};
 use crate::look::ByAddress;
 use crate::ports::address::{self, AddressBar};
 use crate::ports::api::{Api, Reads};
+use crate::ports::files::Opening;
 use crate::ports::focus::FocusKeeper;
 use crate::ports::frames::FrameSource;
 use crate::ports::keyboard::{self, Press};
@@ -61,6 +63,9 @@ impl App {
             player,
             lecture: said.contains(LECTURE) || address::has("lecture=on"),
             course,
+            talk: None,
+            presenting: Presenting::default(),
+            deck_draft: DeckDraft::default(),
             drawer,
             dialog: None,
             menu_at: Default::default(),
@@ -68,7 +73,7 @@ impl App {
             cards: ByAddress::default(),
             glossary: ByAddress::default(),
             filter: String::new(),
-            draft: Draft::default(),
+            draft: stored_draft(),
             model_check_job: None,
             model_check: None,
             contrast: None,
@@ -101,15 +106,20 @@ impl App {
             followed_line: None,
             _subscriptions: subscriptions(link),
         };
-        if !said.is_empty() {
-            app.open_second(&said);
-        }
-        if app.is_busy() {
-            app.frames.ask();
-        }
-        app.name_page();
-        app.tell_shell();
+        app.finish_start(&said);
         app
+    }
+
+    /// Opens what the address holds besides a single run.
+    fn finish_start(&mut self, said: &str) {
+        if !said.is_empty() && self.open_deck_or_named(said).is_none() {
+            self.open_second(said);
+        }
+        if self.is_busy() {
+            self.frames.ask();
+        }
+        self.name_page();
+        self.tell_shell();
     }
 
     /// Starts to watch the sizes of elements that have just appeared.
@@ -134,7 +144,7 @@ impl App {
 fn first_player(run: &Run, travel: Option<Travel>, preferences: &Preferences) -> Player {
     let speed = SPEEDS[preferences.speed].1;
     let mut player = Player::new(speed);
-    player.pause_points = preferences.pauses(run.origin);
+    player.pause_points = preferences.pauses(run);
     player.discrete = media::reduced_motion();
     // Inside another page nothing moves before the reader asks for it.
     player.playing = travel.is_none() && !run.is_stopped() && !address::is_embedded();
@@ -148,13 +158,28 @@ fn first_player(run: &Run, travel: Option<Travel>, preferences: &Preferences) ->
 /// The run in the address, as a fragment. A page without an address of its own, such as one inside
 /// another page, has the run that this tab kept before a reload.
 fn said() -> Option<String> {
-    address::shared().or_else(|| store::kept().filter(|_| !address::is_own()))
+    let Some(address) = address::shared() else {
+        return store::kept().filter(|_| !address::is_own());
+    };
+    // The address lags behind a presenter by up to a second. The tab has the latest place.
+    let deck_of = |link: &str| link.split_once("&slide=").map(|(deck, _)| deck.to_owned());
+    let is_same_deck =
+        |kept: &String| deck_of(kept).is_some() && deck_of(kept) == deck_of(&address);
+    Some(store::kept().filter(is_same_deck).unwrap_or(address))
+}
+
+fn stored_draft() -> Draft {
+    let own = |text: String| Draft { text: text.into(), own: true, ..Draft::default() };
+    store::editor_text().map(own).unwrap_or_default()
 }
 
 /// The run of the address, else the run of this tab after a reload, else the first one.
 fn begin() -> Beginning {
     let first = |notice| Beginning { run: about_to_begin(&SYSTEMS[0]), notice, travel: None };
-    let Some(text) = said() else { return first(None) };
+    let is_run = |text: &String| {
+        ["d", "deck", "scenario"].iter().all(|key| saved::deck::link::part(text, key).is_none())
+    };
+    let Some(text) = said().filter(is_run) else { return first(None) };
     let own = store::kept().is_some_and(|kept| kept == text);
     let (saved, origin) = match run::read(&text) {
         Ok((saved, origin)) => match (own, origin) {
@@ -209,6 +234,8 @@ fn subscriptions(link: &Scope<App>) -> Subscriptions {
     let mut listeners = media::on_change(&preferences);
     listeners.extend(media::on_hidden(&hidden));
     listeners.push(address::on_change(link.callback(Msg::AddressChanged)));
+    listeners.extend(document::on_print(&link.callback(Msg::Printing)));
+    listeners.extend(Opening::on_drop(link.callback(Msg::FileRead)));
     listeners.push(keyboard::listen(keys(link)));
     listeners.push(keyboard::release_after_pointer());
     listeners.push(keyboard::release_after_choice());
@@ -224,22 +251,32 @@ fn subscriptions(link: &Scope<App>) -> Subscriptions {
 }
 
 /// Turns key presses into intents. The callback returns whether the page uses the key.
-fn keys(link: &Scope<App>) -> Callback<Press, bool> {
+pub(super) fn keys(link: &Scope<App>) -> Callback<Press, bool> {
     let link = link.clone();
     Callback::from(move |press: Press| {
-        let listens = link.get_component().map(|app| {
-            let has_pause_points = app.pane.shown.frame.plan.iter().any(|plan| plan.pause_point);
-            (app.dialog, app.preferences.single_keys, has_pause_points)
-        });
-        // An open dialog has the keyboard to itself; the browser closes it on Escape.
-        let Some((None, single_keys, has_pause_points)) = listens else { return false };
-        let Some(intent) = of_press(&press, single_keys) else { return false };
-        let to_pause_point =
-            [Action::NextPausePoint, Action::PreviousPausePoint].map(Intent::Do).contains(&intent);
-        if to_pause_point && !has_pause_points {
-            return false;
-        }
+        let intent = link.get_component().and_then(|app| app.intent_of(&press));
+        let Some(intent) = intent else { return false };
         link.send_message(<App as Component>::Message::Intent(intent));
         true
     })
+}
+
+impl App {
+    /// The request that a key press stands for in the current state of the page.
+    fn intent_of(&self, press: &Press) -> Option<Intent> {
+        let intent = of_press(press, self.preferences.single_keys)?;
+        let has_deck = self.talk.is_some();
+        let intent = if has_deck { in_deck(intent) } else { intent };
+        let is_any = |actions: [Action; 2]| actions.map(Intent::Do).contains(&intent);
+        let is_paging = is_any([Action::NextPausePoint, Action::PreviousPausePoint]);
+        let is_used = match self.dialog {
+            Some(Dialog::Qr) => is_paging || intent == Intent::Do(Action::QrCode),
+            // An open dialog has the keyboard to itself; the browser closes it on Escape.
+            Some(_) => false,
+            None if is_paging => has_deck || self.has_pause_points(),
+            // Elsewhere F5 reloads the page.
+            None => has_deck || self.lecture || !is_any([Action::StartPresenting, Action::Blank]),
+        };
+        is_used.then_some(intent)
+    }
 }

@@ -17,12 +17,23 @@ const THEME: &str = "synod.theme";
 const PAUSE_POINTS: &str = "synod.beats";
 const KEYS: &str = "synod.keys";
 const WELCOMED: &str = "synod.welcomed";
+const EDITOR: &str = "synod.editor";
 /// The delay from a pause to writing the address, so that quick steps write it once.
 const SOON_MS: u32 = 400;
 
 /// The run that this tab showed, as a fragment.
 pub(super) fn kept() -> Option<String> {
     storage::read(Keep::Tab, RUN)
+}
+
+/// The text that the user left in the editor.
+pub(super) fn editor_text() -> Option<String> {
+    storage::read(Keep::Always, EDITOR).filter(|text| !text.is_empty())
+}
+
+/// Saves the text of the editor; an empty one forgets it. Returns whether the browser stored it.
+pub(super) fn keep_editor_text(text: &str) -> bool {
+    storage::write(Keep::Always, EDITOR, text)
 }
 
 /// The theme that the user chose.
@@ -75,7 +86,7 @@ pub(super) fn keep_single_keys(keys: SingleKeys) -> bool {
 
 /// Is the link short enough to be read again? A longer one is never written.
 fn opens_again(fragment: &str) -> bool {
-    fragment.split("&with=").all(|run| run.len() <= link::LINK_MAX)
+    fragment.starts_with("#d") || fragment.split("&with=").all(|run| run.len() <= link::LINK_MAX)
 }
 
 impl App {
@@ -87,7 +98,8 @@ impl App {
     /// The state that the address should hold.
     fn stand(&self) -> Written {
         let position = self.pane.run.lab.position();
-        (position.version, position.at_us, self.manner())
+        let slide = self.talk.as_ref().map(|talk| (talk.index, self.pause_points_passed()));
+        (position.version, position.at_us, slide, self.manner())
     }
 
     /// Has anything changed since the address was written?
@@ -107,7 +119,7 @@ impl App {
         if self.player.is_busy() {
             return false;
         }
-        let fragment = self.fragment(OpensAt::Moment);
+        let fragment = self.address_fragment();
         if !opens_again(&fragment) {
             self.address.stand_at(self.stand());
             return false;
@@ -122,7 +134,7 @@ impl App {
 
     /// Writes at once, because the page is being left.
     pub(super) fn write_now(&mut self) {
-        let fragment = self.fragment(OpensAt::Moment);
+        let fragment = self.address_fragment();
         if !opens_again(&fragment) {
             return;
         }

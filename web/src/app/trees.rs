@@ -76,6 +76,12 @@ impl App {
         format!("#{}{}", encode(&saved), self.manner().concat())
     }
 
+    /// The fragment for the address bar: the place in the open deck, or else the run.
+    pub(super) fn address_fragment(&mut self) -> String {
+        let lecture = if self.lecture { LECTURE } else { "" };
+        self.deck_fragment().map_or_else(|| self.fragment(OpensAt::Moment), |deck| deck + lecture)
+    }
+
     /// The key table of a run with a tree, unless the user chooses another.
     fn default_view(&self) -> View {
         self.course.as_ref().map_or(View::Tree, |course| course.shows.into())

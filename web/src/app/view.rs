@@ -2,15 +2,18 @@
 
 use yew::{AttrValue, Callback, Context, Event, Html, classes, html};
 
+use super::deck::Talk;
 use super::pane::Pane;
 use super::{App, Dialog, Msg, Notice};
 use crate::caption::{Caption, Guide, Violation};
 use crate::dialogs::{
-    Bugs, Compare, Editor, Gallery, Glossary, Help, Menu, ModelCheck, Share, Time, frame,
+    Bugs, Compare, Editor, Gallery, Glossary, Help, Menu, ModelCheck, Overview, PauseForm, Share,
+    Time, frame, qr_code,
 };
 use crate::header::Header;
-use crate::intent::Tab;
+use crate::intent::{Action, Intent, Tab};
 use crate::panels::{Drawer, Notices};
+use crate::slide;
 use crate::timeline::{Footer, Playback};
 
 /// The hidden field that opens files.
@@ -19,13 +22,19 @@ pub(super) const FILE_FIELD: &str = "file-field";
 impl App {
     pub(super) fn page(&self, ctx: &Context<Self>) -> Html {
         let drift = self.pane.shown.frame.drift.clone();
+        let card = self.talk.as_ref().and_then(Talk::card);
         html! {
-            <div class={classes!("page", self.lecture.then_some("is-lecture"))}>
+            <>
+            <div class={classes!("page", self.lecture.then_some("is-lecture"), card.map(|_| "has-card"))}>
                 <a class="skip" href="#stage">{ "Skip to the picture" }</a>
                 if !self.lecture { { self.header() } }
                 <Notices notice={self.notice.clone()} {drift} travelling={self.player.pending_seek.is_some()} intent={self.intent.clone()} />
                 <main class="main">
-                    { self.caption() }
+                    if let Some(card) = card {
+                        { slide::card(card, self.after_slide().unwrap_or(Action::Gallery), &self.intent) }
+                    } else {
+                        { self.caption() }
+                    }
                     { self.whole_picture() }
                 </main>
                 { self.footer() }
@@ -33,12 +42,26 @@ impl App {
                 { self.dialog() }
                 { Self::file_field(ctx) }
                 <p class="unseen" role="status" aria-live="polite">{ self.announced.0.clone() }</p>
+                if self.presenting.is_blank {
+                    <button type="button" class="blank" aria-label="Show the page again" onclick={self.intent.reform(|_| Intent::Do(Action::Blank))} />
+                }
             </div>
+            { self.presenting.handout.clone() }
+            </>
         }
     }
 
-    fn title(&self) -> AttrValue {
-        self.pane.run.title().to_owned().into()
+    /// The title of the run, or on a title card that of the deck.
+    pub(super) fn title(&self) -> AttrValue {
+        let deck = self.talk.as_ref().filter(|talk| talk.card().is_some());
+        deck.map_or(self.pane.run.title(), |talk| &talk.deck.title).to_owned().into()
+    }
+
+    /// In a deck, the way on from the end of the slide.
+    fn after_slide(&self) -> Option<Action> {
+        self.talk
+            .as_ref()
+            .map(|talk| if talk.is_last() { Action::Gallery } else { Action::NextSlide })
     }
 
     fn header(&self) -> Html {
@@ -57,7 +80,12 @@ impl App {
             frame: shown.settled.clone(),
             playing: self.player.playing,
             off_plan: self.is_off_plan(),
-            next: self.course.as_ref().and_then(|course| course.next.clone()),
+            next: self
+                .course
+                .as_ref()
+                .filter(|_| self.talk.is_none())
+                .and_then(|it| it.next.clone()),
+            after_slide: self.after_slide(),
             introduction: self.offers_introduction().then_some(!self.preferences.welcomed),
             selected: selected.map(|it| it.title.clone().into()),
         };
@@ -105,10 +133,11 @@ impl App {
         html! {
             <Footer frame={shown.settled.clone()} timeline={shown.timeline.clone()} pause_points_us={shown.pause_points_us.clone()}
                 series={shown.series.clone()} offers={shown.offers.clone()} {playback} lecture={self.lecture.then(|| self.title())}
-                width={self.track.size.0} track={self.track.node.clone()} intent={self.intent.clone()} />
+                slide={self.talk.as_ref().map(|talk| AttrValue::from(talk.counter()))} width={self.track.size.0} track={self.track.node.clone()} intent={self.intent.clone()} />
         }
     }
 
+    #[expect(clippy::too_many_lines, reason = "one arm for each dialog")]
     fn dialog(&self) -> Html {
         let intent = self.intent.clone();
         let title = AttrValue::Static;
@@ -166,6 +195,28 @@ impl App {
                     html! { <ModelCheck {lab} {flaws} {now} {invariants} {progress} {intent} /> };
                 (title("Model check"), "", dialog)
             }
+            Some(Dialog::Overview) => {
+                let Some(talk) = &self.talk else { return Html::default() };
+                let (deck, titles, notice) =
+                    (talk.deck.clone(), talk.titles.clone(), self.sentence());
+                let overview =
+                    html! { <Overview {deck} {titles} index={talk.index} {notice} {intent} /> };
+                let name = Some(&*talk.deck.title).filter(|it| !it.is_empty()).unwrap_or("Slides");
+                (name.to_owned().into(), "wide", overview)
+            }
+            Some(Dialog::Deck) => (title("Your deck"), "", self.deck_editor()),
+            Some(Dialog::NewPause) => {
+                let (answer_after, notice) =
+                    (self.presenting.answer_after.clone(), self.sentence());
+                (
+                    title("Add a pause here"),
+                    "",
+                    html! { <PauseForm {answer_after} {notice} {intent} /> },
+                )
+            }
+            Some(Dialog::Qr) => {
+                (title("Continue on your phone"), "qr", qr_code(&self.presenting.qr_link))
+            }
             Some(Dialog::Menu) => {
                 let (console, frame) =
                     (self.pane.shown.console.clone(), self.pane.shown.settled.clone());
@@ -181,7 +232,7 @@ impl App {
     }
 
     /// The last notice as a sentence, for a dialog.
-    fn sentence(&self) -> Option<AttrValue> {
+    pub(super) fn sentence(&self) -> Option<AttrValue> {
         match &self.notice {
             Some(Notice::Text(words)) => Some(words.clone()),
             Some(Notice::Trouble(trouble)) => Some(trouble.cause.clone().into()),

@@ -1,5 +1,6 @@
 //! The buttons beside the caption: Continue in a scenario, the introduction in a free run.
 
+use catalog::decks::pause_points_reached;
 use lab::{Frame, Plan, PlanState};
 use yew::{AttrValue, Callback, Html, classes, html};
 
@@ -17,6 +18,8 @@ pub(crate) struct Guide {
     pub(crate) off_plan: bool,
     /// The title of the next scenario in the gallery.
     pub(crate) next: Option<AttrValue>,
+    /// In a deck, the action after the last pause point of the slide.
+    pub(crate) after_slide: Option<Action>,
     /// If the introduction is offered: is it highlighted?
     pub(crate) introduction: Option<bool>,
     /// The name of the selection, while the inspector is closed.
@@ -25,7 +28,7 @@ pub(crate) struct Guide {
 
 impl Guide {
     pub(super) fn buttons(&self, intent: &Callback<Intent>) -> Html {
-        let (reached, count) = progress(&self.frame);
+        let (reached, count) = pause_points_reached(&self.frame);
         html! {
             <div class="guide">
                 if let Some(name) = &self.selected {
@@ -37,12 +40,17 @@ impl Guide {
                 } else if self.frame.can_undo && count == 0 {
                     { button(Action::Undo, "", intent) }
                 }
+                if open_task(&self.frame).is_some() && self.after_slide == Some(Action::NextSlide) {
+                    { button(Action::NextSlide, "wide-only", intent) }
+                }
                 if 0 < count {
                     <div class="pause-points" role="group" aria-label="Pause points">
                         { sign_button(Action::PreviousPausePoint, row_of(Action::PreviousPausePoint).label, "quiet sign", html! { "‹" }, intent) }
                         <span class="pause-number"><span class="unseen">{ "Pause point " }</span>{ format!("{reached}/{count}") }</span>
                         { self.way_on(count - reached, intent) }
                     </div>
+                } else if self.after_slide.is_some() {
+                    { self.way_on(0, intent) }
                 } else if let Some(highlighted) = self.introduction {
                     { button(Action::Introduction, if highlighted { "large primary" } else { "large" }, intent) }
                 }
@@ -58,6 +66,9 @@ impl Guide {
             (Some(_), _) if is_asking => (Action::Continue, "Start"),
             (_, true) if self.playing => (Action::Continue, "Skip ahead"),
             (_, true) => (Action::Continue, "Continue"),
+            (_, false) if self.after_slide == Some(Action::NextSlide) => {
+                (Action::NextSlide, "Next slide")
+            }
             (_, false) if self.next.is_some() => (Action::NextScenario, "Next scenario"),
             (_, false) => (Action::Gallery, "More lessons"),
         };
@@ -80,15 +91,6 @@ pub(crate) fn open_task(frame: &Frame) -> Option<&str> {
     let last =
         frame.plan.iter().filter(|plan| plan.pause_point).take_while(|it| is_done(it)).last()?;
     last.ask.starts_with(saved::Action::TASK).then_some(&last.ask)
-}
-
-/// How many pause points the run has reached, and how many it has.
-fn progress(frame: &Frame) -> (usize, usize) {
-    let count = |plan: &[Plan]| plan.iter().filter(|plan| plan.pause_point).count();
-    let done = frame.plan.iter().filter(|plan| plan.pause_point && is_done(plan)).count();
-    // A pause point with a question is not done while the run waits at it.
-    let here = frame.pause_point.map_or(0, |at| count(&frame.plan[..=at]));
-    (done.max(here), count(&frame.plan))
 }
 
 const fn is_done(plan: &Plan) -> bool {

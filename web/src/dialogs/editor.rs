@@ -9,6 +9,9 @@ use crate::ports::events;
 /// The id of the text.
 pub(crate) const TEXT_ID: &str = "editor-text";
 
+const UNSAVED: &str =
+    "The browser's storage is full or denied, so a reload would lose this text. Save it as a file.";
+
 /// The text in the editor.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Draft {
@@ -16,6 +19,8 @@ pub(crate) struct Draft {
     pub(crate) text: AttrValue,
     /// Has the user changed it?
     pub(crate) own: bool,
+    /// Has the browser refused to store it?
+    pub(crate) is_unsaved: bool,
     /// The line of an error, counted from 1, and its message.
     pub(crate) wrong: Option<(usize, AttrValue)>,
 }
@@ -56,9 +61,10 @@ pub(crate) fn Editor(props: &EditorProps) -> Html {
                 { button(Action::Apply, "primary", &props.intent) }
                 { button(Action::Record, "", &props.intent) }
                 { button(Action::ResetDraft, "", &props.intent) }
+                if props.draft.is_unsaved { { button(Action::SaveFile, "", &props.intent) } }
             </div>
             if let Some(words) = &props.notice { <p class="dialog-notice" role="alert">{ words.clone() }</p> }
-            <p class="hint">{ "Your draft is kept until you close the page, even if it has errors." }</p>
+            <p class="hint">{ if props.draft.is_unsaved { UNSAVED } else { "Your draft is kept in this browser, even if it has errors." } }</p>
         </>
     }
 }

@@ -29,7 +29,7 @@ pub(crate) fn frame(
         <dialog class={classes!("dialog", class)} ref={dialog.clone()} aria-labelledby="dialog-title" {onpointerdown}>
             <div class="dialog-head">
                 <h2 class="dialog-title" id="dialog-title">{ title }</h2>
-                <button type="button" class="button sign" aria-label="Close" title="Close (Esc)" onclick={close}>{ "✕" }</button>
+                <button type="button" id="dialog-close" class="button sign" aria-label="Close" title="Close (Esc)" onclick={close}>{ "✕" }</button>
             </div>
             <div class="dialog-body" id={BODY_ID}>{ body }</div>
         </dialog>

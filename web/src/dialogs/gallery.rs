@@ -4,12 +4,12 @@ use std::cell::OnceCell;
 
 use yew::{
     AttrValue, Callback, Html, InputEvent, MouseEvent, Properties, function_component, html,
-    use_effect_with,
+    use_effect_with, use_memo,
 };
 
 use super::frame::BODY_ID;
 use super::thumbnail::Thumbnail;
-use crate::intent::{Action, Intent};
+use crate::intent::{Action, DeckIntent, Intent};
 use crate::look::{ByAddress, button, opens_field};
 use crate::ports::{document, events};
 
@@ -29,7 +29,12 @@ impl Card {
     pub(crate) fn all() -> Vec<Self> {
         let cards =
             catalog::SYSTEMS.iter().flat_map(catalog::gallery).chain(catalog::comparisons());
-        cards.map(|it| Self { it, thumbnail: OnceCell::new() }).collect()
+        cards.map(Self::new).collect()
+    }
+
+    /// A card whose thumbnail is still to be drawn.
+    pub(super) const fn new(it: catalog::Card) -> Self {
+        Self { it, thumbnail: OnceCell::new() }
     }
 }
 
@@ -109,18 +114,16 @@ impl GalleryProps {
         sections.sort_by_key(|section| {
             section.first().system != self.system || section.first().with.is_some()
         });
-        let (lessons, others): (Vec<_>, Vec<_>) =
-            sections.into_iter().partition(|section| section.first().in_lesson);
-        let Some((current, lessons)) = lessons.split_first() else { return Html::default() };
+        let Some((current, others)) = sections.split_first() else { return Html::default() };
         html! {
             <>
+                <h3 class="gallery-heading">{ "Lessons" }</h3>
+                <Lessons intent={self.intent.clone()} />
                 <h3 class="gallery-heading">{ current.first().heading() }</h3>
                 { self.grid(current.indices(), Eyebrow::Step) }
-                <h3 class="gallery-heading">{ "Lessons on other systems" }</h3>
-                <ul class="gallery-lessons">{ for lessons.iter().map(|lesson| self.lesson(lesson)) }</ul>
                 <h3 class="gallery-heading">{ "More scenarios" }</h3>
                 <div>{ for others.iter().map(|section| self.folded(section)) }</div>
-                <h3 class="gallery-heading">{ "Your own scenario" }</h3>
+                <h3 class="gallery-heading">{ "Your own scenarios and decks" }</h3>
                 { own_scenario(&self.intent) }
             </>
         }
@@ -135,23 +138,6 @@ impl GalleryProps {
             section
         };
         self.cards.chunk_by(same).map(section).collect()
-    }
-
-    /// A lesson as a numbered list of titles.
-    fn lesson(&self, lesson: &Section<'_>) -> Html {
-        let step = |(index, card): (usize, &Card)| {
-            html! {
-                <li><button type="button" class="gallery-step" title={card.it.about.clone()} onclick={self.opener(index)}>
-                    { card.it.title.clone() }
-                </button></li>
-            }
-        };
-        html! {
-            <li class="gallery-lesson">
-                <h4>{ lesson.first().heading() }</h4>
-                <ol>{ for lesson.indices().zip(lesson.cards).map(step) }</ol>
-            </li>
-        }
     }
 
     fn folded(&self, section: &Section<'_>) -> Html {
@@ -212,16 +198,39 @@ fn own_scenario(intent: &Callback<Intent>) -> Html {
     html! {
         <>
             <div class="button-row">
+                { button(Action::DeckEditor, "", intent) }
                 { button(Action::Editor, "", intent) }
                 { button(Action::OpenFile, "", intent) }
                 { button(Action::SaveFile, "", intent) }
             </div>
             <form class="link-form" onsubmit={opens_field(LINK_FIELD, intent)}>
-                <label class="form-field wide">{ "Link to a run" }
+                <label class="form-field wide">{ "Link to a run or deck" }
                     <input class="field" type="text" id={LINK_FIELD} autocomplete="off" spellcheck="false" />
                 </label>
                 <button type="submit" class="button">{ "Open" }</button>
             </form>
         </>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct LessonsProps {
+    intent: Callback<Intent>,
+}
+
+/// The built-in decks.
+#[function_component]
+fn Lessons(LessonsProps { intent }: &LessonsProps) -> Html {
+    let decks = use_memo((), |()| {
+        catalog::decks::COURSE.iter().map(|it| (it.name, it.deck())).collect::<Vec<_>>()
+    });
+    let tile = |&(name, ref deck): &(&'static str, saved::deck::Deck)| {
+        html! {
+            <li><button type="button" class="deck-tile" id={format!("deck-{name}")} title={deck.about.clone()}
+                onclick={intent.reform(move |_| Intent::Deck(DeckIntent::Open(name)))}>
+                <span class="card-text"><b>{ deck.title.clone() }</b><span class="card-about">{ deck.about.clone() }</span></span>
+            </button></li>
+        }
+    };
+    html! { <ul class="deck-list">{ for decks.iter().map(tile) }</ul> }
 }

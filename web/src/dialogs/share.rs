@@ -60,9 +60,13 @@ pub(crate) fn Share(props: &ShareProps) -> Html {
                 <textarea class="field link-text" id="share-link" readonly=true rows="4" value={link.clone()} />
             </label>
             { meter(link.chars().count()) }
+            if let Some((label, link)) = props.shared.short.clone() {
+                <label class="form-field wide">{ label }<input class="field" type="text" id="share-short" readonly=true value={link} /></label>
+            }
             <div class="button-row">
                 { button(Action::CopyLink, "primary", &props.intent) }
                 { button(Action::SaveFile, "", &props.intent) }
+                { button(Action::QrCode, "", &props.intent) }
                 <span class="copied" role="status">{ match copied {
                     None => "",
                     Some(true) => "✓ Copied",

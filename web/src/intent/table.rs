@@ -72,6 +72,21 @@ pub(crate) enum Action {
     FullScreen,
     Help,
     Leave,
+    StartPresenting,
+    Blank,
+    Overview,
+    NextSlide,
+    Speaker,
+    QrCode,
+    Print,
+    AddPause,
+    AddToDeck,
+    DeckEditor,
+    PresentDraft,
+    CopyDeckLink,
+    SaveDeck,
+    DeckAsText,
+    EditOpenDeck,
 }
 
 /// One row of the table.
@@ -104,11 +119,14 @@ pub(crate) enum Area {
     Run,
     /// The page.
     Page,
+    /// Presenting and authoring.
+    Decks,
 }
 
 impl Area {
     /// In the order of the help.
-    pub(crate) const ALL: [Self; 4] = [Self::Time, Self::Faults, Self::Run, Self::Page];
+    pub(crate) const ALL: [Self; 5] =
+        [Self::Time, Self::Faults, Self::Run, Self::Page, Self::Decks];
 
     /// Its heading.
     pub(crate) fn title(self) -> &'static str {
@@ -117,6 +135,7 @@ impl Area {
             Self::Faults => "Faults",
             Self::Run => "Run",
             Self::Page => "View",
+            Self::Decks => "Decks",
         }
     }
 }
@@ -156,7 +175,7 @@ impl Row {
 
 /// All actions, in the order of the help.
 #[rustfmt::skip]
-pub(crate) static INTENTS: [Row; 65] = [
+pub(crate) static INTENTS: [Row; 80] = [
     row(Action::PlayPause, "play", "Play", "Play or pause", &[key(" ")]).of(Area::Time),
     row(Action::Forward, "forward", "Step forward", "Step one event forward", &[key("ArrowRight")]).of(Area::Time).repeating(),
     row(Action::Back, "back", "Step back", "Step one event back", &[key("ArrowLeft")]).of(Area::Time).repeating(),
@@ -208,7 +227,7 @@ pub(crate) static INTENTS: [Row; 65] = [
     row(Action::SaveFile, "save", "Save as file", "Save this run as a TOML file", &[control("s")]).of(Area::Run),
     row(Action::SavePng, "save-png", "Save PNG", "Save the picture with its caption as PNG", &[]).of(Area::Run),
     row(Action::SaveSvg, "save-svg", "Save SVG", "Save the picture with its caption as SVG", &[]).of(Area::Run),
-    row(Action::OpenFile, "open", "Open file…", "Open a run from a file", &[control("o")]).of(Area::Run),
+    row(Action::OpenFile, "open", "Open file…", "Open a run or a deck from a file", &[control("o")]).of(Area::Run),
     row(Action::Details, "details", "Details", "Show or hide the event log, inspector, metrics, plan and settings", &[key("i")]),
     row(Action::Inspect, "inspect", "Inspect", "Show the full state of the selection", &[]),
     row(Action::Metrics, "metrics", "Metrics", "Show charts of this run's metrics", &[]),
@@ -222,6 +241,21 @@ pub(crate) static INTENTS: [Row; 65] = [
     row(Action::Glossary, "words", "Glossary", "Look up technical terms", &[key("w")]),
     row(Action::Help, "help", "Keyboard shortcuts", "List all keys", &[key("?")]),
     row(Action::Leave, "leave", "Leave", "Close a menu, clear the selection, or close Details", &[key("Escape")]),
+    row(Action::StartPresenting, "start-presenting", "Start presenting", "In the lecture view or a deck, go to full screen", &[key("F5"), shift("F5")]).of(Area::Decks),
+    row(Action::Blank, "blank", "Blank the screen", "In the lecture view or a deck, blank the screen; in a deck also B", &[key(".")]).of(Area::Decks),
+    row(Action::Overview, "overview", "Overview", "Show all slides; in a deck also O", &[shift("g")]).of(Area::Decks),
+    row(Action::NextSlide, "next-slide", "Next slide", "Go to the next slide", &[]).of(Area::Decks),
+    row(Action::Speaker, "speaker", "Speaker window", "Open a window with notes, the answer, the next step and a clock", &[shift("s")]).of(Area::Decks),
+    row(Action::QrCode, "qr-code", "QR code", "Show a QR code of this moment; in a deck also Q", &[shift("q")]).of(Area::Decks),
+    row(Action::Print, "print", "Print handout", "Print the picture and caption of each pause point", &[]).of(Area::Decks),
+    row(Action::AddPause, "add-pause", "Add a pause here", "Add a caption, or a question and its answer, at this moment", &[shift("p")]).of(Area::Decks),
+    row(Action::AddToDeck, "add-to-deck", "Add to deck", "Add the open run to your deck", &[shift("a")]).of(Area::Decks),
+    row(Action::DeckEditor, "deck-editor", "Your deck", "Order, edit and share the slides of your deck", &[shift("e")]).of(Area::Decks),
+    row(Action::PresentDraft, "present-draft", "Present", "Present your deck from its first slide", &[]).of(Area::Decks),
+    row(Action::CopyDeckLink, "copy-deck", "Copy link", "Copy the link to the deck", &[]).of(Area::Decks),
+    row(Action::SaveDeck, "save-deck", "Save as file", "Save the deck as a TOML file", &[]).of(Area::Decks),
+    row(Action::DeckAsText, "deck-as-text", "Edit as TOML", "Open the deck in the text editor", &[]).of(Area::Decks),
+    row(Action::EditOpenDeck, "edit-deck", "Edit a copy", "Replace your deck with a copy of this one; Undo brings yours back", &[]).of(Area::Decks),
 ];
 
 /// The row of an action.

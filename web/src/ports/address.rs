@@ -25,7 +25,8 @@ pub(crate) fn shared() -> Option<String> {
 }
 
 fn holds_run(part: &str) -> bool {
-    part.split(['#', '?', '&']).any(|piece| piece.starts_with("s="))
+    part.split(['#', '?', '&'])
+        .any(|piece| ["s=", "d=1.", "deck=", "scenario="].iter().any(|key| piece.starts_with(key)))
 }
 
 /// Does the fragment or the query have this piece?
@@ -52,8 +53,8 @@ pub(crate) fn base() -> String {
     address.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// A state of a run: its version, its time, and its view options.
-pub(crate) type Written = (u64, u64, [&'static str; 4]);
+/// A state of a run: its version, its time, its slide with its pause point, and its view options.
+pub(crate) type Written = (u64, u64, Option<(usize, usize)>, [&'static str; 4]);
 
 /// Writes the address, not too often.
 #[derive(Default)]

@@ -48,6 +48,24 @@ pub(crate) fn set_title(title: &str) {
     page().set_title(title);
 }
 
+/// Does the page fill the screen?
+pub(crate) fn is_full_screen() -> bool {
+    page().fullscreen_element().is_some()
+}
+
+/// Opens the browser's print dialog. A sandboxed frame ignores it.
+pub(crate) fn print() {
+    drop(super::window().print());
+}
+
+/// Calls `printing` with true before the browser lays the page out for paper, and with false after.
+pub(crate) fn on_print(printing: &Callback<bool>) -> [Listener; 2] {
+    [("beforeprint", true), ("afterprint", false)].map(|(kind, begins)| {
+        let printing = printing.clone();
+        Listener::on(&super::window(), kind, move |_| printing.emit(begins))
+    })
+}
+
 /// Goes to full screen or back, and calls `done` with whether the browser allowed it.
 pub(crate) fn toggle_full_screen(done: &Callback<bool>) {
     let (target, method): (JsValue, _) = match page().fullscreen_element() {

@@ -1,11 +1,13 @@
 //! Saves a text or a picture as a file, and opens a file that the user chose.
 
+use std::cell::Cell;
+
 use js_sys::{Array, Uint8Array};
 use saved::text;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
-    Blob, BlobPropertyBag, CanvasRenderingContext2d, File, FileReader, HtmlAnchorElement,
-    HtmlCanvasElement, HtmlImageElement, HtmlInputElement, Url,
+    Blob, BlobPropertyBag, CanvasRenderingContext2d, DragEvent, File, FileReader,
+    HtmlAnchorElement, HtmlCanvasElement, HtmlImageElement, HtmlInputElement, Url,
 };
 use yew::Callback;
 
@@ -93,11 +95,38 @@ impl Opening {
         let field: HtmlInputElement = page().get_element_by_id(field_id)?.dyn_into().ok()?;
         let file: File = field.files()?.get(0)?;
         field.set_value("");
+        Self::read(&file, done)
+    }
+
+    /// Calls `done` with the text of each file that is dropped on the page.
+    pub(crate) fn on_drop(done: Callback<Result<String, String>>) -> [Listener; 2] {
+        let has_files = |event: &DragEvent| {
+            event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
+        };
+        let over = Listener::on(&page(), "dragover", move |event| {
+            if has_files(event.unchecked_ref()) {
+                event.prevent_default();
+            }
+        });
+        let reading = Cell::new(None);
+        let dropped = Listener::on(&page(), "drop", move |event| {
+            let data = event.unchecked_ref::<DragEvent>().data_transfer();
+            if let Some(file) = data.and_then(|data| data.files()?.get(0)) {
+                event.prevent_default();
+                reading.set(Self::read(&file, done.clone()));
+            }
+        });
+        [over, dropped]
+    }
+
+    fn read(file: &File, done: Callback<Result<String, String>>) -> Option<Self> {
         if BYTES_MAX < file.size() {
-            done.emit(Err("This file is too large to be a saved run".to_owned()));
+            done.emit(Err(
+                "This file is too large for a run or a deck; the maximum is 1 MB".to_owned()
+            ));
             return None;
         }
-        let begun = FileReader::new().and_then(|it| it.read_as_array_buffer(&file).map(|()| it));
+        let begun = FileReader::new().and_then(|it| it.read_as_array_buffer(file).map(|()| it));
         let Ok(reader) = begun else {
             done.emit(Err(Self::UNREAD.to_owned()));
             return None;

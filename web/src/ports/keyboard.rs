@@ -1,7 +1,7 @@
 //! The keyboard of the whole page.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlSelectElement, KeyboardEvent, MouseEvent};
+use web_sys::{Document, Element, HtmlElement, HtmlSelectElement, KeyboardEvent, MouseEvent};
 use yew::Callback;
 
 use super::listener::Listener;
@@ -47,9 +47,17 @@ pub(crate) struct Press {
 /// Listens to every key press. `wanted` returns whether the page uses it; only then the browser's
 /// own reaction is prevented.
 pub(crate) fn listen(wanted: Callback<Press, bool>) -> Listener {
-    Listener::on(&page(), "keydown", move |event| {
-        let Ok(event) = event.dyn_into::<KeyboardEvent>() else { return };
-        if event.default_prevented() {
+    listen_in(&page(), wanted)
+}
+
+/// The same in any document. That of another window has classes of its own, so no cast is checked.
+pub(super) fn listen_in(document: &Document, wanted: Callback<Press, bool>) -> Listener {
+    Listener::on(document, "keydown", move |event| {
+        let event: KeyboardEvent = event.unchecked_into();
+        // Autofill sends an event without a key.
+        if event.default_prevented()
+            || !js_sys::Reflect::has(&event, &"key".into()).unwrap_or(false)
+        {
             return;
         }
         let press = Press {
@@ -60,7 +68,8 @@ pub(crate) fn listen(wanted: Callback<Press, bool>) -> Listener {
             repeat: event.repeat(),
             focus: event
                 .target()
-                .and_then(|target| target.dyn_into().ok())
+                .filter(|target| js_sys::Reflect::has(target, &"tagName".into()).unwrap_or(false))
+                .map(JsCast::unchecked_into)
                 .map_or(Focus::Page, |element: Element| focus_of(&element)),
         };
         if wanted.emit(press) {

@@ -19,6 +19,7 @@ pub(crate) mod keyboard;
 pub(crate) mod later;
 pub(crate) mod listener;
 pub(crate) mod media;
+pub(crate) mod popup;
 mod promise;
 pub(crate) mod sheet;
 pub(crate) mod shell;

@@ -50,13 +50,20 @@ pub fn pause_points_reached(frame: &Frame) -> (usize, usize) {
 }
 
 /// Seeks forward to the pause point of this number, counted from 1, or to the last one that the run
-/// reaches.
+/// reaches. It gives up at one that is very far ahead, so that the page stays responsive.
 pub fn seek_pause_point(lab: &mut dyn Simulation, number: usize) {
-    while pause_points_reached(&lab.frame(Window::default())).0 < number && has_next(lab) {
+    while pause_points_reached(&lab.frame(Window::default())).0 < number
+        && matches!(lab.next_pause_point(STEPS_AHEAD), NextPausePoint::At(_))
+    {
         if !matches!(seek(lab, Travel::NextPausePoint), Stop::PausePoint | Stop::Violation) {
             return;
         }
     }
+}
+
+/// Seeks to a time, through any violation.
+pub fn seek_time(lab: &mut dyn Simulation, at_us: u64) {
+    while seek(lab, Travel::To(at_us)) == Stop::Violation {}
 }
 
 fn has_next(lab: &mut dyn Simulation) -> bool {
@@ -68,9 +75,16 @@ fn seek(lab: &mut dyn Simulation, travel: Travel) -> Stop {
     stops.find(|stop| *stop != Stop::Budget).unwrap_or(Stop::Reached)
 }
 
-/// Plays the runs of a slide to their end.
-pub fn rehearse(runs: &Runs) -> Result<Rehearsal, String> {
+/// Plays the runs of a slide from this time to their end.
+pub fn rehearse(runs: &Runs, start_us: u64) -> Result<Rehearsal, String> {
     let (mut lab, mut beside) = runs.open()?;
+    let mut skipped = 0;
+    if start_us != 0 {
+        std::iter::once(&mut lab)
+            .chain(&mut beside)
+            .for_each(|it| seek_time(it.as_mut(), start_us));
+        skipped = pause_points_reached(&lab.frame(Window::default())).0;
+    }
     let ahead = if beside.is_some() { Pace::STEPS_AHEAD_OF_TWO } else { Pace::STEPS_AHEAD };
     let mut pace = Pace::new(lab.as_mut(), 0.0, ahead);
     let mut other_pace = beside.as_mut().map(|lab| Pace::new(lab.as_mut(), 0.0, ahead));
@@ -89,7 +103,7 @@ pub fn rehearse(runs: &Runs) -> Result<Rehearsal, String> {
             stopped.unwrap_or_else(|| (STEP_MS_MAX, seek(lab.as_mut(), Travel::NextPausePoint)));
         plays_ms = plays_ms.max(passed_ms);
         let frame = lab.frame(Window::default());
-        let is_new = steps.len() < pause_points_reached(&frame).0;
+        let is_new = skipped + steps.len() < pause_points_reached(&frame).0;
         if let Some(plan) = frame.pause_point.filter(|_| is_new).map(|at| &frame.plan[at]) {
             let text = if plan.ask.is_empty() { &plan.caption } else { &plan.ask }.clone();
             let plays_ms = std::mem::take(&mut plays_ms);
@@ -108,8 +122,8 @@ pub fn rehearse(runs: &Runs) -> Result<Rehearsal, String> {
 /// Plays a run to its end, and lists what differs from its plan.
 fn finish(lab: &mut dyn Simulation, run: &SavedRun) -> Vec<String> {
     let until_us = if run.until_us == 0 { UNTIL_US } else { run.until_us };
-    let end = Travel::To(until_us.max(lab.position().at_us));
-    while seek(lab, end) == Stop::Violation {}
+    let end_us = until_us.max(lab.position().at_us);
+    seek_time(lab, end_us);
     let frame = lab.frame(Window::default());
     // What follows a task happens only if the audience solves it.
     let planned = run.script.iter().position(Action::is_task).map_or(usize::MAX, |at| at + 1);

@@ -4,7 +4,9 @@ use std::fmt;
 
 use toml::de::DeTable;
 
-use super::{Card, Content, Deck, FORMAT, NOTES_MAX, POINTS_MAX, SLIDES_MAX, Slide, Table};
+use super::{
+    Card, Content, Deck, FORMAT, NOTES_MAX, POINTS_MAX, SLIDES_MAX, START_US_MAX, Slide, Table,
+};
 use crate::check::{TEXT_MAX, TITLE_MAX, tidy_text};
 use crate::file::{BadFile, FILE_MAX, Fields, not_toml, read_pair, repair};
 use crate::{Arrangement, normalize};
@@ -74,7 +76,9 @@ pub fn read(text: &str) -> Result<Deck, BadDeck> {
 }
 
 fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
-    slide.allow(&["title", "subtitle", "points", "scenario", "run", "view", "table", "notes"])?;
+    slide.allow(&[
+        "title", "subtitle", "points", "scenario", "run", "view", "table", "start", "notes",
+    ])?;
     let is_card = ["title", "subtitle", "points"].iter().any(|name| slide.has(name));
     let content = match (is_card, slide.has("scenario"), slide.table("run")?) {
         (true, false, None) => Content::Card(read_card(slide)?),
@@ -89,7 +93,12 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
     let tables = Table::ALL.map(|table| (table.name(), table));
     let notes = slide.string("notes")?.unwrap_or_default().trim();
     within(slide, "notes", notes.chars().count(), (NOTES_MAX, "characters"))?;
+    let start_us = slide.duration("start")?.unwrap_or(0);
+    if START_US_MAX < start_us {
+        return Err(slide.wrong_type("start", "at most 10min"));
+    }
     Ok(Slide {
+        start_us,
         content,
         view: choice(slide, "view", &views, "\"cluster\", \"sequence\" or \"both\"")?,
         table: choice(slide, "table", &tables, "\"tree\" or \"logs\"")?,
@@ -98,7 +107,8 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
 }
 
 fn read_card(slide: &Fields<'_>) -> Result<Card, BadFile> {
-    let points: Vec<String> = slide.texts("points")?.into_iter().map(tidy_text).collect();
+    let points = slide.texts("points")?.into_iter().map(tidy_text);
+    let points: Vec<String> = points.filter(|point| !point.is_empty()).collect();
     within(slide, "points", points.len(), (POINTS_MAX, "points"))?;
     let longest = points.iter().map(|point| point.chars().count()).max().unwrap_or(0);
     within(slide, "points", longest, (TEXT_MAX, "characters in one point"))?;

@@ -3,6 +3,7 @@
 use std::fmt::{self, Write};
 
 use super::{Card, Content, Deck, FORMAT, Slide};
+use crate::duration::show_us;
 use crate::file::{Quoted, nested};
 use crate::pair;
 
@@ -28,6 +29,9 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
     }
     write_optional("view", slide.view.map_or("", |view| view.name()), text)?;
     write_optional("table", slide.table.map_or("", |table| table.name()), text)?;
+    if slide.start_us != 0 {
+        write_optional("start", &show_us(slide.start_us), text)?;
+    }
     write_optional("notes", &slide.notes, text)?;
     if let Content::Run(runs) = &slide.content {
         let file = pair::write_optional(&runs.0, runs.1.as_ref());

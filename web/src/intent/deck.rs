@@ -1,0 +1,75 @@
+//! What the user can ask for about decks.
+
+/// A request about a deck.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum DeckIntent {
+    /// Opens the built-in deck of this name.
+    Open(&'static str),
+    /// Shows this slide of the open deck.
+    GoTo(usize),
+    /// Changes the user's deck.
+    Edit(Edit),
+    /// Shows or hides the fields of a slide of the user's deck.
+    Expand(usize),
+    /// Opens the run of a slide of the user's deck.
+    OpenRun(usize),
+    /// Adds a pause point at the playhead.
+    AddPause(NewPause),
+}
+
+/// A change to the user's deck.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Edit {
+    /// Appends a title card.
+    AddCard,
+    /// Exchanges two slides.
+    Swap(usize, usize),
+    /// Removes a slide.
+    Remove(usize),
+    /// Replaces the content of a slide with the open run.
+    UseOpenRun(usize),
+    /// Sets a field to this text.
+    Type(Field, String),
+    /// Starts an empty deck.
+    Clear,
+    /// Takes back the last change.
+    Undo,
+}
+
+/// A field of the deck editor, with the index of its slide.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Field {
+    DeckTitle,
+    Title(usize),
+    Subtitle(usize),
+    Points(usize),
+    Notes(usize),
+    View(usize),
+    /// The caption or question of this action of the script.
+    Pause(usize, usize),
+}
+
+impl Field {
+    /// The slide that it belongs to.
+    pub(crate) const fn slide(self) -> Option<usize> {
+        match self {
+            Self::DeckTitle => None,
+            Self::Title(slide)
+            | Self::Subtitle(slide)
+            | Self::Points(slide)
+            | Self::Notes(slide)
+            | Self::View(slide)
+            | Self::Pause(slide, _) => Some(slide),
+        }
+    }
+}
+
+/// The form "Add a pause here", as typed.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct NewPause {
+    pub(crate) caption: String,
+    pub(crate) question: String,
+    pub(crate) answer: String,
+    /// The simulated time from the question to the answer.
+    pub(crate) answer_after: String,
+}

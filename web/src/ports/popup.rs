@@ -1,0 +1,111 @@
+//! A second window with sections of text and a row of buttons, which this page fills and listens to.
+//!
+//! It has no address and no script of its own, so it also works for a page from a disk.
+
+use gloo_timers::callback::Interval;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Document, Element, HtmlLinkElement, Window};
+use yew::Callback;
+
+use super::keyboard::{self, Press};
+use super::listener::Listener;
+use super::{page, window};
+
+const TICK_MS: u32 = 500;
+
+/// A text under a heading. A section without text is hidden.
+pub(crate) struct Section {
+    pub(crate) id: &'static str,
+    pub(crate) heading: &'static str,
+}
+
+/// A button: its name in the id, its label, and what it calls.
+pub(crate) type Button = (&'static str, &'static str, Callback<()>);
+
+/// An open window. It closes when this is dropped, or when the page is left.
+pub(crate) struct Popup {
+    window: Window,
+    document: Document,
+    _listeners: Vec<Listener>,
+    _ticks: Interval,
+}
+
+impl Popup {
+    /// Opens the window, unless the browser blocks it. `tick` is called twice a second.
+    pub(crate) fn open(
+        title: &str,
+        sections: &[Section],
+        buttons: impl IntoIterator<Item = Button>,
+        keys: Callback<Press, bool>,
+        tick: Callback<()>,
+    ) -> Option<Self> {
+        let features = "popup,width=900,height=640";
+        let popup =
+            window().open_with_url_and_target_and_features("", "_blank", features).ok()??;
+        let document = popup.document()?;
+        document.set_title(title);
+        let mut listeners = fill(&document, sections, buttons).ok()?;
+        listeners.push(keyboard::listen_in(&document, keys));
+        let closing = popup.clone();
+        listeners.push(Listener::on(&window(), "pagehide", move |_| drop(closing.close())));
+        let ticks = Interval::new(TICK_MS, move || tick.emit(()));
+        Some(Self { window: popup, document, _listeners: listeners, _ticks: ticks })
+    }
+
+    /// Has the user closed it?
+    pub(crate) fn is_closed(&self) -> bool {
+        self.window.closed().unwrap_or(true)
+    }
+
+    /// Sets the text of a section.
+    pub(crate) fn write(&self, id: &str, text: &str) {
+        let element = self.document.get_element_by_id(id);
+        if let Some(element) = element.filter(|it| it.text_content().as_deref() != Some(text)) {
+            element.set_text_content(Some(text));
+        }
+    }
+}
+
+impl Drop for Popup {
+    fn drop(&mut self) {
+        drop(self.window.close());
+    }
+}
+
+/// Builds the content, with the styles and the theme of this page.
+fn fill(
+    document: &Document,
+    sections: &[Section],
+    buttons: impl IntoIterator<Item = Button>,
+) -> Result<Vec<Listener>, JsValue> {
+    let append = |parent: &Element, tag: &str, attributes: &[(&str, &str)]| {
+        let element = document.create_element(tag)?;
+        attributes.iter().try_for_each(|(name, value)| element.set_attribute(name, value))?;
+        parent.append_child(&element).map(|_| element)
+    };
+    let root = document.document_element().ok_or(JsValue::NULL)?;
+    let body: Element = document.body().ok_or(JsValue::NULL)?.into();
+    root.set_attribute("lang", "en")?;
+    if let Some(theme) = page().document_element().and_then(|it| it.get_attribute("data-theme")) {
+        root.set_attribute("data-theme", &theme)?;
+    }
+    let sheets = page().query_selector_all("link[rel=stylesheet]")?;
+    for sheet in (0..sheets.length()).filter_map(|index| sheets.get(index)) {
+        let address = sheet.unchecked_into::<HtmlLinkElement>().href();
+        append(&body, "link", &[("rel", "stylesheet"), ("href", &address)])?;
+    }
+    let main = append(&body, "main", &[("class", "speaker")])?;
+    for Section { id, heading } in sections {
+        let section = append(&main, "section", &[("class", id)])?;
+        append(&section, "h2", &[])?.set_text_content(Some(heading));
+        append(&section, "p", &[("id", id)])?;
+    }
+    let row = append(&main, "div", &[("class", "button-row")])?;
+    let button = |(name, label, pressed): Button| {
+        let id = format!("do-{name}");
+        let button = append(&row, "button", &[("class", "button large"), ("id", &id)])?;
+        button.set_text_content(Some(label));
+        Ok(Listener::on(&button, "click", move |_| pressed.emit(())))
+    };
+    buttons.into_iter().map(button).collect()
+}
