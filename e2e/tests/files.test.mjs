@@ -18,6 +18,6 @@ test("a file opens, and a bad one is refused with its line", async () => {
   assert.deepEqual(await api(page).open(FILE), { ok: true, error: null });
   await eventually.match(() => page.title(), /From a file/);
   const refused = await api(page).open(`${FILE}sed = 7\n`);
-  assert.deepEqual(refused, { ok: false, error: "Line 3: unknown field `sed`" });
+  assert.deepEqual(refused, { ok: false, error: "Line 3: unknown field `sed`; did you mean `seed`?" });
   await page.done();
 });

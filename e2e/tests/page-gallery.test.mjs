@@ -14,25 +14,28 @@ after(() => synod.stop());
 async function openGallery(options) {
   const page = await synod.openPage(options);
   await page.keyboard.press("g");
+  await page.locator(".thumbnail").first().scrollIntoViewIfNeeded();
   await page.waitForSelector(".thumbnail svg");
   return page;
 }
 
 const titles = (page) => page.locator(".gallery-card b").allTextContents();
 
-test("the gallery is short, leads with the current system's lesson, and opens a scenario", async () => {
+test("the gallery is short, leads with the decks and the current system, and opens both", async () => {
   const page = await openGallery();
-  assert.match(await page.locator(".gallery-heading").first().textContent(), /^Raft/);
+  assert.match(await page.locator(".gallery-heading").nth(1).textContent(), /^Raft/);
   assert.match(await page.locator(".gallery-card").first().textContent(), /Introduction/);
   const height = await page.locator(".dialog-body").evaluate((body) => body.scrollHeight);
   assert.ok(height < 2500, `${height} px`);
-  const lesson = page.locator(".gallery-lesson", { hasText: /^PBFT/ });
-  const title = await lesson.locator(".gallery-step").first().textContent();
-  await lesson.locator(".gallery-step").first().press("Enter");
+  assert.equal(await page.locator(".deck-tile").count(), 9);
+  await page.locator(".deck-tile", { hasText: /^PBFT/ }).press("Enter");
   await page.waitForSelector("dialog", { state: "detached" });
-  await eventually.equal(() => page.title(), `${title} · Synod`);
+  await eventually.match(() => page.title(), /^PBFT in 20 minutes/);
   await page.keyboard.press("g");
-  await eventually.equal(async () => (await titles(page))[0], title);
+  const title = await page.locator(".gallery-card b").first().textContent();
+  await page.locator(".gallery-card").first().press("Enter");
+  await eventually.equal(() => page.title(), `${title} · Synod`);
+  assert.equal(await page.locator("#do-overview").count(), 0);
   await page.done();
 });
 

@@ -5,6 +5,7 @@ mod assumptions;
 mod captions;
 mod comparison;
 mod conformance;
+mod decks;
 mod experiment;
 mod gallery;
 mod glossary;

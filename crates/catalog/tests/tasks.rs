@@ -1,16 +1,29 @@
-//! Every task of a scenario can be done, and the run notices it.
+//! Every task of a scenario or a deck can be done, and the run notices it.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
 use lab::{PlanState, Stop, Travel, Window};
+use saved::deck::Content;
 use saved::{Action, SavedRun, duration, file};
 use synod_catalog::SYSTEMS;
+use synod_catalog::decks::COURSE;
 
-/// A way to do each task: how long after the task is set, and what the reader does.
+/// A way to do each task, by the name of its scenario or the title of its slide:
+/// how long after the task is set, and what the reader does.
 const SOLUTIONS: &[(&str, &[(&str, &str)])] = &[
     ("task-leader-returns", &[("0us", "crash leader"), ("1s", "restart crashed")]),
     ("task-lose-a-write", &[("0us", "partition minority c1")]),
     ("task-lose-a-write-of-five", &[("0us", "partition minority c1")]),
+    ("Exercise: extend a lease without a keep-alive", &[("0us", "crash s1")]),
+    ("Exercise: break Redlock", &[("0us", "crash s3"), ("1s", "restart s3")]),
+    ("Exercise: fool the failure detector", &[("0us", "pause i3")]),
+    ("Exercise: restore the quorum", &[("0us", "restart s4")]),
+    ("Exercise: get the other value chosen", &[("0us", "crash a1")]),
+    ("Exercise: a stale read without a lease", &[("0us", "partition s1 c1")]),
+    (
+        "Exercise: make a client accept a wrong result",
+        &[("0us", "s1 byzantine wrong-reply"), ("0us", "s2 byzantine wrong-reply")],
+    ),
     ("task-third-in-line", &[("0us", "crash c1"), ("0us", "crash c2")]),
 ];
 
@@ -35,15 +48,20 @@ fn is_done(run: &SavedRun, solution: &[(&str, &str)]) -> bool {
 #[test]
 fn every_task_is_done_by_who_acts_and_by_nobody_else() {
     let mut solved = 0;
-    for scenario in SYSTEMS.iter().flat_map(|system| system.scenarios) {
-        let run = file::read(scenario.toml).unwrap();
+    let scenarios = SYSTEMS.iter().flat_map(|system| system.scenarios);
+    let scenarios = scenarios.map(|it| (it.slug.to_owned(), file::read(it.toml).unwrap()));
+    let slides = COURSE.iter().flat_map(|it| it.deck().slides).filter_map(|it| match it.content {
+        Content::Run(runs) => Some((runs.0.title.clone(), runs.0)),
+        Content::Card(_) | Content::Scenario(_) => None,
+    });
+    for (name, run) in scenarios.chain(slides) {
         if !run.script.iter().any(Action::is_task) {
             continue;
         }
-        let solution = SOLUTIONS.iter().find(|(slug, _)| *slug == scenario.slug);
-        let (_, solution) = solution.unwrap_or_else(|| panic!("{}: no solution", scenario.slug));
-        assert!(!is_done(&run, &[]), "{} is done by itself", scenario.slug);
-        assert!(is_done(&run, solution), "{}", scenario.slug);
+        let solution = SOLUTIONS.iter().find(|(slug, _)| *slug == name);
+        let (_, solution) = solution.unwrap_or_else(|| panic!("{name}: no solution"));
+        assert!(!is_done(&run, &[]), "{name} is done by itself");
+        assert!(is_done(&run, solution), "{name}");
         solved += 1;
     }
     assert_eq!(solved, SOLUTIONS.len());

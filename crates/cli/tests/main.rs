@@ -8,6 +8,7 @@ mod build_script;
 mod command_line;
 mod common;
 mod compatibility;
+mod decks;
 mod determinism;
 mod docs;
 mod flaws;

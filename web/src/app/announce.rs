@@ -17,7 +17,9 @@ impl App {
         if let Some(card) = self.talk.as_ref().and_then(super::deck::Talk::card) {
             return Sentences::Opening(text(&card.title), card.points.join(" ").into());
         }
-        if self.is_at_slide_start() && frame.pause_point.is_none() {
+        // A pause point at time 0 has its own caption.
+        let has_caption = frame.position.at_us == 0 && 0 < self.pause_points_passed();
+        if self.is_at_slide_start() && frame.pause_point.is_none() && !has_caption {
             return Sentences::Opening(self.title(), text(&self.pane.run.saved.about));
         }
         let asked = question(frame).filter(|_| !self.player.playing);

@@ -171,10 +171,13 @@ fn refusal(rest: &str) -> String {
 #[test]
 fn fields_are_refused_with_their_lines() {
     for (rest, words) in [
-        ("colour = 1", "Line 2: unknown field `colour`"),
-        ("\nseed = 1\nb = 1\n[zzz]\na = 1", "Line 4: unknown field `b`"),
-        ("[network]\nlag = 1", "Line 3: unknown field `lag`"),
-        ("[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\nif = 1", "Line 6: unknown field `if`"),
+        ("Titel = 1", "Line 2: unknown field `Titel`; did you mean `title`?"),
+        ("\nseed = 1\nlap = 1\n[zzz]\na = 1", "Line 4: unknown field `lap`; did you mean `lab`?"),
+        ("[network]\nlost = 1", "Line 3: unknown field `lost`; did you mean `loss`?"),
+        (
+            "[[action]]\nat = \"1s\"\ndo = \"x\"\n[[action]]\npaused = 1",
+            "Line 6: unknown field `paused`; did you mean `pause`?",
+        ),
         ("title = 1", "Line 2: `title` must be a quoted string"),
         ("seed = -1", "Line 2: `seed` must be a non-negative whole number"),
         ("seed = 1.5", "Line 2: `seed` must be a non-negative whole number"),

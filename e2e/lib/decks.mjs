@@ -1,0 +1,38 @@
+// Reading and moving through an open deck.
+
+import { eventually } from "./wait.mjs";
+import { jumpToPausePoint } from "./playback.mjs";
+
+/** The slide counter, the pause point counter and the text on screen. */
+export const place = (page) =>
+  page.evaluate(async () => {
+    await window.synod.settled();
+    const text = (selector) => document.querySelector(selector)?.textContent ?? "";
+    return {
+      slide: text("#do-overview"),
+      pause: text(".pause-number").replace("Pause point ", ""),
+      text: text(".slide-title") || text(".opening h2") || text(".headline"),
+      button: text("#do-continue"),
+    };
+  });
+
+/** Goes one stop forward with PageDown, and returns the new place. */
+export async function forward(page) {
+  const before = await place(page);
+  if (before.pause !== "" && before.button === "Continue") {
+    await jumpToPausePoint(page);
+  } else {
+    await page.keyboard.press("PageDown");
+    await eventually.equal(async () => (await place(page)).slide === before.slide, false);
+  }
+  return place(page);
+}
+
+/** Goes to the end of the deck with PageDown alone, and returns every stop. */
+export async function walk(page) {
+  const stops = [await place(page)];
+  while (stops.at(-1).button !== "More lessons" && stops.length < 200) {
+    stops.push(await forward(page));
+  }
+  return stops;
+}

@@ -1,0 +1,158 @@
+// Building a deck with the controls, and what happens to its draft.
+
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { forward, place } from "../lib/decks.mjs";
+import { api, axe, isReady, screenshot, start } from "../lib/synod.mjs";
+import { eventually } from "../lib/wait.mjs";
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+const closed = (page) => page.waitForSelector("dialog", { state: "detached" });
+const names = (page) => page.locator(".deck-slide-name b").allTextContents();
+
+async function tool(page, name) {
+  await page.click("role=button[name='Tools']");
+  await page.click(`#tools >> text=${name}`);
+}
+
+async function addPause(page, fields) {
+  await tool(page, "Add a pause here");
+  for (const [id, text] of Object.entries(fields)) {
+    await page.fill(`#pause-${id}`, text);
+  }
+  await screenshot(page, "add-pause");
+  await page.click("#pause-add");
+  await closed(page);
+}
+
+/** Every stop of the open deck, with the digest of its run. */
+async function stops(page) {
+  const seen = [];
+  for (let stop = await place(page); ; stop = await forward(page)) {
+    seen.push({ ...stop, digest: stop.pause === "" ? null : await api(page).digest() });
+    if (stop.button === "More lessons") {
+      return seen;
+    }
+  }
+}
+
+test("a three-slide talk with a question opens from its link with the same runs and pauses", async () => {
+  const page = await synod.openPage();
+  await api(page).pause();
+  await api(page).seek(500_000);
+  const asked = await api(page).digest();
+  await addPause(page, { question: "Who leads next?", answer: "A follower takes over.", after: "600 ms" });
+  await api(page).seek(550_000);
+  await page.keyboard.press("x");
+  await api(page).seek(1_100_001);
+  const answered = await api(page).digest();
+  await tool(page, "Add to deck");
+  await page.selectOption("#system-field", "paxos");
+  await api(page).pause();
+  await api(page).seek(60_000);
+  await addPause(page, { caption: "The acceptors reply." });
+  await tool(page, "Add to deck");
+  await tool(page, "Your deck");
+  await page.fill("#deck-title", "Two ways to agree");
+  await page.click("#deck-add-card");
+  await page.locator("#slide-title").pressSequentially("Hello all");
+  await page.fill("#slide-notes", "Wait for silence.");
+  await screenshot(page, "deck-editor");
+  assert.deepEqual(await axe(page), []);
+  await page.click("[aria-label='Move slide 3 up']");
+  await page.click("[aria-label='Move slide 2 up']");
+  const order = await names(page);
+  assert.equal(order[0], "Hello all");
+  await page.click("[aria-label='Remove slide 2']");
+  await eventually.equal(async () => (await names(page)).length, 2);
+  await page.click("#deck-undo");
+  await eventually.deepEqual(() => names(page), order);
+
+  await page.reload();
+  await isReady(page);
+  await page.keyboard.press("Shift+E");
+  await eventually.deepEqual(() => names(page), order);
+  const link = await page.inputValue("#deck-link");
+  await page.click("#do-present-draft");
+  await closed(page);
+  const presented = await stops(page);
+  const pauses = presented.filter((stop) => /^[1-9]/.test(stop.pause));
+  assert.deepEqual(pauses.map((stop) => stop.text), ["Who leads next?", "A follower takes over.", "The acceptors reply."]);
+  assert.deepEqual(pauses.slice(0, 2).map((stop) => stop.digest), [asked, answered]);
+
+  const reader = await synod.openPage({ hash: link.split("#")[1] });
+  assert.deepEqual(await stops(reader), presented);
+  await reader.done();
+  await page.done();
+});
+
+test("a shared question stops the run by default", async () => {
+  const page = await synod.openPage();
+  await api(page).open('lab = "raft"\n[[action]]\nat = "5ms"\nask = "Who times out first?"\n');
+  const hash = (await api(page).link(false)).split("#")[1];
+  assert.doesNotMatch(hash, /pauses=on/);
+  const reader = await synod.openPage({ hash });
+  await reader.waitForSelector(".question");
+  assert.equal((await api(reader).state()).playing, false);
+  await reader.done();
+  await page.done();
+});
+
+test("a damaged deck names its slide, and the draft is kept", async () => {
+  const page = await synod.openPage();
+  await page.keyboard.press("Shift+A");
+  const damaged = 'deck = 1\n[[slide]]\ntitle = "One"\n[[slide]]\nsenario = "duel"\n';
+  const error = "Line 5: unknown field `senario`; did you mean `scenario`? (slide 2)";
+  assert.deepEqual(await api(page).open(damaged), { ok: false, error });
+  await page.keyboard.press("Shift+E");
+  await page.click("#do-deck-as-text");
+  await page.fill("#editor-text", damaged);
+  await page.click("#do-apply");
+  await eventually.equal(() => page.textContent("#editor-wrong"), error);
+  await page.reload();
+  await isReady(page);
+  await page.keyboard.press("e");
+  assert.equal(await page.inputValue("#editor-text"), damaged);
+  await page.fill("#editor-text", damaged.replace("senario", "scenario"));
+  await page.click("#do-apply");
+  await eventually.equal(async () => (await names(page)).length, 2);
+  await page.click("#deck-undo");
+  await eventually.equal(async () => (await names(page)).length, 1);
+  await page.done();
+});
+
+test("if storage is full, the page says so and offers the file", async () => {
+  const refuse = () => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException("full", "QuotaExceededError");
+    };
+  };
+  const page = await synod.openPage({ prepare: (page) => page.addInitScript(refuse) });
+  await page.keyboard.press("Shift+A");
+  await page.waitForSelector("text=storage is full or denied");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#do-save-deck")]);
+  assert.match(readFileSync(await download.path(), "utf8"), /^deck = 1\n[^]*\[slide\.run\]/);
+  await page.done();
+});
+
+test("a deck that is too long for a link survives a reload, and is offered as a file", async () => {
+  const noise = (seed) => createHash("shake256", { outputLength: 900 }).update(seed).digest("hex");
+  const slides = [..."abcdefghij"].map((name) => `[[slide]]\ntitle = "${name}"\nnotes = "${noise(name)}"\n`);
+  const page = await synod.openPage();
+  await api(page).open(`deck = 1\n${slides.join("")}`);
+  await forward(page);
+  await page.reload();
+  await isReady(page);
+  assert.equal((await place(page)).slide, "2 of 10");
+  await page.keyboard.press("o");
+  await Promise.all([page.waitForEvent("download"), page.click("#do-copy-deck")]);
+  await page.waitForSelector("dialog >> text=too long for a link");
+  await page.done();
+});

@@ -1,0 +1,183 @@
+// Presenting a deck: the remote, the overview, the speaker window, the QR code and the handout.
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import jsQR from "jsqr";
+import { PNG } from "pngjs";
+import { forward, place } from "../lib/decks.mjs";
+import { jumpToPausePoint } from "../lib/playback.mjs";
+import { SIZES, api, axe, isReady, screenshot, start, variants } from "../lib/synod.mjs";
+import { eventually } from "../lib/wait.mjs";
+
+const MARKUP = "<img src=x onerror=alert(1)> & <b>bold</b>";
+const DECK = `deck = 1
+title = "A talk"
+
+[[slide]]
+title = "${MARKUP}"
+points = ["${MARKUP}"]
+notes = "${MARKUP}"
+
+[[slide]]
+scenario = "leader-crash"
+notes = "Ask for a show of hands."
+
+[[slide]]
+scenario = "duel"
+`;
+
+let synod;
+before(async () => {
+  synod = await start();
+});
+after(() => synod.stop());
+
+async function openDeck(options) {
+  const page = await synod.openPage(options);
+  assert.deepEqual(await api(page).open(DECK), { ok: true, error: null });
+  return page;
+}
+
+async function atQuestion(options) {
+  const page = await openDeck(options);
+  await forward(page);
+  assert.match((await forward(page)).text, /\?$/);
+  return page;
+}
+
+async function scan(page) {
+  await page.waitForSelector(".qr-code");
+  const { data, width, height } = PNG.sync.read(await page.screenshot());
+  return jsQR(new Uint8ClampedArray(data), width, height).data;
+}
+
+test("the remote's start button does not end the lecture view, and its blank button blanks", async () => {
+  for (const page of [await openDeck(), await synod.openPage({ hash: "scenario=duel&lecture=on" })]) {
+    await page.keyboard.press("F5");
+    await page.waitForFunction(() => document.fullscreenElement !== null);
+    await page.keyboard.press("Escape");
+    await api(page).pause();
+    const before = await place(page);
+    await page.keyboard.press(".");
+    await page.waitForSelector(".is-lecture .blank");
+    await page.keyboard.press("PageDown");
+    await page.waitForSelector(".blank", { state: "detached" });
+    assert.deepEqual(await place(page), before);
+    await page.done();
+  }
+});
+
+test("a reload keeps the place, and one key returns from a fault to the plan", async () => {
+  const page = await atQuestion();
+  const [planned, digest] = [await place(page), await api(page).digest()];
+  await page.reload();
+  await isReady(page);
+  assert.deepEqual([await place(page), await api(page).digest()], [planned, digest]);
+  await page.keyboard.press("p");
+  await api(page).step();
+  assert.notEqual(await api(page).digest(), digest);
+  await page.keyboard.press("j");
+  await eventually.deepEqual(() => place(page), planned);
+  assert.equal(await api(page).digest(), digest);
+  await page.done();
+});
+
+test("in the lecture view a scenario continues in its deck", async () => {
+  const page = await synod.openPage({ hash: "scenario=duel&lecture=on" });
+  await api(page).pause();
+  while ((await place(page)).button === "Continue") {
+    await jumpToPausePoint(page);
+  }
+  await page.keyboard.press("PageDown");
+  await eventually.match(() => page.evaluate(() => location.hash), /^#deck=paxos&slide=\d+&pause=0/);
+  await page.done();
+});
+
+test("the speaker window shows notes, answer, next step and clock, and controls the main window", async () => {
+  const page = await openDeck();
+  const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
+  await eventually.equal(() => speaker.textContent("#speaker-notes"), MARKUP);
+  assert.equal(await speaker.textContent("#speaker-next"), "Next slide: Leader crash");
+  await speaker.keyboard.press("PageDown");
+  await eventually.equal(async () => (await place(page)).slide, "2 of 3");
+  const { text: question } = await forward(page);
+  await eventually.equal(() => speaker.textContent("#speaker-now"), question);
+  const answer = await speaker.textContent("#speaker-answer");
+  await screenshot(speaker, "speaker");
+  assert.equal((await forward(page)).text, answer);
+  await speaker.click("#do-previous-pause-point");
+  await eventually.equal(async () => (await place(page)).text, question);
+  await eventually.match(() => speaker.textContent("#speaker-clock"), /^\d+:(?!00)\d\d$/);
+  await page.done();
+});
+
+test("an independent decoder reads the QR code, and its link opens the same moment", async () => {
+  const page = await atQuestion({ size: { width: 1920, height: 1080 } });
+  await page.keyboard.press("c");
+  for (const fault of [null, "x"]) {
+    if (fault) {
+      await page.keyboard.press(fault);
+      await api(page).seek(700_000);
+    }
+    await page.keyboard.press("q");
+    const link = await scan(page);
+    await screenshot(page, "qr-code");
+    assert.ok(link.startsWith(`${synod.server.url}#`) && link.length < 200, link);
+    const phone = await synod.openPage({ hash: link.split("#")[1], size: SIZES.phone });
+    await eventually.equal(() => api(phone).digest(), await api(page).digest());
+    await phone.done();
+    await page.keyboard.press("q");
+    await page.waitForSelector("dialog", { state: "detached" });
+  }
+  await page.done();
+});
+
+test("printing gives the picture and caption of each pause point, and text stays text", async () => {
+  const page = await openDeck();
+  assert.equal(await page.textContent(".slide-title"), MARKUP);
+  const counts = [];
+  for (const slide of [1, 2]) {
+    await page.keyboard.press("o");
+    await page.locator(".overview .gallery-card").nth(slide).click();
+    await page.waitForSelector("dialog", { state: "detached" });
+    counts.push(Number((await place(page)).pause.split("/")[1]));
+  }
+  await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
+  await page.waitForSelector(".handout");
+  assert.equal(await page.locator(".handout figure:has(svg text):has(figcaption:not(:empty))").count(), counts[0] + counts[1]);
+  assert.equal(await page.locator(".page").isVisible(), false);
+  assert.equal(await page.locator("img").count(), 0);
+  await screenshot(page, "handout");
+  await page.done();
+});
+
+test("a deck opens from a drop in the page on a disk, with its speaker window", async () => {
+  const context = await synod.browser.newContext({ offline: true });
+  const page = await context.newPage();
+  await page.goto(new URL("../../dist/synod.html", import.meta.url).href);
+  await isReady(page);
+  await page.evaluate((text) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([text.replaceAll("\n", "\r\n")], "talk.toml"));
+    document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
+  }, DECK);
+  await eventually.equal(async () => (await place(page)).slide, "1 of 3");
+  const [speaker] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("Shift+S")]);
+  await eventually.equal(() => speaker.locator(".speaker").evaluate((it) => getComputedStyle(it).display), "grid");
+  await context.close();
+});
+
+for (const [theme, size] of variants()) {
+  test(`a card and the overview fit and axe finds nothing, ${theme}, ${SIZES[size].width} px wide`, async () => {
+    const page = await synod.openPage({ hash: "deck=paxos", theme, size: SIZES[size] });
+    assert.deepEqual(await axe(page), []);
+    await screenshot(page, `card-${theme}-${size}`);
+    await page.click("#do-overview");
+    await page.waitForSelector(".overview .thumbnail svg");
+    assert.deepEqual(await axe(page), []);
+    assert.equal(await page.locator(".dialog-body").evaluate((it) => it.scrollWidth - it.clientWidth), 0);
+    await screenshot(page, `overview-${theme}-${size}`);
+    await page.done();
+  });
+}
