@@ -19,11 +19,11 @@ static EMBEDDED: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/synod.html"))
     override_usage = "synod serve [OPTIONS] [RUN]\n       synod serve [OPTIONS] <PAGE> [RUN]"
 )]
 pub(crate) struct Serve {
-    /// The run to open: a scenario name, a file or a link. Or a page to serve instead of the
+    /// The run or deck to open: a name, a file or a link. Or a page to serve instead of the
     /// built-in one: the dist/ directory that `cargo xtask build` writes, or synod.html in it
     #[arg(value_name = "RUN|PAGE")]
     first: Option<OsString>,
-    /// The run to open, after a page
+    /// The run or deck to open, after a page
     #[arg(value_name = "RUN")]
     second: Option<OsString>,
     /// The port to listen on [default: the first free port from 8080]
@@ -34,12 +34,8 @@ pub(crate) struct Serve {
 impl Serve {
     /// The page and the run that the arguments name. A single argument may be either.
     fn page_and_run(&self) -> (Option<&Path>, Option<&OsStr>) {
-        let names_page = |name: &OsStr| {
-            let (path, scenario) = (Path::new(name), catalog::scenario(&name.to_string_lossy()));
-            is_page(path) || (path.is_dir() && scenario.is_none())
-        };
         match (self.first.as_deref(), self.second.as_deref()) {
-            (Some(run), None) if !names_page(run) => (None, Some(run)),
+            (Some(run), None) if !is_page(Path::new(run)) => (None, Some(run)),
             (page, run) => (page.map(Path::new), run),
         }
     }
@@ -50,11 +46,10 @@ pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
     let (page, run) = asked.page_and_run();
     let link = match run {
         None => String::new(),
-        Some(run) => {
-            let (saved, second) = source::open_both(run)?;
-            let link = source::link_both(&saved, second.as_ref());
-            link.ok_or_else(|| Failure::Run("The run is too long for a link".to_owned()))?
-        }
+        Some(run) => match source::open_any(run) {
+            Err(_) if Path::new(run).is_dir() => return Err(not_a_page(Path::new(run))),
+            opened => opened?.link()?,
+        },
     };
     let site = match page {
         Some(page) => on_disk(page)?,
@@ -69,13 +64,14 @@ pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
 }
 
 fn on_disk(page: &Path) -> Result<Site, Failure> {
-    if !is_page(page) {
-        return Err(Failure::Run(format!(
-            "“{}” is not a built page. In a checkout, `cargo xtask build` writes one to dist/",
-            page.display()
-        )));
-    }
-    Ok(Site::Disk(site(page).to_owned()))
+    if is_page(page) { Ok(Site::Disk(site(page).to_owned())) } else { Err(not_a_page(page)) }
+}
+
+fn not_a_page(path: &Path) -> Failure {
+    Failure::Run(format!(
+        "“{}” is not a built page. In a checkout, `cargo xtask build` writes one to dist/",
+        path.display()
+    ))
 }
 
 /// A program without an embedded page serves that of the checkout in which it was built.

@@ -48,6 +48,21 @@ fn a_page_is_served_with_its_run() {
 }
 
 #[test]
+fn a_deck_is_opened_by_its_link() {
+    let decks = std::fs::read_dir("../catalog/decks").unwrap();
+    let deck = decks.map(|entry| entry.unwrap().path()).min().unwrap();
+    let mut program = Command::new(env!("CARGO_BIN_EXE_synod"));
+    program.args(["serve", "../../index.html"]).arg(&deck);
+    let mut program = program.stdout(Stdio::piped()).spawn().unwrap();
+    let mut line = String::new();
+    BufReader::new(program.stdout.take().unwrap()).read_line(&mut line).unwrap();
+    program.kill().unwrap();
+    program.wait().unwrap();
+    let link = synod(&["link", deck.to_str().unwrap()], "").out;
+    assert!(link.starts_with('#') && line.contains(&format!("/{} ", link.trim())), "{line}");
+}
+
+#[test]
 fn what_is_no_page_is_refused() {
     let said = synod(&["serve", "Cargo.toml", "duel"], "");
     assert_eq!((said.status, said.out.as_str()), (2, ""));
