@@ -68,7 +68,7 @@ test("a scenario of another system has the digest that it has without a browser"
 test("the gallery shows the scenarios of all systems, those of this one first, and opens them", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("g");
-  const sections = () => page.locator("dialog :is(h3, h4)").allTextContents();
+  const sections = () => page.locator("dialog :is(h3:not(:first-of-type), summary)").allTextContents();
   await page.waitForSelector("dialog[open] h3");
   const all = await sections();
   assert.ok(all[0].startsWith("Raft"));
@@ -76,13 +76,17 @@ test("the gallery shows the scenarios of all systems, those of this one first, a
     assert.ok(all.some((section) => section.startsWith(system)), system);
   }
   const title = ELECTION.text.match(/^title = "(.*)"$/m)[1];
-  await page.locator(".gallery-step", { hasText: title }).click();
+  const choose = async (title) => {
+    await page.fill("#gallery-filter", title);
+    await page.locator(".gallery-card", { has: page.getByText(title, { exact: true }) }).click();
+  };
+  await choose(title);
   await page.waitForFunction((title) => document.title.startsWith(title), title);
   await eventually.equal(() => shown(page), "zookeeper");
   await page.keyboard.press("g");
   await eventually.ok(async () => (await sections())[0].startsWith("ZooKeeper"));
   // A scenario of a system without a tree does not change the view of the next tree.
-  await page.locator(".gallery-step", { hasText: "Leader crash" }).first().click();
+  await choose("Leader crash");
   await page.waitForSelector("dialog", { state: "detached" });
   await eventually.equal(() => shown(page), "raft");
   await page.selectOption("#system-field", "zookeeper");

@@ -30,7 +30,7 @@ until = "1s"
 "#;
 
 /// `DECK` as a link of deck format 1, which opens for ever.
-const LINK: &str = "";
+const LINK: &str = "#d=1.BZsCtVCxTgMxDN3zFVFYUdVD6ogQQkJsDCAxlBvSi6uL6rOr2MfRvyfJSZRDLAzNZOc9-73nAN3B3trGaFSEXLl7qx4PzpjtVjAGaNsz9gSI7MyRI6nkj62x-blnAnc9l68T57I1xAqF4R5jErUYCVbv9AIdU5i7hYJ0QD5FLhNhBHTmI8JUuh1rv6SqT1qQZr0epEAVWaWRWrPnNHitgdDvCiv5vbpzAmcEIFRCh1yzuzyZ94ykEeve3OzlRF1pRoplp20GsTe_5FYEOnE6tCYA-tOCnq3ZZlMGkKUcYv2doY76TiNTjlPdus2cxUs19NazRfBB7rLelX3g4ehTdj1F7a32UWxe8dNIAf4KP4yo8eg_WS51gqL8zzt8AcHqbZ0";
 
 #[test]
 fn every_slide_is_played_and_checked() {

@@ -73,8 +73,9 @@ impl Settings {
             let key = standard_key(key);
             let Some(at) = position else {
                 let keys: Vec<&str> = specs.iter().map(|spec| standard_key(spec.key)).collect();
+                let nearest = saved::nearest(key, keys.iter().copied()).unwrap_or_default();
                 return Err(format!(
-                    "Setting “{key}”: unknown key (choose from {})",
+                    "Setting “{key}”: unknown key (choose from {}). Did you mean “{nearest}”?",
                     keys.join(", ")
                 ));
             };
