@@ -181,3 +181,19 @@ for (const [theme, size] of variants()) {
     await page.done();
   });
 }
+
+test("a comparison that follows a single run draws both clusters within their stages", async () => {
+  const page = await synod.openPage();
+  await api(page).open('deck = 1\n[[slide]]\nscenario = "duel"\n[[slide]]\nscenario = "cost-of-lies"\n');
+  await page.keyboard.press("o");
+  await page.locator(".overview .gallery-card").last().click();
+  await page.waitForSelector(".is-pair");
+  const cropped = (rooms) =>
+    rooms.filter((room) => {
+      const { right, bottom } = room.getBoundingClientRect();
+      const nodes = [...room.querySelectorAll(".actor")].map((it) => it.getBoundingClientRect());
+      return nodes.length === 0 || nodes.some((node) => node.right > right + 2 || node.bottom > bottom + 2);
+    }).length;
+  await eventually.equal(() => page.locator(".stage-room").evaluateAll(cropped), 0);
+  await page.done();
+});

@@ -73,8 +73,9 @@ pub(crate) struct CaptionProps {
 #[function_component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let is_question = matches!(props.sentences, Sentences::Question(_));
+    let is_planned = is_question || matches!(props.sentences, Sentences::Planned(..));
     html! {
-        <div class={classes!("caption-row", is_question.then_some("question"), props.violation.is_some().then_some("has-violation"))}>
+        <div class={classes!("caption-row", is_question.then_some("question"), is_planned.then_some("is-planned"), props.violation.is_some().then_some("has-violation"))}>
             <div class="narration">{ sentences(&props.sentences, &props.intent) }</div>
             if let Some(it) = &props.violation { { violation(it, &props.intent) } }
             <div class="caption-side">

@@ -6,7 +6,7 @@ use lab::{PlanState, Stop, Travel, Window};
 use saved::deck::Content;
 use saved::{Action, SavedRun, duration, file};
 use synod_catalog::SYSTEMS;
-use synod_catalog::decks::COURSE;
+use synod_catalog::decks::{COURSE, seek_pause_point};
 
 /// A way to do each task, by the name of its scenario or the title of its slide:
 /// how long after the task is set, and what the reader does.
@@ -24,14 +24,19 @@ const SOLUTIONS: &[(&str, &[(&str, &str)])] = &[
         "Exercise: make a client accept a wrong result",
         &[("0us", "s1 byzantine wrong-reply"), ("0us", "s2 byzantine wrong-reply")],
     ),
+    (
+        "Exercise: elect the server with the lowest id",
+        &[("0us", "crash s3"), ("1s", "crash s2"), ("1s", "restart s3")],
+    ),
     ("task-third-in-line", &[("0us", "crash c1"), ("0us", "crash c2")]),
 ];
 
 fn is_done(run: &SavedRun, solution: &[(&str, &str)]) -> bool {
     let mut lab = (synod_catalog::find(&run.lab).unwrap().open)(run).unwrap();
-    while !lab.travel(Travel::NextPausePoint, 10_000).stop.eq(&Stop::PausePoint) {}
-    let set = lab.frame(Window::default()).pause_point.unwrap();
-    assert!(run.script[set].is_task(), "the first pause point sets the task");
+    let task = run.script.iter().position(Action::is_task).unwrap();
+    let number = run.script[..=task].iter().filter(|it| it.is_pause_point()).count();
+    seek_pause_point(lab.as_mut(), number);
+    assert_eq!(lab.frame(Window::default()).pause_point, Some(task), "{}", run.title);
     let begun = lab.position().at_us;
     for (after, words) in solution {
         let at_us = begun + duration::parse_us(after).unwrap();

@@ -105,7 +105,11 @@ impl App {
         (talk.index, talk.left_plan_at) = (index, None);
         self.pause();
         self.explained = None;
-        match Runs::of(talk.slide()).and_then(|runs| self.stage_runs(runs)) {
+        // The nearest run waits behind a title card, so that the header names its system.
+        let (before, after) = talk.deck.slides.split_at(index);
+        let mut nearest = after.iter().chain(before.iter().rev()).map(Runs::of);
+        match nearest.find_map(Result::transpose).transpose().and_then(|runs| self.stage_runs(runs))
+        {
             Ok(()) if talk.card().is_none() => {
                 self.arranged = talk.slide().view.map(arrange::Chosen::lasting);
                 seek_time(self.pane.run.lab.as_mut(), talk.slide().start_us);

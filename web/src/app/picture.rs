@@ -30,7 +30,8 @@ impl App {
         };
         html! {
             <div class={classes!("picture", self.beside.is_some().then_some("is-pair"))} id="stage" tabindex="-1" {ontouchend}>
-                { for self.panes_in_order().into_iter().map(|pane| self.pane(pane)) }
+                // A list of its own, so that the keys count and a pane keeps its measured elements.
+                <>{ for self.panes_in_order().into_iter().map(|pane| self.pane(pane)) }</>
                 { self.why_panel() }
             </div>
         }

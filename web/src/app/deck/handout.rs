@@ -13,7 +13,7 @@ use crate::app::App;
 use crate::slide::card_text;
 
 /// The size of the cluster in a picture, in CSS pixels.
-const PICTURE: (f64, f64) = (800.0, 420.0);
+const PICTURE: (f64, f64) = (600.0, 380.0);
 
 impl App {
     /// Lays out the handout of the open deck or run. A run without pause points has none.

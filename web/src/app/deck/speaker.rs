@@ -86,6 +86,7 @@ impl App {
                 None => "The end".to_owned(),
             };
         let text = |it: &Plan| if it.ask.is_empty() { &it.caption } else { &it.ask }.clone();
-        (answer.map(text).unwrap_or_default(), next.map_or_else(next_slide, text))
+        let step = |it: &Plan| if answer == Some(it) { "The answer".to_owned() } else { text(it) };
+        (answer.map(text).unwrap_or_default(), next.map_or_else(next_slide, step))
     }
 }
