@@ -54,3 +54,17 @@ fn more_than_f_byzantine_replicas_are_expected_to_break_pbft_but_a_bug_is_not() 
         scenarios.filter_map(|it| violation(it.toml)?.broken_assumption.map(|_| it.slug));
     assert_eq!(expected.collect::<Vec<_>>(), ["two-liars"]);
 }
+
+#[test]
+fn a_violation_in_a_raft_scenario_names_the_assumption_that_the_run_broke() {
+    for scenario in find("raft").unwrap().scenarios {
+        let broken = violation(scenario.toml).and_then(|violation| violation.broken_assumption);
+        let part = match scenario.slug {
+            "stale-lease" => Some("where leases allow 1.0%"),
+            "returned-server" => Some("s2 rejoined under its old name"),
+            _ => None,
+        };
+        assert_eq!(broken.is_some(), part.is_some(), "{}: {broken:?}", scenario.slug);
+        assert!(broken.unwrap_or_default().contains(part.unwrap_or_default()), "{}", scenario.slug);
+    }
+}

@@ -1,25 +1,41 @@
-//! Every scenario of a system that is described with the kit is a test: all its actions happen, it
-//! keeps or violates what it says, and its story is the recorded one. `UPDATE=1` records the stories
-//! again. Where a rule is switched off, it alone does harm.
+//! Every built-in scenario is a test: all its actions happen, it keeps or violates what it says, and
+//! its story is the recorded one. `UPDATE_EXPECT=1` records the stories again.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use lab::{Frame, InvariantState, PlanState, Scenario, Simulation, Stop, Travel, Window};
-use saved::{Expect, SavedRun, duration::show_us, file, link};
+use expect_test::expect_file;
+use lab::{Frame, InvariantState, PlanState, Simulation, Stop, Travel, Window};
+use saved::{Action, Expect, SavedRun, duration::show_us, file, link};
+use synod_catalog::SYSTEMS;
 
-const DESCRIBED: [&str; 6] = ["etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
+/// The systems that have a scenario for each of their injected bugs.
+const ALL_BUGS_SHOWN: [&str; 6] = ["etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
 
-/// Their scenarios, each with its system.
-fn scenarios() -> impl Iterator<Item = (&'static str, &'static Scenario)> {
-    let all = DESCRIBED.iter().map(|name| synod_catalog::find(name).expect("it is listed"));
-    all.flat_map(|system| system.scenarios.iter().map(|scenario| (system.name, scenario)))
+/// The scenarios of all systems, each with its slug.
+fn scenarios() -> impl Iterator<Item = (&'static str, SavedRun)> {
+    let all = SYSTEMS.iter().flat_map(|system| system.scenarios);
+    all.map(|scenario| (scenario.slug, file::read(scenario.toml).expect(scenario.slug)))
+}
+
+/// The scenarios that play by themselves. A task waits for the reader; see `tasks.rs`.
+fn automatic() -> impl Iterator<Item = (&'static str, SavedRun)> {
+    scenarios().filter(|(_, run)| !run.script.iter().any(Action::is_task))
+}
+
+fn folder(system: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../lab-{system}/scenarios"))
+}
+
+fn open(run: &SavedRun) -> Box<dyn Simulation> {
+    let system = synod_catalog::find(&run.lab).expect("it is in the catalog");
+    (system.open)(run).expect("the run is valid")
 }
 
 /// Plays a run to its end.
 fn at_end(run: &SavedRun) -> Box<dyn Simulation> {
-    let system = synod_catalog::find(&run.lab).expect("it is in the catalog");
-    let mut lab = (system.open)(run).expect("the run is valid");
+    let mut lab = open(run);
     while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
     lab
 }
@@ -46,54 +62,101 @@ fn violated(frame: &Frame) -> Vec<&str> {
 
 #[test]
 fn every_scenario_goes_as_it_says() {
-    for (_, scenario) in scenarios() {
-        let run = file::read(scenario.toml).expect("the file is valid");
-        assert_eq!(link::decode(&link::encode(&run)).as_ref(), Ok(&run), "a link holds it all");
+    for (slug, run) in automatic() {
+        assert!(run.until_us > 0, "{slug} says how long it is");
         let frame = played(&run);
+        assert!(frame.skipped.is_empty(), "{slug}: {:?}", frame.skipped);
         for action in &frame.plan {
-            assert!(matches!(action.state, PlanState::Done(_)), "{}: {action:?}", scenario.slug);
+            assert!(matches!(action.state, PlanState::Done(_)), "{slug}: {action:?}");
         }
         let violated = violated(&frame);
         match run.expect.expect("a scenario says what it expects") {
-            Expect::Holds => assert_eq!(violated, [""; 0], "{}", scenario.slug),
-            Expect::Breaks(name) => {
-                assert!(violated.contains(&&*name), "{}: {violated:?}", scenario.slug);
-            }
+            Expect::Holds => assert_eq!(violated, [""; 0], "{slug}"),
+            Expect::Breaks(name) => assert!(violated.contains(&&*name), "{slug}: {violated:?}"),
         }
     }
 }
 
 #[test]
 fn every_scenario_tells_its_recorded_story() {
-    for (system, scenario) in scenarios() {
-        let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        let folder = crates.join(format!("lab-{system}")).join("scenarios");
-        let path = folder.join(format!("{}.story", scenario.slug));
-        let story = story_of(&file::read(scenario.toml).expect("the file is valid"));
-        if std::env::var_os("UPDATE").is_some() {
-            std::fs::write(&path, &story).expect("the folder is there");
-        }
-        let recorded = std::fs::read_to_string(&path).unwrap_or_default();
-        assert_eq!(story, recorded, "{}: read the difference", scenario.slug);
+    for (slug, run) in automatic() {
+        expect_file![folder(&run.lab).join(format!("{slug}.story"))].assert_eq(&story_of(&run));
     }
 }
 
 #[test]
 fn every_scenario_can_be_taught_with() {
-    for (_, scenario) in scenarios() {
-        let run = file::read(scenario.toml).expect("the file is valid");
-        let slug = scenario.slug;
+    for (slug, run) in scenarios() {
         assert!(!run.title.is_empty() && !run.about.is_empty() && !run.source.is_empty(), "{slug}");
         assert!((2..=4).contains(&run.questions.len()), "{slug}");
         assert!(run.script.iter().filter(|action| action.is_pause_point()).count() >= 2, "{slug}");
         assert!(run.script.iter().any(|action| !action.ask.is_empty()), "{slug} asks something");
-        assert!(link::encode(&run).len() <= 4_000, "{slug}: its link is too long");
+        let link = link::encode(&run);
+        assert!(link.len() <= 4_000, "{slug}: some messengers cut a link of this length");
+        assert_eq!(link::decode(&link), Ok(run), "{slug}: a link holds it all");
+    }
+}
+
+/// The pause point at which a run has stopped. A violation and its caption are one stop.
+fn pause_point(lab: &mut dyn Simulation, stop: Stop) -> Option<usize> {
+    let is_pause = matches!(stop, Stop::PausePoint | Stop::Violation);
+    is_pause.then(|| lab.frame(Window::default()).pause_point).flatten()
+}
+
+/// Reaches the pause points by playing, and by jumping from one to the next.
+#[test]
+fn every_scenario_pauses_at_its_pause_points_in_order() {
+    for (slug, run) in automatic() {
+        let planned: Vec<usize> =
+            (0..run.script.len()).filter(|nth| run.script[*nth].is_pause_point()).collect();
+        let reached = |next: &dyn Fn(&mut dyn Simulation) -> Stop, most: usize| {
+            let (mut lab, mut reached) = (open(&run), Vec::new());
+            while reached.len() < most {
+                let stop = next(lab.as_mut());
+                if matches!(stop, Stop::Reached | Stop::Quiet | Stop::TimedOut) {
+                    break;
+                }
+                reached.extend(pause_point(lab.as_mut(), stop));
+            }
+            reached
+        };
+        let played = reached(&|lab| lab.advance(run.until_us, 1_000).stop, usize::MAX);
+        assert_eq!(played, planned, "{slug}, playing");
+        let jumped = reached(&|lab| lab.travel(Travel::NextPausePoint, 1_000).stop, planned.len());
+        assert_eq!(jumped, planned, "{slug}, jumping");
+    }
+}
+
+#[test]
+fn every_scenario_file_is_listed() {
+    for system in SYSTEMS {
+        let entries = std::fs::read_dir(folder(system.name)).unwrap();
+        let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
+        let files: BTreeSet<String> =
+            names.filter_map(|name| name.strip_suffix(".toml").map(str::to_owned)).collect();
+        let mut listed: Vec<&str> = system.scenarios.iter().map(|it| it.slug).collect();
+        listed.sort_unstable();
+        assert_eq!(Vec::from_iter(files), listed, "{}", system.name);
+    }
+}
+
+#[test]
+fn a_scenario_with_a_bug_expects_a_violation_that_the_bug_names() {
+    for (slug, run) in automatic() {
+        let Some(setting) = run.config.iter().find(|it| it.key == "flaw") else { continue };
+        let mut flaws = synod_catalog::find(&run.lab).unwrap().flaws.iter();
+        let breaks = flaws.find(|flaw| flaw.name == setting.value).expect(slug).breaks;
+        match &run.expect {
+            Some(Expect::Breaks(name)) => assert!(breaks.contains(&&**name), "{slug}: {breaks:?}"),
+            // Some bugs of Raft only stop progress, which no invariant notices.
+            Some(Expect::Holds) | None => assert_eq!(run.lab, "raft", "{slug} violates nothing"),
+        }
     }
 }
 
 #[test]
 fn a_flaw_alone_does_harm_in_its_scenario() {
-    for name in DESCRIBED {
+    for name in ALL_BUGS_SHOWN {
         let system = synod_catalog::find(name).expect("it is in the catalog");
         for flaw in system.flaws {
             let runs = system.scenarios.iter();

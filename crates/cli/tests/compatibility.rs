@@ -3,7 +3,7 @@
 //!
 //! `compatibility/c6335ca.jsonl` was written by that release's `synod`. Each line has a scenario's
 //! `name`, its `file` (`synod scenarios NAME`), its `link` (`synod link`), and the exit `status` and
-//! `digests` of `synod run`; a comparison has two digests. `UPDATE=1` does not rewrite it: if a test
+//! `digests` of `synod run`; a comparison has two digests. Nothing rewrites it: if a test
 //! here fails, fix the code.
 
 use serde_json::{Value, json};

@@ -255,10 +255,7 @@ fn the_recorded_comparison_is_what_both_traces_show() {
     let names = [raft, multipaxos].map(|system| system.title.to_owned());
     let table = MetricTable::new(names, [&one, &other]).to_string();
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/comparison.tsv");
-    if std::env::var_os("UPDATE").is_some() {
-        std::fs::write(path, &table).unwrap();
-    }
-    assert_eq!(table, std::fs::read_to_string(path).unwrap(), "write it with UPDATE=1");
+    expect_test::expect_file![path].assert_eq(&table);
 }
 
 /// What the trace says up to a time, for the metrics over time.

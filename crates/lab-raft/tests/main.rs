@@ -17,7 +17,6 @@ mod random_menu;
 mod random_schedule;
 mod record;
 mod run_history;
-mod scenarios;
 mod search;
 mod storms;
 mod sweep;

@@ -3,7 +3,7 @@
 mod by_hand;
 mod fingerprint;
 mod panels;
-mod scenarios;
+mod picture;
 mod search;
 mod silence;
 mod storms;

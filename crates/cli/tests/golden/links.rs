@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 use lab::{SettingForm, SettingKind};
 use saved::{SavedRun, link};
 
-use super::{open, settle};
+use super::open;
 use crate::common::synod;
 use crate::compatibility::MEMBERS_ON_DISK;
 
@@ -75,16 +75,13 @@ fn digest_at_end(link: &str) -> String {
 }
 
 fn plays_to_the_same(system: &str) {
-    settle(golden(system).map(|Golden { name, digest, link }| {
-        let (played, exception) =
-            (digest_at_end(link), EXCEPTIONS.iter().find(|(known, _)| *known == name));
-        match exception {
-            None if played == digest => Ok(()),
-            None => Err(format!("{name} of {system}: {digest} was recorded, {played} is played")),
-            Some(_) if played != digest => Ok(()),
-            Some((_, reason)) => Err(format!("{name} is no exception any more: {reason}")),
+    for Golden { name, digest, link } in golden(system) {
+        let played = digest_at_end(link);
+        match EXCEPTIONS.iter().find(|(known, _)| *known == name) {
+            None => assert_eq!(played, digest, "{name} of {system}"),
+            Some((_, reason)) => assert_ne!(played, digest, "{name} is no exception: {reason}"),
         }
-    }));
+    }
 }
 
 #[test]

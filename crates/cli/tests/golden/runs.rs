@@ -5,7 +5,7 @@
 
 use std::fmt::Write;
 
-use super::{compare, links, scenario, settle};
+use super::{compare, links, scenario};
 use crate::common::synod;
 
 /// Number of trace lines for each checksum.
@@ -57,25 +57,22 @@ fn runs_of_zookeeper_print_and_trace_the_same() {
 }
 
 fn print_and_trace_the_same(system: &str, (linked, built_in): (&[&str], &[&str])) {
-    let linked = linked.iter().map(|name| {
+    for name in linked {
         let link = links::golden(system).find(|golden| golden.name == *name).unwrap().link;
-        print_and_trace(name, &format!("synod run '{link}'"), link, "")
-    });
-    let built_in = built_in.iter().map(|name| {
-        let command = format!("synod scenarios {name} | synod run -");
-        print_and_trace(name, &command, "-", &scenario(name))
-    });
-    settle(linked.chain(built_in));
+        print_and_trace(name, link, "");
+    }
+    for name in built_in {
+        print_and_trace(name, "-", &scenario(name));
+    }
 }
 
-/// Compares one run with its records. `command` plays it by hand.
-fn print_and_trace(name: &str, command: &str, run: &str, input: &str) -> Result<(), String> {
+/// Compares one run with its records. To see why a checksum differs, diff the output of
+/// `synod run RUN --trace -` from both builds.
+fn print_and_trace(name: &str, run: &str, input: &str) {
     // With the trace on standard output, the summary is on standard error.
     let said = synod(&["run", run, "--trace", "-"], input);
-    compare(&format!("runs/{name}.txt"), &said.err)?;
-    compare(&format!("runs/{name}.trace"), &checksums(&said.out)).map_err(|why| {
-        format!("{why}\n  to see it, diff what both builds write: {command} --trace -")
-    })
+    compare(&format!("runs/{name}.txt"), &said.err);
+    compare(&format!("runs/{name}.trace"), &checksums(&said.out));
 }
 
 /// A line for each block of a trace: the numbers of its first and last line, and its checksum.

@@ -11,7 +11,7 @@ use lab::{PlanState, Simulation, Stop, StoryLine, Travel, Window};
 use saved::duration::show_us;
 use saved::{SavedRun, file};
 
-use super::{compare, open, scenario, settle};
+use super::{compare, open, scenario};
 use crate::common::synod;
 
 #[test]
@@ -45,7 +45,9 @@ fn check_stories(system: &str, at_least: usize) {
     let all = all.map(|name| (name, file::read(&scenario(name)).unwrap()));
     let ours: Vec<(&str, SavedRun)> = all.filter(|(_, run)| run.lab == system).collect();
     assert!(at_least <= ours.len(), "{system} has scenarios");
-    settle(ours.iter().map(|(name, run)| compare(&format!("stories/{name}.txt"), &told(run))));
+    for (name, run) in ours {
+        compare(&format!("stories/{name}.txt"), &told(&run));
+    }
 }
 
 /// Plays a scenario and returns its narration.

@@ -12,8 +12,7 @@ mod leases;
 mod scripts;
 mod stalls;
 
-use std::path::Path;
-
+use expect_test::expect_file;
 use found::{BY_HAND, SLOW};
 use lab::kit::Cluster;
 use lab::{Stop, Travel};
@@ -25,7 +24,7 @@ use verify::{Named, Subject};
 /// Runs with random faults: flaw, invariant and link.
 const LONG_RUNS: &str = include_str!("../../../cli/tests/long_runs.tsv");
 /// The same runs after shrinking: flaw and link.
-/// Written again by `UPDATE=1 cargo test --release -p synod-lab-raft by_hand::`.
+/// Written again by `SYNOD_TIER=long UPDATE_EXPECT=1 cargo test -p synod-lab-raft by_hand::`.
 const SHORT_RUNS: &str = include_str!("short_runs.tsv");
 /// The flaws whose runs shrink within a second or two.
 const QUICK: [&str; 2] = ["vote-not-durable", "half-quorum"];
@@ -111,27 +110,18 @@ fn what_shrinking_leaves_of_a_long_run_is_at_most_a_fifth_longer_than_by_hand() 
 /// All of them take minutes, so the default tier shrinks only the quick ones.
 #[test]
 fn a_long_run_becomes_the_short_one_that_is_known() {
-    let is_update = std::env::var_os("UPDATE").is_some();
-    let mut written = Vec::new();
-    for line in SHORT_RUNS.lines() {
-        let (flaw, known) = line.split_once('\t').unwrap();
-        if !test_tier::is_long() && !is_update && !QUICK.contains(&flaw) {
-            continue;
+    let shrunk = |line: &str| {
+        let (flaw, _) = line.split_once('\t').unwrap();
+        if !test_tier::is_long() && !QUICK.contains(&flaw) {
+            return format!("{line}\n");
         }
         let (invariant, long) = long_run(flaw);
         let short = (MODEL_CHECKER.shrink)(&long).unwrap();
         assert_eq!(short.invariant, invariant, "{flaw}");
-        let text = format!("#{}", link::encode(&short.run));
-        if is_update {
-            written.push(format!("{flaw}\t{text}\n"));
-        } else {
-            assert_eq!(text, known, "{flaw}: {} steps", short.run.interventions.len());
-        }
-    }
-    if is_update {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/by_hand/short_runs.tsv");
-        std::fs::write(path, written.concat()).unwrap();
-    }
+        format!("{flaw}\t#{}\n", link::encode(&short.run))
+    };
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/by_hand/short_runs.tsv");
+    expect_file![path].assert_eq(&SHORT_RUNS.lines().map(shrunk).collect::<String>());
 }
 
 /// The long run of a flaw, and the invariant that it breaks.
