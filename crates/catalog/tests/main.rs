@@ -13,6 +13,7 @@ mod inspector;
 mod model_check;
 mod pace;
 mod picture;
+mod recovery;
 mod roles;
 mod scenarios;
 mod search;

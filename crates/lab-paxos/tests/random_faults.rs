@@ -1,9 +1,11 @@
-//! Random faults with random settings: no invariant is violated, every note has its sentence, and
-//! once everything is repaired, every client learns the chosen value.
+//! Random faults with settings that fuzz runs do not draw, such as separate roles: no invariant is
+//! violated, every note has its sentence, and once everything is repaired, the chosen value spreads.
+
+use std::rc::Rc;
 
 use lab::kit::Cluster;
 use lab::{SystemView, Weight};
-use paxos::Node;
+use paxos::{Config, Node};
 use protocol::{Micros, NodeId};
 use saved::{SavedRun, Setting};
 use sim::{Choice, Event, Fault, Setup, Step, World};
@@ -50,9 +52,28 @@ fn force(run: &mut Run<Cluster>, plan: &Plan<Cluster>, at: Micros, fault: Fault)
     }
 }
 
+/// For each learner, whether it knows the chosen value.
+fn learners(world: &World<Cluster>) -> impl Iterator<Item = bool> {
+    let chosen = |node| world.process(node)?.get::<Node>().server()?.learner()?.chosen();
+    let config: &Rc<Config> = world.config().nodes();
+    config.learners.iter().map(move |node| chosen(node).is_some())
+}
+
+/// Every client knows the chosen value. So does every learner, if learners ask for it.
+fn assert_learned(world: &World<Cluster>, saved: &SavedRun) {
+    for client in world.config().roster.clients() {
+        let client = world.process(client).and_then(|node| node.get::<Node>().client());
+        assert!(client.is_some_and(|it| it.chosen().is_some() && it.open().is_none()), "{saved:?}");
+    }
+    if saved.config.iter().any(|setting| setting.key == "ask" && setting.value != "off") {
+        assert!(learners(world).all(|knows| knows), "{saved:?}");
+    }
+}
+
 #[test]
 fn random_faults_violate_nothing_and_every_client_learns_the_value() {
-    for seed in 0..1_500 {
+    let (seeds, mut decided) = (test_tier::pick(300, 10_000), 0);
+    for seed in 0..seeds {
         let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
         let saved = draw(&mut rng, seed);
         let config = Cluster::read(&Paxos, &saved).expect("the settings are valid");
@@ -69,6 +90,7 @@ fn random_faults_violate_nothing_and_every_client_learns_the_value() {
                 force(&mut run, &plan, now, fault);
             }
         }
+        decided += u64::from(learners(run.world()).any(|knows| knows));
         for node in (0..servers).map(|node| NodeId(u8::try_from(node).expect("there are few"))) {
             for fault in [Fault::Resume(node), Fault::Restart(node), Fault::Normal(node)] {
                 force(&mut run, &plan, now, fault);
@@ -80,10 +102,7 @@ fn random_faults_violate_nothing_and_every_client_learns_the_value() {
         }
         play(&mut run, &plan, Micros(now.0 + 60_000_000));
         assert_eq!(run.violations(), [], "seed {seed}: {:?}", saved.config);
-        for client in run.world().config().roster.clients() {
-            let chosen =
-                run.world().process(client).and_then(|node| node.get::<Node>().client()?.chosen());
-            assert!(chosen.is_some(), "seed {seed}: {client:?} waits, {:?}", saved.config);
-        }
+        assert_learned(run.world(), &saved);
     }
+    assert!(3 * seeds < 10 * decided, "only {decided} runs chose a value under faults");
 }

@@ -6,5 +6,4 @@ mod panels;
 mod picture;
 mod search;
 mod silence;
-mod storms;
 mod sweep;

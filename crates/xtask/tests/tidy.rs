@@ -144,6 +144,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ),
     ("bindgen", &[]),
     ("page-server", &[]),
+    ("test-net", &["protocol"]),
     ("test-tier", &[]),
     ("xtask", &["page-server"]),
 ];

@@ -1,6 +1,6 @@
 //! The properties of a run, from what its nodes reported.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use protocol::NodeId;
 use store::{Answer, ClientOutput, Machine, Operation, Request, Serial, Word};
@@ -20,7 +20,7 @@ pub(crate) fn violation(net: &Net) -> Option<String> {
 /// What is chosen for each slot, or a slot with two values.
 pub(crate) fn chosen(net: &Net) -> Result<BTreeMap<Slot, Value>, Slot> {
     let mut chosen: BTreeMap<Slot, Value> = BTreeMap::new();
-    for (_, output) in &net.outputs {
+    for (.., output) in &net.outputs {
         if let Output::Chosen { slot, value } = output
             && chosen.insert(*slot, value.clone()).is_some_and(|before| before != *value)
         {
@@ -34,7 +34,7 @@ pub(crate) fn chosen(net: &Net) -> Result<BTreeMap<Slot, Value>, Slot> {
 /// from its checkpoint.
 fn out_of_order(net: &Net, chosen: &BTreeMap<Slot, Value>) -> Option<String> {
     let mut last: BTreeMap<NodeId, Slot> = BTreeMap::new();
-    for (node, output) in &net.outputs {
+    for (_, node, output) in &net.outputs {
         match output {
             Output::Executed { slot, value } => {
                 let before = last.insert(*node, *slot).unwrap_or_default();
@@ -68,7 +68,7 @@ struct History {
 impl History {
     fn of(net: &Net, chosen: &BTreeMap<Slot, Value>) -> Self {
         let (mut begun, mut answered) = (Vec::new(), BTreeMap::new());
-        for (at, (node, output)) in net.outputs.iter().enumerate() {
+        for (at, (_, node, output)) in net.outputs.iter().enumerate() {
             match output {
                 Output::Client(ClientOutput::Invoked(request)) => {
                     begun.push((at, (*node, request.serial), request.clone()));
@@ -134,13 +134,4 @@ impl History {
         let mut fitting = states.filter(|(_, machine)| machine.read(key) == value);
         fitting.next().map(|(slot, _)| slot)
     }
-}
-
-/// The clients' requests in the sequence, without repeats.
-pub(crate) fn requests(chosen: &BTreeMap<Slot, Value>) -> BTreeSet<Id> {
-    let requests = chosen.values().filter_map(|value| match value {
-        Value::Request(request) => Some((request.client, request.serial)),
-        Value::NoOp | Value::Members(_) => None,
-    });
-    requests.collect()
 }

@@ -13,14 +13,14 @@ fn a_client_is_sent_to_the_leader() {
     net.elect("s2");
     net.ask("c1", "s1", put("x", "1"));
     let outcome = Outcome::NotLeader(Some(net.id("s2")));
-    let replied = net.between("s1", "c1").last().copied().cloned();
+    let replied = net.between("s1", "c1").pop();
     assert!(matches!(replied, Some(Message::Client(store::Message::Reply { outcome: given, .. }))
             if given == outcome));
     net.run(Micros::from_millis(200));
     assert!(
         net.notes
             .iter()
-            .any(|(_, note)| { matches!(note, Note::Client(ClientNote::Heard { .. })) })
+            .any(|(.., note)| { matches!(note, Note::Client(ClientNote::Heard { .. })) })
     );
 }
 
@@ -35,7 +35,7 @@ fn clients_with_and_without_sessions_work_by_themselves() {
         net.run(Micros::from_millis(5_000));
         let is_answer =
             |output: &Output| matches!(output, Output::Client(ClientOutput::Answered { .. }));
-        let answers = net.outputs.iter().filter(|(_, output)| is_answer(output)).count();
+        let answers = net.outputs.iter().filter(|(.., output)| is_answer(output)).count();
         assert!(100 < answers, "{answers}");
         assert_eq!(violation(&net), None);
     }

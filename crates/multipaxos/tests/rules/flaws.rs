@@ -132,7 +132,7 @@ fn new_members_must_not_decide_open_slots() {
         net.ballot("s1");
         net.play("s1>s2 s2>s1");
         let members = (2..5).map(NodeId).collect();
-        net.step(net.id("s1"), Input::Command(Command::Members(members)));
+        net.step("s1", Input::Command(Command::Members(members)));
         net.ask("c1", "s1", put("x", "1"));
         net.play("s1>s2 s2>s1  s1>s2 s1>s2 s2>s1");
         net.hand("s1", "s5", Message::Chosen([(Slot(1), Value::Members(members))].into()));

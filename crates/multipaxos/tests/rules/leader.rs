@@ -23,7 +23,7 @@ fn proposal(slot: u64, ballot: Ballot, value: Value) -> Proposal {
 
 /// What a server has proposed so far: slots, values and where they come from.
 fn proposed(net: &Net, server: &str) -> Vec<(u64, Value, ValueSource)> {
-    let proposed = net.notes.iter().filter_map(|(node, note)| match note {
+    let proposed = net.notes.iter().filter_map(|(_, node, note)| match note {
         Note::Proposed { proposal, source } if *node == net.id(server) => {
             Some((proposal.slot.0, proposal.value.clone(), *source))
         }
@@ -52,14 +52,14 @@ fn mp1_one_prepare_request_covers_all_slots() {
         "one for each other server"
     );
     net.play("s2>s1");
-    let Some(Message::Promise(promise)) = net.between("s1", "s2").last().copied().cloned() else {
+    let Some(Message::Promise(promise)) = net.between("s1", "s2").pop() else {
         panic!("s1 promises");
     };
     let slots: Vec<u64> = promise.accepted.iter().map(|proposal| proposal.slot.0).collect();
     assert_eq!(slots, [1, 2, 3], "it reports every accepted proposal");
     let request = Message::Prepare { ballot: ballot(3, 1), from: Slot(3) };
     net.hand("s2", "s1", request);
-    let Some(Message::Promise(promise)) = net.between("s1", "s2").last().copied() else {
+    let Some(Message::Promise(promise)) = net.between("s1", "s2").pop() else {
         panic!("s1 promises");
     };
     assert_eq!(promise.accepted.len(), 1, "only from the requested slot on");
@@ -106,7 +106,7 @@ fn mp9_a_leader_and_its_acceptor_have_separate_ballots() {
     assert_eq!(net.server("s1").acceptor().promised(), Some(ballot(2, 1)));
     assert_eq!(net.server("s1").role().ballot(), Some(ballot(1, 0)));
     net.ask("c1", "s1", put("x", "1"));
-    let Some(Message::Accept(proposal)) = net.between("s1", "s3").last().copied() else {
+    let Some(Message::Accept(proposal)) = net.between("s1", "s3").pop() else {
         panic!("s1 proposes");
     };
     assert_eq!(proposal.ballot, ballot(1, 0), "it does not use what its acceptor has promised");
@@ -117,10 +117,10 @@ fn mp9_a_leader_and_its_acceptor_have_separate_ballots() {
 fn a_ballot_leaves_only_after_its_round_is_durable_and_is_never_used_again() {
     let mut net = Net::new(cluster(3));
     let before = net.sent.len();
-    net.stall(net.id("s1"));
+    net.stall("s1");
     net.ballot("s1");
     assert_eq!(net.sent.len(), before);
-    net.sync(net.id("s1"));
+    net.sync("s1");
     net.play("!s1");
     net.ballot("s1");
     assert_eq!(net.server("s1").role().ballot(), Some(ballot(2, 0)));
@@ -133,20 +133,20 @@ fn a_crashed_leader_is_replaced_and_follows_when_it_returns() {
     let leader = |net: &Net| {
         let leaders = ["s1", "s2", "s3"]
             .into_iter()
-            .filter(|server| net.node(net.id(server)).is_some() && net.leads(server));
+            .filter(|server| net.node(*server).is_some() && net.leads(server));
         leaders.collect::<Vec<_>>()
     };
     let [first] = leader(&net)[..] else { panic!("one server leads") };
     let ballots = |net: &Net| {
-        net.notes.iter().filter(|(_, note)| matches!(note, Note::Prepared { .. })).count()
+        net.notes.iter().filter(|(.., note)| matches!(note, Note::Prepared { .. })).count()
     };
     let before = ballots(&net);
     net.run(Micros::from_millis(2_000));
     assert_eq!(ballots(&net), before, "heartbeats keep the others quiet");
-    net.lose_power(net.id(first));
+    net.lose_power(first);
     net.run(Micros::from_millis(1_000));
     let [second] = leader(&net)[..] else { panic!("one server leads") };
-    net.boot(net.id(first));
+    net.boot(first);
     net.run(Micros::from_millis(1_000));
     assert_eq!(leader(&net), [second]);
     assert_eq!(*net.server(first).role(), Role::Following { leader: Some(net.id(second)) });

@@ -38,7 +38,7 @@ fn mp8_a_lease_counts_from_before_the_request_and_ends_first_at_the_leader() {
     net.flying.clear();
     net.ballot("s1");
     net.play("s1>s2 s2>s1");
-    let asked = net.now().monotonic;
+    let asked = net.now();
     assert!(net.leads("s1") && net.server("s1").lease_until().is_none());
     net.run(Micros::from_millis(25));
     let until = net.server("s1").lease_until().expect("it has a lease");
@@ -62,9 +62,9 @@ fn mp8_an_acceptor_keeps_its_lease_also_after_a_restart() {
         net.play("s2>s3 s3>s2");
         assert!(!net.leads("s2"), "s3 does not answer");
     }
-    let kept = net.notes.iter().filter(|(_, note)| matches!(note, Note::KeptLease { .. }));
+    let kept = net.notes.iter().filter(|(.., note)| matches!(note, Note::KeptLease { .. }));
     assert_eq!(kept.count(), 4, "s2 does not promise either");
-    net.lose_power(net.id("s1"));
+    net.lose_power("s1");
     net.run(Micros::from_millis(1_500));
     assert!(net.leads("s2") || net.leads("s3"), "it ends when nobody renews it");
 }
@@ -73,13 +73,13 @@ fn mp8_an_acceptor_keeps_its_lease_also_after_a_restart() {
 #[test]
 fn mp8_a_new_leader_reads_by_its_lease_only_once_it_knows_all_earlier_slots() {
     let mut net = with_reads(How::Lease);
-    net.weather.travel = Span::exactly(Micros::from_millis(1));
+    net.travel = Span::exactly(Micros::from_millis(1));
     net.run(LEASE.length);
     net.flying.clear();
     net.elect("s1");
     net.ask("c1", "s1", put("x", "1"));
     net.play("s1>s3 s3>s1 s1>c1");
-    net.lose_power(net.id("s1"));
+    net.lose_power("s1");
     net.flying.clear();
     net.run(LEASE.length);
     net.ballot("s2");
@@ -90,11 +90,11 @@ fn mp8_a_new_leader_reads_by_its_lease_only_once_it_knows_all_earlier_slots() {
     net.deliver(heartbeat);
     net.play("s3>s2");
     assert!(net.leads("s2") && net.server("s2").lease_until().is_some());
-    assert!(!net.server("s2").may_read(net.now()));
+    assert!(!net.server("s2").may_read(net.clocks("s2")));
     net.ask("c2", "s2", get("x"));
     net.settle();
     assert_eq!(net.server("s2").replica().executed(), Slot(2), "the read took a slot");
-    assert!(net.server("s2").may_read(net.now()));
+    assert!(net.server("s2").may_read(net.clocks("s2")));
     assert_eq!(violation(&net), None);
 }
 
@@ -108,7 +108,7 @@ fn mp8_a_leader_reads_by_its_lease_only_with_promises_of_the_current_members() {
     net.ballot("s1");
     net.play("s1>s2 s2>s1");
     let s3: NodeSet = [net.id("s3")].into_iter().collect();
-    net.step(net.id("s1"), Input::Command(Command::Members(s3)));
+    net.step("s1", Input::Command(Command::Members(s3)));
     net.play("s1>s2 s2>s1");
     while net.server("s1").members() != s3 {
         net.play("s1>s2 s2>s1");
@@ -120,5 +120,5 @@ fn mp8_a_leader_reads_by_its_lease_only_with_promises_of_the_current_members() {
     net.deliver(heartbeat);
     net.play("s3>s1");
     assert!(net.leads("s1") && net.server("s1").lease_until().is_some());
-    assert!(!net.server("s1").may_read(net.now()));
+    assert!(!net.server("s1").may_read(net.clocks("s1")));
 }

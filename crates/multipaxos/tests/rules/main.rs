@@ -10,5 +10,4 @@ mod leader;
 mod lease;
 mod members;
 mod net;
-mod random_faults;
 mod slots;

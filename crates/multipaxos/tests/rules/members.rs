@@ -11,7 +11,7 @@ fn set(servers: &[u8]) -> NodeSet {
 }
 
 fn change(net: &mut Net, leader: &str, members: NodeSet) {
-    net.step(net.id(leader), Input::Command(Command::Members(members)));
+    net.step(leader, Input::Command(Command::Members(members)));
 }
 
 #[test]
@@ -30,8 +30,8 @@ fn mp6_the_members_of_a_slot_are_those_a_window_before() {
     // The change is in slot 1, and the window has three slots. No-ops bring slot 4 closer.
     assert_eq!((accepts(&net, "s2"), accepts(&net, "s4")), (vec![1, 2, 3], vec![4]));
     assert_eq!(net.server("s1").members(), set(&[0, 3, 4]));
-    net.lose_power(net.id("s2"));
-    net.lose_power(net.id("s3"));
+    net.lose_power("s2");
+    net.lose_power("s3");
     net.ask("c1", "s1", put("x", "1"));
     net.settle();
     assert_eq!(net.server("s5").replica().executed(), Slot(5), "the old members are not needed");
@@ -44,7 +44,7 @@ fn mp6_a_removed_leader_resigns_and_a_member_takes_over() {
     net.elect("s1");
     change(&mut net, "s1", set(&[3, 4]));
     net.run(Micros::from_millis(2_000));
-    assert!(net.notes.iter().any(|(_, note)| matches!(note, Note::Resigned { .. })));
+    assert!(net.notes.iter().any(|(.., note)| matches!(note, Note::Resigned { .. })));
     assert!(net.leads("s4") || net.leads("s5"));
     assert_eq!(violation(&net), None);
 }
@@ -59,9 +59,9 @@ fn mp6_a_leader_learns_the_slots_of_members_that_are_gone() {
         net.settle();
     }
     for server in ["s2", "s3", "s4", "s5"] {
-        net.lose_power(net.id(server));
+        net.lose_power(server);
     }
-    net.boot(net.id("s2"));
+    net.boot("s2");
     net.elect("s2");
     net.run(Micros::from_millis(500));
     net.ask("c1", "s2", put("x", "1"));
@@ -78,7 +78,7 @@ fn mp6_a_server_that_gets_no_quorum_learns_of_the_new_members() {
     change(&mut net, "s1", set(&[1, 3, 4]));
     net.play("s1>s3 s3>s1");
     net.flying.clear();
-    net.lose_power(net.id("s3"));
+    net.lose_power("s3");
     let executed = |server| net.server(server).replica().executed();
     assert_eq!((executed("s1"), executed("s2")), (Slot(1), Slot(0)));
     net.run(Micros::from_millis(5_000));
@@ -93,6 +93,6 @@ fn only_a_leader_changes_members_and_only_to_servers() {
     net.elect("s1");
     change(&mut net, "s1", set(&[]));
     change(&mut net, "s1", set(&[0, 9]));
-    let refused = net.notes.iter().filter(|(_, note)| matches!(note, Note::RefusedMembers { .. }));
+    let refused = net.notes.iter().filter(|(.., note)| matches!(note, Note::RefusedMembers { .. }));
     assert_eq!(refused.count(), 3);
 }

@@ -10,7 +10,7 @@ use crate::net::{Net, cluster, get, put, word};
 fn answers(net: &Net) -> usize {
     let is_answer =
         |output: &Output| matches!(output, Output::Client(ClientOutput::Answered { .. }));
-    net.outputs.iter().filter(|(_, output)| is_answer(output)).count()
+    net.outputs.iter().filter(|(.., output)| is_answer(output)).count()
 }
 
 #[test]
@@ -21,11 +21,11 @@ fn mp3_a_leader_needs_phase_2_only_and_proposes_up_to_a_window_ahead() {
     for client in ["c1", "c2", "c3"] {
         net.ask(client, "s1", put("x", client));
     }
-    let is_accept = |message: &&Message| matches!(message, Message::Accept(_));
+    let is_accept = |message: &Message| matches!(message, Message::Accept(_));
     let accepts = |net: &Net| net.between("s1", "s2").into_iter().filter(is_accept).count();
     assert_eq!(accepts(&net), 2, "slots 1 and 2");
     assert!(
-        net.notes.iter().any(|(_, note)| *note == Note::WindowFull { last: Slot(2), waiting: 1 })
+        net.notes.iter().any(|(.., note)| *note == Note::WindowFull { last: Slot(2), waiting: 1 })
     );
     // Slot 2 is chosen, but slot 1 is not, so the window stays.
     net.play("s1>s2 s2>s1");
@@ -47,7 +47,7 @@ fn mp3_a_new_leader_fills_a_gap_before_chosen_slots() {
     }
     // Slots 3 and 2 are chosen. Only s1 has accepted slot 1.
     net.play("s1>s2 s1>s2 s2>s1 s2>s1");
-    net.lose_power(net.id("s1"));
+    net.lose_power("s1");
     net.flying.clear();
     net.elect("s3");
     assert_eq!(net.server("s3").replica().executed(), Slot(3));
@@ -67,14 +67,14 @@ fn mp4_slots_are_executed_in_order_and_a_request_once() {
     // s1 dies after s2 has accepted a third request, and the client asks the next leader too.
     net.ask("c1", "s1", append);
     net.play("s1>s2");
-    let request = net.between("c1", "s1").last().copied().cloned().expect("it was sent");
-    net.lose_power(net.id("s1"));
+    let request = net.between("c1", "s1").pop().expect("it was sent");
+    net.lose_power("s1");
     net.ballot("s2");
     net.hand("c1", "s2", request.clone());
     net.play("s2>s3 s3>s2");
     net.hand("c1", "s2", request);
     net.settle();
-    let twice = net.notes.iter().any(|(_, note)| matches!(note, Note::ExecutedBefore { .. }));
+    let twice = net.notes.iter().any(|(.., note)| matches!(note, Note::ExecutedBefore { .. }));
     assert!(twice, "slots 3 and 4 hold the same request");
     assert_eq!(net.server("s2").replica().executed(), Slot(4));
     assert_eq!(net.server("s2").replica().state().machine().read(word("x")), Some(word("aa")));
@@ -99,7 +99,7 @@ fn mp5_a_request_that_lost_its_slot_gets_another() {
             net.elect("s1");
         }
         net.settle();
-        let goes = net.notes.iter().find_map(|(_, note)| match note {
+        let goes = net.notes.iter().find_map(|(.., note)| match note {
             Note::LostSlot { goes, .. } => Some(*goes),
             _ => None,
         });
@@ -137,7 +137,7 @@ fn mp7_a_leader_that_lacks_dropped_slots_gets_a_checkpoint_first() {
     net.play("s2>s3");
     net.settle();
     let installed = Note::InstalledCheckpoint { slot: Slot(2), from: net.id("s3") };
-    assert!(net.notes.contains(&(net.id("s2"), installed)));
+    assert!(net.noted("s2", |note| *note == installed));
     assert_eq!(proposes(&net).first().copied().unwrap_or(Slot(3)), Slot(3));
     net.ask("c1", "s2", get("x"));
     net.settle();
@@ -152,12 +152,12 @@ fn mp7_a_leader_begins_again_if_the_server_with_the_checkpoint_crashes() {
     net.ask("c1", "s1", put("x", "1"));
     // s1, s2 and s3 accept it, and only s3 hears that it is chosen.
     net.play("s1>s2 s1>s3 s2>s1 s3>s1 s1>s3");
-    net.lose_power(net.id("s1"));
+    net.lose_power("s1");
     net.flying.clear();
     net.ballot("s4");
     net.play("s4>s5 s5>s4 s4>s3 s3>s4");
     assert!(net.leads("s4"));
-    net.lose_power(net.id("s3"));
+    net.lose_power("s3");
     net.flying.clear();
     net.run(Micros::from_millis(1_000));
     assert_eq!(net.server("s4").replica().executed(), Slot(1), "s2 reports what it accepted");
@@ -183,16 +183,16 @@ fn a_restarted_server_continues_from_its_checkpoint_and_learns_the_rest() {
 fn an_acceptance_leaves_only_after_it_is_durable() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
-    net.stall(net.id("s1"));
+    net.stall("s1");
     net.ask("c1", "s1", put("x", "1"));
-    net.stall(net.id("s2"));
+    net.stall("s2");
     net.play("s1>s2");
     assert!(
         !net.between("s2", "s1").iter().any(|message| matches!(message, Message::Accepted { .. }))
     );
     net.play("s1>s3 s3>s1");
     assert!(chosen(&net).expect("one value a slot").is_empty(), "one disk is no quorum of three");
-    net.sync(net.id("s1"));
+    net.sync("s1");
     let chosen = chosen(&net).expect("one value a slot");
     assert!(matches!(chosen.get(&Slot(1)), Some(Value::Request(_))), "its own copy counts now");
 }

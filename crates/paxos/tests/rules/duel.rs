@@ -2,8 +2,12 @@
 
 use protocol::{Input, Micros};
 use synod_paxos::{Command, Config, Message, Phase};
+use test_net::Links;
 
-use crate::net::{Net, TRAVEL, id, separate};
+use crate::net::{Net, id, separate};
+
+/// How long a message travels.
+const TRAVEL: Micros = Links::Datagrams.travel();
 
 /// Each proposer completes phase 1 just before the other one's proposal arrives (2.4).
 const ROUND: &str = "p2>a1 p2>a2 a1>p2 a2>p2  p1>a1 a1>p1  p1>a1 p1>a2 a1>p1 a2>p1  p2>a1 a1>p2";

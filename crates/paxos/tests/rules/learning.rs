@@ -40,7 +40,7 @@ fn p6_each_way_of_learning_tells_those_that_it_should() {
             assert_eq!(heard_accepted, accepted.contains(&name), "{learning:?}: {name}");
             assert_eq!(heard_chosen, chosen.contains(&name), "{learning:?}: {name}");
         }
-        assert!(net.outputs.contains(&(id("c1"), Output::Answered(value("x")))));
+        assert!(net.outputs_of("c1", 0).any(|output| *output == Output::Answered(value("x"))));
     }
 }
 
@@ -73,7 +73,7 @@ fn a_client_hears_the_chosen_value_also_from_another_proposer() {
     net.settle();
     net.step(id("c1"), Input::Command(Command::Propose { value: value("z"), proposer: None }));
     net.run(Micros::from_millis(2_000));
-    let answers = net.outputs.iter().filter(|(_, output)| *output == Output::Answered(value("x")));
+    let answers = net.outputs.iter().filter(|(.., output)| *output == Output::Answered(value("x")));
     assert_eq!(answers.count(), 3);
 }
 
@@ -84,6 +84,18 @@ fn clients_propose_letters_of_their_own_through_different_proposers() {
     net.run(Micros::from_millis(2_000));
     for (client, proposer, letter) in [("c1", "p1", "x"), ("c2", "p2", "y")] {
         assert_eq!(net.between(client, proposer), [Message::Propose(value(letter))]);
+    }
+    assert_eq!(net.learned().len(), 1);
+}
+
+#[test]
+fn p9_every_message_may_arrive_twice() {
+    let mut net = Net::new(separate());
+    net.propose("c1", "p1", "x");
+    net.propose("c2", "p2", "y");
+    while let Some(packet) = net.flying.pop() {
+        net.deliver(packet.clone());
+        net.deliver(packet);
     }
     assert_eq!(net.learned().len(), 1);
 }

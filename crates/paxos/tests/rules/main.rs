@@ -9,4 +9,3 @@ mod flaws;
 mod learning;
 mod net;
 mod phases;
-mod random_faults;

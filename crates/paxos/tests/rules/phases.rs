@@ -93,7 +93,7 @@ fn p3_it_proposes_the_reported_value_with_the_highest_ballot() {
             hand(&mut net, acceptor, "p1", promise);
         }
         assert_eq!(accepts(&net, "p1", "a3"), [Message::Accept(proposal(4, "p1", chosen))]);
-        let source = net.notes.iter().find_map(|(_, note)| match note {
+        let source = net.notes.iter().find_map(|(.., note)| match note {
             Note::Proposed { source, .. } => Some(*source),
             _ => None,
         });

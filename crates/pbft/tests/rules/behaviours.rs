@@ -35,11 +35,11 @@ fn one_byzantine_replica_only_delays_requests() {
         net.behaviour(1, behaviour);
         net.answer(0, Add(1));
         net.answer(1, Swap(5));
-        [0, 2].iter().for_each(|replica| net.order(*replica, Command::ChangeView));
-        net.run(100);
+        [0, 2].iter().for_each(|replica| net.command(*replica, Command::ChangeView));
+        net.run_ms(100);
         net.ask(0, Add(1));
         net.ask(1, Add(1));
-        net.run(5_000);
+        net.run_ms(5_000);
         assert_eq!(violation(&net), None, "{behaviour:?}");
         assert_eq!((net.answers(0).len(), net.answers(1).len()), (2, 2), "{behaviour:?}");
         let is_lie = |note: &Note| matches!(note, Note::Deviated { .. } | Note::KeepsBack { .. });
@@ -53,7 +53,7 @@ fn a_slow_primary_stays_just_under_the_timer() {
     net.behaviour(0, Behaviour::Delay);
     for sum in 1..=5 {
         assert_eq!(net.answer(0, Add(1)), sum);
-        net.run(1_000);
+        net.run_ms(1_000);
     }
     assert!((0..4).all(|replica| net.replica(replica).view() == View(0)));
 }
@@ -63,10 +63,10 @@ fn a_byzantine_replica_can_become_honest() {
     let mut net = Net::new(Config::paper(4, 1));
     net.behaviour(0, Behaviour::Delay);
     net.ask(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     assert!(net.answers(0).is_empty());
-    net.order(0, Command::Honest);
-    net.run(100);
+    net.command(0, Command::Honest);
+    net.run_ms(100);
     assert_eq!(net.answers(0), [1], "it sends what it has kept back");
 }
 
@@ -79,7 +79,7 @@ fn conspire(config: Config, byzantine: &[u8]) -> Net {
         .for_each(|adversary| net.behaviour(*adversary, Behaviour::Equivocate(accomplices)));
     net.ask(0, Add(1));
     net.ask(1, Swap(5));
-    net.run(100);
+    net.run_ms(100);
     net
 }
 
@@ -108,10 +108,10 @@ fn twins_divide_the_backups() {
     net.behaviour(0, Behaviour::Twins);
     net.ask(0, Add(1));
     net.ask(1, Swap(5));
-    net.run(100);
+    net.run_ms(100);
     assert_halves_disagree(&net);
-    net.order(0, Command::Honest);
-    net.run(5_000);
+    net.command(0, Command::Honest);
+    net.run_ms(5_000);
     assert_eq!((net.answers(0).len(), net.answers(1).len()), (1, 1));
     assert_eq!(violation(&net), None);
 }

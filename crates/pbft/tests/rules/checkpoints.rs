@@ -14,11 +14,11 @@ fn config() -> Config {
 fn bf8_a_checkpoint_that_three_replicas_have_moves_the_watermarks() {
     let mut net = Net::new(config());
     net.answer(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(net.replica(1).watermarks(), (Number(0), Number(4)));
     assert_eq!(net.replica(1).log().count(), 1);
     net.answer(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(net.replica(1).watermarks(), (Number(2), Number(6)));
     assert_eq!(net.replica(1).log().count(), 0, "the log is discarded");
     assert!(3 <= net.replica(1).stable().proof.len());
@@ -31,12 +31,12 @@ fn bf8_a_wrong_checkpoint_does_not_count() {
     net.loses = Box::new(|packet| packet.from == NodeId(3));
     net.answer(0, Add(1));
     net.answer(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(net.replica(1).stable().number, Number(0), "two of three agree");
     net.loses = Box::new(|_| false);
     net.answer(0, Add(1));
     net.answer(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(net.replica(1).stable().number, Number(4));
 }
 
@@ -46,11 +46,11 @@ fn bf8_the_primary_waits_at_the_high_watermark() {
     net.loses = Box::new(|packet| matches!(packet.message, crate::net::Message::Checkpoint(_)));
     (1..=4).for_each(|sum| assert_eq!(net.answer(0, Add(1)), sum));
     net.ask(0, Add(1));
-    net.run(50);
+    net.run_ms(50);
     assert!(net.notes_of(0).any(|note| *note == Note::ReachedWatermark { high: Number(4) }));
     assert_eq!(net.replica(0).state().executed, Number(4));
     net.loses = Box::new(|_| false);
-    net.run(2_000);
+    net.run_ms(2_000);
     assert_eq!(net.answers(0).len(), 5, "replicas tell their checkpoints again");
 }
 
@@ -64,7 +64,7 @@ fn bf8_a_replica_that_missed_a_stable_checkpoint_gets_its_state() {
     // One that sends a wrong state is refused.
     net.behaviour(1, Behaviour::WrongCheckpoint);
     net.answer(0, Add(1));
-    net.run(500);
+    net.run_ms(500);
     assert!(net.notes_of(3).any(|note| matches!(note, Note::TookState { .. })));
     assert_eq!(net.replica(3).state(), net.replica(0).state());
 }
@@ -74,7 +74,7 @@ fn a_restarted_replica_keeps_its_votes() {
     let mut net = Net::new(config());
     net.loses = Box::new(|packet| matches!(packet.message, crate::net::Message::Commit(_)));
     net.ask(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     let log = |net: &Net| net.replica(1).log().collect::<Vec<_>>();
     let before = log(&net);
     net.lose_power(NodeId(1));
@@ -82,7 +82,7 @@ fn a_restarted_replica_keeps_its_votes() {
     assert_eq!(log(&net)[0].1.proposal, before[0].1.proposal);
     assert_eq!(log(&net)[0].1.phase, Phase::Prepared);
     net.loses = Box::new(|_| false);
-    net.run(400);
+    net.run_ms(400);
     assert_eq!(net.answers(0), [1]);
     // All lose power at once.
     (0..4).for_each(|replica| net.lose_power(NodeId(replica)));

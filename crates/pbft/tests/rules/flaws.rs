@@ -17,7 +17,7 @@ fn behaviour(config: Config, behaviour: Behaviour) -> Net {
     net.behaviour(0, behaviour);
     net.ask(0, Add(1));
     net.ask(1, Swap(5));
-    net.run(300);
+    net.run_ms(300);
     net
 }
 
@@ -42,12 +42,13 @@ fn mb2_the_prepare_of_a_primary_must_not_count() {
 fn mb3_a_second_proposal_must_be_refused() {
     let finds = |flaw| {
         (0..50).any(|seed| {
-            let mut net = Net::with_seed(with(flaw), seed);
+            let mut net = Net::new(with(flaw));
+            net.reseed(seed);
             net.travel = Span { min: Micros::from_millis(1), max: Micros::from_millis(30) };
             net.behaviour(0, Behaviour::Equivocate([1, 2, 3].map(NodeId).into_iter().collect()));
             net.ask(0, Add(1));
             net.ask(1, Swap(5));
-            net.run(1_000);
+            net.run_ms(1_000);
             violation(&net).is_some()
         })
     };
@@ -61,7 +62,7 @@ fn f_plus_1_colluding_replicas_are_too_many() {
         let mut net = Net::new(Config { replicas: 7, ..with(flaw) });
         net.ask(0, Add(1));
         net.ask(1, Swap(5));
-        net.run(300);
+        net.run_ms(300);
         violation(&net)
     };
     assert_eq!(run(Some(Flaw::TooManyFaults)), Some("two requests are committed"));
@@ -83,7 +84,7 @@ fn mb4_the_highest_view_must_win() {
             message => packet.to == NodeId(1) && is_first(message),
         });
         net.ask(0, Add(1));
-        net.run(50);
+        net.run_ms(50);
         // In view 1, without replica 3, only replica 1 executes that of the second client.
         net.loses = Box::new(move |packet| match &packet.message {
             _ if packet.from == NodeId(3) || packet.to == NodeId(3) => true,
@@ -91,15 +92,15 @@ fn mb4_the_highest_view_must_win() {
             Message::Request(request) => request.signer() == NodeId(4),
             _ => false,
         });
-        (0..3).for_each(|replica| net.order(replica, Command::ChangeView));
-        net.run(50);
+        (0..3).for_each(|replica| net.command(replica, Command::ChangeView));
+        net.run_ms(50);
         net.ask(1, Swap(5));
-        net.run(100);
+        net.run_ms(100);
         assert_eq!(net.replica(1).state().executed, Number(1));
         // View 2 begins without replica 1.
         net.loses = Box::new(|packet| packet.from == NodeId(1) || packet.to == NodeId(1));
-        [0, 2].iter().for_each(|replica| net.order(*replica, Command::ChangeView));
-        net.run(150);
+        [0, 2].iter().for_each(|replica| net.command(*replica, Command::ChangeView));
+        net.run_ms(150);
         assert_eq!(net.replica(3).state().executed, Number(2));
         violation(&net)
     };
@@ -119,7 +120,7 @@ fn mb7_requests_must_be_executed_in_order() {
         });
         net.ask(0, Add(1));
         net.ask(1, Swap(5));
-        net.run(100);
+        net.run_ms(100);
         violation(&net)
     };
     assert_eq!(run(Some(Flaw::OutOfOrder)), Some("two states at one checkpoint"));
@@ -135,7 +136,7 @@ fn mb12_the_first_reply_may_be_wrong() {
             matches!(packet.message, Message::Reply(_)) && packet.from != NodeId(0)
         });
         net.ask(0, Add(1));
-        net.run(100);
+        net.run_ms(100);
         violation(&net)
     };
     assert_eq!(run(Some(Flaw::FirstReply)), Some("a client accepts a wrong answer"));
@@ -147,7 +148,7 @@ fn mb12_the_first_reply_may_be_wrong() {
 fn mb13_sequence_numbers_must_stay_between_watermarks() {
     let run = |flaw| {
         let mut net = behaviour(with(flaw), Behaviour::WrongSequence);
-        net.run(3_000);
+        net.run_ms(3_000);
         assert_eq!((net.answers(0).len(), net.answers(1).len()), (1, 1));
         let (low, window) = (net.replica(1).stable().number, net.config.window);
         net.replica(1).log().any(|(number, _)| low.0 + window < number.0)

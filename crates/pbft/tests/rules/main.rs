@@ -8,7 +8,6 @@ mod flaws;
 mod net;
 mod ordering;
 mod properties;
-mod random_faults;
 mod register;
 mod requests;
 mod views;

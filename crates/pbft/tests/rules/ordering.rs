@@ -21,7 +21,7 @@ fn refusals(behaviour: Behaviour) -> Vec<Refusal> {
     net.behaviour(0, behaviour);
     net.ask(0, Add(1));
     net.ask(1, Add(2));
-    net.run(300);
+    net.run_ms(300);
     let reason = |note: &Note| match note {
         Note::Refused { why, .. } => Some(*why),
         _ => None,
@@ -47,7 +47,7 @@ fn bf5_a_request_is_prepared_once_two_backups_agree() {
         matches!(packet.message, Message::Prepare(_)) && packet.from != NodeId(1)
     });
     net.ask(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(progress(&net, 0, 1).phase, Phase::PrePrepared, "one backup is not enough");
     assert_eq!(progress(&net, 0, 1).prepares, nodes(&[1]));
     assert_eq!(progress(&net, 2, 1).phase, Phase::Prepared);
@@ -60,7 +60,7 @@ fn bf6_a_request_is_committed_once_it_is_prepared_at_three_replicas() {
     net.loses =
         Box::new(|packet| matches!(packet.message, Message::Commit(_)) && 2 <= packet.from.0);
     net.ask(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(progress(&net, 1, 1).phase, Phase::Prepared);
     assert_eq!(progress(&net, 1, 1).commits, nodes(&[0, 1]));
     assert_eq!(progress(&net, 2, 1).phase, Phase::Executed);
@@ -74,11 +74,11 @@ fn bf6_votes_that_come_before_the_proposal_count_later() {
         matches!(packet.message, Message::PrePrepare(_)) && packet.to == NodeId(3)
     });
     assert_eq!(net.answer(0, Add(1)), 1);
-    net.run(20);
+    net.run_ms(20);
     assert_eq!(progress(&net, 3, 1).phase, Phase::Empty);
     net.loses = Box::new(|_| false);
     net.ask(0, Add(1));
-    net.run(300);
+    net.run_ms(300);
     assert_eq!(progress(&net, 3, 1).phase, Phase::Executed, "the others sent it again");
 }
 
@@ -94,12 +94,12 @@ fn bf7_requests_are_executed_in_order() {
     });
     net.ask(0, Add(1));
     net.ask(1, Add(2));
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(progress(&net, 3, 2).phase, Phase::Committed);
     assert_eq!(net.replica(3).state().service.0, 0);
     let waits = Note::WaitsForLower { number: Number(2), missing: Number(1) };
     assert!(net.notes_of(3).any(|note| *note == waits));
     net.loses = Box::new(|_| false);
-    net.run(300);
+    net.run_ms(300);
     assert_eq!(net.replica(3).state(), net.replica(0).state());
 }

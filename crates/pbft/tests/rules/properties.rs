@@ -71,7 +71,7 @@ fn broken_execution(net: &Net, honest: NodeSet) -> Option<&'static str> {
     let mut order: BTreeMap<Number, Option<RequestId>> = BTreeMap::new();
     let mut numbers: BTreeMap<RequestId, Number> = BTreeMap::new();
     let mut operations: BTreeMap<RequestId, Operation> = BTreeMap::new();
-    for (node, output) in &net.outputs {
+    for (_, node, output) in &net.outputs {
         match output {
             Output::Executed { number, request, is_first } if honest.contains(*node) => {
                 let executed = request.filter(|_| *is_first);
@@ -94,7 +94,7 @@ fn broken_execution(net: &Net, honest: NodeSet) -> Option<&'static str> {
         let answer = register.apply(request.0, &operations[request], Micros(0));
         answers.insert(*request, answer);
     }
-    let is_wrong = |(node, output): &(NodeId, Output)| match output {
+    let is_wrong = |(_, node, output): &(Micros, NodeId, Output)| match output {
         Output::Answered(timestamp, answer) => answers.get(&(*node, *timestamp)) != Some(answer),
         Output::Executed { .. } | Output::Invoked(..) => false,
     };
@@ -108,7 +108,7 @@ fn broken_execution(net: &Net, honest: NodeSet) -> Option<&'static str> {
 /// has a higher number.
 fn goes_back(net: &Net, numbers: &BTreeMap<RequestId, Number>) -> bool {
     let mut answered = Number(0);
-    net.outputs.iter().any(|(node, output)| match output {
+    net.outputs.iter().any(|(_, node, output)| match output {
         Output::Answered(timestamp, _) => {
             answered = answered.max(numbers[&(*node, *timestamp)]);
             false

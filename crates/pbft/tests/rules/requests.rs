@@ -19,11 +19,11 @@ fn bf2_a_request_that_is_sent_again_is_executed_once_and_answered_again() {
     let mut net = Net::new(Config::paper(4, 1));
     net.loses = Box::new(|packet| matches!(packet.message, Message::Reply(_)));
     net.ask(0, Add(1));
-    net.run(500);
+    net.run_ms(500);
     assert!(net.answers(0).is_empty());
     assert_eq!(net.replica(0).state().service.0, 1);
     net.loses = Box::new(|_| false);
-    net.run(200);
+    net.run_ms(200);
     assert_eq!(net.answers(0), [1]);
     assert!(net.notes_of(2).any(|note| matches!(note, Note::RepeatedReply { .. })));
     assert_eq!(net.answer(0, Add(1)), 2);
@@ -35,14 +35,14 @@ fn bf2_backups_send_a_request_on_to_a_primary_that_has_not_heard_it() {
     let client = net.client_id(0);
     net.loses = Box::new(move |packet| packet.from == client && packet.to == NodeId(0));
     net.ask(0, Add(1));
-    net.run(605);
+    net.run_ms(605);
     assert!(net.replica(1).watch().is_none(), "it has heard nothing yet");
-    net.run(10);
+    net.run_ms(10);
     assert!(
         matches!(net.replica(1).watch(), Some(Watch::Request(..))),
         "it gives the primary time"
     );
-    net.run(100);
+    net.run_ms(100);
     assert_eq!((net.answers(0), net.replica(1).view()), (vec![1], View(0)));
 }
 
@@ -53,11 +53,11 @@ fn bf3_a_client_accepts_an_answer_that_two_replicas_give() {
     net.loses =
         Box::new(|packet| matches!(packet.message, Message::Reply(_)) && 2 <= packet.from.0);
     net.ask(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     assert!(net.answers(0).is_empty(), "it has two replies, which differ");
     assert_eq!(net.client(0).replies().len(), 2);
     net.loses = Box::new(|_| false);
-    net.run(1_000);
+    net.run_ms(1_000);
     assert_eq!(net.answers(0), [1]);
 }
 
@@ -65,15 +65,15 @@ fn bf3_a_client_accepts_an_answer_that_two_replicas_give() {
 fn bf14_the_primary_chooses_the_time_and_it_never_goes_back() {
     let mut net = Net::new(Config::paper(4, 1));
     (0..4).for_each(|replica| {
-        net.set_clock(replica, Micros::from_millis(100_000 / (u64::from(replica) + 1)));
+        net.skew(replica, Micros::from_millis(100_000 / (u64::from(replica) + 1)));
     });
     let first = net.answer(0, Time);
     assert!(100_000_000 < first, "it is the time of the primary");
-    (0..3).for_each(|replica| net.order(replica, crate::net::Command::ChangeView));
-    net.run(100);
+    (0..3).for_each(|replica| net.command(replica, crate::net::Command::ChangeView));
+    net.run_ms(100);
     assert_eq!(net.replica(3).view(), View(1));
     assert_eq!(net.answer(0, Time), first + 1, "the clock of the next primary is behind");
-    net.run(100);
+    net.run_ms(100);
     assert!((0..4).all(|replica| net.replica(replica).state() == net.replica(0).state()));
 }
 
@@ -90,9 +90,8 @@ fn bf16_nobody_speaks_for_another_or_from_outside() {
 
     // In a larger cluster node 4 is a replica. Here it is a client.
     let mut larger = Net::new(Config::paper(5, 1));
-    larger.order(4, crate::net::Command::ChangeView);
-    let mut messages = larger.take_flying();
-    let Packet { from, to, message } = messages.pop().expect("it has sent a view change");
+    larger.command(4, crate::net::Command::ChangeView);
+    let Packet { from, to, message, .. } = larger.flying.pop().expect("it has sent a view change");
     assert_eq!(from, NodeId(4));
     net.step(NodeId(1), Input::Message { from, message });
     assert!(refused(&net, Refusal::NotMember), "{to:?}");
@@ -106,12 +105,12 @@ fn bf16_votes_for_later_views_are_kept_until_those_begin() {
         matches!(packet.message, Message::NewView(_) | Message::PrePrepare(_))
             && packet.to == NodeId(3)
     });
-    (0..3).for_each(|replica| net.order(replica, crate::net::Command::ChangeView));
-    net.run(50);
+    (0..3).for_each(|replica| net.command(replica, crate::net::Command::ChangeView));
+    net.run_ms(50);
     assert_eq!(net.answer(0, Add(1)), 1);
     let (_, progress) = net.replica(3).log().next().expect("it has votes");
     assert_eq!(progress.phase, Phase::Empty);
     net.loses = Box::new(|_| false);
-    net.run(1_000);
+    net.run_ms(1_000);
     assert_eq!(net.replica(3).state(), net.replica(0).state());
 }

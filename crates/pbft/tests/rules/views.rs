@@ -9,7 +9,7 @@ use crate::net::{Command, Message, Net, Note};
 use crate::register::Operation::Add;
 
 fn order_view_change(net: &mut Net, replicas: &[u8]) {
-    replicas.iter().for_each(|replica| net.order(*replica, Command::ChangeView));
+    replicas.iter().for_each(|replica| net.command(*replica, Command::ChangeView));
 }
 
 /// What the first view after 0 began with.
@@ -28,9 +28,9 @@ fn bf9_backups_replace_a_primary_that_does_nothing() {
     net.behaviour(0, Behaviour::Silent);
     net.ask(0, Add(1));
     // The client asks everybody after 600 ms. Then the backups wait for 500 ms.
-    net.run(1_100);
+    net.run_ms(1_100);
     assert_eq!(net.replica(1).view(), View(0));
-    net.run(100);
+    net.run_ms(100);
     assert!((1..4).all(|replica| net.replica(replica).view() == View(1)));
     let timed_out = |note: &Note| {
         let why = ViewChangeReason::TimedOut(Watch::Request(NodeId(4), synod_pbft::Timestamp(1)));
@@ -46,10 +46,10 @@ fn bf9_a_replica_that_wants_another_view_only_follows_checkpoints() {
     let mut net = Net::new(Config { checkpoint_interval: 2, window: 4, ..Config::paper(4, 1) });
     order_view_change(&mut net, &[3]);
     net.answer(0, Add(1));
-    net.run(300);
+    net.run_ms(300);
     assert_eq!(net.replica(3).state().executed, Number(0));
     net.answer(0, Add(1));
-    net.run(300);
+    net.run_ms(300);
     assert_eq!(net.replica(3).state().executed, Number(2));
     assert_eq!((net.replica(3).view(), net.replica(0).view()), (View(1), View(0)));
 }
@@ -59,11 +59,11 @@ fn bf10_what_may_be_committed_keeps_its_number() {
     let mut net = Net::new(Config::paper(4, 1));
     net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
     net.ask(0, Add(1));
-    net.run(50);
+    net.run_ms(50);
     let (_, before) = net.replica(3).log().next().expect("it has the request");
     net.loses = Box::new(|_| false);
     order_view_change(&mut net, &[1, 2, 3]);
-    net.run(100);
+    net.run_ms(100);
     let before = before.proposal.expect("it is accepted");
     assert_eq!(begun(&net, 1), [Proposal { view: View(1), ..before }]);
     assert_eq!(net.answers(0), [1]);
@@ -78,10 +78,10 @@ fn bf10_a_gap_is_filled_with_nothing() {
     });
     net.ask(0, Add(1));
     net.ask(1, Add(2));
-    net.run(50);
+    net.run_ms(50);
     net.loses = Box::new(|_| false);
     order_view_change(&mut net, &[1, 2, 3]);
-    net.run(100);
+    net.run_ms(100);
     let proposals = begun(&net, 1);
     assert_eq!(proposals.len(), 2);
     assert_eq!(proposals[0].digest, Digest::NULL);
@@ -99,14 +99,14 @@ fn bf11_backups_refuse_a_new_view_that_does_not_follow() {
         if loses_commits {
             net.loses = Box::new(|packet| matches!(packet.message, Message::Commit(_)));
             net.ask(0, Add(1));
-            net.run(50);
+            net.run_ms(50);
             net.loses = Box::new(|_| false);
         }
         order_view_change(&mut net, &[0, 2, 3]);
-        net.run(100);
+        net.run_ms(100);
         let refused = Note::Refused { from: NodeId(1), why };
         assert!(net.notes_of(2).any(|note| *note == refused), "{why:?}");
-        net.run(600);
+        net.run_ms(600);
         assert!(net.replica(2).is_active() && net.replica(2).view() == View(2));
         assert_eq!(net.answer(0, Add(1)), 1 + u64::from(loses_commits));
     }
@@ -116,9 +116,9 @@ fn bf11_backups_refuse_a_new_view_that_does_not_follow() {
 fn bf11_nothing_is_executed_again() {
     let mut net = Net::new(Config::paper(4, 1));
     net.answer(0, Add(1));
-    net.run(100);
+    net.run_ms(100);
     order_view_change(&mut net, &[0, 1, 2, 3]);
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(begun(&net, 1).len(), 1, "it is proposed again");
     assert!((0..4).all(|replica| net.replica(replica).state().service.0 == 1));
 }
@@ -127,10 +127,10 @@ fn bf11_nothing_is_executed_again() {
 fn bf12_a_replica_joins_two_others_but_not_one() {
     let mut net = Net::new(Config::paper(4, 1));
     order_view_change(&mut net, &[3, 3, 3]);
-    net.run(100);
+    net.run_ms(100);
     assert_eq!(net.replica(0).view(), View(0));
     order_view_change(&mut net, &[2]);
-    net.run(100);
+    net.run_ms(100);
     // The others want views 1 and 3, so it joins the lower one.
     let joined = |note: &Note| match note {
         Note::WantsView { view, why: ViewChangeReason::Joined(by), .. } => {
@@ -145,7 +145,7 @@ fn bf12_a_replica_joins_two_others_but_not_one() {
 fn bf13_one_replica_alone_changes_no_view_and_runs_no_timer() {
     let mut net = Net::new(Config::paper(4, 1));
     order_view_change(&mut net, &[3]);
-    net.run(20_000);
+    net.run_ms(20_000);
     assert_eq!((net.replica(3).view(), net.replica(3).watch()), (View(1), None));
     assert_eq!(net.answer(0, Add(1)), 1);
     assert!((0..3).all(|replica| net.replica(replica).view() == View(0)));
@@ -156,7 +156,7 @@ fn bf13_each_view_gets_twice_the_time_of_the_one_before() {
     let mut net = Net::new(Config::paper(4, 1));
     net.loses = Box::new(|packet| matches!(packet.message, Message::NewView(_)));
     order_view_change(&mut net, &[0, 1, 2, 3]);
-    net.run(4_000);
+    net.run_ms(4_000);
     let wants = |(at, node, note): &(Micros, NodeId, Note)| {
         let is_one = *node == NodeId(0) && matches!(note, Note::WantsView { .. });
         is_one.then_some(at.0 / 1_000)

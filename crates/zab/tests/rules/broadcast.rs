@@ -43,12 +43,8 @@ fn commits_come_in_the_order_of_proposals() {
     net.settle();
     for at in 0..3 {
         assert_eq!(net.state(at), [1, 2, 3, 4, 5]);
-        let zxids: Vec<Zxid> = net
-            .delivered
-            .iter()
-            .filter(|(id, ..)| *id == node(at))
-            .map(|(_, zxid, _)| *zxid)
-            .collect();
+        let zxids: Vec<Zxid> =
+            net.delivered().filter(|(id, ..)| *id == node(at)).map(|(_, zxid, _)| zxid).collect();
         assert!(zxids.is_sorted());
     }
 }

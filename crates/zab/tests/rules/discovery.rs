@@ -7,14 +7,14 @@ use synod_zab::{
 };
 
 use crate::election::disk;
-use crate::net::{Net, node};
+use crate::net::{Net, Packet, node};
 
 fn three() -> Config {
     Config::usual([0, 1, 2].map(NodeId))
 }
 
 fn accepted_ack(net: &Net, from: u8) -> Option<(Option<Epoch>, Zxid)> {
-    net.sent.iter().rev().find_map(|(sender, _, message)| match message {
+    net.sent.iter().rev().find_map(|Packet { from: sender, message, .. }| match message {
         Message::ToLeader { packet: FromLearner::AckEpoch { current, last }, .. }
             if *sender == node(from) =>
         {

@@ -6,7 +6,7 @@ use synod_zab::{
     Zxid,
 };
 
-use crate::net::{Net, Op, State, node};
+use crate::net::{Net, Op, Packet, State, node};
 
 fn three() -> Config {
     Config::usual([0, 1, 2].map(NodeId))
@@ -86,7 +86,7 @@ fn a_better_vote_is_taken_over_and_told_to_everyone() {
     let mut net = alone();
     hear(&mut net, 0, 1, said(1, 0, 1, ServerState::Looking));
     assert_eq!(proposal(&net), Some(1));
-    let told = net.sent.iter().filter(|(_, _, message)| message.kind() == "notification").count();
+    let told = net.sent.iter().filter(|packet| packet.message.kind() == "notification").count();
     assert_eq!(told, 2, "both others are told");
 }
 
@@ -118,7 +118,7 @@ fn an_earlier_round_is_ignored_and_answered() {
     net.sent.clear();
     hear(&mut net, 0, 1, said(1, 9, 3, ServerState::Looking));
     assert_ne!(proposal(&net), Some(1));
-    assert!(net.sent.iter().any(|(_, to, _)| *to == node(1)), "it hears of round 7");
+    assert!(net.sent.iter().any(|packet| packet.to == node(1)), "it hears of round 7");
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn a_server_that_has_a_leader_answers_with_it() {
     net.run_ms(5_000);
     net.sent.clear();
     hear(&mut net, 1, 0, said(0, 0, 50, ServerState::Looking));
-    let (_, to, message) = net.sent.last().expect("an answer");
+    let Packet { to, message, .. } = net.sent.last().expect("an answer");
     let Message::Notification(answer) = message else { panic!("a vote: {message:?}") };
     assert_eq!((*to, answer.server_state), (node(0), ServerState::Following));
     assert_eq!(answer.vote.map(|vote| vote.leader), Some(node(2)));
@@ -151,7 +151,7 @@ fn silence_doubles_the_wait_up_to_a_minute() {
     let waits: Vec<u64> = net
         .notes
         .iter()
-        .filter_map(|(_, note)| match note {
+        .filter_map(|(.., note)| match note {
             Note::VotedAgain { next_ms, .. } => Some(*next_ms),
             _ => None,
         })
@@ -218,10 +218,7 @@ fn who_votes_answers_an_observer_and_an_observer_answers_nobody() {
     net.boot(node(3));
     net.sent.clear();
     let told = |net: &Net, from: u8, to: u8| {
-        let told = |(by, whom, message): &&(NodeId, NodeId, Message<Op, State>)| {
-            (*by, *whom, message.kind()) == (node(from), node(to), "notification")
-        };
-        net.sent.iter().filter(told).count()
+        net.between(from, to).iter().filter(|message| message.kind() == "notification").count()
     };
     let asked = Notification { vote: None, round: Round(9), server_state: ServerState::Looking };
     hear(&mut net, 0, 3, Message::Notification(asked));

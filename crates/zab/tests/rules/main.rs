@@ -7,5 +7,4 @@ mod discovery;
 mod election;
 mod flaws;
 mod net;
-mod random_faults;
 mod synchronisation;

@@ -5,7 +5,7 @@ use protocol::NodeId;
 use synod_zab::{Config, Epoch, FromLearner, Message, Note, Role, Zxid};
 
 use crate::election::disk;
-use crate::net::{Net, node};
+use crate::net::{Net, Packet, node};
 
 fn three() -> Config {
     Config::usual([0, 1, 2].map(NodeId))
@@ -62,7 +62,7 @@ fn a_follower_with_a_transaction_of_its_own_drops_it() {
     net.run_ms(90_000);
     assert!(net.noted(2, |note| matches!(note, Note::Installed { .. } | Note::Truncated { .. })));
     assert!((0..3).all(|at| net.state(at) == [1, 2, 3]), "and it is gone everywhere");
-    assert!(net.delivered.iter().all(|(_, _, op)| op.0 != 66), "nobody ever delivered it");
+    assert!(net.delivered().all(|(_, _, op)| op.0 != 66), "nobody ever delivered it");
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn newleader_is_acknowledged_only_from_the_disk() {
     net.stall(0);
     net.run_ms(1_500);
     let acked = |net: &Net| {
-        net.sent.iter().any(|(from, _, message)| match message {
+        net.sent.iter().any(|Packet { from, message, .. }| match message {
             Message::ToLeader { packet: FromLearner::Ack { zxid }, .. } => {
                 (*from, *zxid) == (node(0), Zxid::new(Epoch(2), 0))
             }

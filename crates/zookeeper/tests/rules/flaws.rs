@@ -44,7 +44,7 @@ fn gone_in_between(flaw: Option<Flaw>) -> bool {
     net.hold(servers + 1, server.0);
     net.tell(0, "unlock");
     net.run_ms(100);
-    net.disconnect(servers + 1, server.0);
+    net.release(servers + 1, server.0);
     net.run_ms(60_000);
     assert!(from < net.outputs.len());
     net.client_acts(1)

@@ -6,7 +6,6 @@
 mod flaws;
 mod net;
 mod nodes;
-mod random_faults;
 mod recipes;
 mod recordings;
 mod sessions;

@@ -32,7 +32,7 @@ fn contending(recipe: &str, clients: u8) -> Net {
 fn five_candidates_and_the_leader_dies_one_watch_fires_and_the_next_leads() {
     let mut net = contending("elect /election", 5);
     let from = net.outputs.len();
-    net.crash(net.servers());
+    net.crash("c1");
     net.run_ms(10_000);
     assert!(net.client_acts(1), "the next in order");
     let woken: Vec<usize> = (1..5).map(|nth| net.heard_since(nth, from).len()).collect();
@@ -43,7 +43,7 @@ fn five_candidates_and_the_leader_dies_one_watch_fires_and_the_next_leads() {
 fn with_the_herd_everybody_is_woken() {
     let mut net = contending("herd /election", 5);
     let from = net.outputs.len();
-    net.crash(net.servers());
+    net.crash("c1");
     net.run_ms(10_000);
     assert!(net.client_acts(1));
     let woken: Vec<usize> = (1..5).map(|nth| net.heard_since(nth, from).len()).collect();
@@ -53,11 +53,11 @@ fn with_the_herd_everybody_is_woken() {
 #[test]
 fn a_predecessor_that_goes_while_it_is_not_first_promotes_nobody() {
     let mut net = contending("elect /election", 4);
-    net.crash(net.servers() + 1);
+    net.crash("c2");
     net.run_ms(10_000);
     assert_eq!(acting_alive(&net, [0, 2, 3]), [0], "the leader goes on");
     assert_eq!(woken(&net, 2), 1, "who was behind it looks again");
-    net.crash(net.servers());
+    net.crash("c1");
     net.run_ms(10_000);
     assert_eq!(acting_alive(&net, [2, 3, 3]), [2]);
 }
@@ -167,7 +167,7 @@ fn each_thing_in_a_queue_is_taken_once_and_in_order() {
     (1..4).for_each(|nth| net.tell(nth, "take /queue"));
     net.run_ms(500);
     let took = |net: &Net| -> Vec<String> {
-        let took = net.notes.iter().filter_map(|(_, note)| match note {
+        let took = net.notes.iter().filter_map(|(.., note)| match note {
             Note::Client(ClientNote::Took { data, .. }) => Some(data.to_string()),
             _ => None,
         });
@@ -189,7 +189,7 @@ fn a_barrier_holds_until_it_is_gone() {
     net.run_ms(1_000);
     let passed = |net: &Net| {
         let passed =
-            |(_, note): &&(_, Note)| matches!(note, Note::Client(ClientNote::Passed { .. }));
+            |(.., note): &&(_, _, Note)| matches!(note, Note::Client(ClientNote::Passed { .. }));
         net.notes.iter().filter(passed).count()
     };
     assert_eq!(passed(&net), 0);
@@ -205,13 +205,13 @@ fn a_group_knows_its_members() {
     net.run_ms(500);
     let counts = |net: &Net, nth: u8| -> Option<u32> {
         let id = protocol::NodeId(net.servers() + nth);
-        net.notes.iter().rev().find_map(|(node, note)| match note {
+        net.notes.iter().rev().find_map(|(_, node, note)| match note {
             Note::Client(ClientNote::Members { count, .. }) if *node == id => Some(*count),
             _ => None,
         })
     };
     assert_eq!([0, 1, 2].map(|nth| counts(&net, nth)), [Some(3); 3]);
-    net.crash(net.servers() + 1);
+    net.crash("c2");
     net.run_ms(10_000);
     assert_eq!(counts(&net, 0), Some(2));
     let heard = |kind| net.heard_since(0, 0).iter().any(|(_, known, _)| *known == kind);

@@ -30,7 +30,7 @@ fn ended_us(net: &Net, session: SessionId) -> Option<u64> {
         synod_zookeeper::Output::Applied { txn, .. }
             if txn.session == session && txn.body == synod_zookeeper::TxnBody::Close =>
         {
-            Some(*at)
+            Some(at.0)
         }
         _ => None,
     })
@@ -76,7 +76,7 @@ fn a_silent_session_ends_never_early_and_at_the_end_of_a_tick() {
     let mut net = three();
     net.ask(0, "create -e /e").unwrap();
     let (client, gone) = (net.servers(), session(&net, 0));
-    let began = net.now_us;
+    let began = net.now().0;
     net.crash(client);
     net.run_ms(20_000);
     let ended = ended_us(&net, gone).expect("it ended");
@@ -140,7 +140,7 @@ fn a_server_that_asks_in_a_session_that_has_moved_lets_its_client_go() {
     net.run_ms(200);
     assert_eq!(at(&net, 0), followers[1]);
     net.ask(0, "set /p new").unwrap();
-    net.disconnect(client, followers[0]);
+    net.release(client, followers[0]);
     net.run_ms(1_000);
     let moved = |note: &Note| matches!(note, Note::Server(ServerNote::SessionMoved { .. }));
     // The end of the connection may come first. In both cases the write does nothing.

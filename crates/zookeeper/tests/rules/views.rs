@@ -39,7 +39,7 @@ fn a_read_is_local_and_may_be_old_and_sync_brings_it_up() {
     net.tell(1, "get /a");
     net.run_ms(100);
     assert_eq!(net.answer_since(1, from), None, "sync waits for the stream from the leader");
-    net.disconnect(leader, follower);
+    net.release(leader, follower);
     net.run_ms(100);
     assert_eq!(net.answer_since(1, from), Some(Ok(Answer::Done)));
     assert_eq!(&*data(&net.ask(1, "get /a")), "new");

@@ -1,0 +1,26 @@
+//! After a fuzz run of PBFT, every request is answered, although Byzantine replicas remain.
+
+use lab::kit::outputs;
+use lab_pbft::Pbft;
+use lab_pbft::Store;
+
+use super::fuzz;
+
+type Node = pbft::Node<Store>;
+type Output = pbft::Output<Store>;
+
+#[test]
+fn every_request_is_answered() {
+    let (seeds, mut answered) = (test_tier::pick(30, 500), 0);
+    fuzz("pbft", &Pbft, 0..seeds, |mut run| {
+        for client in run.clients() {
+            run.eventually("a client gets its answer", 600, |run| {
+                let client = run.world().process(client).and_then(|it| it.get::<Node>().client());
+                client.is_some_and(|client| client.open().is_none())
+            });
+        }
+        let outputs = outputs(&run.events);
+        answered += outputs.filter(|(_, it)| matches!(it, Output::Answered(..))).count() as u64;
+    });
+    assert!(6 * seeds < answered, "the runs answered only {answered} requests");
+}

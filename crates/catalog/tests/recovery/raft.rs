@@ -1,0 +1,45 @@
+//! Fuzz runs of Raft reach the rare cases of elections, snapshots, reads and membership changes.
+
+use kv::{How, Note, ServerNote};
+use lab::kit::notes;
+use lab_raft::{ClusterConfig, RaftKv};
+use raft::Note as Raft;
+use verify::Named;
+
+use super::{fuzz, missed};
+
+/// The first seed in which an election needs the vote of a non-voter.
+const RARE_SEED: u64 = 496;
+
+/// A case that the coverage goals do not single out, by its note and the settings of its run.
+type Case = (&'static str, fn(&Note, &raft::Config) -> bool);
+
+const CASES: [Case; 7] = [
+    ("snapshot saved", |it, _| matches!(it, Note::Raft(Raft::SavedSnapshot { .. }))),
+    ("snapshot sent", |it, _| matches!(it, Note::Raft(Raft::SentSnapshot { .. }))),
+    ("snapshot extends a log", |it, _| {
+        matches!(it, Note::Raft(Raft::InstalledSnapshot { dropped: 0, .. }))
+    }),
+    ("snapshot replaces a log", |it, _| {
+        matches!(it, Note::Raft(Raft::InstalledSnapshot { dropped: 1.., .. }))
+    }),
+    ("joint configuration in force", |it, _| {
+        matches!(it, Note::Raft(Raft::InForce { joint: true, .. }))
+    }),
+    ("TimeoutNow received", |it, _| matches!(it, Note::Raft(Raft::ReceivedTimeoutNow { .. }))),
+    ("read index without a valid lease", |it, config| {
+        config.lease_drift_permille.is_some()
+            && matches!(it, Note::Server(ServerNote::Read { how: How::ReadIndex, .. }))
+    }),
+];
+
+#[test]
+fn fuzz_runs_reach_the_rare_cases() {
+    let mut open = CASES.to_vec();
+    let report = fuzz("raft", RaftKv::WHICH, (0..150).chain([RARE_SEED]), |run| {
+        let config = &ClusterConfig::of(run.world().config()).store.raft;
+        open.retain(|(_, is_case)| !notes(&run.events).any(|(_, note)| is_case(note, config)));
+    });
+    assert_eq!(open.iter().map(|(name, _)| *name).collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(missed(&report), ["session expired"], "only this takes thousands of seeds");
+}

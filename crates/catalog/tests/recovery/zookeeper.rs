@@ -1,0 +1,95 @@
+//! Fuzz runs of ZooKeeper reach the rare cases, what their clients are told is consistent, and the
+//! ensemble converges after each.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lab::kit::{notes, outputs};
+use lab_zookeeper::ZooKeeper;
+use zab::Zxid;
+use zookeeper::{Answer, Client, Node, Note, Op, Output, Server, SessionState, Stage};
+
+use super::{Recovered, all_equal, fuzz, missed};
+
+/// The coverage goal that takes thousands of seeds.
+const RARE: &str = "back to election: stale leader epoch";
+
+fn servers(run: &Recovered) -> impl Iterator<Item = &Server> {
+    run.nodes().filter_map(Node::server)
+}
+
+/// The clients that have not closed their sessions.
+fn clients(run: &Recovered) -> impl Iterator<Item = &Client> {
+    run.nodes().filter_map(Node::client).filter(|client| client.state() != SessionState::Closed)
+}
+
+/// True if every election or lock that has contenders has a winner.
+fn has_winners(run: &Recovered) -> bool {
+    let contenders = clients(run).filter_map(|client| client.recipe()?.contender());
+    let contenders: Vec<_> = contenders.filter(|it| it.stage != Stage::Released).collect();
+    let is_won = |root| contenders.iter().any(|it| &it.root == root && it.stage == Stage::Acting);
+    contenders.iter().all(|contender| is_won(&contender.root))
+}
+
+fn converges(run: &mut Recovered) {
+    run.eventually("all servers serve one tree, and all clients are connected", 20, |run| {
+        servers(run).all(|server| server.zab().established().is_some())
+            && all_equal(servers(run).map(Server::tree))
+            && clients(run).all(|client| client.state() == SessionState::Connected)
+    });
+    run.eventually("every election and lock has a winner", 20, has_winners);
+}
+
+/// Checks that every acknowledged create was applied, and that no sequential name was given twice.
+/// Returns the number of transactions.
+fn creates_are_applied(run: &Recovered) -> usize {
+    let (mut applied, mut names) = (BTreeSet::from([Zxid(0)]), BTreeSet::new());
+    for (_, output) in outputs(&run.events) {
+        if let Output::Applied { zxid, .. } = output {
+            applied.insert(*zxid);
+        } else if let Output::Answered { outcome: Ok(Answer::Created { path, stat }), .. } = output
+        {
+            assert!(applied.contains(&stat.czxid), "seed {}: {path} is not applied", run.seed);
+            // Other parents may be deleted, which resets their counters.
+            let is_new = !path.as_str().starts_with("/m-") || names.insert(path);
+            assert!(is_new, "seed {}: {path} is created twice", run.seed);
+        }
+    }
+    applied.len() - 1
+}
+
+/// Checks that no client reads an older version of a znode than before in the same session.
+fn reads_are_monotonic(run: &Recovered) {
+    let (mut reading, mut seen) = (BTreeMap::new(), BTreeMap::new());
+    for (client, output) in outputs(&run.events) {
+        if let Output::Turned(SessionState::Lost | SessionState::Closed) = output {
+            seen.retain(|(reader, _), _| *reader != client);
+        } else if let Output::Invoked { cxid, op } = output
+            && let Op::Get { path, .. } = &**op
+        {
+            reading.insert((client, *cxid), path);
+        } else if let Output::Answered { cxid, outcome: Ok(Answer::Data { stat, .. }) } = output {
+            let path = reading[&(client, *cxid)];
+            let before = seen.insert((client, path), stat.mzxid);
+            assert!(before <= Some(stat.mzxid), "seed {}: {client:?} reads {path}", run.seed);
+        }
+    }
+}
+
+#[test]
+fn fuzz_runs_reach_the_rare_cases_and_the_ensemble_converges() {
+    let seeds = test_tier::pick(80, 1_000);
+    let (mut transactions, mut epochs, mut has_truncated) = (0, 0, false);
+    let report = fuzz("zookeeper", &ZooKeeper, 0..seeds, |mut run| {
+        converges(&mut run);
+        reads_are_monotonic(&run);
+        transactions += creates_are_applied(&run) as u64;
+        epochs += u64::from(servers(&run).next().unwrap().zab().current().0);
+        has_truncated |= notes(&run.events)
+            .any(|(_, note)| matches!(note, Note::Zab(zab::Note::Truncated { dropped: 1.., .. })));
+    });
+    assert!(25 * seeds < transactions, "the runs applied only {transactions} transactions");
+    assert!(3 * seeds < epochs, "the runs had only {epochs} epochs");
+    assert!(has_truncated, "no server discarded a transaction");
+    let missed = missed(&report);
+    assert!(missed.iter().all(|goal| *goal == RARE), "{missed:?}");
+}

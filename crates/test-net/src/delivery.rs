@@ -1,0 +1,107 @@
+//! Delivers messages: by a schedule, all at once, or as time passes.
+
+use protocol::{Input, Micros, NodeId, Process};
+
+use crate::{Address, Links, Network, Packet};
+
+impl<P: Process> Network<P> {
+    pub(crate) fn send(&mut self, from: NodeId, to: NodeId, message: P::Message) {
+        let packet = Packet { from, to, message, due: self.after(self.travel) };
+        self.sent.push(packet.clone());
+        if !(self.loses)(&packet) {
+            self.flying.push(packet);
+        }
+    }
+
+    /// Gives a node a message as if another node had sent it.
+    pub fn hand(&mut self, from: impl Address, to: impl Address, message: P::Message) {
+        self.step(to, Input::Message { from: self.id(from), message });
+    }
+
+    /// Lets a message arrive, unless its receiver is down or its link is cut.
+    pub fn deliver(&mut self, Packet { from, to, message, .. }: Packet<P>) {
+        if self.node(to).is_some() && !self.cut.contains(&(from, to)) {
+            self.hand(from, to, message);
+        } else if self.links == Links::Streams {
+            self.flying.retain(|packet| (packet.from, packet.to) != (from, to));
+            self.step(from, Input::Closed { peer: to });
+        }
+    }
+
+    fn deliver_nth(&mut self, index: usize) {
+        let packet = self.flying.remove(index);
+        self.deliver(packet);
+    }
+
+    /// Plays a schedule. `s1>s2` delivers the last message in flight from s1 to s2, if there is
+    /// one; earlier ones stay in flight. `!s2` cuts the power of s2 and starts it again.
+    pub fn play(&mut self, schedule: &str) {
+        for step in schedule.split_whitespace() {
+            if let Some(name) = step.strip_prefix('!') {
+                self.lose_power(name);
+                self.boot(name);
+                continue;
+            }
+            let (from, to) = step.split_once('>').expect("a step is `from>to` or `!node`");
+            let link = (self.id(from), self.id(to));
+            if let Some(index) = self.flying.iter().rposition(|it| (it.from, it.to) == link) {
+                self.deliver_nth(index);
+            }
+        }
+    }
+
+    /// Delivers messages, the oldest first, until none is in flight. No time passes.
+    pub fn settle(&mut self) {
+        for _ in 0..10_000 {
+            if self.flying.is_empty() {
+                return;
+            }
+            self.deliver_nth(0);
+        }
+        panic!("messages go on for ever");
+    }
+
+    /// [`Network::run`] for this many milliseconds.
+    pub fn run_ms(&mut self, millis: u64) {
+        self.run(Micros::from_millis(millis));
+    }
+
+    /// Lets time pass, and handles the messages and timers that become due. Of those that are due
+    /// at the same time, messages come first.
+    pub fn run(&mut self, time: Micros) {
+        let end = Micros(self.now.0 + time.0);
+        loop {
+            let packet = self.next_packet().filter(|(due, _)| *due <= end);
+            let timer = self.next_timer().filter(|(due, ..)| *due <= end);
+            match (packet, timer) {
+                (Some((due, index)), timer) if timer.is_none_or(|(later, ..)| due <= later) => {
+                    self.now = self.now.max(due);
+                    self.deliver_nth(index);
+                }
+                (_, Some((due, node, timer))) => {
+                    self.now = self.now.max(due);
+                    self.machine_mut(node).timers.remove(&timer);
+                    self.step(node, Input::Timer(timer));
+                }
+                (_, None) => break,
+            }
+        }
+        self.now = end;
+    }
+
+    fn next_packet(&self) -> Option<(Micros, usize)> {
+        let is_free = |packet: &Packet<P>| {
+            !self.machine(packet.to).is_paused && !self.held.contains(&(packet.from, packet.to))
+        };
+        let free = self.flying.iter().enumerate().filter(|(_, packet)| is_free(packet));
+        free.map(|(index, packet)| (packet.due, index)).min()
+    }
+
+    fn next_timer(&self) -> Option<(Micros, NodeId, P::Timer)> {
+        let awake = self.nodes().zip(&self.machines).filter(|(_, machine)| !machine.is_paused);
+        let timers = awake.flat_map(|(node, machine)| {
+            machine.timers.iter().map(move |(timer, due)| (*due, node, *timer))
+        });
+        timers.min()
+    }
+}

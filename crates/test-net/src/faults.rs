@@ -1,0 +1,84 @@
+//! The faults that a test can inject, and their repairs.
+
+use protocol::{Input, Micros, Process};
+
+use crate::{Address, Links, Network};
+
+impl<P: Process> Network<P> {
+    /// The process dies; its writes survive.
+    pub fn crash(&mut self, node: impl Address) {
+        let machine = self.machine_mut(node);
+        for (_, record) in machine.unsynced.drain(..) {
+            P::write(&mut machine.disk, record);
+        }
+        self.lose_power(node);
+    }
+
+    /// The process dies, and writes that were not synced are lost.
+    pub fn lose_power(&mut self, node: impl Address) {
+        let outputs = self.outputs.len();
+        self.machine_mut(node).power_off(outputs);
+        self.nodes().for_each(|peer| self.break_stream(node, peer));
+    }
+
+    /// Stops a disk from syncing until [`Network::sync`].
+    pub fn stall(&mut self, node: impl Address) {
+        self.machine_mut(node).is_stalled = true;
+    }
+
+    /// Ends a stall, and makes the writes of the node durable.
+    pub fn sync(&mut self, node: impl Address) {
+        self.machine_mut(node).is_stalled = false;
+        self.flush(self.id(node));
+    }
+
+    /// The messages and timers of a node wait until [`Network::resume`].
+    pub fn pause(&mut self, node: impl Address) {
+        self.machine_mut(node).is_paused = true;
+    }
+
+    /// Ends a pause.
+    pub fn resume(&mut self, node: impl Address) {
+        self.machine_mut(node).is_paused = false;
+    }
+
+    /// Sets the wall clock of a node ahead.
+    pub fn skew(&mut self, node: impl Address, ahead: Micros) {
+        self.machine_mut(node).skew = ahead;
+    }
+
+    /// Cuts all links of a node until [`Network::heal`].
+    pub fn isolate(&mut self, node: impl Address) {
+        let node = self.id(node);
+        for peer in self.nodes().filter(|peer| *peer != node) {
+            self.cut.extend([(node, peer), (peer, node)]);
+            self.break_stream(node, peer);
+        }
+    }
+
+    /// Repairs all cut links.
+    pub fn heal(&mut self) {
+        self.cut.clear();
+    }
+
+    /// The messages from one node to another wait until [`Network::release`].
+    pub fn hold(&mut self, from: impl Address, to: impl Address) {
+        self.held.insert((self.id(from), self.id(to)));
+    }
+
+    /// Lets held messages travel on.
+    pub fn release(&mut self, from: impl Address, to: impl Address) {
+        self.held.remove(&(self.id(from), self.id(to)));
+    }
+
+    /// Loses the messages between two nodes and tells both, if links are streams.
+    pub fn break_stream(&mut self, one: impl Address, other: impl Address) {
+        if self.links == Links::Streams {
+            let ends = [(self.id(one), self.id(other)), (self.id(other), self.id(one))];
+            self.flying.retain(|packet| !ends.contains(&(packet.from, packet.to)));
+            for (end, peer) in ends {
+                self.step(end, Input::Closed { peer });
+            }
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! A small network in which the tests of a core run its nodes, without the simulator.
+//!
+//! A message waits until the test delivers it ([`Network::play`], [`Network::settle`]) or lets time
+//! pass ([`Network::run`]). A disk syncs at once unless it is stalled. Nothing fails unless the test
+//! says so: random faults are the job of the fuzzer.
+
+use std::collections::BTreeSet;
+
+use protocol::{Micros, NodeId, Process, Span};
+
+mod delivery;
+mod faults;
+mod machine;
+
+use machine::Machine;
+
+/// How messages travel.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Links {
+    /// Each message by itself.
+    Datagrams,
+    /// In order. A crash or a cut breaks the stream, and both ends are told.
+    Streams,
+}
+
+impl Links {
+    /// How long a message travels, unless a test sets [`Network::travel`].
+    pub const fn travel(self) -> Micros {
+        Micros::from_millis(match self {
+            Self::Datagrams => 10,
+            Self::Streams => 1,
+        })
+    }
+}
+
+/// A message that was sent.
+#[derive(Clone, Debug)]
+pub struct Packet<P: Process> {
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// The content.
+    pub message: P::Message,
+    /// When it arrives if time passes.
+    pub due: Micros,
+}
+
+/// A node as a test refers to it: by its id, by the number in its id, or by its name.
+pub trait Address: Copy {
+    /// The id of the node, given the names of all nodes.
+    fn resolve(self, names: &[String]) -> NodeId;
+}
+
+impl Address for NodeId {
+    fn resolve(self, _: &[String]) -> NodeId {
+        self
+    }
+}
+
+impl Address for u8 {
+    fn resolve(self, _: &[String]) -> NodeId {
+        NodeId(self)
+    }
+}
+
+impl Address for &str {
+    fn resolve(self, names: &[String]) -> NodeId {
+        let found = (0..).map(NodeId).zip(names).find(|(_, name)| *name == self);
+        found.unwrap_or_else(|| panic!("no node is called {self}")).0
+    }
+}
+
+/// Creates a process from its id, its disk and the number of its earlier starts.
+type Boot<P> = Box<dyn Fn(NodeId, &<P as Process>::Disk, u32) -> P>;
+type Filter<P> = Box<dyn Fn(&Packet<P>) -> bool>;
+
+/// Nodes with their disks and timers, the messages between them, and a record of all that they did.
+pub struct Network<P: Process> {
+    /// How long a message travels. Streams stay in order only if this is constant.
+    pub travel: Span,
+    /// Selects the messages that are lost when they are sent.
+    pub loses: Filter<P>,
+    /// The messages in flight, in the order in which they were sent.
+    pub flying: Vec<Packet<P>>,
+    /// All messages that were sent, in order.
+    pub sent: Vec<Packet<P>>,
+    /// All notes, in order.
+    pub notes: Vec<(Micros, NodeId, P::Note)>,
+    /// All outputs, in order.
+    pub outputs: Vec<(Micros, NodeId, P::Output)>,
+    links: Links,
+    names: Vec<String>,
+    machines: Vec<Machine<P>>,
+    boot: Boot<P>,
+    cut: BTreeSet<(NodeId, NodeId)>,
+    held: BTreeSet<(NodeId, NodeId)>,
+    now: Micros,
+    rng: u64,
+}
+
+impl<P: Process> Network<P> {
+    /// Starts groups of nodes: `[("s", 3), ("c", 1)]` are s1, s2, s3 and c1, with the ids 0 to 3.
+    pub fn new(
+        links: Links,
+        groups: &[(&str, u64)],
+        boot: impl Fn(NodeId, &P::Disk, u32) -> P + 'static,
+    ) -> Self {
+        let names: Vec<String> = groups
+            .iter()
+            .flat_map(|(prefix, count)| (1..=*count).map(move |nth| format!("{prefix}{nth}")))
+            .collect();
+        let mut network = Self {
+            travel: Span::exactly(links.travel()),
+            loses: Box::new(|_| false),
+            flying: Vec::new(),
+            sent: Vec::new(),
+            notes: Vec::new(),
+            outputs: Vec::new(),
+            links,
+            machines: names.iter().map(|_| Machine::default()).collect(),
+            names,
+            boot: Box::new(boot),
+            cut: BTreeSet::new(),
+            held: BTreeSet::new(),
+            now: Micros(0),
+            rng: 7,
+        };
+        network.nodes().for_each(|node| network.boot(node));
+        network
+    }
+
+    /// Draws other timeouts and travel times from now on.
+    pub const fn reseed(&mut self, seed: u64) {
+        self.rng = seed;
+    }
+
+    /// The id of a node.
+    pub fn id(&self, node: impl Address) -> NodeId {
+        node.resolve(&self.names)
+    }
+
+    /// The ids of all nodes.
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> + use<P> {
+        (0..).map(NodeId).take(self.machines.len())
+    }
+
+    /// The time since the start.
+    pub const fn now(&self) -> Micros {
+        self.now
+    }
+
+    /// The messages from one node to another so far, in order.
+    pub fn between(&self, from: impl Address, to: impl Address) -> Vec<P::Message> {
+        let link = (self.id(from), self.id(to));
+        let between = self.sent.iter().filter(|packet| (packet.from, packet.to) == link);
+        between.map(|packet| packet.message.clone()).collect()
+    }
+
+    /// The notes of a node, in order.
+    pub fn notes_of(&self, node: impl Address) -> impl Iterator<Item = &P::Note> {
+        let node = self.id(node);
+        self.notes.iter().filter(move |(_, by, _)| *by == node).map(|(.., note)| note)
+    }
+
+    /// True if a node has made such a note.
+    pub fn noted(&self, node: impl Address, wanted: impl Fn(&P::Note) -> bool) -> bool {
+        self.notes_of(node).any(wanted)
+    }
+
+    /// The outputs of a node, in order, from this index of [`Network::outputs`] on.
+    pub fn outputs_of(&self, node: impl Address, from: usize) -> impl Iterator<Item = &P::Output> {
+        let node = self.id(node);
+        self.outputs[from..].iter().filter(move |(_, by, _)| *by == node).map(|(.., it)| it)
+    }
+
+    /// A time within the span from now, drawn with `SplitMix64` (Steele and others).
+    fn after(&mut self, span: Span) -> Micros {
+        self.rng = self.rng.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mut mixed = (self.rng ^ (self.rng >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        Micros(self.now.0 + span.min.0 + (mixed ^ (mixed >> 31)) % (span.max.0 - span.min.0 + 1))
+    }
+}
