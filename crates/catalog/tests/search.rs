@@ -10,6 +10,39 @@ fn finish(begun: Begun) -> (Progress, Option<Counterexample>) {
     (search.advance(u64::MAX), search.found().cloned())
 }
 
+/// For each system, the number of states in a model that can be checked completely. That is the
+/// default model, unless commands are given: then these replace its own, and disks are fast.
+const COMPLETE: [(&str, &[&str], u64); 8] = [
+    ("raft", &[], 8_329),
+    ("zookeeper", &[], 2_075_470),
+    ("paxos", &[], 12_832_583),
+    ("multipaxos", &["s1 prepare", "c1 put x 1 to s1", "s2 prepare"], 2_597_818),
+    ("pbft", &["s4 byzantine silent", "c1 put x 1"], 83_962),
+    ("etcd", &[], 3_968),
+    ("redis", &[], 96_657),
+    ("registry", &[], 10_065),
+];
+
+/// The default tier stops each check after 10,000 states.
+#[test]
+fn a_complete_model_check_of_every_system_finds_no_violation() {
+    for system in SYSTEMS {
+        let name = system.name;
+        let (_, commands, all) = *COMPLETE.iter().find(|it| it.0 == name).expect(name);
+        let checker = system.search.expect(name);
+        let (run, mut bounds) = (checker.usual)(None);
+        if !commands.is_empty() {
+            bounds.workload = commands.iter().map(ToString::to_string).collect();
+            bounds.disks = Disks::Fast;
+        }
+        bounds.states = pick(10_000, bounds.states);
+        let (progress, found) = finish((checker.begin)(&run, &bounds));
+        let end = if all < bounds.states { End::Complete } else { End::States };
+        let expected = (all.min(bounds.states), Some(end), None);
+        assert_eq!((progress.states, progress.end, found), expected, "{name}");
+    }
+}
+
 /// Raft and ZooKeeper compare their findings with scripts, in their own tests.
 #[test]
 fn a_search_finds_the_flaws_that_say_so_and_its_run_violates_the_same_property() {

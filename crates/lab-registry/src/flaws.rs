@@ -18,7 +18,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         source: "Das, Gupta and Motivala, SWIM §4.2 (incarnation numbers)",
         breaks: &[NO_RESURRECTION],
         needs: &[SINGLE],
-        searched: false,
+        searched: true,
     },
     Flaw {
         name: "silent-recovery",
@@ -78,7 +78,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         source: "Consul documentation, Blocking queries",
         breaks: &[MONOTONIC_READS],
         needs: &[SINGLE],
-        searched: false,
+        searched: true,
     },
     Flaw {
         name: "merge-lists",

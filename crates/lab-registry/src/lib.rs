@@ -12,6 +12,7 @@ mod history;
 mod invariants;
 mod message;
 mod metrics;
+mod model_check;
 mod nodes;
 mod note;
 mod scenarios;

@@ -2,6 +2,7 @@
 
 use lab::fuzz::Fuzzer;
 use lab::kit::AsFacts;
+use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
 use saved::{SavedRun, Setting};
 
@@ -21,7 +22,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     has_tree: false,
     has_leader: false,
     fuzz: Some(Fuzzer::of::<Registry>(FUZZ.goals, FUZZ.stalls)),
-    search: None,
+    search: Some(ModelChecker::of::<Registry>()),
     trace: Some(lab::trace::write::<AsFacts<Registry>>),
     history: None,
     replay: None,

@@ -5,8 +5,9 @@ use std::rc::Rc;
 
 use etcd::{ClientTimer, MemberTimer};
 use lab::kit::{
-    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, NoteData,
-    Presentation, Protocol, Roster, Seen, Sentences, Settings, Spec, SystemRef, TimerSpec,
+    self, Cluster, CommandLine, Config, Data, Description, Fields, Fuzzing, Memo, ModelChecking,
+    NoteData, Presentation, Protocol, Roster, Seen, Sentences, Settings, Spec, SystemRef,
+    TimerSpec,
 };
 use lab::{
     Counter, FactGroup, MarkKind, MessageView, Narration, NodeView, RequestEvent, Status, Texts,
@@ -189,6 +190,10 @@ impl Description for Registry {
         totals: &mut [u64],
     ) {
         metrics::count(world, seen.own.get().unwrap_or(&History::default()), events, totals);
+    }
+
+    fn model_checking(&self) -> Option<&dyn ModelChecking> {
+        Some(self)
     }
 
     fn fuzzing(&self) -> Option<&dyn Fuzzing> {

@@ -3,6 +3,8 @@
 //! It judges effects, such as a lost message or a late timer, and not faults. So a fault that
 //! touches nothing relevant excuses nothing.
 
+use std::hash::{Hash, Hasher};
+
 use lab::kit::Cluster;
 use protocol::{Micros, NodeId};
 use registry::{CallerNote, Config, Note, ServerNote};
@@ -50,13 +52,21 @@ impl Disturbance {
 }
 
 /// The last disturbances of a run.
-#[derive(Clone, Default, Hash)]
+#[derive(Clone, Default)]
 pub(super) struct Disturbances {
     /// The last decision not to evict. It is the better explanation, so it is kept apart.
     suspension: Option<(Micros, Disturbance)>,
     other: Option<(Micros, Disturbance)>,
     /// The next timer of a server or a caller. A step after that time shows that it was late.
     next_timer: Option<(Micros, NodeId)>,
+}
+
+/// For model checks. Time stands still in them, so no timer is ever late.
+impl Hash for Disturbances {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        let Self { suspension, other, next_timer: _ } = self;
+        (suspension, other).hash(hasher);
+    }
 }
 
 impl Disturbances {

@@ -1,0 +1,34 @@
+//! The default model checks. Time stands still in them, so no lease expires: they test the order of
+//! registrations, deregistrations and replies, and leave eviction to the fuzzer.
+
+use lab::kit::{self, ModelChecking, Search};
+use registry::Backend;
+
+use crate::nodes;
+use crate::system::Registry;
+
+/// One instance registers, sends a heartbeat and deregisters, while a caller polls and retries.
+const LIFECYCLE: Search = Search {
+    settings: &[("instances", "1"), ("callers", "1"), ("request-interval", "off")],
+    workload: &["i1 heartbeat", "i1 deregister"],
+    timeouts: &[("poll", 1), ("registry-timeout", 1)],
+    duplicates: 1,
+    ..Search::PLAIN
+};
+
+impl ModelChecking for Registry {
+    fn searches(&self) -> &'static [Search] {
+        &[
+            LIFECYCLE,
+            Search { flaw: "heartbeat-resurrects", ..LIFECYCLE },
+            Search { flaw: "late-reply", ..LIFECYCLE },
+        ]
+    }
+
+    /// An etcd lease is a timer. It could expire at any step, and evict a live instance.
+    fn needs_clock(&self, config: &kit::Config) -> Option<&'static str> {
+        (nodes::config(config).backend == Backend::Consistent).then_some(
+            "Setting “backend”: etcd's leases run by the clock, which a model check does not advance",
+        )
+    }
+}
