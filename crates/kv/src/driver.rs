@@ -144,9 +144,7 @@ impl<M: StateMachine, R> Driver<M, R> {
         let mut inner = Nested::within(out);
         let result = method(&mut self.raft, &mut inner);
         let outputs = inner.into_outputs();
-        if self.outputs.is_empty() {
-            self.outputs = outputs.into();
-        } else {
+        if !outputs.is_empty() {
             self.outputs.extend(outputs);
         }
         result

@@ -213,13 +213,13 @@ impl<S: SystemView> RunController<S> {
 
     /// Makes the next step due by `until`, or shows the next text of the script.
     fn turn_or_text(&mut self, until: Micros) -> Option<Turn<S>> {
-        let (digest, done) = (self.world().digest().short(), self.run.interventions_done());
+        let (digest, done) = (self.world().digest(), self.run.interventions_done());
         if let Some(first) = self.event_log.forget() {
             self.told_from = first;
         }
         let turn = self.event_log.take_in(|events| self.run.turn(&self.plan, until, events));
         if self.run.interventions_done() > done {
-            self.compare_recorded_digest(done, digest);
+            self.compare_recorded_digest(done, digest.short());
         }
         let turn = turn?;
         if let Turn::Step(step) = &turn {
@@ -232,11 +232,12 @@ impl<S: SystemView> RunController<S> {
     fn keep(&mut self, step: &Step<S::Node>) {
         let number = self.steps();
         let mark = self.tell(step, number);
-        if number > self.trail.len() {
+        let is_new = number > self.trail.len();
+        if is_new {
             self.recorder.pass(step.at, &self.counts);
         }
-        self.counts.take_in(&self.run, self.event_log.fresh_events(), mark);
-        if number > self.trail.len() {
+        self.counts.take_in(&self.run, step.choice.node(), self.event_log.fresh_events(), mark);
+        if is_new {
             let nth = self.world().nth();
             self.trail.push(Trace::of(step, nth, mark.map_or(0, code)));
             if matches!(mark, Some(MarkKind::Role | MarkKind::Fault | MarkKind::Healed)) {
@@ -250,7 +251,7 @@ impl<S: SystemView> RunController<S> {
     /// The size of a checkpoint now, in those of a small cluster. Nodes keep state about each
     /// other, and every checkpoint has a copy of all messages that wait.
     fn checkpoint_weight(&self) -> usize {
-        let nodes = usize::from(S::nodes(self.world().config()));
+        let nodes = self.world().node_count();
         1 + nodes * nodes / 64 + self.world().in_flight() / 256
     }
 

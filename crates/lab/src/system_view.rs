@@ -80,8 +80,8 @@ pub trait SystemView: Subject {
     fn has_leader(_: &Self::Config) -> bool {
         true
     }
-    /// How many entries of its log some server knows to be committed. None if the system has no log.
-    fn committed(_: &World<Self>) -> Option<u64> {
+    /// How many entries of its log a node knows to be committed. None if it is down or has no log.
+    fn committed(_: &World<Self>, _: NodeId) -> Option<u64> {
         None
     }
     /// How long a server waits for its leader at least, before it wants another one.

@@ -120,9 +120,13 @@ impl<E: Clone + Eq> Log<E> {
     }
 
     /// Appends the entries of a slice from its `nth` on, counted from 0. If both share a line, and
-    /// the slice continues where this log ends, nothing is copied or compared.
+    /// the slice continues where this log ends, nothing is copied or compared. An empty log joins
+    /// the line of its first entries.
     pub fn extend(&mut self, slice: &Slice<E>, nth: u64) {
         let from = slice.before + nth;
+        if from == 0 && self.is_empty() {
+            self.line = Rc::clone(&slice.line);
+        }
         if from == self.len && Rc::ptr_eq(&self.line, &slice.line) {
             self.len = self.len.max(slice.end);
             return;
@@ -143,6 +147,14 @@ impl<E: Clone + Eq> Log<E> {
     /// Do both have the same line and length? Then they are equal. Otherwise they may still be.
     pub fn is_same(&self, other: &Self) -> bool {
         (self.start, self.len) == (other.start, other.len) && Rc::ptr_eq(&self.line, &other.line)
+    }
+
+    /// Whether both have an entry at this index, and it is the same. Compacted entries count too.
+    pub fn agrees_at(&self, other: &Self, index: u64) -> bool {
+        let at = || position(index - 1);
+        (1..=self.len.min(other.len)).contains(&index)
+            && (Rc::ptr_eq(&self.line, &other.line)
+                || self.line.borrow().get(at()) == other.line.borrow().get(at()))
     }
 
     /// The number of leading entries that are the same in both, compacted ones included.
@@ -301,6 +313,32 @@ mod tests {
         );
         assert_eq!(log.range(2, 9), [8, 9]);
         assert_eq!(log.range(3, 2), []);
+    }
+
+    #[test]
+    fn an_empty_log_shares_its_first_entries_until_it_differs() {
+        let (mut leader, mut follower) = (log([7, 8, 9]), Log::default());
+        follower.extend(&leader.slice(1, 3), 0);
+        assert!(follower.is_same(&leader));
+        follower.truncate(1);
+        follower.push(5);
+        leader.push(10);
+        assert_eq!((follower.range(1, 9), leader.range(1, 9)), (vec![7, 5], vec![7, 8, 9, 10]));
+
+        let mut late = Log::default();
+        late.extend(&leader.slice(1, 3), 1);
+        assert_eq!(late, log([8, 9]));
+    }
+
+    #[test]
+    fn logs_agree_where_both_have_the_same_entry() {
+        let mut long = log([7, 8, 9]);
+        let mut short = long.clone();
+        short.truncate(2);
+        long.compact(1);
+        let agreement = |other: &Log<u32>| [0, 1, 2, 3, 4].map(|at| long.agrees_at(other, at));
+        assert_eq!(agreement(&short), [false, true, true, false, false]);
+        assert_eq!(agreement(&log([7, 5, 9, 1])), [false, true, false, true, false]);
     }
 
     #[test]

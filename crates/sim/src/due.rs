@@ -60,41 +60,96 @@ impl Due {
 }
 
 /// The queue. Time and entry are packed into one number, so that one comparison orders them.
+///
+/// A small cluster has few entries, and a sorted list of them is quicker than a heap.
 #[derive(Debug, Default)]
-pub(crate) struct Queue(BinaryHeap<Reverse<u128>>);
+pub(crate) struct Queue {
+    /// Up to [`Self::FEW`] entries, the earliest last.
+    few: Vec<u128>,
+    /// The entries that came while `few` was full.
+    more: BinaryHeap<Reverse<u128>>,
+}
 
 impl Clone for Queue {
     fn clone(&self) -> Self {
-        Self(self.0.clone())
+        Self { few: self.few.clone(), more: self.more.clone() }
     }
 
     fn clone_from(&mut self, from: &Self) {
-        self.0.clone_from(&from.0);
+        self.few.clone_from(&from.few);
+        self.more.clone_from(&from.more);
     }
 }
 
 impl Queue {
+    const FEW: usize = 24;
+
     #[inline]
     pub(crate) fn push(&mut self, at: Micros, due: Due) {
-        self.0.push(Reverse(u128::from(at.0) << 64 | u128::from(due.packed())));
+        let entry = u128::from(at.0) << 64 | u128::from(due.packed());
+        let mut place = self.few.len();
+        if place == Self::FEW {
+            return self.more.push(Reverse(entry));
+        }
+        self.few.push(entry);
+        while 0 < place && self.few[place - 1] < entry {
+            self.few[place] = self.few[place - 1];
+            place -= 1;
+        }
+        self.few[place] = entry;
+    }
+
+    #[inline]
+    fn first(&self) -> Option<u128> {
+        let few = self.few.last().copied();
+        self.more.peek().map_or(few, |Reverse(more)| Some(few.map_or(*more, |few| few.min(*more))))
     }
 
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "each half is as wide as it was packed")]
     pub(crate) fn peek(&self) -> Option<(Micros, Due)> {
-        let Reverse(both) = self.0.peek()?;
-        Some((Micros((both >> 64) as u64), Due::unpacked(*both as u64)))
+        let both = self.first()?;
+        Some((Micros((both >> 64) as u64), Due::unpacked(both as u64)))
     }
 
     /// Is this the next entry?
     #[inline]
     #[expect(clippy::cast_possible_truncation, reason = "the lower half is what was packed")]
     pub(crate) fn is_next(&self, due: Due) -> bool {
-        self.0.peek().is_some_and(|Reverse(both)| *both as u64 == due.packed())
+        self.first().is_some_and(|both| both as u64 == due.packed())
     }
 
     #[inline]
     pub(crate) fn pop(&mut self) {
-        self.0.pop();
+        if self.more.is_empty() || self.first().as_ref() == self.few.last() {
+            self.few.pop();
+        } else {
+            self.more.pop();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::chance::{Purpose, draw};
+
+    #[test]
+    fn the_earliest_entry_is_next_however_many_there_are() {
+        let (mut queue, mut expected) = (Queue::default(), Vec::new());
+        // The queue grows to many times `FEW`, and then runs empty.
+        for nth in 0..2_000 {
+            let bits = draw(1, Purpose::Delay, nth, 0);
+            if nth < 1_000 && !bits.is_multiple_of(3) {
+                let (at, node) = (Micros(bits % 50), NodeId(u8::from(bits.is_multiple_of(7))));
+                queue.push(at, Due::Sync(node));
+                expected.push((at, node));
+                expected.sort_unstable_by_key(|entry| Reverse(*entry));
+            } else {
+                assert_eq!(queue.peek(), expected.pop().map(|(at, node)| (at, Due::Sync(node))));
+                queue.pop();
+            }
+        }
+        assert_eq!(queue.peek(), None);
     }
 }

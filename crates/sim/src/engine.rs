@@ -198,6 +198,11 @@ impl<P: Process> Engine<P> {
             && self.packets.iter().all(|(_, packet)| is_free(packet))
     }
 
+    /// How many nodes there are.
+    pub const fn node_count(&self) -> usize {
+        self.hosts.len()
+    }
+
     /// All machines, by their numbers.
     pub fn hosts(&self) -> impl Iterator<Item = (NodeId, &Host<P>)> {
         (0..).map(NodeId).zip(self.hosts.iter()).inspect(|(node, _)| self.reads.machine(*node))

@@ -39,16 +39,17 @@ pub struct Trace {
 impl Trace {
     /// The step as history keeps it; `nth` counts it within its moment.
     pub fn of<P: Process>(step: &Step<P>, nth: u32, mark: u8) -> Self {
-        let (kind, node) = match &step.choice {
-            Choice::Start(node) => (Kind::Start, *node),
-            Choice::Deliver(id) => (Kind::Deliver, id.to()),
-            Choice::Sync(node) => (Kind::Sync, *node),
-            Choice::Expire(node, _) => (Kind::Expire, *node),
-            Choice::Close(node, _) => (Kind::Close, *node),
-            Choice::Command(node, _) => (Kind::Command, *node),
-            Choice::Fault(_) => (Kind::Fault, NodeId(u8::MAX)),
+        let kind = match &step.choice {
+            Choice::Start(_) => Kind::Start,
+            Choice::Deliver(_) => Kind::Deliver,
+            Choice::Sync(_) => Kind::Sync,
+            Choice::Expire(..) => Kind::Expire,
+            Choice::Close(..) => Kind::Close,
+            Choice::Command(..) => Kind::Command,
+            Choice::Fault(_) => Kind::Fault,
         };
-        Self { at: step.at.0, nth, kind, node: node.0, mark }
+        let node = step.choice.node().map_or(u8::MAX, |node| node.0);
+        Self { at: step.at.0, nth, kind, node, mark }
     }
 
     /// When it happened.
@@ -179,7 +180,7 @@ impl<T: Clone> Checkpoints<T> {
 
     /// Forgets every state after so many steps.
     pub fn truncate(&mut self, steps: u64) {
-        self.list.retain(|(at, _)| *at <= steps);
+        self.list.truncate(self.list.partition_point(|(at, _)| *at <= steps));
         self.weights.truncate(self.list.len());
     }
 

@@ -126,9 +126,9 @@ impl<P: Process> Engine<P> {
 
     /// Removes the input of an outdated queue entry from its line.
     pub(crate) fn leave_line_late(&mut self, at: Micros, due: Due) {
-        let line = &mut self.hosts[usize::from(due.node().0)].line;
-        if line.came(due, at).is_some() {
-            line.leave(due);
+        let node = usize::from(due.node().0);
+        if self.hosts[node].line.came(due, at).is_some() {
+            self.hosts[node].line.leave(due);
         }
     }
 

@@ -87,6 +87,21 @@ pub enum Choice<P: Process> {
     Fault(Box<Fault>),
 }
 
+impl<P: Process> Choice<P> {
+    /// The node that takes this step. None for a fault, which may affect any.
+    pub const fn node(&self) -> Option<NodeId> {
+        match self {
+            Self::Deliver(id) => Some(id.to()),
+            Self::Start(node)
+            | Self::Sync(node)
+            | Self::Expire(node, _)
+            | Self::Close(node, _)
+            | Self::Command(node, _) => Some(*node),
+            Self::Fault(_) => None,
+        }
+    }
+}
+
 /// A choice and its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step<P: Process> {

@@ -77,6 +77,21 @@ const ROWS: &[Row] = &[
         budget: "one digest",
         read: || Ok(Reading::Elsewhere("checked by the end-to-end tests")),
     },
+    Row {
+        what: "a run 10x as long: any system, any lasting fault",
+        budget: "12x",
+        read: || Ok(Reading::Elsewhere("checked by the growth tests of `synod-catalog`")),
+    },
+    Row {
+        what: "`cargo xtask serve` on a bare machine, until the page is up",
+        budget: "5 min",
+        read: || Ok(Reading::Elsewhere("not measured here: time it in a fresh checkout")),
+    },
+    Row {
+        what: "`.ci/run`",
+        budget: "45 min",
+        read: || Ok(Reading::Elsewhere("not measured here: time it in a fresh checkout")),
+    },
 ];
 
 /// What stands on the module that the engine's own rows build.

@@ -7,7 +7,7 @@ mod reads;
 use std::rc::Rc;
 
 use lab::kit::{Cluster, Node};
-use raft_view::{Changes, touched_server};
+use raft_view::{Changes, LOG, OUTPUT, touched_server};
 use sim::{Event, World};
 use verify::{ChangeSet, Monitor};
 
@@ -56,10 +56,14 @@ pub(crate) struct Observed {
 impl Observed {
     /// Records a step, and returns the parts of the state that it changed.
     pub(crate) fn step(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> ChangeSet {
-        let server = touched_server::<RaftKv>(world, events).map(|(_, raft)| raft);
-        AckedWrites::observe(&mut self.acked_writes, server, events);
+        let changed = self.changes.of_step(world, events);
+        // A server answers a write when it applies it or, with an injected bug, appends it.
+        if changed.meets(OUTPUT.and(LOG)) {
+            let server = touched_server::<RaftKv>(world, events).map(|(_, raft)| raft);
+            AckedWrites::observe(&mut self.acked_writes, server, events);
+        }
         self.has_duplicates |=
             events.iter().any(|it| matches!(it, Event::Sent(id) if 0 < id.copy()));
-        self.changes.of_step(world, events)
+        changed
     }
 }

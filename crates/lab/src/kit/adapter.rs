@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use protocol::{Clock, Effects, Input, NodeId, Now, Process, Span, WriteId};
 
+use super::value::TimerLabel;
 use super::{Config, Disk, Message, Node, Roster, Settings, SystemRef, Timer, Value};
 
 /// The typed part of a system: how its nodes are built.
@@ -35,27 +36,25 @@ pub trait Protocol: 'static {
 /// A timer of a protocol, with its name in scripts.
 #[derive(Clone, Copy, Debug)]
 pub struct TimerSpec<T> {
-    name: &'static str,
     pub(super) timer: T,
-    code: &'static [u64],
-    is_dial: bool,
+    label: TimerLabel,
 }
 
 impl<T: Copy> TimerSpec<T> {
     /// A timer that is drawn as a dial.
     pub const fn dial(name: &'static str, timer: T) -> Self {
-        Self { name, timer, code: &[], is_dial: true }
+        Self { timer, label: TimerLabel { name, code: &[], is_dial: true } }
     }
 
     /// A routine timer that is not drawn.
     pub const fn hidden(name: &'static str, timer: T) -> Self {
-        Self { is_dial: false, ..Self::dial(name, timer) }
+        Self { timer, label: TimerLabel { name, code: &[], is_dial: false } }
     }
 
     /// Puts this code into digests in place of the timer's index, to keep published digests.
     #[must_use]
     pub const fn digested_as(self, code: &'static [u64]) -> Self {
-        Self { code, ..self }
+        Self { label: TimerLabel { code, ..self.label }, ..self }
     }
 }
 
@@ -111,9 +110,9 @@ impl<T: Protocol> Adapter for T {
 
 /// The timer with this place.
 fn timer<T: Protocol>(place: usize) -> Timer {
-    let TimerSpec { name, code, is_dial, .. } = T::TIMERS[place];
+    let label = &T::TIMERS[place].label;
     let place = u8::try_from(place).expect("a system has few timers");
-    Timer { place, name, code, is_dial }
+    Timer { place, label }
 }
 
 /// An input as its system knows it.

@@ -58,7 +58,7 @@ impl Config {
     }
 
     /// A command as the simulator knows it.
-    pub fn command(&self, command: impl Encoded + 'static) -> Box<Message> {
+    pub fn command(&self, command: impl Encoded) -> Box<Message> {
         Box::new(Message::encoded(self.which, command))
     }
 
@@ -212,11 +212,11 @@ impl SystemView for Cluster {
     }
 
     fn timer(timer: Timer) -> &'static str {
-        timer.name
+        timer.name()
     }
 
     fn is_dial(timer: Timer) -> bool {
-        timer.is_dial
+        timer.label.is_dial
     }
 
     fn tree(scene: impl FnOnce() -> Scene, look: &TreeLook) -> Option<TreeView> {
@@ -235,10 +235,8 @@ impl SystemView for Cluster {
         config.which.leader(config).is_some()
     }
 
-    fn committed(world: &World<Self>) -> Option<u64> {
-        let log = world.config().which.log()?;
-        let nodes = world.hosts().filter_map(|(node, _)| world.process(node));
-        nodes.filter_map(|node| log.committed(node)).max()
+    fn committed(world: &World<Self>, node: NodeId) -> Option<u64> {
+        world.config().which.log()?.committed(world.process(node)?)
     }
 
     fn election_timeout(config: &Config) -> Option<Micros> {

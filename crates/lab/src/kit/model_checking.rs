@@ -63,11 +63,11 @@ impl Searched for Cluster {
     }
 
     fn timer_name(timer: Timer) -> &'static str {
-        timer.name
+        timer.name()
     }
 
     fn timer_names(config: &Config) -> Vec<&'static str> {
-        config.which.timers().iter().map(|timer| timer.name).collect()
+        config.which.timers().iter().map(|timer| timer.name()).collect()
     }
 
     fn needs_clock(config: &Config) -> Option<&'static str> {

@@ -33,23 +33,28 @@ impl RoleWord {
 /// be a role, because keys and values may be any words.
 pub(super) fn resolve(world: &World<Cluster>, words: &str) -> Result<String, ActionError> {
     let Config { roster, which, .. } = world.config();
-    let list: Vec<&str> = words.split_whitespace().collect();
-    let is_command = list.first().is_some_and(|name| roster.node(name).is_some());
-    let mut named = Vec::new();
-    for (at, word) in list.iter().enumerate() {
-        let may_be_role = !is_command || at > 0 && list[at - 1] == "to";
-        let own = which.spec().role_words.iter().find(|own| own.word == *word);
-        match own {
-            Some(own) if may_be_role => {
-                named.push(roster.name((own.find)(world).ok_or_else(|| waits_for(word))?));
-            }
-            None if may_be_role && ROLES.contains(word) => {
-                named.extend(shared(world, word)?.into_iter().map(|node| roster.name(node)));
-            }
-            Some(_) | None => named.push((*word).to_owned()),
+    let mut list = words.split_whitespace().peekable();
+    let is_command = list.peek().is_some_and(|name| roster.node(name).is_some());
+    let mut named = String::with_capacity(words.len() + 1);
+    let mut add = |word: &str| {
+        named.push_str(word);
+        named.push(' ');
+    };
+    let mut before = "";
+    for word in list {
+        if is_command && before != "to" {
+            add(word);
+        } else if let Some(own) = which.spec().role_words.iter().find(|own| own.word == word) {
+            add(&roster.name((own.find)(world).ok_or_else(|| waits_for(word))?));
+        } else if ROLES.contains(&word) {
+            shared(world, word)?.into_iter().for_each(|node| add(&roster.name(node)));
+        } else {
+            add(word);
         }
+        before = word;
     }
-    Ok(named.join(" "))
+    named.pop();
+    Ok(named)
 }
 
 fn waits_for(role: &str) -> ActionError {

@@ -98,9 +98,9 @@ fn plain_choice(config: &Config, words: &str) -> Result<Choice<Node>, ActionErro
         ["ring"] => fault(Fault::Ring(servers())),
         ["timeout", name, timer] => {
             let timers = which.timers();
-            let known = timers.iter().find(|known| known.name == timer);
+            let known = timers.iter().find(|known| known.name() == timer);
             let timer = known.ok_or_else(|| {
-                let names: Vec<&str> = timers.iter().map(|timer| timer.name).collect();
+                let names: Vec<&str> = timers.iter().map(|timer| timer.name()).collect();
                 let names = names.join(", ");
                 ActionError::Never(format!("Unknown timer “{timer}” (choose from {names})"))
             })?;
@@ -121,7 +121,7 @@ pub(super) fn words(config: &Config, choice: &Choice<Node>) -> String {
         Choice::Sync(node) => format!("sync {}", name(*node)),
         Choice::Close(end, peer) => format!("close {} {}", name(*end), name(*peer)),
         Choice::Expire(node, timer) => {
-            format!("timeout {} {}", name(*node), timer.name)
+            format!("timeout {} {}", name(*node), timer.name())
         }
         Choice::Deliver(id) => format!("deliver {}", fault_words::show_packet(*id, &name)),
         Choice::Fault(fault) => fault_words::show(fault, &name),

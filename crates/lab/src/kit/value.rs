@@ -34,6 +34,12 @@ pub struct Disk(Option<Value<dyn Hashed>>);
 #[derive(Clone, Copy, Debug)]
 pub struct Timer {
     pub(super) place: u8,
+    pub(super) label: &'static TimerLabel,
+}
+
+/// The constants of a timer. They are behind a reference, because steps and events copy timers.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct TimerLabel {
     pub(super) name: &'static str,
     /// What the digest of a run contains of it; empty for its place.
     pub(super) code: &'static [u64],
@@ -74,18 +80,12 @@ impl Timer {
 
     /// Its name.
     pub const fn name(self) -> &'static str {
-        self.name
+        self.label.name
     }
 }
 
 /// What every value can do.
-pub trait Plain {
-    /// The value itself.
-    fn any(&self) -> &dyn Any;
-    /// The value itself, to change it.
-    fn any_mut(&mut self) -> &mut dyn Any;
-    /// The same for a value that nobody else may have.
-    fn into_any(self: Rc<Self>) -> Rc<dyn Any>;
+pub trait Plain: Any {
     /// Whether the other one is equal.
     fn is(&self, other: &dyn Any) -> bool;
 }
@@ -102,19 +102,31 @@ pub trait Encoded: Hashed {
     fn encode(&self, digest: &mut Digest);
 }
 
-impl<V: Eq + 'static> Plain for V {
+/// The three trait objects. Each is a `dyn Any` without a dynamic call.
+pub trait Erased: Plain {
+    /// The value itself.
+    fn any(&self) -> &dyn Any;
+}
+
+impl Erased for dyn Plain {
     fn any(&self) -> &dyn Any {
         self
     }
+}
 
-    fn any_mut(&mut self) -> &mut dyn Any {
+impl Erased for dyn Hashed {
+    fn any(&self) -> &dyn Any {
         self
     }
+}
 
-    fn into_any(self: Rc<Self>) -> Rc<dyn Any> {
+impl Erased for dyn Encoded {
+    fn any(&self) -> &dyn Any {
         self
     }
+}
 
+impl<V: Eq + 'static> Plain for V {
     fn is(&self, other: &dyn Any) -> bool {
         other.downcast_ref() == Some(self)
     }
@@ -133,33 +145,33 @@ impl<V: Eq + Hash + Canonical + 'static> Encoded for V {
 }
 
 impl Value<dyn Plain> {
-    pub(super) fn plain(of: SystemRef, value: impl Plain + 'static) -> Self {
+    pub(super) fn plain(of: SystemRef, value: impl Plain) -> Self {
         Self { value: Rc::new(value), of }
     }
 }
 
 impl Value<dyn Hashed> {
-    pub(super) fn hashed(of: SystemRef, value: impl Hashed + 'static) -> Self {
+    pub(super) fn hashed(of: SystemRef, value: impl Hashed) -> Self {
         Self { value: Rc::new(value), of }
     }
 
     /// The value, to change it. It is copied only if somebody else still has it.
-    pub(super) fn change<T: Hashed + Clone + 'static>(&mut self) -> &mut T {
+    pub(super) fn change<T: Hashed + Clone>(&mut self) -> &mut T {
         if Rc::get_mut(&mut self.value).is_none() {
             self.value = Rc::new(self.get::<T>().clone());
         }
-        let value = Rc::get_mut(&mut self.value).expect("nobody else has it");
-        value.any_mut().downcast_mut().expect("a run has the values of one system")
+        let value: &mut dyn Any = Rc::get_mut(&mut self.value).expect("nobody else has it");
+        value.downcast_mut().expect("a run has the values of one system")
     }
 }
 
 impl Value<dyn Encoded> {
-    pub(super) fn encoded(of: SystemRef, value: impl Encoded + 'static) -> Self {
+    pub(super) fn encoded(of: SystemRef, value: impl Encoded) -> Self {
         Self { value: Rc::new(value), of }
     }
 }
 
-impl<V: Plain + ?Sized> Value<V> {
+impl<V: Erased + ?Sized> Value<V> {
     /// The value as its system knows it.
     ///
     /// # Panics
@@ -172,8 +184,8 @@ impl<V: Plain + ?Sized> Value<V> {
 impl Value<dyn Encoded> {
     /// The value itself. It is copied only if somebody else still has it.
     pub(super) fn take<T: Clone + 'static>(self) -> T {
-        let value = self.value.into_any().downcast().expect("a run has the values of one system");
-        Rc::unwrap_or_clone(value)
+        let value: Rc<dyn Any> = self.value;
+        Rc::unwrap_or_clone(value.downcast().expect("a run has the values of one system"))
     }
 }
 
@@ -203,10 +215,7 @@ impl Disk {
     }
 
     /// The content, to change it.
-    pub(super) fn change<T: Hashed + Clone + Default + 'static>(
-        &mut self,
-        of: SystemRef,
-    ) -> &mut T {
+    pub(super) fn change<T: Hashed + Clone + Default>(&mut self, of: SystemRef) -> &mut T {
         self.0.get_or_insert_with(|| Value::hashed(of, T::default())).change()
     }
 }
@@ -224,13 +233,13 @@ impl<V: Plain + ?Sized> Debug for Value<V> {
     }
 }
 
-impl<V: Plain + ?Sized> PartialEq for Value<V> {
+impl<V: Erased + ?Sized> PartialEq for Value<V> {
     fn eq(&self, other: &Self) -> bool {
         (*self.value).is((*other.value).any())
     }
 }
 
-impl<V: Plain + ?Sized> Eq for Value<V> {}
+impl<V: Erased + ?Sized> Eq for Value<V> {}
 
 impl<V: Hashed + ?Sized> Hash for Value<V> {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
@@ -246,10 +255,10 @@ impl Canonical for Message {
 
 impl Canonical for Timer {
     fn canonical(&self, digest: &mut Digest) {
-        if self.code.is_empty() {
+        if self.label.code.is_empty() {
             digest.word(u64::from(self.place) + 1);
         }
-        self.code.iter().for_each(|word| digest.word(*word));
+        self.label.code.iter().for_each(|word| digest.word(*word));
     }
 }
 

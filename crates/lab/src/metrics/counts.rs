@@ -19,7 +19,8 @@ pub(crate) struct Counts {
     cluster: NodeSet,
     /// How many nodes are not clients.
     servers: usize,
-    /// By kind, in the order of [`sim::System::kinds`].
+    kinds: &'static [&'static str],
+    /// By kind, in the order of `kinds`.
     sent: Vec<u32>,
     lost: u32,
     disk_writes: u32,
@@ -38,6 +39,9 @@ pub(crate) struct Counts {
     travels: Vec<Option<u32>>,
     /// The number of entries that some server knew to be committed. None if servers have no log.
     pub(super) committed: Option<u64>,
+    /// The nodes that may have changed since `committed` was last updated.
+    changed: NodeSet,
+    has_leader: bool,
     /// Who leads, in a system with a leader.
     pub(super) leaders: Leaders,
     /// The system's own counters.
@@ -50,6 +54,8 @@ impl Counts {
         let (cluster, nodes) = (cluster::<S>(config), S::roster(config).servers().count());
         Self {
             cluster,
+            kinds: S::kinds(config),
+            has_leader: S::has_leader(config),
             sent: vec![0; S::kinds(config).len()],
             travels: vec![None; nodes * nodes],
             totals: vec![0; S::counters(config).len()],
@@ -58,10 +64,12 @@ impl Counts {
         }
     }
 
-    /// Counts the events of the last step. `mark` is its mark on the timeline.
+    /// Counts the events of the last step, which `node` took unless it was a fault. `mark` is its
+    /// mark on the timeline.
     pub(crate) fn take_in<S: SystemView>(
         &mut self,
         run: &Run<S>,
+        node: Option<NodeId>,
         events: &[Event<S::Node>],
         mark: Option<MarkKind>,
     ) {
@@ -70,8 +78,9 @@ impl Counts {
         for event in events {
             match event {
                 Event::Sent(id) => {
-                    let kind = world.packet(*id).map(|packet| S::kind(&packet.message));
-                    self.send(S::kinds(world.config()), kind);
+                    if let Some(packet) = world.packet(*id) {
+                        self.send(S::kind(&packet.message));
+                    }
                 }
                 Event::Lost { .. } => self.lost += 1,
                 Event::Synced { node, began, .. } if self.cluster.contains(*node) => {
@@ -93,17 +102,27 @@ impl Counts {
             }
         }
         self.arrive(world);
-        S::count(world, run.seen(), events, &mut self.totals);
-        if has_said {
-            self.committed = self.committed.max(S::committed(world));
+        if !self.totals.is_empty() {
+            S::count(world, run.seen(), events, &mut self.totals);
         }
-        if S::has_leader(world.config()) {
+        match node {
+            Some(node) => _ = self.changed.insert(node),
+            None => self.changed = world.hosts().map(|(node, _)| node).collect(),
+        }
+        if has_said {
+            for node in std::mem::take(&mut self.changed).iter() {
+                self.committed = self.committed.max(S::committed(world, node));
+            }
+        }
+        if self.has_leader {
             self.leaders.take_in(world, events, mark);
         }
     }
 
-    fn send(&mut self, kinds: &[&'static str], kind: Option<&'static str>) {
-        let place = kinds.iter().position(|known| Some(*known) == kind);
+    fn send(&mut self, kind: &'static str) {
+        // Equal constants mostly have one address, which is quicker to compare than their text.
+        let place = self.kinds.iter().position(|known| std::ptr::eq(*known, kind));
+        let place = place.or_else(|| self.kinds.iter().position(|known| *known == kind));
         place.into_iter().for_each(|place| self.sent[place] += 1);
     }
 
@@ -168,9 +187,9 @@ impl Counts {
         [self.sent.iter().sum(), self.lost]
     }
 
-    /// What was counted up to this time, for a system with a leader and these kinds of messages.
-    pub(crate) fn metrics(&self, kinds: &[&'static str], now: Micros) -> Metrics {
-        let sent = kinds.iter().copied().zip(self.sent.iter().copied());
+    /// What was counted up to this time.
+    pub(crate) fn metrics(&self, now: Micros) -> Metrics {
+        let sent = self.kinds.iter().copied().zip(self.sent.iter().copied());
         Metrics {
             sent: sent.filter(|(_, count)| 0 < *count).collect(),
             lost: self.lost,
@@ -180,7 +199,7 @@ impl Counts {
                 p99_us: self.waits.within(99),
                 ..self.requests
             },
-            leader: Some(self.leaders.totals(now)),
+            leader: self.has_leader.then(|| self.leaders.totals(now)),
             counters: Vec::new(),
         }
     }

@@ -136,10 +136,10 @@ impl Recorder {
                 self.every_us *= 2;
                 self.p99s.clear();
             }
-            let new = self.p99s.len()..self.counts.len();
-            let p99s = |nth| TIMED.map(|(.., times)| self.p99(nth, &self.counts[nth], times));
-            let p99s: Vec<_> = new.map(p99s).collect();
-            self.p99s.extend(p99s);
+            for nth in self.p99s.len()..self.counts.len() {
+                let p99s = TIMED.map(|(.., times)| self.p99(nth, &self.counts[nth], times));
+                self.p99s.push(p99s);
+            }
         }
     }
 
@@ -230,7 +230,7 @@ impl Recorder {
         let back = usize::try_from(WINDOW_US.div_ceil(self.every_us)).expect("a window is short");
         let now = times(counts);
         let recent = match nth.checked_sub(back) {
-            Some(start) => now.since(times(self.counts.get(start)?)).within(99),
+            Some(start) => now.within_since(times(self.counts.get(start)?), 99),
             None => now.within(99),
         };
         recent.map(u64::from)

@@ -5,12 +5,14 @@
 pub struct Times {
     /// How many took how long, by rising time in microseconds. With two digits there are few.
     counts: Vec<(u32, u32)>,
+    count: u32,
     total_us: u64,
 }
 
 impl Times {
     /// Adds one.
     pub(super) fn add(&mut self, us: u64) {
+        self.count += 1;
         self.total_us += us;
         let us = two_digits(us);
         match self.counts.binary_search_by_key(&us, |(time, _)| *time) {
@@ -20,8 +22,8 @@ impl Times {
     }
 
     /// How many there are.
-    pub fn count(&self) -> u32 {
-        self.counts.iter().map(|(_, count)| count).sum()
+    pub const fn count(&self) -> u32 {
+        self.count
     }
 
     /// The sum of all, in microseconds and not rounded.
@@ -36,30 +38,29 @@ impl Times {
 
     /// The time within which this many of a hundred ended, in microseconds to two digits.
     pub fn within(&self, percent: u64) -> Option<u32> {
-        let (rank, mut passed) = ((u64::from(self.count()) * percent).div_ceil(100), 0);
-        let mut counts = self.counts.iter();
-        let reached = counts.find(|(_, count)| {
-            passed += u64::from(*count);
-            rank <= passed
-        });
-        reached.map(|(time, _)| *time)
+        self.within_since(&Self::default(), percent)
     }
 
-    /// Those that were added after `before`, which is an earlier state of this value.
-    pub(super) fn since(&self, before: &Self) -> Self {
-        let added = |(time, count): &(u32, u32)| {
-            let known = before.counts.binary_search_by_key(time, |(time, _)| *time);
-            (*time, count - known.map_or(0, |place| before.counts[place].1))
-        };
-        let counts = self.counts.iter().map(added).filter(|(_, count)| 0 < *count).collect();
-        Self { counts, total_us: self.total_us - before.total_us }
+    /// The same for those that were added after `before`, which is an earlier state of this value.
+    pub(super) fn within_since(&self, before: &Self, percent: u64) -> Option<u32> {
+        let added = u64::from(self.count - before.count);
+        let (rank, mut left) = ((added * percent).div_ceil(100).max(1), added);
+        // From the longest down, since high percentiles are asked for most.
+        let mut earlier = before.counts.iter().rev().peekable();
+        let mut counts = self.counts.iter().rev().filter(|_| 0 < added);
+        let reached = counts.find(|(time, count)| {
+            let known = earlier.next_if(|(then, _)| then == time).map_or(0, |(_, count)| *count);
+            left -= u64::from(count - known);
+            left < rank
+        });
+        reached.map(|(time, _)| *time)
     }
 }
 
 /// A time rounded up to two digits, in microseconds.
 fn two_digits(us: u64) -> u32 {
     let mut unit = 1;
-    while 100 <= us.div_ceil(unit) {
+    while 99 * unit < us {
         unit *= 10;
     }
     u32::try_from(us.div_ceil(unit) * unit).unwrap_or(u32::MAX)
@@ -95,7 +96,7 @@ mod tests {
     #[test]
     fn the_last_ones_can_be_told_from_those_before() {
         let (before, after) = (times(&[10, 20]), times(&[10, 20, 20, 5]));
-        assert_eq!(after.since(&before), times(&[20, 5]));
-        assert_eq!(after.since(&after), Times::default());
+        assert_eq!([50, 51].map(|it| after.within_since(&before, it)), [Some(5), Some(20)]);
+        assert_eq!(after.within_since(&after, 99), None);
     }
 }

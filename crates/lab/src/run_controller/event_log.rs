@@ -1,6 +1,7 @@
 //! The events of the last steps, for the story.
 //!
-//! Events stay where the step wrote them, because every step brings some and most are never read.
+//! Only notes and losses outlast their step, so that the memory of the others is used again while it
+//! is still in the processor's cache.
 
 use protocol::{Micros, NodeId};
 use sim::{Choice, Event, Loss, NoteOf, PacketId};
@@ -14,13 +15,20 @@ use crate::system_view::SystemView;
 /// least one part.
 pub(super) struct EventLog<S: SystemView> {
     parts: Vec<Part<S>>,
-    /// The index in the last part at which the events of the latest step begin.
-    fresh: usize,
+    /// All events of the latest step.
+    fresh: Vec<Event<S::Node>>,
 }
 
 struct Part<S: SystemView> {
     steps: Vec<LoggedStep<S>>,
-    events: Vec<Event<S::Node>>,
+    events: Vec<KeptEvent<S>>,
+    /// How many events its steps had, kept or not.
+    happened: usize,
+}
+
+enum KeptEvent<S: SystemView> {
+    Note(NodeId, NoteOf<S>),
+    Lost(PacketId, Loss),
 }
 
 /// A step in which something happened.
@@ -62,18 +70,18 @@ pub(super) enum EventKind<'a, S: SystemView> {
 
 impl<S: SystemView> Default for EventLog<S> {
     fn default() -> Self {
-        Self { parts: vec![Part::default()], fresh: 0 }
+        Self { parts: vec![Part::default()], fresh: Vec::new() }
     }
 }
 
 impl<S: SystemView> Default for Part<S> {
     fn default() -> Self {
-        Self { steps: Vec::new(), events: Vec::new() }
+        Self { steps: Vec::new(), events: Vec::new(), happened: 0 }
     }
 }
 
 impl<S: SystemView> EventLog<S> {
-    /// A part with this many events is full. When a part is full, those before it are dropped.
+    /// A part is full after this many events. When a part is full, those before it are dropped.
     /// Playing their steps again restores them.
     const EVENTS_MAX: usize = 16_000;
 
@@ -83,13 +91,13 @@ impl<S: SystemView> EventLog<S> {
 
     /// Lets a step append its events.
     pub(super) fn take_in<T>(&mut self, make: impl FnOnce(&mut Vec<Event<S::Node>>) -> T) -> T {
-        self.fresh = self.last().events.len();
-        make(&mut self.last().events)
+        self.fresh.clear();
+        make(&mut self.fresh)
     }
 
     /// The events of the latest step.
     pub(super) fn fresh_events(&self) -> &[Event<S::Node>] {
-        self.parts.last().and_then(|last| last.events.get(self.fresh..)).unwrap_or_default()
+        &self.fresh
     }
 
     /// The notes of the latest step.
@@ -101,14 +109,31 @@ impl<S: SystemView> EventLog<S> {
 
     /// Records the latest step, to which the new events belong.
     pub(super) fn push(&mut self, step: u64, at: Micros, extras: Option<Box<StepExtras<S>>>) {
-        let first = self.fresh;
-        self.last().steps.push(LoggedStep { step, at, first, extras });
+        let last = self.parts.last_mut().expect("there is a part");
+        last.steps.push(LoggedStep { step, at, first: last.events.len(), extras });
+        last.happened += self.fresh.len();
+        for event in &self.fresh {
+            match event {
+                Event::Note { node, note } => {
+                    last.events.push(KeptEvent::Note(*node, note.clone()))
+                }
+                Event::Lost { packet, why } => last.events.push(KeptEvent::Lost(*packet, *why)),
+                Event::Sent(_)
+                | Event::Wrote { .. }
+                | Event::Synced { .. }
+                | Event::TimerSet { .. }
+                | Event::TimerCancelled { .. }
+                | Event::Output { .. }
+                | Event::Started(_)
+                | Event::Stopped(_) => {}
+            }
+        }
     }
 
     /// Starts a new part if the last one is full. Returns the first step that is still kept, if
     /// steps were dropped.
     pub(super) fn forget(&mut self) -> Option<u64> {
-        if self.last().events.len() < Self::EVENTS_MAX {
+        if self.last().happened < Self::EVENTS_MAX {
             return None;
         }
         let mut oldest: Vec<Part<S>> = self.parts.drain(..self.parts.len() - 1).collect();
@@ -122,6 +147,7 @@ impl<S: SystemView> EventLog<S> {
     pub(super) fn clear(&mut self) {
         self.parts.truncate(1);
         self.last().clear();
+        self.fresh.clear();
     }
 
     /// Joins the events up to `step` with those of `newer` after it.
@@ -154,6 +180,7 @@ impl<S: SystemView> Part<S> {
     fn clear(&mut self) {
         self.steps.clear();
         self.events.clear();
+        self.happened = 0;
     }
 
     fn newest_first(&self) -> impl Iterator<Item = LoggedEvent<'_, S>> {
@@ -189,17 +216,9 @@ impl<S: SystemView> Part<S> {
         let chosen = extras.and_then(|extras| extras.chosen.as_ref()).map(EventKind::Chosen);
         let ignored = extras.and_then(|extras| extras.ignored.as_deref()).map(EventKind::Ignored);
         let broken = extras.and_then(|extras| extras.broken.as_deref()).map(EventKind::Violation);
-        let events = self.events[logged.first..end].iter().filter_map(|event| match event {
-            Event::Note { node, note } => Some(EventKind::Note(*node, note)),
-            Event::Lost { packet, why } => Some(EventKind::Lost(*packet, *why)),
-            Event::Sent(_)
-            | Event::Wrote { .. }
-            | Event::Synced { .. }
-            | Event::TimerSet { .. }
-            | Event::TimerCancelled { .. }
-            | Event::Output { .. }
-            | Event::Started(_)
-            | Event::Stopped(_) => None,
+        let events = self.events[logged.first..end].iter().map(|event| match event {
+            KeptEvent::Note(node, note) => EventKind::Note(*node, note),
+            KeptEvent::Lost(packet, why) => EventKind::Lost(*packet, *why),
         });
         let whats = chosen.into_iter().chain(events).chain(ignored).chain(broken);
         whats.map(|what| LoggedEvent { step: logged.step, at: logged.at, what })

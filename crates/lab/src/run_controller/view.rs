@@ -64,14 +64,9 @@ impl<S: SystemView> RunController<S> {
 
     fn metrics(&self) -> Metrics {
         let config = self.world().config();
-        let metrics = self.counts.metrics(S::kinds(config), self.at);
         let counters = S::counters(config).iter().enumerate();
         let counters = counters.map(|(index, counter)| (*counter, self.counts.total(index)));
-        Metrics {
-            counters: counters.collect(),
-            leader: metrics.leader.filter(|_| S::has_leader(config)),
-            ..metrics
-        }
+        Metrics { counters: counters.collect(), ..self.counts.metrics(self.at) }
     }
 
     /// The end of the run so far, with what was counted up to there.

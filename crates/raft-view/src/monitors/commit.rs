@@ -9,7 +9,7 @@ use protocol::{NodeId, SortedMap};
 use sim::{Event, World};
 use verify::{ChangeSet, Monitor, Property};
 
-use super::{COMMIT, LOG, ServerLog, same_at, started, touched_server};
+use super::{COMMIT, LOG, ServerLog, started, touched_server};
 use crate::has_raft::HasRaft;
 
 /// The longest committed prefix, and up to where each server's log was compared with it.
@@ -58,7 +58,7 @@ impl<T: HasRaft> CommittedStays<T> {
         }
         let known_to_all = commit.min(self.longest.len());
         let differs =
-            (before + 1..=known_to_all).find(|index| !same_at(&self.longest, log, *index));
+            (before + 1..=known_to_all).find(|index| !self.longest.agrees_at(log, *index));
         if let Some(index) = differs.or((log.len() < commit).then_some(log.len() + 1)) {
             return Some(Lost::Differs { index });
         }

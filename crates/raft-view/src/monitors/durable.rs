@@ -13,7 +13,7 @@ use raft::{Configuration, Counting};
 use sim::{Event, World};
 use verify::{ChangeSet, Monitor, Property};
 
-use super::{COMMIT, LOG, ServerLog, same_at, touched_server};
+use super::{COMMIT, LOG, ServerLog, touched_server};
 use crate::has_raft::{HasRaft, last_disk};
 
 /// Number of entries that have been committed so far.
@@ -47,7 +47,7 @@ impl<T: HasRaft> DurableOnMajority<T> {
         }
         let fresh = self.committed + 1..=commit;
         self.committed = commit;
-        let has = |disk: &ServerLog<T>| fresh.clone().all(|index| same_at(disk, log, index));
+        let has = |disk: &ServerLog<T>| fresh.clone().all(|index| disk.agrees_at(log, index));
         let have: NodeSet = disks.filter(|(_, disk)| has(disk)).map(|(node, _)| node).collect();
         if configuration.has_quorum(Counting::Majorities, have) {
             return None;
@@ -70,19 +70,16 @@ impl<T: HasRaft> Monitor<Cluster> for DurableOnMajority<T> {
     fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) -> Option<String> {
         let (node, raft) = touched_server::<T>(world, events)?;
         let servers = T::servers(world.config()).iter();
-        let disks = servers.map(|server| (server, last_disk::<T>(world, server).log.history()));
-        let now = *raft.configuration();
-        let before = self.in_force.get(node).copied();
-        if before != Some(now) {
-            self.in_force.insert(node, now);
-        }
-        let before = before.unwrap_or(now);
+        let disks = servers.map(|server| (server, last_disk::<T>(world, server).log.clone()));
+        let now = raft.configuration();
+        let is_new = self.in_force.get(node) != Some(now);
+        let replaced = if is_new { self.in_force.insert(node, *now) } else { None };
+        let before = replaced.as_ref().unwrap_or(now);
         if raft.commit().0 <= self.committed {
             return None;
         }
-        let log = raft.log().history();
         let TooFew { index, copies, servers } =
-            self.committed(raft.commit().0, &log, &before, disks)?;
+            self.committed(raft.commit().0, raft.log(), before, disks)?;
         let name = world.name(node);
         Some(format!(
             "{name} committed entry {index}, which is on only {copies} of {servers} disks"

@@ -14,7 +14,7 @@ use raft::{Entry, Index, Position, Term};
 use sim::{Event, World};
 use verify::{ChangeSet, Monitor, Property};
 
-use super::{LOG, ServerLog, same_at, touched_server};
+use super::{LOG, ServerLog, touched_server};
 use crate::has_raft::HasRaft;
 
 /// The log of each server after its last step, and the entries of each term.
@@ -67,7 +67,7 @@ impl<T: HasRaft> LogMatching<T> {
             self.remember(term, OfTerm { first, log: until(log, index), node });
             return None;
         }
-        let same = fits && same_at(&known.log, log, index);
+        let same = fits && known.log.agrees_at(log, index);
         let at = Position { term, index: Index(index) };
         (!same).then_some(Mismatch { at, other })
     }

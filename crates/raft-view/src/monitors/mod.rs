@@ -60,11 +60,5 @@ fn started(events: &[Event<Node>], node: NodeId) -> bool {
     events.contains(&Event::Started(node))
 }
 
-/// True if two logs have the same entry at an index. Compacted entries count too: see
-/// [`Log::history`].
-fn same_at<E: Clone + Eq>(a: &Log<E>, b: &Log<E>, index: u64) -> bool {
-    a.with(index, |x| b.with(index, |y| x == y)).flatten().unwrap_or(false)
-}
-
 #[cfg(test)]
 mod tests;
