@@ -175,9 +175,9 @@ impl App {
         let forward = is_any(&[Action::NextPausePoint, Action::Continue, Action::NextSlide]);
         if action == Action::BackToPlan {
             left_at.into_iter().for_each(|pause_point| self.show_slide(index, pause_point));
-        } else if is_card && (forward || is_any(&[Action::PlayPause, Action::Forward])) {
-            self.show_slide(index + 1, 0);
-        } else if action == Action::NextSlide || action == Action::NextPausePoint && self.is_done()
+        } else if is_card && (forward || is_any(&[Action::PlayPause, Action::Forward]))
+            || action == Action::NextSlide
+            || action == Action::NextPausePoint && self.is_done()
         {
             self.show_slide(index + 1, 0);
         } else if action == Action::NextPausePoint && !self.has_pause_points() {
@@ -218,11 +218,12 @@ impl App {
 
     /// At either end of a scenario in the lecture view, continues in the deck that contains it.
     pub(super) fn join_deck(&mut self, action: Action) {
-        let at_end = match action {
-            Action::NextPausePoint if self.has_pause_points() && !self.player.playing => {
-                self.pane.run.lab.next_pause_point(STEPS_MAX) == NextPausePoint::Last
-            }
-            _ => action == Action::PreviousPausePoint && self.pane.run.lab.position().at_us == 0,
+        let at_end = if action == Action::NextPausePoint {
+            self.has_pause_points()
+                && !self.player.playing
+                && self.pane.run.lab.next_pause_point(STEPS_MAX) == NextPausePoint::Last
+        } else {
+            action == Action::PreviousPausePoint && self.pane.run.lab.position().at_us == 0
         };
         if !at_end || !self.lecture || self.talk.is_some() {
             return;

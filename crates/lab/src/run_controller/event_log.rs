@@ -115,7 +115,7 @@ impl<S: SystemView> EventLog<S> {
         for event in &self.fresh {
             match event {
                 Event::Note { node, note } => {
-                    last.events.push(KeptEvent::Note(*node, note.clone()))
+                    last.events.push(KeptEvent::Note(*node, note.clone()));
                 }
                 Event::Lost { packet, why } => last.events.push(KeptEvent::Lost(*packet, *why)),
                 Event::Sent(_)

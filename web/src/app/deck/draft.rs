@@ -250,7 +250,7 @@ fn set(deck: &mut Deck, field: Field, text: String) {
     match (field, &mut slide.content) {
         (Field::Notes(_), _) => slide.notes = text,
         (Field::View(_), _) => {
-            slide.view = Arrangement::ALL.into_iter().find(|it| it.name() == text)
+            slide.view = Arrangement::ALL.into_iter().find(|it| it.name() == text);
         }
         (Field::Title(_), Content::Card(card)) => card.title = text,
         (Field::Subtitle(_), Content::Card(card)) => card.subtitle = text,
