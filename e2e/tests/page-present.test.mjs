@@ -145,9 +145,11 @@ test("printing gives the picture and caption of each pause point, and text stays
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   await page.waitForSelector(".handout");
-  assert.equal(await page.locator(".handout figure:has(svg text):has(figcaption:not(:empty))").count(), counts[0] + counts[1]);
+  assert.equal(await page.locator(".handout figure:has(img):has(figcaption:not(:empty))").count(), counts[0] + counts[1]);
   assert.equal(await page.locator(".page").isVisible(), false);
-  assert.equal(await page.locator("img").count(), 0);
+  assert.equal(await page.textContent(".handout .slide-title"), MARKUP);
+  const drawn = (images) => new Set(images.filter((it) => it.naturalWidth > 0).map((it) => it.src)).size;
+  await eventually.equal(() => page.locator(".handout img").evaluateAll(drawn), counts[0] + counts[1]);
   await screenshot(page, "handout");
   await page.done();
 });

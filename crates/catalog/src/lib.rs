@@ -1,8 +1,8 @@
 //! The list of all systems, with functions that work for each of them: gallery, glossary, model
 //! check, comparisons, experiments.
 //!
-//! Invariant: a system stands in [`SYSTEMS`] and in its own crate, and nowhere else. The page, the command line
-//! and the tests go through this list.
+//! Invariant: a system is named only in [`SYSTEMS`], in its own crates and by its deck. The page,
+//! the command line and the tests go through this list.
 
 pub mod batch;
 mod counterpart;

@@ -40,7 +40,8 @@ fn every_slide_is_played_and_checked() {
         assert!(printed.out.contains(line), "{line}: {}", printed.out);
     }
     for (old, new, problem) in [
-        ("at = \"500ms\"", "when = \"entry 900 committed\"", "never happens"),
+        ("at = \"500ms\"", "when = \"committed 900\"", "never happens"),
+        ("ask = \"Who leads?\"", "do = \"crash s77\"", "refused: Unknown node"),
         (
             "\"multipaxos\"",
             "\"multipaxos\"\nexpect = \"violates Agreement\"",
@@ -90,7 +91,7 @@ fn a_damaged_deck_is_refused_with_its_slide() {
         ("\"duel\"", "\"duell\"", "Slide 2: Unknown scenario “duell”. Did you mean “duel”?"),
         ("\"both\"", "\"both", "(slide 2)"),
         ("view =", "title =", "exactly one of `title`, `scenario` and `run` (slide 2)"),
-        ("ask = \"Who leads?\"", "do = \"crash s77\"", "Slide 3: "),
+        ("at = \"500ms\"", "when = \"soon\"", "Slide 3: Action 1: Unknown condition"),
         ("\"100ms\"", "\"1h\"", "`start` must be at most 10min (slide 3)"),
         ("First line.\nSecond line.", &long, "2001 characters; the maximum is 2000 (slide 1)"),
         ("\n\n", &format!("\n{many}"), "101 slides; the maximum is 100"),

@@ -348,7 +348,8 @@ fn no_system_is_named_outside_its_crates() {
         // Tests may need some run.
         let (code, _) = file.text.split_once("#[cfg(test)]").unwrap_or((&file.text, ""));
         for (number, line) in (1..).zip(code.lines()) {
-            if file.path.ends_with("tests.rs") || file.path.ends_with("saved/dictionary.rs") {
+            // The course lists deck files, and a test of the catalog compares it with the systems.
+            if file.ends_with(&["tests.rs", "saved/dictionary.rs", "catalog/src/decks.rs"]) {
                 continue;
             }
             for name in ["\"raft\"", "\"zookeeper\"", "\"redis\""] {

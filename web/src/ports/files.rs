@@ -57,9 +57,14 @@ impl Painting {
             // A picture that the browser refuses is no loss: the SVG file is offered beside it.
             drop(save_drawn(&name, &drawn));
         });
-        image.set_src(&format!("data:image/svg+xml,{}", js_sys::encode_uri_component(svg)));
+        image.set_src(&image_url(svg));
         Some(Self { _loaded: loaded })
     }
+}
+
+/// The address of an image with this content. An image runs no script and loads nothing.
+pub(crate) fn image_url(svg: &str) -> String {
+    format!("data:image/svg+xml,{}", js_sys::encode_uri_component(svg))
 }
 
 fn save_drawn(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {

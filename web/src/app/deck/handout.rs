@@ -10,6 +10,7 @@ use sequence::{Export, Filter, Format};
 use yew::{Html, html};
 
 use crate::app::App;
+use crate::ports::files::image_url;
 use crate::slide::card_text;
 
 /// The size of the cluster in a picture, in CSS pixels.
@@ -73,7 +74,7 @@ fn section(slide: &Slide) -> Html {
     }
 }
 
-/// The run at its playhead. The painters escape every text.
+/// The run at its playhead.
 fn picture(lab: &mut dyn Simulation, run: &SavedRun, view: Option<Arrangement>) -> Html {
     let frame = lab.frame(Window::default());
     let done =
@@ -90,5 +91,5 @@ fn picture(lab: &mut dyn Simulation, run: &SavedRun, view: Option<Arrangement>) 
     let svg = diagram.flatten().unwrap_or_else(|| {
         paint_with_logs(&frame.scene, &arrange(&frame.scene, PICTURE.0, PICTURE.1), &Theme::LIGHT)
     });
-    Html::from_html_unchecked(svg.into())
+    html! { <img src={image_url(&svg)} alt="" /> }
 }
