@@ -19,9 +19,9 @@ before(async () => {
 });
 after(() => synod.stop());
 
-async function election(at_us, options) {
+async function election(at_us, options, text = ELECTION) {
   const page = await synod.openPage(options);
-  assert.deepEqual(await api(page).open(ELECTION), { ok: true, error: null });
+  assert.deepEqual(await api(page).open(text), { ok: true, error: null });
   await api(page).pause();
   await api(page).seek(at_us);
   await page.waitForSelector(".tree");
@@ -92,7 +92,8 @@ for (const [theme, size] of variants(2)) {
 }
 
 test("a link keeps the chosen view, and whether the run stops at pause points", async () => {
-  const page = await election(LED_US);
+  // A run with a question would stop without the option.
+  const page = await election(LED_US, {}, ELECTION.replaceAll(/^ask = /gm, "pause = true\nsay = "));
   const plain = await api(page).link(true);
   await page.keyboard.press("t");
   await page.keyboard.press("b");

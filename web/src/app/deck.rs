@@ -95,6 +95,8 @@ impl App {
         self.notice = None;
         self.show_slide(index, number("pause").unwrap_or(0));
         self.focus.request("do-continue");
+        // A reload reads the address first, so it must name this deck from now on.
+        self.write_now();
     }
 
     /// Shows a slide, paused at the pause point of this number, or at its start for 0.
