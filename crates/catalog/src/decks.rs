@@ -104,7 +104,7 @@ impl Runs {
     pub fn of(slide: &Slide) -> Result<Option<Self>, String> {
         let mut runs = match &slide.content {
             Content::Card(_) => return Ok(None),
-            Content::Scenario(name) => Self::of_scenario(crate::named_scenario(name)?),
+            Content::Scenario(named) => Self::of_scenario(crate::named_scenario(&named.name)?),
             Content::Run(runs) => {
                 Self { first: runs.0.clone(), second: runs.1.clone(), shows: Shows::Tree }
             }
@@ -137,12 +137,24 @@ impl Runs {
 
 /// The title of a slide.
 pub fn title(slide: &Slide) -> String {
-    let title = match &slide.content {
-        Content::Card(card) => card.title.clone(),
-        Content::Run(runs) => runs.0.title.clone(),
-        Content::Scenario(name) => crate::scenario(name)
-            .and_then(|scenario| file::read(scenario.toml).ok())
-            .map_or_else(|| name.clone(), |run| run.title),
-    };
+    let (title, _) = heading(slide);
     if title.is_empty() { "Untitled".to_owned() } else { title }
+}
+
+/// The sentence under the title of a slide; may be empty.
+pub fn subtitle(slide: &Slide) -> String {
+    heading(slide).1
+}
+
+fn heading(slide: &Slide) -> (String, String) {
+    match &slide.content {
+        Content::Card(card) => (card.title.clone(), card.subtitle.clone()),
+        Content::Run(runs) => (runs.0.title.clone(), runs.0.about.clone()),
+        Content::Scenario(named) => {
+            let run = crate::scenario(&named.name).and_then(|it| file::read(it.toml).ok());
+            let own = run.map_or((named.name.clone(), String::new()), |it| (it.title, it.about));
+            let or = |given: &str, own| if given.is_empty() { own } else { given.to_owned() };
+            (or(&named.title, own.0), or(&named.subtitle, own.1))
+        }
+    }
 }

@@ -90,8 +90,8 @@ pub fn gallery(system: &SystemEntry) -> Vec<Card> {
 
 /// The card of a slide that has a run. That of a deck's own run shows its first timed pause point.
 pub fn slide_card(slide: &Slide) -> Option<Card> {
-    if let Content::Scenario(name) = &slide.content {
-        return crate::scenario(name).map(card);
+    if let Content::Scenario(named) = &slide.content {
+        return crate::scenario(&named.name).map(card);
     }
     let runs = Runs::of(slide).ok()??;
     let pause_points = runs.first.script.iter().filter(|action| action.is_pause_point());

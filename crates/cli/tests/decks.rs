@@ -78,6 +78,14 @@ fn links_and_files_as_people_save_them_hold_the_same_deck() {
 }
 
 #[test]
+fn a_slide_can_replace_the_title_of_a_scenario() {
+    let deck = DECK.replace("view =", "title = \"Who wins?\"\nsubtitle = \"Guess.\"\nview =");
+    let written = synod(&["show", "-"], &deck).out;
+    assert!(written.contains("subtitle = \"Guess.\""), "{written}");
+    assert!(synod(&["run", "-"], &written).out.contains("Slide 2: Who wins? (digest"));
+}
+
+#[test]
 fn built_in_scenarios_and_decks_open_by_name() {
     assert_eq!(synod(&["show", "#scenario=duel"], "").out, synod(&["show", "duel"], "").out);
     assert_eq!(synod(&["link", "Multi-Paxos"], "").out, "#deck=multipaxos\n");
@@ -90,7 +98,7 @@ fn a_damaged_deck_is_refused_with_its_slide() {
         ("view =", "veiw =", "Line 13: unknown field `veiw`; did you mean `view`? (slide 2)"),
         ("\"duel\"", "\"duell\"", "Slide 2: Unknown scenario “duell”. Did you mean “duel”?"),
         ("\"both\"", "\"both", "(slide 2)"),
-        ("view =", "title =", "exactly one of `title`, `scenario` and `run` (slide 2)"),
+        ("view =", "points =", "either a title card, a `scenario` or a `run` (slide 2)"),
         ("at = \"500ms\"", "when = \"soon\"", "Slide 3: Action 1: Unknown condition"),
         ("\"100ms\"", "\"1h\"", "`start` must be at most 10min (slide 3)"),
         ("First line.\nSecond line.", &long, "2001 characters; the maximum is 2000 (slide 1)"),

@@ -56,10 +56,22 @@ impl From<Content> for Slide {
 pub enum Content {
     /// Text.
     Card(Card),
-    /// The built-in scenario or comparison of this name.
-    Scenario(String),
+    /// A built-in scenario or comparison.
+    Scenario(NamedScenario),
     /// A run, and the run that it is compared with.
     Run(Box<(SavedRun, Option<SavedRun>)>),
+}
+
+/// A built-in scenario or comparison. Its own title and description state the outcome, so a slide
+/// that asks for a prediction can replace them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct NamedScenario {
+    /// Its name.
+    pub name: String,
+    /// The title, or empty for its own.
+    pub title: String,
+    /// The description, or empty for its own.
+    pub subtitle: String,
 }
 
 /// A title card.

@@ -19,8 +19,9 @@ impl App {
         }
         // A pause point at time 0 has its own caption.
         let has_caption = frame.position.at_us == 0 && 0 < self.pause_points_passed();
-        if self.is_at_slide_start() && frame.pause_point.is_none() && !has_caption {
-            return Sentences::Opening(self.title(), text(&self.pane.run.saved.about));
+        let is_opening = self.is_at_slide_start() && frame.pause_point.is_none() && !has_caption;
+        if let Some(talk) = self.talk.as_ref().filter(|_| is_opening) {
+            return Sentences::Opening(self.title(), text(&talk.subtitle));
         }
         let asked = question(frame).filter(|_| !self.player.playing);
         if let Some(question) = open_task(frame).or(asked) {

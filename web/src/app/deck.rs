@@ -31,6 +31,8 @@ pub(super) struct Talk {
     pub(super) deck: ByAddress<Deck>,
     /// The title of each slide.
     pub(super) titles: ByAddress<Vec<String>>,
+    /// The sentence under the title of the current slide.
+    pub(super) subtitle: String,
     /// The fragment of its link, unless it is too long for one.
     link: Option<String>,
     /// The current slide, counted from 0.
@@ -52,6 +54,11 @@ impl Talk {
             Content::Card(card) => Some(card),
             Content::Scenario(_) | Content::Run(_) => None,
         }
+    }
+
+    /// The title of the current slide, or on a title card that of the deck.
+    pub(super) fn title(&self) -> &str {
+        if self.card().is_some() { &self.deck.title } else { &self.titles[self.index] }
     }
 
     pub(super) fn is_last(&self) -> bool {
@@ -86,6 +93,7 @@ impl App {
         self.talk = Some(Talk {
             titles: ByAddress::new(deck.slides.iter().map(decks::title).collect()),
             deck: ByAddress::new(deck),
+            subtitle: String::new(),
             link: link_to_it,
             index,
             at_start: 0,
@@ -105,6 +113,7 @@ impl App {
             return;
         };
         (talk.index, talk.left_plan_at) = (index, None);
+        talk.subtitle = decks::subtitle(talk.slide());
         self.pause();
         self.explained = None;
         // The nearest run waits behind a title card, so that the header names its system.
@@ -231,7 +240,8 @@ impl App {
             return;
         }
         let Some(slug) = self.built_in_scenario() else { return };
-        let is_it = |slide: &Slide| slide.content == Content::Scenario(slug.to_owned());
+        let is_it =
+            |slide: &Slide| matches!(&slide.content, Content::Scenario(it) if it.name == slug);
         let mut course = decks::COURSE.iter().map(decks::BuiltIn::deck);
         if let Some((index, deck)) =
             course.find_map(|it| Some((it.slides.iter().position(is_it)?, it)))

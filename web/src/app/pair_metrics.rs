@@ -6,7 +6,8 @@ use super::pane::Pane;
 use super::{App, spoken};
 
 impl App {
-    /// The name of a run beside the other: its system, or else the settings in which it differs.
+    /// The name of a run beside the other: its system, or else the settings or the first planned
+    /// action in which it differs.
     pub(super) fn name_of(&self, pane: &Pane) -> String {
         let other = match &self.beside {
             Some(beside) if pane.slot == self.pane.slot => beside,
@@ -19,7 +20,14 @@ impl App {
         let forms = pane.shown.settings.iter().zip(other.shown.settings.iter());
         let differs = |(one, other): &(&SettingForm, &SettingForm)| one.value != other.value;
         let special: Vec<String> = forms.filter(differs).map(|(one, _)| special(one)).collect();
-        if special.is_empty() { system } else { special.join(", ") }
+        if !special.is_empty() {
+            return special.join(", ");
+        }
+        let is_shared =
+            |words: &&String| other.run.saved.script.iter().any(|it| it.words == **words);
+        let planned = pane.run.saved.script.iter().map(|action| &action.words);
+        let own = planned.filter(|words| !words.is_empty()).find(|words| !is_shared(words));
+        own.map_or(system.clone(), |words| format!("{system}: {words}"))
     }
 
     /// The metrics of both runs; none without a comparison.

@@ -51,10 +51,9 @@ impl App {
         }
     }
 
-    /// The title of the run, or on a title card that of the deck.
+    /// The title of the run, or in a deck that of the slide.
     pub(super) fn title(&self) -> AttrValue {
-        let deck = self.talk.as_ref().filter(|talk| talk.card().is_some());
-        deck.map_or(self.pane.run.title(), |talk| &talk.deck.title).to_owned().into()
+        self.talk.as_ref().map_or(self.pane.run.title(), |talk| talk.title()).to_owned().into()
     }
 
     /// In a deck, the way on from the end of the slide.

@@ -111,7 +111,13 @@ impl DeckEditorProps {
                     { self.area("slide-points", "Points, one per line", Field::Points(index), card.points.join("\n")) }
                 </>
             },
-            Content::Scenario(_) => self.run_controls(index, slide),
+            Content::Scenario(named) => html! {
+                <>
+                    { self.input("slide-title", "Title, in place of its own", Field::Title(index), &named.title) }
+                    { self.input("slide-subtitle", "Description, in place of its own", Field::Subtitle(index), &named.subtitle) }
+                    { self.run_controls(index, slide) }
+                </>
+            },
             Content::Run(runs) => html! {
                 <>
                     { self.input("slide-title", "Title", Field::Title(index), &runs.0.title) }

@@ -5,7 +5,8 @@ use std::fmt;
 use toml::de::DeTable;
 
 use super::{
-    Card, Content, Deck, FORMAT, NOTES_MAX, POINTS_MAX, SLIDES_MAX, START_US_MAX, Slide, Table,
+    Card, Content, Deck, FORMAT, NOTES_MAX, NamedScenario, POINTS_MAX, SLIDES_MAX, START_US_MAX,
+    Slide, Table,
 };
 use crate::check::{TEXT_MAX, TITLE_MAX, tidy_text};
 use crate::file::{BadFile, FILE_MAX, Fields, not_toml, read_pair, repair};
@@ -79,10 +80,14 @@ fn read_slide(slide: &Fields<'_>) -> Result<Slide, BadFile> {
     slide.allow(&[
         "title", "subtitle", "points", "scenario", "run", "view", "table", "start", "notes",
     ])?;
-    let is_card = ["title", "subtitle", "points"].iter().any(|name| slide.has(name));
-    let content = match (is_card, slide.has("scenario"), slide.table("run")?) {
+    let has_text = ["title", "subtitle", "points"].iter().any(|name| slide.has(name));
+    let content = match (has_text, slide.has("scenario"), slide.table("run")?) {
         (true, false, None) => Content::Card(read_card(slide)?),
-        (false, true, None) => Content::Scenario(line(slide, "scenario", TITLE_MAX)?),
+        (_, true, None) if !slide.has("points") => {
+            let Card { title, subtitle, .. } = read_card(slide)?;
+            let name = line(slide, "scenario", TITLE_MAX)?;
+            Content::Scenario(NamedScenario { name, title, subtitle })
+        }
         (false, false, Some(run)) => {
             let (first, second) = read_pair(&run)?;
             Content::Run(Box::new((normalize::run(&first), second.as_ref().map(normalize::run))))

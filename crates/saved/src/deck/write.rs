@@ -24,7 +24,11 @@ fn write_slide(slide: &Slide, text: &mut String) -> fmt::Result {
     writeln!(text, "\n[[slide]]")?;
     match &slide.content {
         Content::Card(card) => write_card(card, text)?,
-        Content::Scenario(name) => writeln!(text, "scenario = {}", Quoted(name))?,
+        Content::Scenario(scenario) => {
+            writeln!(text, "scenario = {}", Quoted(&scenario.name))?;
+            write_optional("title", &scenario.title, text)?;
+            write_optional("subtitle", &scenario.subtitle, text)?;
+        }
         Content::Run(_) => {}
     }
     write_optional("view", slide.view.map_or("", |view| view.name()), text)?;

@@ -395,7 +395,7 @@ impl fmt::Display for BadFile {
                 write!(f, "Line {line}: `{name}` has {count} {unit}; the maximum is {max}")
             }
             Self::SlideKind { line } => {
-                write!(f, "Line {line}: a slide needs exactly one of `title`, `scenario` and `run`")
+                write!(f, "Line {line}: a slide is either a title card, a `scenario` or a `run`")
             }
             Self::Twice { line, name } => {
                 write!(f, "Line {line}: duplicate field `{name}`; remove one")

@@ -3,7 +3,7 @@
 use catalog::decks::{self, Runs};
 use lab::OpensAt;
 use saved::Arrangement;
-use saved::deck::{self, Card, Content, Deck, Slide, Table};
+use saved::deck::{self, Card, Content, Deck, NamedScenario, Slide, Table};
 use yew::{Html, html};
 
 use crate::app::act::text_notice;
@@ -104,7 +104,10 @@ impl App {
         let is_changed =
             std::iter::once(&runs.0).chain(&runs.1).any(|it| !it.interventions.is_empty());
         let content = match self.built_in_scenario().filter(|_| !is_changed) {
-            Some(name) => Content::Scenario(name.to_owned()),
+            Some(name) => Content::Scenario(NamedScenario {
+                name: name.to_owned(),
+                ..NamedScenario::default()
+            }),
             None => Content::Run(Box::new(runs)),
         };
         let table = self.view_of(&self.pane).map(|view| match view {
@@ -257,6 +260,8 @@ fn set(deck: &mut Deck, field: Field, text: String) {
         (Field::Points(_), Content::Card(card)) => {
             card.points = text.split('\n').map(str::to_owned).collect();
         }
+        (Field::Title(_), Content::Scenario(named)) => named.title = text,
+        (Field::Subtitle(_), Content::Scenario(named)) => named.subtitle = text,
         (Field::Title(_), Content::Run(runs)) => runs.0.title = text,
         (Field::Subtitle(_), Content::Run(runs)) => runs.0.about = text,
         (Field::Pause(_, at), Content::Run(runs)) if at < runs.0.script.len() => {

@@ -1,6 +1,6 @@
 //! The printed form of a deck or a run: the picture and the caption of each pause point.
 
-use catalog::decks::{Runs, pause_points_reached, seek_pause_point, seek_time};
+use catalog::decks::{self, Runs, pause_points_reached, seek_pause_point, seek_time};
 use lab::{PlanState, Simulation, Window};
 use saved::deck::{Content, Deck, Slide};
 use saved::{Arrangement, SavedRun};
@@ -67,8 +67,8 @@ fn section(slide: &Slide) -> Html {
     }
     html! {
         <>
-            <h2>{ runs.first.title.clone() }</h2>
-            <p>{ runs.first.about.clone() }</p>
+            <h2>{ decks::title(slide) }</h2>
+            <p>{ decks::subtitle(slide) }</p>
             <div class="handout-figures">{ for figures }</div>
         </>
     }
