@@ -18,7 +18,7 @@ Exit status: 0 on success, 1 if an invariant was violated, 2 if the arguments or
 #[command(name = "synod", bin_name = "synod", version = BUILD, after_help = GENERAL, args_override_self = true)]
 pub(crate) enum Command {
     Run(play::Run),
-    /// Convert a run to a link
+    /// Convert a run or a deck to a link
     Link {
         /// A scenario name, a file or a link
         run: OsString,
@@ -26,7 +26,7 @@ pub(crate) enum Command {
         #[arg(long, value_name = "URL")]
         base: Option<String>,
     },
-    /// Convert a link to a scenario file
+    /// Convert a link to a scenario file or a deck file
     Show {
         /// A link, a scenario name or a file
         run: OsString,

@@ -217,7 +217,7 @@ fn stable(line: &str) -> Value {
     line
 }
 
-/// With `UPDATE=1` in the environment this rewrites the document; read the diff.
+/// With `UPDATE_EXPECT=1` in the environment this rewrites the document; read the diff.
 #[test]
 fn the_lines_in_the_document_are_those_of_the_run() {
     let document = text("docs/reference/trace.md");
@@ -237,13 +237,17 @@ fn the_lines_in_the_document_are_those_of_the_run() {
     };
     assert!(shown.lines().count() > 5);
     let real: Vec<String> = shown.lines().map(real).collect();
-    if std::env::var_os("UPDATE").is_some() {
+    if std::env::var_os("UPDATE_EXPECT").is_some() {
         let updated = document.replace(&shown, &real.join("\n"));
         fs::write(path("docs/reference/trace.md"), updated).unwrap();
         return;
     }
     for (shown, real) in shown.lines().zip(&real) {
-        assert_eq!(stable(shown), stable(real), "run this test with UPDATE=1 and read the diff");
+        assert_eq!(
+            stable(shown),
+            stable(real),
+            "run this test with UPDATE_EXPECT=1 and read the diff"
+        );
     }
 }
 
