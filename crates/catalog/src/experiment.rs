@@ -254,10 +254,7 @@ impl Setup {
     }
 
     fn lacks(&self, what: &str) -> String {
-        format!(
-            "This experiment needs {what}, which the system “{}” does not have",
-            self.system.title
-        )
+        format!("This experiment needs {what}, which {} does not have", self.system.title)
     }
 
     /// The combination of these values; none if the system refuses its settings.

@@ -29,7 +29,7 @@ pub(crate) struct History {
     outages: SortedMap<NodeId, Outage>,
     /// The latest detection time, in microseconds.
     pub(crate) detection_us: u64,
-    /// The latest window of failures, in microseconds.
+    /// The latest failure window, in microseconds.
     pub(crate) window_us: u64,
     pub(crate) consoles: Consoles,
 }

@@ -32,7 +32,7 @@ macro_rules! counters {
             ),
             Counter::duration(
                 "failure_window",
-                "Window of failures",
+                "Failure window",
                 "From the failure of an instance until the last request that was sent to it; the latest case",
             ),
             Counter::duration(

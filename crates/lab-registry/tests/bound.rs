@@ -1,4 +1,4 @@
-//! The measured window of failures stays within the computed bound, and comes close to it.
+//! The measured failure window stays within the computed bound, and comes close to it.
 
 use verify::Rng;
 
