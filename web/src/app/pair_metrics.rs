@@ -27,7 +27,7 @@ impl App {
             |words: &&String| other.run.saved.script.iter().any(|it| it.words == **words);
         let planned = pane.run.saved.script.iter().map(|action| &action.words);
         let own = planned.filter(|words| !words.is_empty()).find(|words| !is_shared(words));
-        own.map_or(system.clone(), |words| format!("{system}: {words}"))
+        own.map_or(system, |words| format!("Action: {words}"))
     }
 
     /// The metrics of both runs; none without a comparison.

@@ -40,7 +40,7 @@ fn frame_look(actor: &Actor, place: &Place, theme: &Theme) -> Option<String> {
         }
         _ if actor.life == Life::Paused => look(theme.hair, theme.soft, 1.5, "9 3"),
         _ if !place.is_framed => return None,
-        _ if actor.life.is_down() => look("none", theme.faint, 1.5, "4 4"),
+        _ if actor.life.is_down() => look(theme.paper, theme.faint, 1.5, "4 4"),
         Body::Card(_) => {
             look(theme.panel, theme.ink, if actor.is_leader { 2.5 } else { 1.2 }, "none")
         }
