@@ -118,12 +118,32 @@ test("a damaged deck names its slide, and the draft is kept", async () => {
   await eventually.equal(() => page.textContent("#editor-wrong"), error);
   await page.reload();
   await isReady(page);
-  await page.keyboard.press("e");
+  await page.keyboard.press("Shift+E");
+  await page.click("#do-deck-as-text");
   assert.equal(await page.inputValue("#editor-text"), damaged);
+  await page.fill("#editor-text", damaged.replace('senario = "duel"', 'scenario = "dual"'));
+  await page.click("#do-apply");
+  await eventually.match(() => page.textContent("#editor-wrong"), /^Line 4: Slide 2: Unknown scenario/);
   await page.fill("#editor-text", damaged.replace("senario", "scenario"));
   await page.click("#do-apply");
   await eventually.equal(async () => (await names(page)).length, 2);
   await page.click("#deck-undo");
+  await eventually.equal(async () => (await names(page)).length, 1);
+  await page.done();
+});
+
+test("a copy of a built-in deck keeps the deck that it replaces, also after a reload", async () => {
+  const page = await synod.openPage({ hash: "deck=paxos&slide=3" });
+  await page.keyboard.press("Shift+A");
+  for (let copy = 0; copy < 2; copy += 1) {
+    await page.keyboard.press("o");
+    await page.click("text=Edit a copy");
+    await eventually.equal(() => page.inputValue("#deck-title"), "Paxos in 20 minutes");
+    await page.reload();
+    await isReady(page);
+  }
+  await page.keyboard.press("Shift+E");
+  await page.click("#deck-restore");
   await eventually.equal(async () => (await names(page)).length, 1);
   await page.done();
 });

@@ -82,6 +82,26 @@ test("a reload keeps the place, and one key returns from a fault to the plan", a
   await page.done();
 });
 
+test("after a fault from the audience, a caption says that it describes the plan", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=4&pause=1" });
+  await page.keyboard.press("x");
+  await jumpToPausePoint(page);
+  await eventually.match(async () => (await place(page)).text, /^Without your changes: s1 and s2/);
+  await page.done();
+});
+
+test("PageDown plays and pauses a task that is begun but not solved", async () => {
+  const page = await synod.openPage({ hash: "deck=raft&slide=8&pause=1" });
+  await page.keyboard.press("x");
+  await api(page).pause();
+  for (const button of ["Pause", "Continue", "Pause"]) {
+    await page.keyboard.press("PageDown");
+    await eventually.equal(async () => (await place(page)).button, button);
+  }
+  assert.equal((await place(page)).slide, "8 of 10");
+  await page.done();
+});
+
 test("in the lecture view a scenario continues in its deck", async () => {
   const page = await synod.openPage({ hash: "scenario=duel&lecture=on" });
   await api(page).pause();

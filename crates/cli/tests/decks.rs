@@ -96,6 +96,7 @@ fn a_damaged_deck_is_refused_with_its_slide() {
     let (long, many) = ("x".repeat(2_001), "[[slide]]\ntitle = \"x\"\n".repeat(98));
     for (old, new, error) in [
         ("view =", "veiw =", "Line 13: unknown field `veiw`; did you mean `view`? (slide 2)"),
+        ("ask =", "aks =", "did you mean `ask`? (slide 3)"),
         ("\"duel\"", "\"duell\"", "Slide 2: Unknown scenario “duell”. Did you mean “duel”?"),
         ("\"both\"", "\"both", "(slide 2)"),
         ("view =", "points =", "either a title card, a `scenario` or a `run` (slide 2)"),

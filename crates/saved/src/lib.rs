@@ -112,7 +112,9 @@ pub fn is_link(text: &str) -> bool {
 /// The name that is most similar to a misspelt one.
 pub fn nearest<'a>(typed: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
     let typed = typed.to_lowercase();
-    let scored = names.map(|name| (strsim::jaro_winkler(&typed, name), name));
+    // Jaro-Winkler alone misses a single slip in a short name, such as `aks`.
+    let slip = |name| f64::from(strsim::osa_distance(&typed, name) <= 1);
+    let scored = names.map(|name| (slip(name) + strsim::jaro_winkler(&typed, name), name));
     scored.max_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, name)| name)
 }
 

@@ -25,11 +25,11 @@ impl App {
         }
         let asked = question(frame).filter(|_| !self.player.playing);
         if let Some(question) = open_task(frame).or(asked) {
-            return Sentences::Question(text(question));
+            return Sentences::Question(self.planned(question));
         }
         let panes = self.panes_in_order();
         if let Some(pane) = panes.iter().find(|pane| pane.has_planned_caption()) {
-            let sentence = text(&pane.shown.frame.narration.headline);
+            let sentence = self.planned(&pane.shown.frame.narration.headline);
             return Sentences::Planned(sentence, text(&pane.run.saved.source));
         }
         match panes[..] {
@@ -38,6 +38,14 @@ impl App {
             })),
             _ => Sentences::Event(frame.narration.clone()),
         }
+    }
+
+    /// A sentence of the script. After a change by the user it may be false of the picture, and is
+    /// marked. A task expects changes.
+    fn planned(&self, sentence: &str) -> AttrValue {
+        let has_task = self.pane.run.saved.script.iter().any(saved::Action::is_task);
+        let mark = if self.is_off_plan() && !has_task { "Without your changes: " } else { "" };
+        format!("{mark}{sentence}").into()
     }
 
     /// Updates the live region, and with it the picture as text.

@@ -216,8 +216,8 @@ impl App {
         }
         let is_changed = self.is_off_plan();
         // A remote cannot solve a task, so one that nobody has begun is skipped.
-        if open_task(&self.pane.shown.frame).is_some() && !is_changed {
-            return true;
+        if open_task(&self.pane.shown.frame).is_some() {
+            return !is_changed;
         }
         match self.pane.run.lab.next_pause_point(STEPS_MAX) {
             NextPausePoint::Last => true,

@@ -62,7 +62,11 @@ impl App {
                 self.forget_draft();
                 return self.adopt_deck(deck);
             }
-            (Some(Err(why)), _) | (None, Err(why)) => line_of(&why),
+            (Some(Err(why)), _) => match line_of_slide(&text, &why) {
+                Some(line) => (line, why),
+                None => line_of(&why),
+            },
+            (None, Err(why)) => line_of(&why),
             (None, Ok(saved)) => match self.open(saved.clone(), Origin::Page) {
                 Ok(()) => {
                     self.open_second(&text);
@@ -102,6 +106,12 @@ fn apart(name: &str) -> String {
         words.push(letter.to_ascii_lowercase());
     }
     words
+}
+
+/// The first line of the slide that an error names: `Slide 2: Unknown scenario`.
+fn line_of_slide(deck: &str, why: &str) -> Option<usize> {
+    let (slide, _) = why.strip_prefix("Slide ")?.split_once(':')?;
+    saved::deck::line_of_slide(deck, slide.parse().ok()?)
 }
 
 /// The line that an error names, and the rest of it: `Line 3: there is no field`.

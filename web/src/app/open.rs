@@ -222,7 +222,12 @@ impl App {
     /// Opens a run in place of this one, and keeps this one to return to.
     pub(super) fn open(&mut self, saved: SavedRun, origin: Origin) -> Result<(), String> {
         let old = self.pane.run.lab.saved(OpensAt::Moment);
+        let leaves_deck = self.talk.is_some();
         self.install(saved, origin)?;
+        if leaves_deck {
+            // The new run plays, so the address would name the deck until the next pause.
+            self.write_now();
+        }
         self.earlier.push(old);
         if EARLIER_MAX < self.earlier.len() {
             self.earlier.remove(0);

@@ -22,6 +22,10 @@ impl App {
             return;
         }
         let played = self.player.playing;
+        if self.has_unsolved_task() {
+            // A jump would use up the time that is left to solve it.
+            return if played { self.pause() } else { self.reveal() };
+        }
         match self.reach_pause_point() {
             NextPausePoint::Never if played => self.pause(),
             NextPausePoint::Never => {
@@ -47,6 +51,12 @@ impl App {
             NextPausePoint::Never if open_task(&self.pane.shown.frame).is_some() => self.play(),
             NextPausePoint::Never => self.next_pause_point(),
         }
+    }
+
+    /// Is a task open, with its confirmation not in sight?
+    fn has_unsolved_task(&mut self) -> bool {
+        open_task(&self.pane.shown.frame).is_some()
+            && !matches!(self.pane.run.lab.next_pause_point(STEPS_MAX), NextPausePoint::At(_))
     }
 
     fn has_just_asked(&self) -> bool {

@@ -19,6 +19,8 @@ pub(crate) struct DeckEditorProps {
     pub(crate) can_undo: bool,
     /// Has the browser refused to store it?
     pub(crate) is_unsaved: bool,
+    /// The title of the deck that it has replaced.
+    pub(crate) replaced: Option<String>,
     /// Its link, unless it is too long for one.
     pub(crate) link: Option<String>,
     pub(crate) notice: Option<AttrValue>,
@@ -36,6 +38,12 @@ pub(crate) fn DeckEditor(props: &DeckEditorProps) -> Html {
                 <p class="dialog-notice" role="alert">
                     { "The browser's storage is full or denied, so a reload would lose this deck. Save it as a file." }
                 </p>
+            }
+            if let Some(title) = &props.replaced {
+                <div class="button-row">
+                    <span class="hint">{ format!("Your previous deck “{}” is kept.", if title.is_empty() { "Untitled" } else { title }) }</span>
+                    { props.edit_button("deck-restore", "Switch to it", Edit::Restore, Usable::Yes) }
+                </div>
             }
             { props.input("deck-title", "Title of the deck", Field::DeckTitle, &deck.title) }
             <ol class="deck-slides">{ for deck.slides.iter().enumerate().map(|(index, slide)| props.slide(index, slide)) }</ol>

@@ -32,6 +32,8 @@ pub(crate) enum Edit {
     Type(Field, String),
     /// Starts an empty deck.
     Clear,
+    /// Exchanges the draft and the deck that it has replaced.
+    Restore,
     /// Takes back the last change.
     Undo,
 }

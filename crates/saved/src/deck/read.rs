@@ -41,6 +41,13 @@ pub fn is_deck(text: &str) -> bool {
     bare_lines(text).any(|line| line.starts_with("deck=") || line.starts_with("[[slide]]"))
 }
 
+/// The line on which a slide begins, both counted from 1.
+pub fn line_of_slide(text: &str, slide: usize) -> Option<usize> {
+    let lines = text.lines().zip(1..);
+    let mut headers = lines.filter(|(line, _)| bare_lines(line).any(|it| it == "[[slide]]"));
+    headers.nth(slide.checked_sub(1)?).map(|(_, number)| number)
+}
+
 /// The beginning of each line, in lower case and without spaces or the marks of quoted mail.
 fn bare_lines(text: &str) -> impl Iterator<Item = String> {
     let is_noise = |c: &char| c.is_whitespace() || matches!(c, '>' | '\u{feff}');

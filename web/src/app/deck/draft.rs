@@ -15,6 +15,8 @@ use crate::ports::storage::{self, Keep};
 use crate::ports::{address, document};
 
 const STORED: &str = "synod.deck";
+/// The deck that the draft has replaced.
+const REPLACED: &str = "synod.deck.replaced";
 /// How many edits can be undone.
 const UNDO_MAX: usize = 100;
 
@@ -24,6 +26,8 @@ pub(in crate::app) struct DeckDraft {
     deck: ByAddress<Deck>,
     /// The earlier versions, newest last.
     undo: Vec<ByAddress<Deck>>,
+    /// The deck that it has replaced. Unlike `undo`, this outlasts a reload.
+    replaced: Option<Deck>,
     /// The field that was edited last. Typing on in it is the same edit.
     typing: Option<Field>,
     /// The slide whose fields are shown.
@@ -40,6 +44,16 @@ impl DeckDraft {
     fn store(&mut self, deck: ByAddress<Deck>) {
         self.is_unsaved = !storage::write(Keep::Always, STORED, &deck::write(&deck));
         self.deck = deck;
+    }
+
+    /// Keeps the draft before another deck takes its place, if it holds any work of the user.
+    fn set_aside(&mut self) {
+        let deck = self.finished();
+        if !deck.slides.is_empty() && decks::name(&deck).is_none() {
+            // If storage is refused, the editor says so for the draft itself.
+            let _kept = storage::write(Keep::Always, REPLACED, &deck::write(&deck));
+            self.replaced = Some(deck);
+        }
     }
 
     /// Makes this the draft, unless it exceeds a limit of the format.
@@ -70,6 +84,8 @@ impl App {
     fn load_deck_draft(&mut self) {
         let stored = storage::read(Keep::Always, STORED).filter(|_| !self.deck_draft.is_unsaved);
         let Some(file) = stored else { return };
+        let replaced = storage::read(Keep::Always, REPLACED);
+        self.deck_draft.replaced = replaced.and_then(|file| deck::read(&file).ok());
         match deck::read(&file) {
             Ok(deck) => self.deck_draft.deck = ByAddress::new(deck),
             Err(why) => {
@@ -94,7 +110,9 @@ impl App {
 
     pub(in crate::app) fn edit_open_deck(&mut self) {
         if let Some(deck) = self.talk.as_ref().map(|talk| Deck::clone(&talk.deck)) {
-            self.adopt_deck(deck);
+            self.open_deck_editor();
+            self.deck_draft.set_aside();
+            self.commit_draft(deck, None);
         }
     }
 
@@ -154,7 +172,12 @@ impl App {
                     .into_iter()
                     .for_each(|it| self.deck_draft.store(it));
             }
-            Edit::Clear => deck = Deck::default(),
+            Edit::Clear | Edit::Restore => {
+                *expanded = None;
+                let restored = self.deck_draft.replaced.clone().filter(|_| edit == Edit::Restore);
+                deck = restored.unwrap_or_default();
+                self.deck_draft.set_aside();
+            }
             Edit::AddCard => {
                 *expanded = Some(deck.slides.len());
                 deck.slides.push(Content::Card(Card::default()).into());
@@ -228,16 +251,22 @@ impl App {
     }
 
     pub(in crate::app) fn edit_deck_as_text(&mut self) {
-        let text = deck::write(&self.deck_draft.finished()).into();
-        self.draft = Draft { text, ..Draft::default() };
         self.switch_dialog(Dialog::Editor);
+        if self.draft.own {
+            self.notice =
+                Some(text_notice("This text is not applied yet. Apply or reset it first"));
+        } else {
+            let text = deck::write(&self.deck_draft.finished()).into();
+            self.draft = Draft { text, ..Draft::default() };
+        }
     }
 
     pub(in crate::app) fn deck_editor(&self) -> Html {
-        let DeckDraft { deck, undo, expanded, is_unsaved, .. } = &self.deck_draft;
+        let DeckDraft { deck, undo, expanded, is_unsaved, replaced, .. } = &self.deck_draft;
+        let replaced = replaced.as_ref().filter(|it| **it != **deck).map(|it| it.title.clone());
         html! {
             <DeckEditor deck={deck.clone()} expanded={*expanded} can_undo={!undo.is_empty()} is_unsaved={*is_unsaved}
-                link={self.deck_link()} notice={self.sentence()} intent={self.intent.clone()} />
+                {replaced} link={self.deck_link()} notice={self.sentence()} intent={self.intent.clone()} />
         }
     }
 }

@@ -47,6 +47,8 @@ impl App {
                     self.go(Travel::To(at_us));
                     self.notice = Some(text_notice("Pause point added"));
                     document::close_dialog();
+                    // Space must play on, not press the button that has appeared.
+                    self.focus.request("stage");
                 }
             }
         }
