@@ -241,7 +241,8 @@ fn client(roster: &Roster, note: &ClientNote) -> (&'static str, Fields) {
 pub(crate) fn wording(roster: &Roster, note: &Note) -> Data {
     if let Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. } = note
     {
-        vec![("have", (*have).into()), ("need", (*need).into())]
+        let surplus = (need < have).then(|| ("surplus", "yes".into()));
+        [("have", (*have).into()), ("need", (*need).into())].into_iter().chain(surplus).collect()
     } else if let Note::Promised { accepted, .. } = note {
         vec![("reports", reports(accepted).into())]
     } else if let Note::Leads { is_member: false, .. } = note {

@@ -139,7 +139,7 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
         }
         // Only the distinguished learner receives Accepted messages.
         Some(Phase::Proposing(proposal)) if config.learning != Learning::Distinguished => {
-            let acceptors: NodeSet = accepted.get(proposal).copied().unwrap_or_default();
+            let acceptors: NodeSet = accepted.get(&proposal).copied().unwrap_or_default();
             Some(acceptances(acceptors.count()))
         }
         Some(Phase::Proposing(_) | Phase::Idle | Phase::BackingOff) => None,

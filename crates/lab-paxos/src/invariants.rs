@@ -6,6 +6,7 @@
 use lab::kit::{Cluster, Invariant, Memory, Node, invariant};
 use paxos::{Ballot, Config, Disk, Message, Note, Output, Proposal, Value};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
+use rpds::{RedBlackTreeMap, RedBlackTreeSet};
 use sim::{Event, World, touched};
 
 use crate::note::{number, proposal};
@@ -52,8 +53,14 @@ pub(crate) struct Past {
     /// The values that clients have proposed.
     proposed: SortedSet<Value>,
     /// The acceptors that have accepted each proposal.
-    accepted: SortedMap<Proposal, NodeSet>,
-    /// The lowest of those proposals that violates P2c.
+    accepted: RedBlackTreeMap<Proposal, NodeSet>,
+    /// The same, in the order of the acceptors.
+    by_acceptor: RedBlackTreeSet<(NodeId, Proposal)>,
+    /// The lowest proposal in which each value was chosen.
+    chosen: SortedMap<Value, Proposal>,
+    /// The lowest two accepted proposals that share a ballot.
+    collision: Option<(Proposal, Proposal)>,
+    /// The lowest accepted proposal that violates P2c.
     lowest_unsafe: Option<Proposal>,
     /// The highest ballot that each acceptor has promised.
     promised: SortedMap<NodeId, Ballot>,
@@ -123,24 +130,36 @@ fn promised(world: &World<Cluster>, event: &Event<Node>) -> Option<(NodeId, Ball
 }
 
 impl Past {
+    /// Records an acceptance. Only the proposals that it can affect are checked again.
     fn accept(&mut self, acceptor: NodeId, proposal: Proposal, config: &Config) {
-        if !self.accepted.entry(proposal).insert(acceptor) {
+        let mut who = self.accepted.get(&proposal).copied().unwrap_or_default();
+        if !who.insert(acceptor) {
             return;
         }
+        self.accepted.insert_mut(proposal, who);
+        self.by_acceptor.insert_mut((acceptor, proposal));
+        if config.acceptances_needed() <= who.count() {
+            let lowest = self.chosen.get(proposal.value).map_or(proposal, |it| proposal.min(*it));
+            self.chosen.insert(proposal.value, lowest);
+        }
+        let below = self.accepted.range(..proposal).next_back().map(|(it, _)| (*it, proposal));
+        let above = self.accepted.range(proposal..).nth(1).map(|(it, _)| (proposal, *it));
+        let pairs = [self.collision, below, above].into_iter().flatten();
+        self.collision = pairs.filter(|(one, other)| one.ballot == other.ballot).min();
         if let Some(promised) = self.promised.get(acceptor).filter(|it| proposal.ballot < **it) {
             self.below_promise.get_or_insert((acceptor, proposal, *promised));
         }
         // P2c depends on lower ballots only, so proposals below this one need no new check.
         if self.lowest_unsafe.is_none_or(|lowest| proposal <= lowest) {
-            let affected = self.accepted.keys().filter(|it| proposal <= *it);
-            self.lowest_unsafe = affected.filter(|it| !self.is_safe(*it, config)).min();
+            let mut affected = self.accepted.range(proposal..).map(|(it, _)| *it);
+            self.lowest_unsafe = affected.find(|it| !self.is_safe(*it, config));
         }
     }
 
     /// The proposals that a quorum has accepted.
     pub(crate) fn chosen(&self, config: &Config) -> impl Iterator<Item = Proposal> {
         let need = config.acceptances_needed();
-        self.accepted.iter().filter(move |(_, who)| need <= who.count()).map(|(it, _)| it)
+        self.accepted.iter().filter(move |(_, who)| need <= who.count()).map(|(it, _)| *it)
     }
 
     /// Whether this acceptor has accepted a proposal that is chosen.
@@ -150,12 +169,18 @@ impl Past {
             .any(|who| config.acceptances_needed() <= who.count() && who.contains(acceptor))
     }
 
+    /// The lowest chosen proposal whose value passes this test.
+    fn lowest_chosen(&self, test: impl Fn(Value) -> bool) -> Option<Proposal> {
+        self.chosen.values().copied().filter(|it| test(it.value)).min()
+    }
+
     /// P2c: there is a quorum that either has accepted nothing below this ballot, or whose highest
     /// acceptance below it has this value.
     fn is_safe(&self, proposal: Proposal, config: &Config) -> bool {
         let before = |acceptor: NodeId| {
-            let own = self.accepted.iter().filter(|(_, who)| who.contains(acceptor));
-            own.map(|(it, _)| it).filter(|it| it.ballot < proposal.ballot).max()
+            let lower = self.by_acceptor.range(..(acceptor, proposal)).rev();
+            let mut own = lower.take_while(|(who, _)| *who == acceptor).map(|(_, it)| *it);
+            own.find(|it| it.ballot < proposal.ballot)
         };
         let last: Vec<Option<Proposal>> = config.acceptors.iter().map(before).collect();
         let has_quorum = |top: Option<Proposal>| {
@@ -169,28 +194,24 @@ impl Past {
     }
 }
 
-fn agreement(world: &World<Cluster>, past: &Past) -> Option<String> {
-    let config = nodes(world.config());
-    let first = past.chosen(config).next()?;
-    let other = past.chosen(config).find(|other| other.value != first.value)?;
+fn agreement(_: &World<Cluster>, past: &Past) -> Option<String> {
+    let first = past.lowest_chosen(|_| true)?;
+    let other = past.lowest_chosen(|value| value != first.value)?;
     Some(format!("Two values are chosen: {} and {}", proposal(first), proposal(other)))
 }
 
-fn validity(world: &World<Cluster>, past: &Past) -> Option<String> {
-    let mut chosen = past.chosen(nodes(world.config()));
-    let other = chosen.find(|it| !past.proposed.contains(it.value))?;
+fn validity(_: &World<Cluster>, past: &Past) -> Option<String> {
+    let other = past.lowest_chosen(|value| !past.proposed.contains(value))?;
     Some(format!("{} is chosen, but no client proposed it", proposal(other)))
 }
 
 fn true_learning(world: &World<Cluster>, past: &Past) -> Option<String> {
-    let is_chosen = |value| past.chosen(nodes(world.config())).any(|it| it.value == value);
-    let (value, node) = past.learned.iter().find(|(value, _)| !is_chosen(*value))?;
+    let (value, node) = past.learned.iter().find(|(value, _)| !past.chosen.contains(*value))?;
     Some(format!("{} learned “{value}”, which is not chosen", world.name(*node)))
 }
 
 fn one_value_per_ballot(_: &World<Cluster>, past: &Past) -> Option<String> {
-    let mut pairs = past.accepted.iter().zip(past.accepted.iter().skip(1));
-    let ((one, _), (other, _)) = pairs.find(|((one, _), (other, _))| one.ballot == other.ballot)?;
+    let (one, other) = past.collision?;
     Some(format!(
         "Both “{}” and “{}” were accepted in ballot {}",
         one.value, other.value, one.ballot

@@ -43,14 +43,14 @@ fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wa
     let proposal = if let Phase::Proposing(proposal) = phase {
         proposal
     } else {
-        learner.accepted().iter().max_by_key(|(_, acceptors)| acceptors.count())?.0
+        *learner.accepted().iter().max_by_key(|(_, acceptors)| acceptors.count())?.0
     };
     let question = format!("Why has {name} not learned a value?");
     let first = config.learners.first()?;
     if config.learning == Learning::Distinguished && first != node {
         return Some(Wait::on(world, question, first, CHOSEN));
     }
-    let have: NodeSet = learner.accepted().get(proposal).copied().unwrap_or_default();
+    let have: NodeSet = learner.accepted().get(&proposal).copied().unwrap_or_default();
     let what = format!("Acceptances of {} in ballot {}", proposal.value, proposal.ballot);
     Some(Wait::new(
         question,

@@ -1,6 +1,7 @@
 //! The learner (2.3).
 
-use protocol::{Effects, NodeId, NodeSet, SortedMap};
+use protocol::{Effects, NodeId, NodeSet};
+use rpds::RedBlackTreeMap;
 
 use crate::ballot::Proposal;
 use crate::config::Config;
@@ -12,7 +13,8 @@ use crate::value::Value;
 /// A learner. It has no disk, because a chosen value can always be learned again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Learner {
-    accepted: SortedMap<Proposal, NodeSet>,
+    /// It grows with every ballot of a livelock, so checkpoints share it.
+    accepted: RedBlackTreeMap<Proposal, NodeSet>,
     chosen: Option<Value>,
 }
 
@@ -23,7 +25,7 @@ impl Learner {
     }
 
     /// The acceptors that have accepted each proposal, as far as it knows.
-    pub const fn accepted(&self) -> &SortedMap<Proposal, NodeSet> {
+    pub const fn accepted(&self) -> &RedBlackTreeMap<Proposal, NodeSet> {
         &self.accepted
     }
 
@@ -36,10 +38,14 @@ impl Learner {
         config: &Config,
         out: &mut impl Effects<Node>,
     ) -> Option<Value> {
-        if !self.accepted.entry(proposal).insert(acceptor) {
+        let mut quorum = self.accepted.get(&proposal).copied().unwrap_or_default();
+        if !quorum.insert(acceptor) {
             return None;
         }
-        let quorum = self.supporters(proposal, config);
+        self.accepted.insert_mut(proposal, quorum);
+        if config.breaks(Flaw::BallotsMixed) {
+            quorum = self.supporters_in_any_ballot(proposal.value);
+        }
         let (have, need) = (quorum.count(), config.acceptances_needed());
         out.note(Note::CountedAccepted { acceptor, proposal, have, need });
         if have != need {
@@ -49,11 +55,8 @@ impl Learner {
         Some(proposal.value)
     }
 
-    fn supporters(&self, proposal: Proposal, config: &Config) -> NodeSet {
-        let counts = |other: Proposal| {
-            other == proposal || config.breaks(Flaw::BallotsMixed) && other.value == proposal.value
-        };
-        let sets = self.accepted.iter().filter(|(other, _)| counts(*other));
+    fn supporters_in_any_ballot(&self, value: Value) -> NodeSet {
+        let sets = self.accepted.iter().filter(|(proposal, _)| proposal.value == value);
         sets.fold(NodeSet::default(), |all, (_, acceptors)| all.union(*acceptors))
     }
 

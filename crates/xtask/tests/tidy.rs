@@ -21,7 +21,7 @@ const ARROWS: &[(&str, &[&str])] = &[
     ("kv", &["protocol", "raft", "store"]),
     ("zab", &["protocol"]),
     ("zookeeper", &["protocol", "zab"]),
-    ("paxos", &["protocol"]),
+    ("paxos", &["protocol", "rpds"]),
     ("multipaxos", &["protocol", "paxos", "store", "rpds"]),
     // Its protocol is about digests and signatures.
     ("pbft", &["protocol", "sha2", "hmac"]),

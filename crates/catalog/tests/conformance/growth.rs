@@ -123,6 +123,12 @@ fn a_server_that_hears_of_no_chosen_value_costs_the_same_each_second() {
     assert_eq!(excess(&deaf), None);
 }
 
+/// Each proposer accepts its own proposals, so the acceptances never stop growing.
+#[test]
+fn a_livelock_costs_the_same_each_second() {
+    assert_eq!(excess(&|| with_faults(&usual("paxos"), &["lose accept 1000"])), None);
+}
+
 /// Without checkpoints, each promise reports every slot that the proposer has missed.
 #[test]
 fn the_contract_fails_for_a_proposer_that_hears_nothing_unless_acceptors_compact() {

@@ -30,10 +30,17 @@ fn has_winners(run: &Recovered) -> bool {
     contenders.iter().all(|contender| is_won(&contender.root))
 }
 
+/// All servers but those that have accepted a higher epoch than the established one. As in
+/// ZooKeeper, they refuse its leader until the next election.
+fn eligible(run: &Recovered) -> impl Iterator<Item = &Server> {
+    let epoch = servers(run).filter_map(|server| Some(server.zab().established()?.epoch)).max();
+    servers(run).filter(move |server| epoch.is_none_or(|it| server.zab().accepted() <= it))
+}
+
 fn converges(run: &mut Recovered) {
     run.eventually("all servers serve one tree, and all clients are connected", 20, |run| {
-        servers(run).all(|server| server.zab().established().is_some())
-            && all_equal(servers(run).map(Server::tree))
+        eligible(run).all(|server| server.zab().established().is_some())
+            && all_equal(eligible(run).map(Server::tree))
             && clients(run).all(|client| client.state() == SessionState::Connected)
     });
     run.eventually("every election and lock has a winner", 20, has_winners);
