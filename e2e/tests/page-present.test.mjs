@@ -94,6 +94,8 @@ test("PageDown plays and pauses a task that is begun but not solved", async () =
   const page = await synod.openPage({ hash: "deck=raft&slide=8&pause=1" });
   await page.keyboard.press("x");
   await api(page).pause();
+  // At the task's own pause point the button would read "Start".
+  await api(page).seek(400_000);
   for (const button of ["Pause", "Continue", "Pause"]) {
     await page.keyboard.press("PageDown");
     await eventually.equal(async () => (await place(page)).button, button);
