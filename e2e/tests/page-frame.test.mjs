@@ -67,6 +67,16 @@ async function open(name, options) {
   return page;
 }
 
+/** Presses a button that opens a scenario, and pauses the scenario before it can reach its first pause point. */
+function openPaused(page, button) {
+  return betweenFrames(page, async () => {
+    const title = await page.textContent("h1");
+    await page.press(button, "Enter");
+    await eventually.notEqual(() => page.textContent("h1"), title);
+    await api(page).pause();
+  });
+}
+
 const focused = (page) => page.evaluate(() => document.activeElement.id);
 
 for (const system of SYSTEMS) {
@@ -77,9 +87,8 @@ for (const system of SYSTEMS) {
     await api(page).pause();
     await api(page).seek(400_000);
     await assertPictureFirst(page, "home");
-    await page.click("#do-introduction");
+    await openPaused(page, "#do-introduction");
     for (let scenario = 1; scenario <= 3; scenario += 1) {
-      await api(page).pause();
       const title = await page.textContent("h1");
       const count = (await api(page).state()).frame.plan.filter((it) => it.beat).length;
       assert.ok(count > 0, `${title} has pause points`);
@@ -91,8 +100,7 @@ for (const system of SYSTEMS) {
         stages.add(String(await assertPictureFirst(page, `${title}, ${await page.textContent(".pause-number")}`)));
       }
       assert.equal(stages.size, 1, `${title}: the layout does not jump: ${[...stages].join(" / ")}`);
-      await page.click("#do-continue");
-      await eventually.notEqual(() => page.textContent("h1"), title);
+      await openPaused(page, "#do-continue");
     }
     await page.done();
   });

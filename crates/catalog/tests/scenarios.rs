@@ -127,6 +127,18 @@ fn every_scenario_pauses_at_its_pause_points_in_order() {
     }
 }
 
+/// An action at time zero comes before the nodes start, when they have no role or state to show.
+#[test]
+fn all_nodes_have_started_at_the_first_pause_point() {
+    for (slug, run) in automatic() {
+        let mut lab = open(&run);
+        if lab.travel(Travel::NextPausePoint, u32::MAX).stop == Stop::PausePoint {
+            let nodes = lab.frame(Window::default()).scene.actors.len();
+            assert!(nodes as u64 <= lab.position().step, "{slug}");
+        }
+    }
+}
+
 #[test]
 fn every_scenario_file_is_listed() {
     for system in SYSTEMS {
