@@ -11,26 +11,34 @@ export function stopped(page) {
   });
 }
 
+/** Runs in the page, and holds back its animation frames. `window.passFrame()` lets one through. */
+export async function holdFrames() {
+  const { requestAnimationFrame, cancelAnimationFrame } = window;
+  const held = new Map();
+  let lastId = 0;
+  window.requestAnimationFrame = (callback) => {
+    // Negative, to differ from the browser's ids.
+    lastId -= 1;
+    held.set(lastId, callback);
+    return lastId;
+  };
+  window.cancelAnimationFrame = (id) => held.delete(id) || cancelAnimationFrame(id);
+  window.passFrame = () => {
+    const due = [...held.values()];
+    held.clear();
+    due.forEach((callback) => callback(performance.now()));
+  };
+  window.releaseFrames = () => {
+    Object.assign(window, { requestAnimationFrame, cancelAnimationFrame, releaseFrames: undefined });
+    window.passFrame();
+  };
+  // A frame may be requested already.
+  await new Promise((resolve) => requestAnimationFrame(resolve));
+}
+
 /** Runs `actions` while the page gets no animation frames, so that a playing run cannot advance between them. */
 export async function betweenFrames(page, actions) {
-  await page.evaluate(async () => {
-    const { requestAnimationFrame, cancelAnimationFrame } = window;
-    const held = new Map();
-    let lastId = 0;
-    window.requestAnimationFrame = (callback) => {
-      // Negative, to differ from the browser's ids.
-      lastId -= 1;
-      held.set(lastId, callback);
-      return lastId;
-    };
-    window.cancelAnimationFrame = (id) => held.delete(id) || cancelAnimationFrame(id);
-    window.releaseFrames = () => {
-      Object.assign(window, { requestAnimationFrame, cancelAnimationFrame });
-      held.forEach((callback) => callback(performance.now()));
-    };
-    // A frame may be requested already.
-    await new Promise((resolve) => requestAnimationFrame(resolve));
-  });
+  await page.evaluate(holdFrames);
   await actions();
   await page.evaluate(() => window.releaseFrames());
 }

@@ -15,7 +15,7 @@ import assert from "node:assert/strict";
 import { launch } from "./browser.mjs";
 import { serve } from "./server.mjs";
 import { pick } from "./tier.mjs";
-import { TIMEOUT_MS, settleAfterInput } from "./wait.mjs";
+import { TIMEOUT_MS, settleAfterInput, trackSizes } from "./wait.mjs";
 
 /** The window sizes the page is tested in. */
 export const SIZES = {
@@ -71,6 +71,7 @@ async function openPage(browser, server, options = {}) {
   const page = await context.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
   settleAfterInput(page);
+  await page.addInitScript(trackSizes);
   if (theme === "projector") {
     await page.addInitScript(() => localStorage.setItem("synod.theme", "projector"));
   }
@@ -112,19 +113,22 @@ export async function isReady(page) {
   });
   const panel = await page.evaluate(() => document.querySelector(".shell-panel")?.innerText);
   assert.equal(panel, undefined, "the shell shows no failure");
+  await page.evaluate(() => window.laidOut?.());
 }
 
 /**
  * `window.synod` of a page. Each call waits until earlier keys and clicks have had their effect, and returns a
- * plain value.
+ * plain value. `openPaused` opens a run and pauses it before its first frame.
  */
 export function api(page) {
-  const call = (name) => (...words) =>
-    page.evaluate(async ([name, words]) => {
+  const call = (...names) => (...words) =>
+    page.evaluate(async ([names, words]) => {
       await window.synod.settled();
-      return window.synod[name](...words);
-    }, [name, words]);
-  return Object.fromEntries(METHODS.map((name) => [name, call(name)]));
+      const [answer] = await Promise.all(names.map((name) => window.synod[name](...words)));
+      await window.laidOut?.();
+      return answer;
+    }, [names, words]);
+  return { ...Object.fromEntries(METHODS.map((name) => [name, call(name)])), openPaused: call("open", "pause") };
 }
 
 /** What axe-core finds on the current page, one line for each finding. */

@@ -2,7 +2,8 @@
 //
 // Playwright returns once an input event is dispatched, which can be before the page has handled it. After 16 ms of
 // work, Yew's scheduler yields with `setTimeout(0)`, and input waits in its queue until that timer fires. Likewise,
-// a dialog's `close` event comes after the Escape key, and the page ignores keys in between.
+// a dialog's `close` event comes after the Escape key, and the page ignores keys in between. A seek takes
+// several frames on a busy machine, and the page learns the new size of a part only in the next frame.
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -34,17 +35,52 @@ export const eventually = Object.fromEntries(
   ]),
 );
 
+/**
+ * An init script that defines `window.laidOut()`, which waits until the page has been told the current size of every
+ * element that it observes. It waits for a frame only if a size has changed.
+ */
+export function trackSizes() {
+  const sizes = new Map();
+  const { observe } = ResizeObserver.prototype;
+  ResizeObserver.prototype.observe = function (element) {
+    sizes.set(element, null);
+    observe.call(this, element);
+  };
+  const sizeOf = (element) => `${element.clientWidth} ${element.clientHeight}`;
+  // Tests replace `requestAnimationFrame`. A new observer is called in the next frame, too.
+  const frame = () =>
+    new Promise((resolve) => {
+      const observer = new ResizeObserver(() => {
+        observer.disconnect();
+        setTimeout(resolve, 4);
+      });
+      observe.call(observer, document.documentElement);
+    });
+  window.laidOut = async () => {
+    for (let frames = 0; [...sizes].some(([element, size]) => size !== sizeOf(element)); frames += 1) {
+      if (frames === 100) {
+        throw new Error("the layout keeps changing");
+      }
+      sizes.forEach((_, element) => sizes.set(element, sizeOf(element)));
+      await frame();
+    }
+  };
+}
+
 /** Waits until earlier input is handled and rendered. `synod.settled()` would redraw, and so hide a missing redraw. */
 async function settle(page) {
   const drain = async (timeoutMs) => {
     // Timers fire in order, and browsers delay Yew's by at most 4 ms.
     const schedulerTurn = () => new Promise((resolve) => setTimeout(resolve, 4));
+    // A seek cannot go on while `betweenFrames` holds the frames back.
+    const seeks = () => window.releaseFrames === undefined && window.synod?.state().travelling;
     const deadline = Date.now() + timeoutMs;
     do {
       await schedulerTurn();
-    } while (document.querySelector("dialog:not([open])") && Date.now() < deadline);
+    } while ((document.querySelector("dialog:not([open])") || seeks()) && Date.now() < deadline);
     // The scheduler may yield again before the `rendered` hooks, which move the focus and scroll.
     await schedulerTurn();
+    await window.laidOut?.();
   };
   await page.evaluate(drain, TIMEOUT_MS).catch((error) => {
     // The input may have reloaded the page.

@@ -38,9 +38,8 @@ for (const name of ["first-election.toml", "joint-consensus.toml", "old-term-ent
   test(`${name} and its link play to the digest that they have without a browser`, { skip }, async () => {
     const { text, untilUs, digest } = recorded(name);
     const page = await open();
-    const { open: read, pause, seek, digest: here, link } = api(page);
-    assert.deepEqual(await read(text), { ok: true, error: null });
-    await pause();
+    const { openPaused, seek, digest: here, link } = api(page);
+    assert.deepEqual(await openPaused(text), { ok: true, error: null });
     await arrive(seek, untilUs);
     assert.equal(await here(), digest);
     const fragment = await link(true);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { holdFrames } from "../lib/playback.mjs";
 import { SIZES, axe, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -41,7 +42,7 @@ test("each file is requested once", async () => {
 
 for (const [theme, size] of variants(3)) {
   test(`axe finds nothing on the first view, ${theme}, ${size}`, async () => {
-    const page = await synod.openPage({ theme, size: SIZES[size] });
+    const page = await synod.openPage({ theme, size: SIZES[size], prepare: (page) => page.addInitScript(holdFrames) });
     assert.deepEqual(await axe(page), []);
     await page.done();
   });

@@ -27,8 +27,7 @@ do = "fsync s2 normal"
 /** Opens the run paused at 6 s, with its charts in view. */
 async function openCharts(options) {
   const page = await synod.openPage(options);
-  assert.deepEqual(await api(page).open(SLOW_DISK), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(SLOW_DISK), { ok: true, error: null });
   await api(page).seek(6_000_000);
   await openTab(page, "metrics");
   await page.locator(".chart").first().scrollIntoViewIfNeeded();

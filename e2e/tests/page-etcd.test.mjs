@@ -18,8 +18,7 @@ after(() => synod.stop());
 /** A scenario, paused at a time. */
 async function opened(name, atUs, options) {
   const page = await synod.openPage(options);
-  await api(page).open(await readFile(new URL(`${name}.toml`, SCENARIOS), "utf8"));
-  await api(page).pause();
+  await api(page).openPaused(await readFile(new URL(`${name}.toml`, SCENARIOS), "utf8"));
   await arrive(api(page).seek, atUs);
   return page;
 }

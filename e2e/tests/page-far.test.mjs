@@ -54,8 +54,7 @@ test("a system is chosen by keyboard; its run plays, steps back, and is shared w
 test("a scenario of another system has the digest that it has without a browser", async () => {
   const { text, untilUs, digest } = ELECTION;
   const page = await synod.openPage();
-  assert.deepEqual(await api(page).open(text), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
   await arrive(api(page).seek, untilUs);
   assert.equal(await api(page).digest(), digest);
   const again = await synod.openPage({ hash: await api(page).link(true) });
@@ -96,8 +95,7 @@ test("the gallery shows the scenarios of all systems, those of this one first, a
 
 test("a link to a run of another system opens at the shared time", async () => {
   const first = await synod.openPage();
-  await api(first).open(ELECTION.text);
-  await api(first).pause();
+  await api(first).openPaused(ELECTION.text);
   await api(first).seek(2e6);
   const [hash, digest] = [await api(first).link(true), await api(first).digest()];
   await first.done();
@@ -111,8 +109,7 @@ test("a link to a run of another system opens at the shared time", async () => {
 test("axe finds nothing while another system is shown", async () => {
   for (const [theme, size] of variants()) {
     const page = await synod.openPage({ theme, size: SIZES[size] });
-    await api(page).open(ELECTION.text);
-    await api(page).pause();
+    await api(page).openPaused(ELECTION.text);
     await api(page).seek(4e6);
     assert.deepEqual(await axe(page), []);
     await screenshot(page, `far-${size}-${theme}`);

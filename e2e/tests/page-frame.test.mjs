@@ -61,8 +61,7 @@ async function assertPictureFirst(page, where) {
 
 async function open(name, options) {
   const page = await synod.openPage(options);
-  await api(page).open(recorded(name).text);
-  await api(page).pause();
+  await api(page).openPaused(recorded(name).text);
   await api(page).seek(0);
   return page;
 }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { openTab } from "../lib/controls.mjs";
-import { SIZES, api, screenshot, start, variants } from "../lib/synod.mjs";
+import { SIZES, api, isReady, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
 let synod;
@@ -79,14 +79,18 @@ test("the event log is one tab stop, and arrow keys move among its lines", async
 
 test("single keys can be switched off, and stay off", async () => {
   const page = await synod.openPage();
-  await page.keyboard.press("Space");
+  await api(page).pause();
+  // There is a leader for the key to crash.
+  await api(page).seek(1_000_000);
   await page.keyboard.press("?");
   await page.click("dialog .switch");
   await page.keyboard.press("Escape");
   await page.keyboard.press("x");
   assert.deepEqual(await faults(page), []);
   await page.reload();
-  await page.waitForFunction(() => window.synod !== undefined);
+  await isReady(page);
+  await api(page).pause();
+  await api(page).seek(1_000_000);
   await page.keyboard.press("x");
   assert.deepEqual(await faults(page), []);
   await page.done();

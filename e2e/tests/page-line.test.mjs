@@ -20,8 +20,7 @@ after(() => synod.stop());
 /** The inspector of the client c5, which takes no part in anything else by then. */
 async function client(options) {
   const page = await synod.openPage(options);
-  assert.deepEqual(await api(page).open(ELECTION), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(ELECTION), { ok: true, error: null });
   await api(page).seek(BEGUN_US);
   await page.keyboard.press("Escape");
   await openTab(page, "inspect");

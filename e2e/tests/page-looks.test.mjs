@@ -84,8 +84,7 @@ for (const [theme, size] of variants(2)) {
       assert.deepEqual(await axe(page), [], name);
       assert.deepEqual(await stickingOut(page), [], name);
     };
-    await api(page).open(recorded("leader-crash.toml").text);
-    await api(page).pause();
+    await api(page).openPaused(recorded("leader-crash.toml").text);
     await api(page).seek(0);
     await page.keyboard.press("c");
     await jumpToPausePoint(page);
@@ -198,8 +197,7 @@ test("without colour: roles differ in shape, invariants in sign, committed entri
   const lines = async (cell) => new Set(await page.locator(cell).evaluateAll((cells) => cells.map((it) => getComputedStyle(it).borderStyle)));
   await eventually.deepEqual(() => lines(".cell.is-committed"), new Set(["solid"]));
   const { text, untilUs } = recorded("old-term-entry-broken.toml");
-  await api(page).open(text);
-  await pause();
+  await api(page).openPaused(text);
   await arrive(seek, untilUs);
   await eventually.equal(async () => (await signs()).size, 2, "a violated invariant has another sign");
   for (let part = 1; part < 20 && (await page.locator(".cell.is-open").count()) === 0; part += 1) {

@@ -72,8 +72,7 @@ test("joint consensus shows both quorums, and one alone commits nothing", async 
 test("the Faults tab makes a spare server a learner and then a voter, and the link replays it", async () => {
   const page = await synod.openPage();
   const run = 'lab = "raft"\nseed = 3\n[config]\nservers = 3\nspare = 1\nclients = 1\n';
-  assert.deepEqual(await api(page).open(run), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(run), { ok: true, error: null });
   await api(page).seek(600_000);
   await page.click("#actor-3");
   await openTab(page, "faults");

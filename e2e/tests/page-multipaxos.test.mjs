@@ -24,8 +24,7 @@ const slots = (page) =>
 
 test("a gap in the slots is visible, and a new leader fills it", async () => {
   const page = await synod.openPage();
-  await api(page).open(recorded("filled-gap.toml").text);
-  await api(page).pause();
+  await api(page).openPaused(recorded("filled-gap.toml").text);
   await api(page).seek(63000);
   const before = await slots(page);
   assert.deepEqual(before.map((row) => row.slice(0, 2)), [["(x=1)", "(y=2)"], ["-", "(y=2)"], ["-", "(y=2)"]]);

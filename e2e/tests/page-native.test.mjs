@@ -23,11 +23,10 @@ test("scenarios have the digest and the verdict that they have without a browser
   assert.ok(SCENARIOS.length >= 40);
   const page = await synod.openPage();
   const reader = await synod.openPage();
-  const { open, pause, seek, state, digest: here, link } = api(page);
+  const { openPaused, seek, state, digest: here, link } = api(page);
   for (const name of SCENARIOS.filter((_, place) => place % EVERY === 0)) {
     const { text, untilUs, expect, digest } = recorded(name);
-    assert.deepEqual(await open(text), { ok: true, error: null }, name);
-    await pause();
+    assert.deepEqual(await openPaused(text), { ok: true, error: null }, name);
     await arrive(seek, untilUs);
     assert.equal(await here(), digest, `${name}, forward`);
     const { lamps: invariants, skipped } = (await state()).frame;

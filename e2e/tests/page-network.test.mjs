@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { betweenFrames } from "../lib/playback.mjs";
 import { SIZES, api, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -90,9 +91,11 @@ for (const [label, happened] of [
 test("the page waits for a violation that never occurs, until Escape is pressed", async () => {
   const page = await synod.openPage();
   await page.keyboard.press("u");
-  await page.getByRole("button", { name: /invariant is violated/ }).press("Enter");
-  await page.waitForSelector("text=Press Esc to stop");
-  await page.keyboard.press("Escape");
+  await betweenFrames(page, async () => {
+    await page.getByRole("button", { name: /invariant is violated/ }).press("Enter");
+    await page.waitForSelector("text=Press Esc to stop");
+    await page.keyboard.press("Escape");
+  });
   await page.waitForFunction(() => !window.synod.state().travelling);
   const { at_us: at } = await api(page).state();
   assert.ok(at < 600_000_000, `${at}`);

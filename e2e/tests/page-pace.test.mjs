@@ -86,8 +86,7 @@ for (const name of SCENARIOS.filter((_, place) => place % EVERY === 0)) {
   test(`${name}: every planned sentence can be read, by PageDown and by Space`, async () => {
     for (const key of ["PageDown", "Space"]) {
       const page = await synod.openPage({ prepare: timed });
-      await api(page).open(text);
-      await api(page).pause();
+      await api(page).openPaused(text);
       await api(page).seek(0);
       let before = -1;
       for (let { step, at_us: at } = await api(page).state(); step !== before && at < untilUs; ) {
@@ -106,8 +105,7 @@ for (const name of SCENARIOS.filter((_, place) => place % EVERY === 0)) {
 
 test("the lecture view fills the window, stops at a question, and leads back to the plan", async () => {
   const page = await synod.openPage({ hash: "lecture=on", size: { width: 1920, height: 1080 } });
-  await api(page).open(recorded("leader-crash.toml").text);
-  await api(page).pause();
+  await api(page).openPaused(recorded("leader-crash.toml").text);
   await api(page).seek(0);
   const sizes = await page.evaluate(() => {
     const texts = [...document.querySelectorAll(".cluster text, .headline")].filter((text) => text.textContent.trim());

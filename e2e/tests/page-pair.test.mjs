@@ -5,7 +5,7 @@ import { readFile } from "node:fs/promises";
 import { after, before, test } from "node:test";
 import { openTab } from "../lib/controls.mjs";
 import { SIZES, api, axe, screenshot, start, variants } from "../lib/synod.mjs";
-import { eventually } from "../lib/wait.mjs";
+import { eventually, until } from "../lib/wait.mjs";
 
 /** What `crates/cli/tests/metrics.rs` has counted in the traces of both runs. */
 const RECORDED = new URL("../../crates/cli/tests/golden/comparison.tsv", import.meta.url);
@@ -77,8 +77,7 @@ test("Raft and Multi-Paxos go through a crash and a partition, and their metrics
   const saving = page.waitForEvent("download");
   await page.keyboard.press("Control+s");
   const file = await readFile(await (await saving).path(), "utf8");
-  await api(reader).open(file);
-  await api(reader).pause();
+  await api(reader).openPaused(file);
   await api(reader).seek(6_000_000);
   await eventually.equal(() => table(reader), recorded, "from the file");
   await page.done();
@@ -117,8 +116,12 @@ test("both play on one clock, and the first difference is found", async () => {
   await page.click(".rival-form button");
   await openTab(page, "metrics");
   await page.click("#go-difference");
-  const [here, there] = await times(page);
-  assert.ok(here === there && 0 < here && here < 400_000, `${here} and ${there}`);
+  // The second run may take several frames to follow.
+  const here = await until(async () => {
+    const [here, there] = await times(page);
+    assert.ok(here === there && 0 < here && here < 400_000, `${here} and ${there}`);
+    return here;
+  });
   await play();
   await page.waitForFunction((before) => window.synod.state().at_us > before + 50_000, here);
   await pause();

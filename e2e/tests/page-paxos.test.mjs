@@ -62,8 +62,7 @@ test("no cell of the table is cut off, and no names on the timeline overlap, in 
       ["duel.toml", 125_000, "3.1 by p1 | x | refused Accept | refused Accept | refused Accept"],
     ]) {
       const page = await synod.openPage({ size });
-      await api(page).open(recorded(name).text);
-      await api(page).pause();
+      await api(page).openPaused(recorded(name).text);
       await api(page).seek(atUs);
       await eventually.ok(async () => (await rows(page)).includes(row), row);
       const wrong = await page.evaluate(() => {
@@ -97,8 +96,7 @@ test("the model check finds the bug that needs three ballots, states its bounds,
 test("with seven acceptors the table fits, or on a phone scrolls by arrow keys, and the legend opens inside the window", async () => {
   for (const size of WINDOWS) {
     const page = await synod.openPage({ size });
-    await api(page).open(recorded("adopted-value.toml").text.replace("[config]", "[config]\nservers = 7"));
-    await api(page).pause();
+    await api(page).openPaused(recorded("adopted-value.toml").text.replace("[config]", "[config]\nservers = 7"));
     await api(page).seek(125000);
     const cut = (cells) => cells.filter((it) => it.clientHeight + 2 < it.scrollHeight).map((it) => it.textContent);
     await eventually.deepEqual(() => page.locator(".grid .cell").evaluateAll(cut), [], `${size.width}`);

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { openTab } from "../lib/controls.mjs";
+import { betweenFrames } from "../lib/playback.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -111,10 +112,12 @@ test("after a click Space plays or pauses; after Tab it presses the button that 
   await api(page).seek(1_000_000);
   await page.click("#verb-crash");
   assert.equal(await faults(), 1);
-  for (const expected of [true, false]) {
-    await page.keyboard.press("Space");
-    assert.equal(await playing(), expected, "Space after a click");
-  }
+  await betweenFrames(page, async () => {
+    for (const expected of [true, false]) {
+      await page.keyboard.press("Space");
+      assert.equal(await playing(), expected, "Space after a click");
+    }
+  });
   assert.equal(await faults(), 1, "no other server crashed");
   await page.keyboard.press("Tab");
   await page.keyboard.press("Space");
@@ -132,11 +135,14 @@ test("after a click Space plays or pauses; after Tab it presses the button that 
   assert.equal(await playing(), true, "after a dialog that a pointer opened");
   await api(page).pause();
   await page.click("#do-gallery");
-  await page.click(".gallery-card >> nth=1");
-  await page.waitForSelector("dialog", { state: "detached" });
-  await api(page).pause();
-  await page.keyboard.press("Space");
-  await eventually.equal(() => page.locator("dialog[open]").count(), 0, "the gallery stays closed");
-  assert.equal(await playing(), true, "after a scenario was chosen");
+  // The scenario would stop by itself at its first pause point.
+  await betweenFrames(page, async () => {
+    await page.click(".gallery-card >> nth=1");
+    await page.waitForSelector("dialog", { state: "detached" });
+    await api(page).pause();
+    await page.keyboard.press("Space");
+    await eventually.equal(() => page.locator("dialog[open]").count(), 0, "the gallery stays closed");
+    assert.equal(await playing(), true, "after a scenario was chosen");
+  });
   await page.done();
 });

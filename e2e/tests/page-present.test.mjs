@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 import jsQR from "jsqr";
 import { PNG } from "pngjs";
 import { forward, place } from "../lib/decks.mjs";
-import { jumpToPausePoint } from "../lib/playback.mjs";
+import { betweenFrames, jumpToPausePoint } from "../lib/playback.mjs";
 import { SIZES, api, axe, isReady, screenshot, start, variants } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -96,10 +96,12 @@ test("PageDown plays and pauses a task that is begun but not solved", async () =
   await api(page).pause();
   // At the task's own pause point the button would read "Start".
   await api(page).seek(400_000);
-  for (const button of ["Pause", "Continue", "Pause"]) {
-    await page.keyboard.press("PageDown");
-    await eventually.equal(async () => (await place(page)).button, button);
-  }
+  await betweenFrames(page, async () => {
+    for (const button of ["Pause", "Continue", "Pause"]) {
+      await page.keyboard.press("PageDown");
+      await eventually.equal(async () => (await place(page)).button, button);
+    }
+  });
   assert.equal((await place(page)).slide, "8 of 10");
   await page.done();
 });

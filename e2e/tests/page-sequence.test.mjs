@@ -16,8 +16,7 @@ after(() => synod.stop());
 
 async function open(text, ms, options) {
   const page = await synod.openPage(options);
-  assert.deepEqual(await api(page).open(text), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
   await arrive(api(page).seek, ms * 1000);
   return page;
 }
@@ -39,8 +38,7 @@ test("scenarios and links choose the view, which changes nothing in the run", as
   await reader.done();
 
   const later = 'lab = "raft"\n[[action]]\nat = "300ms"\ndo = "view both"\npause = true\n';
-  await api(page).open(later);
-  await api(page).pause();
+  await api(page).openPaused(later);
   await api(page).seek(100_000);
   assert.equal(await shown(page), "show-cluster");
   await api(page).seek(400_000);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { inMenu, openTab } from "../lib/controls.mjs";
-import { QUESTION_DEBOUNCE_MS, stopped } from "../lib/playback.mjs";
+import { QUESTION_DEBOUNCE_MS, betweenFrames, stopped } from "../lib/playback.mjs";
 import { api, start } from "../lib/synod.mjs";
 import { eventually } from "../lib/wait.mjs";
 
@@ -39,8 +39,7 @@ const pausePoint = (page) => api(page).state().then((state) => state.frame.beat)
 
 async function lesson(options) {
   const page = await synod.openPage(options);
-  assert.deepEqual(await api(page).open(LESSON), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(LESSON), { ok: true, error: null });
   await api(page).seek(0);
   return page;
 }
@@ -73,11 +72,16 @@ test("from one pause point to the next by keyboard; a question waits until the r
 
 test("the run plays visibly to a pause point, and a second press jumps there", async () => {
   const page = await lesson();
-  await page.keyboard.press("PageDown");
-  const began = await api(page).state();
-  assert.ok(began.playing && began.frame.beat === null, JSON.stringify([began.playing, began.frame.beat]));
-  await page.waitForFunction((at_us) => window.synod.state().at_us > at_us, began.at_us);
-  await page.keyboard.press("PageDown");
+  await betweenFrames(page, async () => {
+    await page.keyboard.press("PageDown");
+    const began = await api(page).state();
+    assert.ok(began.playing && began.frame.beat === null, JSON.stringify([began.playing, began.frame.beat]));
+    await page.evaluate(() => window.passFrame());
+    assert.ok((await api(page).state()).at_us > began.at_us, "it moves");
+    await page.keyboard.press("PageDown");
+    assert.equal((await api(page).state()).playing, false);
+  });
+  await stopped(page);
   const { playing, frame } = await api(page).state();
   assert.deepEqual([playing, frame.beat], [false, 0]);
   await page.done();
@@ -87,8 +91,7 @@ test("the Plan tab shows the current pause point; if the next is never reached, 
   const page = await synod.openPage();
   const never = LESSON.replaceAll(/^beat = true\n/gm, "") + '\n[[action]]\nwhen = "term 99"\nsay = "Much later."\nbeat = true\n';
   const open = async (text) => {
-    assert.deepEqual(await api(page).open(text), { ok: true, error: null });
-    await api(page).pause();
+    assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
     await api(page).seek(0);
   };
   await open(LESSON);
@@ -99,11 +102,13 @@ test("the Plan tab shows the current pause point; if the next is never reached, 
   const [panel, line] = [await page.locator("#tab-panel").boundingBox(), await page.locator("#planned-now").boundingBox()];
   assert.ok(panel.y <= line.y && line.y + line.height <= panel.y + panel.height, "it is in view");
   await open(never.replace(/^ask = .*$/m, 'say = "No question."'));
-  await page.keyboard.press("PageDown");
-  await eventually.match(() => page.textContent(".notice"), /next pause point is not reached/);
-  assert.equal((await api(page).state()).playing, true, "it plays on");
-  await page.keyboard.press("PageDown");
-  assert.equal((await api(page).state()).playing, false);
+  await betweenFrames(page, async () => {
+    await page.keyboard.press("PageDown");
+    await eventually.match(() => page.textContent(".notice"), /next pause point is not reached/);
+    assert.equal((await api(page).state()).playing, true, "it plays on");
+    await page.keyboard.press("PageDown");
+    assert.equal((await api(page).state()).playing, false);
+  });
   await page.done();
 });
 
@@ -266,20 +271,21 @@ beat = true
 
 test("a task stays in the caption until it is done, and a pause announces the events since the last one", async () => {
   const page = await synod.openPage();
-  assert.deepEqual(await api(page).open(TASK), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(TASK), { ok: true, error: null });
   await api(page).seek(0);
   await page.keyboard.press("PageDown");
   await stopped(page);
   await eventually.match(() => page.textContent(".question"), /Make another server lead/);
   assert.equal(await page.textContent("#do-continue"), "Start");
   await page.waitForTimeout(QUESTION_DEBOUNCE_MS);
-  await page.click("#do-continue");
-  assert.equal((await api(page).state()).playing, true);
-  await page.keyboard.press("x");
-  await page.waitForFunction(() => window.synod.state().frame.faults.length === 1);
-  await eventually.match(() => page.textContent(".question"), /Make another server lead/);
-  await page.keyboard.press("PageDown");
+  await betweenFrames(page, async () => {
+    await page.click("#do-continue");
+    assert.equal((await api(page).state()).playing, true);
+    await page.keyboard.press("x");
+    await eventually.equal(async () => (await api(page).state()).frame.faults.length, 1);
+    await eventually.match(() => page.textContent(".question"), /Make another server lead/);
+    await page.keyboard.press("PageDown");
+  });
   await stopped(page);
   assert.equal(await pausePoint(page), 1);
   await eventually.match(() => page.textContent(".headline"), /Done: another server leads/);

@@ -21,8 +21,7 @@ after(() => synod.stop());
 
 async function election(at_us, options, text = ELECTION) {
   const page = await synod.openPage(options);
-  assert.deepEqual(await api(page).open(text), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
   await api(page).seek(at_us);
   await page.waitForSelector(".tree");
   return page;
@@ -115,8 +114,7 @@ test("a link keeps the chosen view, and whether the run stops at pause points", 
 
 test("a link made at a question opens at that question", async () => {
   const page = await synod.openPage();
-  assert.deepEqual(await api(page).open(ELECTION), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(ELECTION), { ok: true, error: null });
   await api(page).seek(0);
   for (let point = 0; point < 5; point += 1) {
     await jumpToPausePoint(page);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { stopped } from "../lib/playback.mjs";
 import { arrive, recorded } from "../lib/scenarios.mjs";
 import { serve } from "../lib/server.mjs";
 import { api, isReady } from "../lib/synod.mjs";
@@ -43,8 +44,7 @@ const zoom = () => page.evaluate(() => Number(getComputedStyle(document.querySel
 test("a scenario plays to the digest that it has without a browser", { skip }, async () => {
   const { text, untilUs, digest } = recorded("joint-consensus.toml");
   await open();
-  assert.deepEqual(await api(page).open(text), { ok: true, error: null });
-  await api(page).pause();
+  assert.deepEqual(await api(page).openPaused(text), { ok: true, error: null });
   await arrive(api(page).seek, untilUs);
   assert.equal(await api(page).digest(), digest);
 });
@@ -76,6 +76,7 @@ test("a click on the timeline seeks to the same time with and without the projec
     await page.clickAt(await point(".track", 0.3));
     const now = async () => (await api(page).state()).frame.position.at_us;
     await eventually.notEqual(now, 4_000_000);
+    await stopped(page);
     times.push(await now());
   }
   assert.ok(Math.abs(times[0] - times[1]) < 0.02 * times[1], `${times}`);
