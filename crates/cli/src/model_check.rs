@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use lab::fuzz::{LINEARIZABILITY, PROGRESS};
 use lab::search::{Bounds, Counterexample, Disks, End, ModelChecker, Progress, Timeouts};
 use lab::{Flaw, SystemEntry};
-use saved::alias::{standard_key, stored_key};
+use saved::alias::{standard_invariant, standard_key, stored_key};
 use saved::{ClockMode, SavedRun, Setting};
 use serde_json::json;
 
@@ -114,7 +114,7 @@ impl Options {
             timeouts: self.timeouts.unwrap_or(usual.timeouts),
             disks: self.disks.unwrap_or(usual.disks),
             workload: self.asked.unwrap_or(usual.workload),
-            invariant: self.invariant,
+            invariant: self.invariant.map(|name| standard_invariant(&name).to_owned()),
         };
         // Reports everything that is wrong with the settings before the search begins.
         (checker.begin)(&run, &bounds).map_err(|why| wrong(why.to_string()))?;

@@ -112,3 +112,38 @@ fn commands_and_options_have_both_names() {
         assert!(said.err.contains("cannot be used with"), "{}", said.err);
     }
 }
+
+/// The system, the name and the stored form of each invariant in the manual's table.
+fn renamed_invariants() -> Vec<[&'static str; 3]> {
+    let manual = include_str!("../../../docs/reference/stored-words.md");
+    let section = manual.split("\n## ").find(|it| it.starts_with("Invariants")).unwrap();
+    let rows = section.lines().filter_map(|row| row.strip_prefix("| ")?.strip_suffix("` |"));
+    let cells = |row: &'static str| row.split(" | ").map(|cell| cell.trim_start_matches('`'));
+    rows.map(|row| cells(row).collect::<Vec<_>>().try_into().unwrap()).collect()
+}
+
+#[test]
+fn an_invariant_is_shown_by_its_standard_name_and_saved_by_its_stored_one() {
+    assert_eq!(renamed_invariants().len(), 19);
+    for [system, standard, stored] in renamed_invariants() {
+        let [new, old] = [standard, stored].map(|name| {
+            format!("lab = \"{system}\"\nuntil = \"1ms\"\nexpect = \"violates {name}\"")
+        });
+        let link = output(&["link", "-"], &new);
+        assert_eq!(link, output(&["link", "-"], &old));
+        assert!(output(&["show", "-"], &new).contains(&format!("\"breaks {stored}\"")), "{stored}");
+        for source in [new, old, link] {
+            let report = output(&["run", "-"], &source);
+            assert!(report.contains(&format!(" {standard}: ")), "{standard}: {report}");
+        }
+    }
+}
+
+#[test]
+fn traces_and_options_keep_the_stored_name_of_an_invariant() {
+    let trace = synod(&["run", "first-reply", "--trace", "-"], "").out;
+    assert!(trace.contains(r#""promise":"True answers""#), "{trace}");
+    let [standard, stored] = ["Learner safety", "True learning"]
+        .map(|name| output(&["model-check", "paxos", "--max-depth", "2", "--invariant", name], ""));
+    assert_eq!(standard, stored);
+}

@@ -66,7 +66,7 @@
 2.041s c4 sends “get lock/*” to s1.
 2.051s c2 receives DELETE lock/2, at revision 6.
 2.051s c2 sends “get lock/*” to s2.
-2.051s  Invariant violated. Single Wake-up: The deletion of lock/2 woke both c4 and c2
+2.051s  Invariant violated. Single Wakeup: The deletion of lock/2 woke both c4 and c2
 2.051s c3 receives DELETE lock/2, at revision 6.
 2.051s c3 sends “get lock/*” to s3.
 2.072s s1 commits entry 11: 2 of 3 servers have it.

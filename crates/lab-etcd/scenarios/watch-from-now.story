@@ -34,7 +34,7 @@
 1.182s c2 asks s2 to watch lock/2.
 1.186s c1 receives the reply to “txn: del lock/2”: SUCCESS, rev 4.
 1.186s c1 sends “lease revoke 2” to s1.
-1.202s  Invariant violated. No Lost Wake-up: c2 watches lock/2 from revision 5, but it was deleted at 4
+1.202s  Invariant violated. No Lost Wakeup: c2 watches lock/2 from revision 5, but it was deleted at 4
 1.217s s1 commits entry 7: 2 of 3 servers have it.
 1.217s s1 revokes lease 2, and is at revision 4.
 1.227s c1 receives the reply to “lease revoke 2”: revoked.

@@ -4,7 +4,7 @@ use lab::Flaw;
 
 use crate::invariants::{
     LEASE_DURATION, LEASE_RENEWAL, LINEARIZABILITY, LOCK_OWNERSHIP, MUTUAL_EXCLUSION,
-    NO_LOST_WAKE_UP, NO_ORPHANED_LOCK, SINGLE_WAKE_UP, WATCH_GUARANTEES,
+    NO_LOST_WAKEUP, NO_ORPHANED_LOCK, SINGLE_WAKEUP, WATCH_GUARANTEES,
 };
 
 pub(crate) const FLAWS: &[Flaw] = &[
@@ -84,7 +84,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "A waiter watches from the current revision, not from the one that it has read.",
         cost: "It misses a deletion in between, and may wait for ever.",
         source: "etcd concurrency package",
-        breaks: &[NO_LOST_WAKE_UP],
+        breaks: &[NO_LOST_WAKEUP],
         needs: &[],
         searched: true,
     },
@@ -94,7 +94,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "Every waiter watches the holder's key, not the key directly ahead of its own.",
         cost: "Each release wakes all waiters, though only one can proceed.",
         source: "etcd concurrency package",
-        breaks: &[SINGLE_WAKE_UP],
+        breaks: &[SINGLE_WAKEUP],
         needs: &[("clients", "3")],
         searched: false,
     },

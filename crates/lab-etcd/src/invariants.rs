@@ -20,8 +20,8 @@ pub(crate) const LEASE_RENEWAL: &str = "Lease Renewal";
 pub(crate) const LOCK_OWNERSHIP: &str = "Lock Ownership";
 pub(crate) const MUTUAL_EXCLUSION: &str = "Mutual Exclusion";
 pub(crate) const NO_ORPHANED_LOCK: &str = "No Orphaned Lock";
-pub(crate) const SINGLE_WAKE_UP: &str = "Single Wake-up";
-pub(crate) const NO_LOST_WAKE_UP: &str = "No Lost Wake-up";
+pub(crate) const SINGLE_WAKEUP: &str = "Single Wakeup";
+pub(crate) const NO_LOST_WAKEUP: &str = "No Lost Wakeup";
 
 const GUARANTEES: &str = "etcd documentation, API guarantees";
 const LEASES: &str = "etcd documentation, API";
@@ -77,12 +77,12 @@ pub(crate) fn monitors() -> Vec<Box<dyn Monitor<Cluster>>> {
             RECIPES,
         ),
         monitor::<waiters::SingleWakeUp>(
-            SINGLE_WAKE_UP,
+            SINGLE_WAKEUP,
             "In a queue, each deletion wakes at most one waiter",
             RECIPES,
         ),
         monitor::<waiters::NoLostWakeUp>(
-            NO_LOST_WAKE_UP,
+            NO_LOST_WAKEUP,
             "A waiter's watch includes the deletion that it waits for",
             RECIPES,
         ),

@@ -23,7 +23,7 @@
 124ms  The link between p1 and a1 is cut.
 134ms a3 accepts “x” in ballot 2.1.
 145ms p1 learns that “x” is chosen: a1 and a3 accepted it in ballot 2.1.
-145ms  Invariant violated. True learning: p1 learned “x”, which is not chosen
+145ms  Invariant violated. Learner safety: p1 learned “x”, which is not chosen
 145ms l1 learns that “x” is chosen: a1 and a3 accepted it in ballot 2.1.
 155ms c1 learns that its value “x” is chosen.
 digest 5c95ab3ad0cbd2ec

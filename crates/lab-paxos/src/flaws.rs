@@ -68,7 +68,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "A learner adds up the acceptances of a value from different ballots.",
         cost: "It learns a value that is not chosen, while another one can still be chosen.",
         source: "Paxos Made Simple §2.2",
-        breaks: &["True learning"],
+        breaks: &["Learner safety"],
         ..FLAW
     },
     Flaw {

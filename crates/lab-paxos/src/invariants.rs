@@ -23,7 +23,7 @@ pub(crate) const ALL: &[Invariant<Past>] = &[
     invariant(validity, "Validity", "Only a proposed value is chosen", "Paxos Made Simple §2.1"),
     invariant(
         true_learning,
-        "True learning",
+        "Learner safety",
         "A node learns a value only if it is chosen",
         "Paxos Made Simple §2.1",
     ),

@@ -40,5 +40,5 @@
 108ms s2 commits B at sequence number 2, with COMMITs from s1, s2 and s3.
 108ms s2 executes B (get x) at sequence number 2: 7.
 109ms c1 accepts the result “lie” from s3.
-109ms  Invariant violated. True answers: c1 accepted the result “lie”, but the correct result is “7”
+109ms  Invariant violated. Reply correctness: c1 accepted the result “lie”, but the correct result is “7”
 digest 7e350c63cf20208d

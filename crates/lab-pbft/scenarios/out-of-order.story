@@ -29,7 +29,7 @@
 70ms s3 executes B (append x b) at sequence number 2: done.
 70ms s4 commits B at sequence number 2, with COMMITs from s1, s2 and s4.
 70ms s4 executes B (append x b) at sequence number 2: done.
-70ms  Invariant violated. Equal states: s3 and s4 have different states at checkpoint 2
+70ms  Invariant violated. Checkpoint agreement: s3 and s4 have different states at checkpoint 2
 70ms s1 commits B at sequence number 2, with COMMITs from s1, s2 and s3.
 70ms s1 executes B (append x b) at sequence number 2: done.
 70ms s2 commits B at sequence number 2, with COMMITs from s1, s2 and s3.

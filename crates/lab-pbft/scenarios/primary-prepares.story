@@ -18,7 +18,7 @@
 33ms s4 accepts PRE-PREPARE A for sequence number 2 in view 0.
 34ms s2 has prepared A at sequence number 1, with PREPAREs from s1 and s2.
 34ms s3 has prepared B at sequence number 1, with PREPAREs from s1 and s3.
-34ms  Invariant violated. One certificate: s2 prepared A and s3 prepared B at sequence number 1 in view 0
+34ms  Invariant violated. Unique certificate: s2 prepared A and s3 prepared B at sequence number 1 in view 0
 34ms s4 has prepared B at sequence number 1, with PREPAREs from s1 and s4.
 35ms s2 has prepared B at sequence number 2, with PREPAREs from s1 and s2.
 35ms s3 has prepared A at sequence number 2, with PREPAREs from s1 and s3.

@@ -31,7 +31,7 @@
 203ms s3 accepts PRE-PREPARE A for sequence number 1 in view 0.
 203ms s3 accepts PRE-PREPARE B for sequence number 2 in view 0.
 204ms s3 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
-204ms  Invariant violated. One certificate: s4 prepared B and s3 prepared A at sequence number 1 in view 0
+204ms  Invariant violated. Unique certificate: s4 prepared B and s3 prepared A at sequence number 1 in view 0
 205ms s3 has prepared B at sequence number 2, with PREPAREs from s2 and s3.
 214ms s2 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
 215ms s2 has prepared B at sequence number 2, with PREPAREs from s2 and s3.

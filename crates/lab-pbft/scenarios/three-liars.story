@@ -37,7 +37,7 @@
 44ms s3 has prepared A at sequence number 1, with PREPAREs from s2, s3, s4 and s5.
 44ms s4 has prepared A at sequence number 1, with PREPAREs from s2, s3, s4 and s5.
 44ms s7 has prepared B at sequence number 1, with PREPAREs from s2, s3, s6 and s7.
-44ms  Invariant violated. One certificate: s5 prepared A and s7 prepared B at sequence number 1 in view 0
+44ms  Invariant violated. Unique certificate: s5 prepared A and s7 prepared B at sequence number 1 in view 0
 44ms s6 has prepared B at sequence number 1, with PREPAREs from s2, s3, s6 and s7.
 45ms s5 has prepared B at sequence number 2, with PREPAREs from s2, s3, s4 and s5.
 45ms s1 has prepared B at sequence number 2, with PREPAREs from s2, s3, s4 and s5.

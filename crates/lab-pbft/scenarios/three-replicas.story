@@ -14,7 +14,7 @@
 33ms s3 accepts PRE-PREPARE A for sequence number 2 in view 0.
 34ms s2 has prepared A at sequence number 1, with PREPAREs from s2.
 34ms s3 has prepared B at sequence number 1, with PREPAREs from s3.
-34ms  Invariant violated. One certificate: s2 prepared A and s3 prepared B at sequence number 1 in view 0
+34ms  Invariant violated. Unique certificate: s2 prepared A and s3 prepared B at sequence number 1 in view 0
 35ms s2 has prepared B at sequence number 2, with PREPAREs from s2.
 35ms s2 commits A at sequence number 1, with COMMITs from s1 and s2.
 35ms s2 executes A (put x 1) at sequence number 1: done.

@@ -23,7 +23,7 @@
 43ms s3 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
 44ms s3 has prepared B at sequence number 2, with PREPAREs from s2 and s3.
 44ms s4 has prepared B at sequence number 1, with PREPAREs from s2 and s4.
-44ms  Invariant violated. One certificate: s3 prepared A and s4 prepared B at sequence number 1 in view 0
+44ms  Invariant violated. Unique certificate: s3 prepared A and s4 prepared B at sequence number 1 in view 0
 44ms s1 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
 44ms s2 has prepared A at sequence number 1, with PREPAREs from s2 and s3.
 44ms s3 commits A at sequence number 1, with COMMITs from s1, s2 and s3.

@@ -24,13 +24,13 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "Two quorums may share only a replica that equivocates, so two requests get the same sequence number.",
         source: "Castro and Liskov §3",
         breaks: &[
-            "One certificate",
+            "Unique certificate",
             "Agreement",
-            "Same order",
+            "Execution agreement",
             "Exactly once",
-            "Equal states",
-            "One result",
-            "True answers",
+            "Checkpoint agreement",
+            "Result agreement",
+            "Reply correctness",
         ],
         needs: &[("replicas", "3")],
         ..FLAW
@@ -41,7 +41,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "The primary’s PREPARE counts as one of the 2f, so a prepared certificate is one replica short.",
         cost: "An equivocating primary gets two requests prepared at the same sequence number.",
         source: "Castro and Liskov §4.2",
-        breaks: &["One certificate", "Agreement"],
+        breaks: &["Unique certificate", "Agreement"],
         ..FLAW
     },
     Flaw {
@@ -50,7 +50,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "A backup accepts a second request for the same view and sequence number.",
         cost: "The backup votes for both, so two requests can commit at the same sequence number.",
         source: "Castro and Liskov §4.2",
-        breaks: &["One vote", "One certificate", "Agreement", "Same order"],
+        breaks: &["No equivocation", "Unique certificate", "Agreement", "Execution agreement"],
         ..FLAW
     },
     Flaw {
@@ -59,7 +59,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "A new view keeps the request that was prepared in the lowest view instead of the highest.",
         cost: "The request from the highest view may already be executed, so two requests get the same sequence number.",
         source: "Castro and Liskov §4.4",
-        breaks: &["Agreement", "Same order"],
+        breaks: &["Agreement", "Execution agreement"],
         // It takes three views: too many steps for the model checker.
         searched: false,
         ..FLAW
@@ -70,7 +70,13 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "A replica executes a request as soon as it is committed, even if lower sequence numbers are missing.",
         cost: "Replicas execute in different orders, and their states diverge.",
         source: "Castro and Liskov §4.2",
-        breaks: &["Equal states", "Same order", "One result", "True answers", "Real-time order"],
+        breaks: &[
+            "Checkpoint agreement",
+            "Execution agreement",
+            "Result agreement",
+            "Reply correctness",
+            "Real-time order",
+        ],
         // It takes two requests that are executed: too many steps for the model checker.
         searched: false,
         ..FLAW
@@ -81,7 +87,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "A client accepts the first reply instead of waiting for f + 1 matching ones.",
         cost: "One Byzantine replica can make a client accept a wrong result.",
         source: "Castro and Liskov §4.1",
-        breaks: &["True answers"],
+        breaks: &["Reply correctness"],
         ..FLAW
     },
     Flaw {
@@ -99,7 +105,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "The first f + 1 replicas collude: the primary equivocates, and all of them vote for both requests.",
         cost: "Two quorums may share only Byzantine replicas, so two requests get the same sequence number.",
         source: "Castro and Liskov §3",
-        breaks: &["Agreement", "One certificate"],
+        breaks: &["Agreement", "Unique certificate"],
         // Everybody votes for two requests: too many messages for the model checker.
         searched: false,
         ..FLAW
@@ -112,11 +118,11 @@ pub(crate) const FLAWS: &[Flaw] = &[
         source: "Castro and Liskov §4.2",
         breaks: &[
             "Agreement",
-            "Same order",
+            "Execution agreement",
             "Exactly once",
-            "Equal states",
-            "One result",
-            "True answers",
+            "Checkpoint agreement",
+            "Result agreement",
+            "Reply correctness",
         ],
         // It takes a view change: too many steps for the model checker.
         searched: false,

@@ -23,7 +23,7 @@ fn fuzz_runs_violate_nothing_and_reach_every_goal() {
 fn one_more_byzantine_replica_prepares_two_requests_in_a_fuzz_run() {
     let fuzzer = ENTRY.fuzz.expect("PBFT is fuzzed");
     let finds = |seed| (fuzzer.play)(seed, Some("too-many-liars")).found;
-    assert!((0..100).filter_map(finds).any(|found| found.invariant == "One certificate"));
+    assert!((0..100).filter_map(finds).any(|found| found.invariant == "Unique certificate"));
 }
 
 #[test]

@@ -7,6 +7,6 @@
 304.748ms  c1 receives the command “put x 2 to s2”.
 508.686ms s1 requests votes for term 2.
 537.17ms s1 wins term 2 with the votes of s1, s3.
-537.17ms  Invariant violated. Acknowledged writes last: s1 was elected in term 2 without “put x 2”, which was acknowledged to c1
+537.17ms  Invariant violated. No lost writes: s1 was elected in term 2 without “put x 2”, which was acknowledged to c1
 560.891ms s1 commits entry 3: 2 of 3 servers have it.
 digest a0a56666395e57d8

@@ -227,7 +227,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         instead: "A leader replies to a client as soon as the request is in its own log.",
         cost: "If that leader fails, its successor may lack an acknowledged write.",
         source: "Raft Figure 2, §5.3",
-        breaks: &["Acknowledged writes last"],
+        breaks: &["No lost writes"],
         needs: &[],
         searched: true,
     },

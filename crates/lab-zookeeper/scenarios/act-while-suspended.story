@@ -11,7 +11,7 @@
 573.275ms s3 commits 0x100000006 (create /election/c2.0.1.1-n-0000000001) with 2 ACKs; the quorum is 2.
 623.346ms c2 owns c2.0.1.1-n-0000000001 and watches c1.0.1.1-n-0000000000.
 646.608ms  c1 is isolated from all other nodes.
-781.035ms  Invariant violated. Stops in doubt: c1 acts as leader or lock holder while disconnected
+781.035ms  Invariant violated. Step down on disconnect: c1 acts as leader or lock holder while disconnected
 1.6s s3 expires session 0x100000000000001: no heartbeat has arrived within its timeout.
 1.627539s s3 commits 0x100000007 (closeSession) with 2 ACKs; the quorum is 2.
 1.651884s c2 is notified that /election/c1.0.1.1-n-0000000000 was deleted.

@@ -13,7 +13,7 @@
 556.463ms s3 commits 0x100000006 (error NodeExists) with 2 ACKs; the quorum is 2.
 608.778ms c1 finds its own znode /election/c1.0.1.1-n-0000000000.
 608.778ms c1 becomes leader with c1.0.1.1-n-0000000000, in session 0x100000000000001.
-608.778ms  Invariant violated. Own session: c1 relies on /election/c1.0.1.1-n-0000000000, which belongs to another session
+608.778ms  Invariant violated. Session ownership: c1 relies on /election/c1.0.1.1-n-0000000000, which belongs to another session
 2.4s s3 expires session 0x300000000000001: no heartbeat has arrived within its timeout.
 2.428402s s3 commits 0x100000007 (closeSession) with 2 ACKs; the quorum is 2.
 digest de2358f35cc9dc9d

@@ -14,5 +14,5 @@
 1.385972s s3 commits 0x100000007 (delete /election/c1.0.1.1-n-0000000000) with 2 ACKs; the quorum is 2.
 1.398391s c1 releases c1.0.1.1-n-0000000000.
 1.456733s c2 owns c2.0.1.1-n-0000000001 and watches c1.0.1.1-n-0000000000.
-3.8s  Invariant violated. No vain wait: c2 waits for the deletion of /election/c1.0.1.1-n-0000000000, which is already deleted
+3.8s  Invariant violated. No lost wakeup: c2 waits for the deletion of /election/c1.0.1.1-n-0000000000, which is already deleted
 digest acd02b0465392c79

@@ -135,7 +135,7 @@ impl Fuzzing for ZooKeeper {
     }
 
     /// Gives 40 % of the runs the shortest session timeout, so that clients contend for locks. A
-    /// vain wait is a violation only after a timeout, and few runs are free of faults for long.
+    /// lost wakeup is a violation only after a timeout, and few runs are free of faults for long.
     fn draw_more(&self, rng: &mut Rng, run: &mut SavedRun) {
         if !rng.permille(400) {
             return;

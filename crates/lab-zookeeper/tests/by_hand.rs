@@ -73,7 +73,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "list-then-watch",
-        invariant: "No vain wait",
+        invariant: "No lost wakeup",
         clients: "2",
         script: &[
             // The client that c2 has to wait for.
@@ -86,7 +86,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "ignore-owner",
-        invariant: "Own session",
+        invariant: "Session ownership",
         clients: "1",
         script: &[
             // The node of c1 is being created.
@@ -97,7 +97,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "act-while-suspended",
-        invariant: "Stops in doubt",
+        invariant: "Step down on disconnect",
         clients: "1",
         script: &[
             // At 900 ms c1 leads.
@@ -120,7 +120,7 @@ const BY_HAND: &[Hand] = &[
     },
     Hand {
         flaw: "follower-expiry",
-        invariant: "Never early",
+        invariant: "No early expiry",
         clients: "3",
         // c2 has been at s2, and has pinged there. s2 hears nothing more of it.
         script: &[(1_000, "c2 connect s1")],

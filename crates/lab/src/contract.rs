@@ -12,9 +12,10 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use saved::SavedRun;
+use saved::alias::stored_invariant;
 use saved::check::Place;
 use scene::{ActorId, Folding, Scene, Tone, TreeDrawing, Window};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 pub use ahead::NextPausePoint;
 pub use choices::{
@@ -294,6 +295,7 @@ pub struct Narration {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct InvariantStatus {
     /// The name in the literature: `Election Safety`.
+    #[serde(serialize_with = "as_stored")]
     pub name: String,
     /// In words: `At most one leader per term`.
     pub words: String,
@@ -305,6 +307,11 @@ pub struct InvariantStatus {
     pub assumptions: Vec<&'static str>,
     /// The assumption that was broken, if it was violated and every violation was expected.
     pub broken_assumption: Option<String>,
+}
+
+/// Writes the name of an invariant in the stored form, which `window.synod` reports.
+fn as_stored<S: Serializer>(invariant: &str, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(stored_invariant(invariant))
 }
 
 /// Whether an invariant holds.
@@ -372,7 +379,7 @@ pub struct Skipped {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ViolationReport {
     /// The name of the invariant.
-    #[serde(rename = "promise")]
+    #[serde(rename = "promise", serialize_with = "as_stored")]
     pub invariant: String,
     /// The evidence, in a sentence or two.
     pub words: String,

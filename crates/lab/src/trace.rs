@@ -9,6 +9,7 @@ use std::fmt;
 use std::io::{self, Write};
 
 use protocol::{Micros, NodeId};
+use saved::alias::stored_invariant;
 use saved::{ClockMode, Moment, SavedRun};
 use serde::Serialize;
 use serde_json::value::RawValue;
@@ -276,7 +277,7 @@ impl<N: Traced> Teller<'_, N> {
 
     fn sum_up(&mut self, task: &Task<'_>) -> Result<(), TraceError> {
         let line = |violation: &verify::Violation| ViolationLine {
-            invariant: violation.invariant.name,
+            invariant: stored_invariant(violation.invariant.name),
             words: violation.words.clone(),
             at_us: violation.at.0,
             n: violation.step,

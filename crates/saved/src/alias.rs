@@ -1,7 +1,7 @@
 //! Standard terms for stored words.
 //!
-//! Links, digests and written files use the stored words, which never change. An alias is replaced
-//! by its stored word on input, so both give the same run and the same link.
+//! Links, digests and written files use the stored words, which never change. Both forms are
+//! valid input, and give the same run and the same link.
 
 use super::Trigger;
 
@@ -13,6 +13,38 @@ const CONDITIONS: &Aliases =
     &[("immediately", Trigger::IMMEDIATELY), ("invariant violated", Trigger::VIOLATION)];
 const FAULT_VERBS: &Aliases =
     &[("reconnect", "heal"), ("speed up", "normal"), ("power off", "power")];
+/// Letter case matters here, because two systems may have names that differ only in it.
+const INVARIANTS: &Aliases = &[
+    ("No lost writes", "Acknowledged writes last"),
+    ("Replica consistency", "Equal trees"),
+    ("Ephemeral lifetime", "Ephemerals"),
+    ("Session ownership", "Own session"),
+    ("Step down on disconnect", "Stops in doubt"),
+    ("No lost wakeup", "No vain wait"),
+    ("No early expiry", "Never early"),
+    ("Mutual exclusion per zxid", "One first"),
+    ("One-time watches", "One report"),
+    ("FIFO client order", "Client order"),
+    ("Monotonic epochs", "Epochs grow"),
+    ("Learner safety", "True learning"),
+    ("Execution agreement", "Same order"),
+    ("Request validity", "Only requests"),
+    ("Result agreement", "One result"),
+    ("Reply correctness", "True answers"),
+    ("Checkpoint agreement", "Equal states"),
+    ("Unique certificate", "One certificate"),
+    ("No equivocation", "One vote"),
+];
+
+/// The name of an invariant in files, links, traces and `window.synod`.
+pub fn stored_invariant(name: &str) -> &str {
+    INVARIANTS.iter().find(|(standard, _)| *standard == name).map_or(name, |(_, stored)| stored)
+}
+
+/// The name of an invariant as its monitor has it, from either form.
+pub fn standard_invariant(name: &str) -> &str {
+    standard(INVARIANTS, name)
+}
 
 /// The stored form of a setting key: `flaw` for `bug`.
 pub fn stored_key(key: &str) -> &str {
@@ -21,7 +53,7 @@ pub fn stored_key(key: &str) -> &str {
 
 /// The form of a stored setting key that people are shown: `bug` for `flaw`.
 pub fn standard_key(key: &str) -> &str {
-    SETTING_KEYS.iter().find(|(_, stored)| *stored == key).map_or(key, |(standard, _)| standard)
+    standard(SETTING_KEYS, key)
 }
 
 /// The stored form of a condition: `at once` for `immediately`.
@@ -36,6 +68,10 @@ pub(super) fn stored_fault(fault: String) -> String {
         Some(format!("{stored} {arguments}"))
     });
     replaced.unwrap_or(fault)
+}
+
+fn standard<'a>(aliases: &Aliases, word: &'a str) -> &'a str {
+    aliases.iter().find(|(_, stored)| *stored == word).map_or(word, |(standard, _)| standard)
 }
 
 fn stored<'a>(aliases: &Aliases, word: &'a str) -> &'a str {

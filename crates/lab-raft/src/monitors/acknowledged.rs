@@ -1,5 +1,5 @@
-//! Acknowledged writes last: a write that was acknowledged to a client is in the log of every leader of
-//! a later term than the one in which it was answered.
+//! No lost writes: a write that was acknowledged to a client is in the log of every leader of a
+//! later term than the one in which it was answered.
 //!
 //! This follows from Leader Completeness only if servers answer after they have applied the write
 //! (Raft figure 2). Entries before an acknowledged one need no check of their own: logs that have
@@ -76,7 +76,7 @@ impl AcknowledgedWrites {
 impl Monitor<Cluster> for AcknowledgedWrites {
     fn property(&self) -> Property {
         Property {
-            name: "Acknowledged writes last",
+            name: "No lost writes",
             words: "Every later leader has every write that was acknowledged to a client",
             source: "Raft Figure 2, §5.4",
         }

@@ -112,7 +112,7 @@ pub(crate) const BY_HAND: &[(&str, &str, &[&str])] = &[
     ),
     (
         "answer-before-commit",
-        "Acknowledged writes last",
+        "No lost writes",
         &[
             // s1 leads term 1, and s2 leads term 2 by the vote of s3.
             "timeout s1 election",

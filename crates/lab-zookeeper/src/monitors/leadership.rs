@@ -60,11 +60,11 @@ impl Monitor<Cluster> for OneLeader {
 /// The epochs on the disk of each server never decrease: the accepted one, and the one that it was
 /// last synchronised with.
 #[derive(Clone, Debug, Default)]
-pub(super) struct EpochsGrow {
+pub(super) struct MonotonicEpochs {
     epochs: Rc<SortedMap<NodeId, [Epoch; 2]>>,
 }
 
-impl EpochsGrow {
+impl MonotonicEpochs {
     /// Records the epochs on a disk. Returns the earlier value of an epoch that has decreased.
     fn keeps(&mut self, node: NodeId, now: [Epoch; 2]) -> Option<Epoch> {
         let before = self.epochs.get(node).copied().unwrap_or_default();
@@ -76,10 +76,10 @@ impl EpochsGrow {
     }
 }
 
-impl Monitor<Cluster> for EpochsGrow {
+impl Monitor<Cluster> for MonotonicEpochs {
     fn property(&self) -> Property {
         Property {
-            name: "Epochs grow",
+            name: "Monotonic epochs",
             words: "The epochs on a server's disk never decrease",
             source: "Zab §IV (f.p, f.a); Learner.registerWithLeader",
         }
@@ -109,7 +109,7 @@ mod tests {
 
     #[test]
     fn an_epoch_that_a_disk_held_and_holds_no_more_is_seen() {
-        let mut seen = EpochsGrow::default();
+        let mut seen = MonotonicEpochs::default();
         for (node, now, forgot) in [
             (0, [1, 0], None),
             (0, [1, 1], None),

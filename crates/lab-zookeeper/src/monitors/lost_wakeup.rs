@@ -1,4 +1,4 @@
-//! No vain wait: a client that waits in an election or for a lock waits for a node that exists, or
+//! No lost wakeup: a client that waits in an election or for a lock waits for a node that exists, or
 //! a notification of its deletion is in flight.
 
 use std::hash::{Hash, Hasher};
@@ -40,8 +40,8 @@ fn missing(world: &World<Cluster>, node: NodeId) -> Option<(Path, u64)> {
 impl Monitor<Cluster> for NoLostWakeup {
     fn property(&self) -> Property {
         Property {
-            name: "No vain wait",
-            words: "No lost wakeup: a client waits only for the deletion of a znode that exists",
+            name: "No lost wakeup",
+            words: "A client waits only for the deletion of a znode that exists",
             source: "ZooKeeper Recipes, Locks, step 5",
         }
     }

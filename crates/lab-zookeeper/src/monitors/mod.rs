@@ -43,7 +43,7 @@ pub fn all() -> Vec<Box<dyn Monitor<Cluster>>> {
         Box::new(integrity::Integrity::default()),
         Box::new(integrity::PrimaryIntegrity::default()),
         Box::new(durable::DurableOnQuorum::default()),
-        Box::new(trees::EqualTrees::default()),
+        Box::new(trees::ReplicaConsistency::default()),
         Box::new(trees::LiveOwners::default()),
         Box::new(sequence::SequenceNumbers::default()),
         Box::new(image::SingleSystemImage),
@@ -53,11 +53,11 @@ pub fn all() -> Vec<Box<dyn Monitor<Cluster>>> {
         Box::new(watches::WatchBeforeData::default()),
         Box::new(clients::LinearizableWrites::default()),
         Box::new(timely::LiveQuorum::default()),
-        Box::new(timely::NeverEarly::default()),
-        Box::new(recipe::OneFirst::default()),
-        Box::new(watches::OneReport::default()),
+        Box::new(timely::NoEarlyExpiry::default()),
+        Box::new(recipe::MutualExclusion::default()),
+        Box::new(watches::OneTimeWatches::default()),
         Box::new(order::ClientOrder::default()),
-        Box::new(leadership::EpochsGrow::default()),
+        Box::new(leadership::MonotonicEpochs::default()),
     ]
 }
 

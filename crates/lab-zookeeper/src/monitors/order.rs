@@ -131,7 +131,7 @@ impl ClientOrder {
 impl Monitor<Cluster> for ClientOrder {
     fn property(&self) -> Property {
         Property {
-            name: "Client order",
+            name: "FIFO client order",
             words: "A client's requests take effect in FIFO order",
             source: "Hunt et al. §2.3, FIFO client order",
         }

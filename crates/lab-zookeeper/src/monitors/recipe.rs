@@ -31,7 +31,7 @@ pub(super) struct OwnSession;
 impl Monitor<Cluster> for OwnSession {
     fn property(&self) -> Property {
         Property {
-            name: "Own session",
+            name: "Session ownership",
             words: "A client leads or takes a lock only with a znode of its current session",
             source: "ZooKeeper Recipes, Leader Election; CURATOR-696",
         }
@@ -65,7 +65,7 @@ pub(super) struct StopsInDoubt;
 impl Monitor<Cluster> for StopsInDoubt {
     fn property(&self) -> Property {
         Property {
-            name: "Stops in doubt",
+            name: "Step down on disconnect",
             words: "A disconnected client does not act as leader or lock holder",
             source: "Curator, LeaderSelector, Error Handling",
         }
@@ -90,14 +90,14 @@ impl Monitor<Cluster> for StopsInDoubt {
 
 /// At most one client concludes from the same list of nodes that it leads or has the lock.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct OneFirst {
+pub(super) struct MutualExclusion {
     /// The zxid up to which each client had seen everything when it last read the list.
     read: Rc<SortedMap<NodeId, Zxid>>,
     /// The client that concluded that it is first, by parent node and zxid of the list.
     first: Rc<BTreeMap<(Path, Zxid), NodeId>>,
 }
 
-impl OneFirst {
+impl MutualExclusion {
     /// Records that a client reads the list of contenders.
     fn reads(&mut self, client: NodeId, zxid: Zxid) {
         Rc::make_mut(&mut self.read).insert(client, zxid);
@@ -112,10 +112,10 @@ impl OneFirst {
     }
 }
 
-impl Monitor<Cluster> for OneFirst {
+impl Monitor<Cluster> for MutualExclusion {
     fn property(&self) -> Property {
         Property {
-            name: "One first",
+            name: "Mutual exclusion per zxid",
             words: "The state at one zxid makes at most one client the leader or exclusive lock holder",
             source: "ZooKeeper Recipes, Leader Election and Locks",
         }
@@ -181,7 +181,7 @@ mod tests {
         let plan = Plan::<Cluster>::read(&saved, &config).expect("its script is known");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
         let mut run = Run::new(World::new(config, setup), &plan);
-        let (mut monitor, mut events) = (OneFirst::default(), Vec::new());
+        let (mut monitor, mut events) = (MutualExclusion::default(), Vec::new());
         while run.step(&plan, Micros(saved.until_us), &mut events).is_some() {
             assert_eq!(monitor.observe(run.world(), &events), None);
         }
@@ -198,7 +198,7 @@ mod tests {
     fn two_that_are_first_at_one_zxid_are_seen_and_two_at_different_ones_are_not() {
         let (one, other) = (NodeId(3), NodeId(4));
         let [election, lock] = ["/election", "/lock"].map(Path::new);
-        let mut monitor = OneFirst::default();
+        let mut monitor = MutualExclusion::default();
         assert_eq!(monitor.acts(one, &election), None, "it has read nothing");
         monitor.reads(one, Zxid(5));
         assert_eq!(monitor.acts(one, &election), None);

@@ -167,7 +167,7 @@ impl Monitor<Cluster> for LiveQuorum {
 
 /// A leader ends a session by itself only after the session timeout.
 #[derive(Clone, Debug, Default)]
-pub(super) struct NeverEarly {
+pub(super) struct NoEarlyExpiry {
     arrivals: Arrivals,
     /// The length of each server's log after its last step.
     seen: Rc<SortedMap<NodeId, u64>>,
@@ -176,7 +176,7 @@ pub(super) struct NeverEarly {
     heard: Rc<BTreeMap<(NodeId, SessionId), (Micros, Micros)>>,
 }
 
-impl NeverEarly {
+impl NoEarlyExpiry {
     /// A session begins, or a server begins to lead and restarts the timeout of the session.
     fn begins(&mut self, leader: NodeId, session: SessionId, timeout_ms: u64, now: Micros) {
         let timeout = Micros::from_millis(timeout_ms);
@@ -239,10 +239,10 @@ fn sessions_in(leader: &Server, from: NodeId, message: &Message) -> Rc<[SessionI
     }
 }
 
-impl Monitor<Cluster> for NeverEarly {
+impl Monitor<Cluster> for NoEarlyExpiry {
     fn property(&self) -> Property {
         Property {
-            name: "Never early",
+            name: "No early expiry",
             words: "A session expires only after a full timeout without a heartbeat",
             source: "ExpiryQueue; ZooKeeper Programmer's Guide, Sessions",
         }
@@ -347,7 +347,7 @@ mod tests {
     /// Ends a session that began at 500 ms with a timeout of 1 s, and was active at these times.
     /// Returns true if the end is early.
     fn early(ended_ms: u64, heard_ms: &[u64]) -> bool {
-        let mut monitor = NeverEarly::default();
+        let mut monitor = NoEarlyExpiry::default();
         monitor.begins(LEADER, SESSION, 1_000, ms(500));
         heard_ms.iter().for_each(|at| monitor.hears(LEADER, SESSION, ms(*at)));
         monitor.ends(LEADER, SESSION, ms(ended_ms))
@@ -363,7 +363,7 @@ mod tests {
         ] {
             assert_eq!(early(ended_ms, heard_ms), is_early, "{ended_ms} {heard_ms:?}");
         }
-        let mut monitor = NeverEarly::default();
+        let mut monitor = NoEarlyExpiry::default();
         monitor.hears(LEADER, SESSION, ms(5));
         assert!(!monitor.ends(LEADER, SESSION, ms(6)), "nobody knows it");
         monitor.begins(LEADER, SESSION, 1_000, ms(10));
@@ -383,7 +383,7 @@ mod tests {
             for (end, is_early) in
                 [(tracked.deadline, false), (Micros(tracked.deadline.0 - tick.0), true)]
             {
-                let mut monitor = NeverEarly::default();
+                let mut monitor = NoEarlyExpiry::default();
                 monitor.begins(LEADER, SESSION, 1_000, ms(began_ms));
                 monitor.hears(LEADER, SESSION, ms(heard_ms));
                 assert_eq!(monitor.ends(LEADER, SESSION, end), is_early, "{began_ms} {heard_ms}");

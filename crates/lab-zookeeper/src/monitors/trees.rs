@@ -17,11 +17,11 @@ use super::touched_server;
 
 /// Servers that have applied the same transactions have the same tree.
 #[derive(Clone, Debug, Default)]
-pub(super) struct EqualTrees {
+pub(super) struct ReplicaConsistency {
     seen: RedBlackTreeMap<Zxid, u64>,
 }
 
-impl EqualTrees {
+impl ReplicaConsistency {
     /// Records the tree at this zxid. Returns true if another server had a different one.
     fn differs(&mut self, zxid: Zxid, tree: &Tree) -> bool {
         let mut digest = Digest::default();
@@ -34,10 +34,10 @@ impl EqualTrees {
     }
 }
 
-impl Monitor<Cluster> for EqualTrees {
+impl Monitor<Cluster> for ReplicaConsistency {
     fn property(&self) -> Property {
         Property {
-            name: "Equal trees",
+            name: "Replica consistency",
             words: "Servers that have applied the same transactions have the same tree",
             source: "Hunt et al. §2.3, §4.1; ZooKeeper's TLA+ specification, ProcessConsistency",
         }
@@ -115,7 +115,7 @@ fn orphan(tree: &Tree) -> Option<&Path> {
 impl Monitor<Cluster> for LiveOwners {
     fn property(&self) -> Property {
         Property {
-            name: "Ephemerals",
+            name: "Ephemeral lifetime",
             words: "An ephemeral znode exists exactly as long as its session, unless a client deletes it",
             source: "Hunt et al. §2.1; ZooKeeper Programmer's Guide, Ephemeral Nodes",
         }
@@ -131,7 +131,7 @@ impl Monitor<Cluster> for LiveOwners {
         let new = self.history.take(zab.log(), zab.delivered()).ok()?;
         let entries: Vec<_> = self.history.last(new).collect();
         entries.iter().for_each(|(_, entry)| self.take(&entry.txn));
-        // Later servers get the same tree, which `EqualTrees` checks.
+        // Later servers get the same tree, which `ReplicaConsistency` checks.
         if new == 0 {
             return None;
         }

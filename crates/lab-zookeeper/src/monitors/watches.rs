@@ -209,7 +209,7 @@ impl Monitor<Cluster> for WatchBeforeData {
 
 /// A watch reports at most once for each request that set it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct OneReport {
+pub(super) struct OneTimeWatches {
     asked: Asked,
     /// How often each watch was requested since its last report.
     watched: Rc<BTreeMap<Watched, u32>>,
@@ -217,7 +217,7 @@ pub(super) struct OneReport {
     always: Rc<BTreeSet<(NodeId, Path, Reach)>>,
 }
 
-impl OneReport {
+impl OneTimeWatches {
     /// Records the outputs of one step. They hold at most one event, which each watcher receives in
     /// turn. Returns the client and the node if too many watchers received it.
     fn take(&mut self, told: &[(NodeId, &Output)]) -> Option<(NodeId, Path)> {
@@ -274,10 +274,10 @@ impl OneReport {
     }
 }
 
-impl Monitor<Cluster> for OneReport {
+impl Monitor<Cluster> for OneTimeWatches {
     fn property(&self) -> Property {
         Property {
-            name: "One report",
+            name: "One-time watches",
             words: "A watch fires at most once, unless it is persistent",
             source: "ZooKeeper Programmer's Guide, Watches: one-time trigger",
         }
@@ -401,7 +401,7 @@ mod tests {
 
     /// True if more watchers receive an event than requested it. Each item is a step.
     fn too_often(steps: &[&[Output]]) -> bool {
-        let mut monitor = OneReport::default();
+        let mut monitor = OneTimeWatches::default();
         steps.iter().any(|step| {
             let told: Vec<(NodeId, &Output)> = step.iter().map(|output| (ONE, output)).collect();
             monitor.take(&told).is_some()

@@ -10,7 +10,7 @@ use std::fmt;
 use toml::de::{DeTable, DeValue};
 
 pub(crate) use self::fields::Fields;
-use crate::alias::{stored_condition, stored_key};
+use crate::alias::{standard_invariant, stored_condition, stored_key};
 use crate::check::{ACTIONS_MAX, BadRun, Place, tidy_text, tidy_words, validate};
 use crate::duration::BadDuration;
 use crate::file::repair::repair;
@@ -244,7 +244,7 @@ fn read_expect(root: &Fields<'_>) -> Result<Option<Expect>, BadFile> {
     let expect = match words.split_once(' ') {
         None if words.eq_ignore_ascii_case("holds") => Some(Expect::Holds),
         Some((verb, invariant)) if matches!(&*verb.to_lowercase(), "violates" | "breaks") => {
-            Some(Expect::Breaks(invariant.to_owned()))
+            Some(Expect::Breaks(standard_invariant(invariant).to_owned()))
         }
         None | Some(_) => None,
     };

@@ -2,6 +2,7 @@
 
 use std::fmt::{self, Write};
 
+use crate::alias::stored_invariant;
 use crate::duration::show_us;
 use crate::{Action, ClockMode, Expect, SavedRun, Trigger};
 
@@ -86,7 +87,11 @@ fn write_lesson(run: &SavedRun, text: &mut String) -> fmt::Result {
         None => Ok(()),
         Some(Expect::Holds) => writeln!(text, "expect = \"holds\""),
         Some(Expect::Breaks(invariant)) => {
-            writeln!(text, "expect = {}", Quoted(&format!("breaks {invariant}")))
+            writeln!(
+                text,
+                "expect = {}",
+                Quoted(&format!("breaks {}", stored_invariant(invariant)))
+            )
         }
     }
 }

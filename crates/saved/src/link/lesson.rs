@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::BadLink;
 use super::body::AtMost;
+use crate::alias::{standard_invariant, stored_invariant};
 use crate::check::{ACTIONS_MAX, QUESTIONS_MAX, tidy_text, tidy_words};
 use crate::{Action, Expect, SavedRun};
 
@@ -46,7 +47,7 @@ impl<'a> Lesson<'a> {
             expect: match &run.expect {
                 None => Expected::Unsaid,
                 Some(Expect::Holds) => Expected::Holds,
-                Some(Expect::Breaks(invariant)) => Expected::Breaks(invariant),
+                Some(Expect::Breaks(invariant)) => Expected::Breaks(stored_invariant(invariant)),
             },
             pause_points: AtMost(pause_points.collect()),
             asks: AtMost(asks.map(|(index, action)| (index, action.ask.as_str())).collect()),
@@ -66,7 +67,9 @@ impl<'a> Lesson<'a> {
         run.expect = match self.expect {
             Expected::Unsaid => None,
             Expected::Holds => Some(Expect::Holds),
-            Expected::Breaks(invariant) => Some(Expect::Breaks(tidy_words(invariant))),
+            Expected::Breaks(invariant) => {
+                Some(Expect::Breaks(standard_invariant(&tidy_words(invariant)).to_owned()))
+            }
         };
         for index in self.pause_points.0 {
             let action = action(run, index)?;
