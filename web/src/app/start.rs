@@ -102,7 +102,7 @@ impl App {
             link: link.clone(),
             open_dialog: None,
             followed: (None, None),
-            arrived_ms: 0.0,
+            arrived_ms: f64::NEG_INFINITY,
             followed_line: None,
             _subscriptions: subscriptions(link),
         };
