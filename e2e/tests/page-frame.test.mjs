@@ -67,7 +67,7 @@ async function open(name, options) {
 }
 
 /** Presses a button that opens a scenario, and pauses the scenario before it can reach its first pause point. */
-function openPaused(page, button) {
+function pressAndPause(page, button) {
   return betweenFrames(page, async () => {
     const title = await page.textContent("h1");
     await page.press(button, "Enter");
@@ -86,7 +86,7 @@ for (const system of SYSTEMS) {
     await api(page).pause();
     await api(page).seek(400_000);
     await assertPictureFirst(page, "home");
-    await openPaused(page, "#do-introduction");
+    await pressAndPause(page, "#do-introduction");
     for (let scenario = 1; scenario <= 3; scenario += 1) {
       const title = await page.textContent("h1");
       const count = (await api(page).state()).frame.plan.filter((it) => it.beat).length;
@@ -99,7 +99,7 @@ for (const system of SYSTEMS) {
         stages.add(String(await assertPictureFirst(page, `${title}, ${await page.textContent(".pause-number")}`)));
       }
       assert.equal(stages.size, 1, `${title}: the layout does not jump: ${[...stages].join(" / ")}`);
-      await openPaused(page, "#do-continue");
+      await pressAndPause(page, "#do-continue");
     }
     await page.done();
   });
