@@ -1,8 +1,8 @@
-//! One timer for many deadlines.
+//! Multiplexes many deadlines onto one timer.
 
 use protocol::{Effects, Micros, Process, Span};
 
-/// The deadline that a timer is set for.
+/// The deadline for which the timer is currently set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Alarm(Option<Micros>);
 
@@ -25,14 +25,14 @@ impl Alarm {
         }
     }
 
-    /// The timer has expired. Returns the time up to which deadlines have passed. That includes the
-    /// timer's own, even where time stands still, as in a model check.
+    /// Handles the timer's expiry, and returns the time up to which deadlines are due. This
+    /// includes the timer's own deadline even if the clock does not advance, as in a model check.
     pub(crate) fn ring(&mut self, now: Micros) -> Micros {
         self.0.take().map_or(now, |at| at.max(now))
     }
 }
 
-/// The time at which this many seconds have passed.
+/// `now` plus `seconds`, saturating.
 pub(crate) const fn seconds_after(now: Micros, seconds: u64) -> Micros {
     Micros(now.0.saturating_add(seconds.saturating_mul(1_000_000)))
 }

@@ -1,4 +1,4 @@
-//! What clients ask members: the store's requests, and those about leases, watches and the cluster.
+//! The client API: requests and responses of the KV, lease, watch and cluster services.
 
 use std::fmt;
 
@@ -6,35 +6,35 @@ use mvcc::{Bytes, Error, Event, KeyRange, LeaseId, Revision};
 use protocol::NodeId;
 use raft::{Configuration, Index, Term};
 
-/// A request with one reply.
+/// A unary request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
     /// A request that the store applies.
     Store(mvcc::Request),
-    /// Restarts the countdown of a lease on the leader. It is not replicated.
+    /// Renews a lease on the leader. Renewals are not replicated.
     LeaseKeepAlive(LeaseId),
-    /// Asks the leader how long a lease has left.
+    /// Queries the remaining TTL of a lease on the leader.
     LeaseTimeToLive(LeaseId),
-    /// Lists the leases that the member knows.
+    /// Lists the leases in the member's store.
     LeaseLeases,
-    /// Lists the members that the member knows.
+    /// Lists the members in the member's current configuration.
     MemberList,
     /// Adds a voter.
     MemberAdd(NodeId),
     /// Adds a learner.
     MemberAddLearner(NodeId),
-    /// Makes a learner a voter.
+    /// Promotes a learner to a voter.
     MemberPromote(NodeId),
     /// Removes a voter or a learner.
     MemberRemove(NodeId),
-    /// Asks for the member's own status.
+    /// Queries the member's status.
     Status,
     /// Asks the leader to transfer its leadership.
     MoveLeader(NodeId),
 }
 
 impl Request {
-    /// The id in a grant that leaves the choice to the cluster.
+    /// The lease ID with which a grant lets the cluster assign one.
     pub const ANY_LEASE: LeaseId = LeaseId(0);
 
     /// Grants a lease with this TTL in seconds.
@@ -42,7 +42,7 @@ impl Request {
         Self::Store(mvcc::Request::LeaseGrant { id: Self::ANY_LEASE, ttl })
     }
 
-    /// Whether repeating the request does no harm, even if the first attempt took effect.
+    /// Whether the request is safe to retry even if an earlier attempt took effect.
     pub fn is_repeatable(&self) -> bool {
         match self {
             Self::Store(request) => request.is_read_only(),
@@ -69,46 +69,46 @@ impl From<mvcc::Request> for Request {
 /// A successful reply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reply {
-    /// The state of the member that replied.
+    /// The response header.
     pub header: Header,
     /// The result.
     pub response: Response,
 }
 
-/// The state of a member when it replied.
+/// The state of the responding member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Header {
     /// The member.
     pub member: NodeId,
-    /// The revision of its store.
+    /// The revision of the member's store.
     pub revision: Revision,
-    /// Its term.
+    /// The member's Raft term.
     pub term: Term,
 }
 
 /// The result of a [`Request`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Response {
-    /// Of a request to the store.
+    /// The store's response.
     Store(mvcc::Response),
-    /// The lease was renewed for this many seconds; 0 if it does not exist.
+    /// The TTL of the renewed lease, in seconds; 0 if the lease does not exist.
     LeaseKeepAlive(u64),
-    /// The state of the lease; none if it does not exist.
+    /// The state of the lease; `None` if it does not exist.
     LeaseTimeToLive(Option<TimeToLive>),
-    /// The leases. The leader lists them in the order in which they expire.
+    /// The leases. The leader sorts them by expiry time.
     LeaseLeases(Vec<LeaseId>),
-    /// The members: as listed, or after a change.
+    /// The current members, after the change if the request made one.
     Members(Configuration),
     /// The member's status.
     Status(MemberStatus),
-    /// The target leads.
+    /// Leadership was transferred to the target.
     MoveLeader,
 }
 
-/// A lease as the leader sees it.
+/// The state of a lease on the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct TimeToLive {
-    /// The whole seconds that are left.
+    /// The remaining TTL, in whole seconds.
     pub remaining: u64,
     /// The granted TTL, in seconds.
     pub granted: u64,
@@ -119,31 +119,31 @@ pub struct TimeToLive {
 /// The status of one member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MemberStatus {
-    /// The leader that it knows.
+    /// The member's current leader.
     pub leader: Option<NodeId>,
-    /// Whether it is a learner.
+    /// Whether the member is a learner.
     pub is_learner: bool,
-    /// Its commit index.
+    /// The commit index.
     pub commit: Index,
-    /// The index of its last applied entry.
+    /// The index of the last applied entry.
     pub applied: Index,
-    /// The size of its store as a snapshot, in bytes.
+    /// The size of a snapshot of the store, in bytes.
     pub db_size: u64,
 }
 
-/// Why a call failed.
+/// The error of a failed call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Failure {
     /// A member replied with an error.
     Etcd(Error),
-    /// The client's timeout passed.
+    /// The client timed out.
     DeadlineExceeded,
     /// The connection broke before the reply.
     Unavailable,
 }
 
 impl Failure {
-    /// Whether a write may have taken effect, or still may.
+    /// Whether the outcome is unknown: a write may have taken effect, or may do so later.
     pub const fn is_indeterminate(self) -> bool {
         match self {
             Self::Etcd(error) => matches!(error, Error::Timeout | Error::TimeoutLeaderFailure),
@@ -162,23 +162,23 @@ impl fmt::Display for Failure {
     }
 }
 
-/// A request for the changes of some keys.
+/// A request to watch a range of keys.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Watch {
     /// The keys.
     pub keys: KeyRange,
-    /// The first revision; 0 for the one after the member's current revision.
+    /// The start revision; 0 means the one after the member's current revision.
     pub start: Revision,
     /// Include the previous state in each event.
     pub prev_kv: bool,
-    /// End the stream when its member has had no leader for three election timeouts.
+    /// Cancel the stream when its member has had no leader for three election timeouts.
     pub require_leader: bool,
     /// Report the member's revision periodically.
     pub progress_notify: bool,
 }
 
 impl Watch {
-    /// A watch without options.
+    /// A watch with default options.
     pub fn new(keys: KeyRange, start: Revision) -> Self {
         Self { keys, start, ..Self::default() }
     }
@@ -187,14 +187,15 @@ impl Watch {
 /// A message on a watch stream.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum WatchResponse {
-    /// The stream exists. The member is at this revision.
+    /// The stream was created, with the member at this revision.
     Created(Revision),
     /// The events of one or more whole revisions, in order.
     Events(Vec<Event>),
     /// All events up to this revision have been sent.
     Progress(Revision),
-    /// The stream has ended, because the history before this revision is compacted.
+    /// The stream was cancelled because the history before this revision is compacted.
     Compacted(Revision),
-    /// The stream has ended, because the member cannot serve it. A new one may go elsewhere.
+    /// The stream was cancelled because the member cannot serve it. The client may try another
+    /// member.
     Cancelled(Error),
 }

@@ -1,7 +1,8 @@
-//! The program on a client node: recipes and an `etcdctl` console, which share one [`Client`].
+//! The application on a client node: recipes and an `etcdctl` console, sharing one [`Client`].
 //!
-//! It runs at most one of each recipe at a time. A recipe is a state machine that gives the client
-//! commands through a [`Context`], and recognises its own outputs by their [`CallId`](crate::CallId).
+//! The recipes are lock, election, service registration and discovery; at most one of each runs at
+//! a time. A recipe is a state machine that sends commands to the client through a [`Context`], and
+//! matches the outputs by their [`CallId`](crate::CallId).
 
 mod action;
 mod cache;
@@ -38,13 +39,13 @@ use crate::node::{Node, Output, Timer, narrow};
 /// A timer of the recipes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum AppTimer {
-    /// The configured recipe starts, or starts again.
+    /// Starts or restarts the configured recipe.
     Start,
-    /// The holder has done its work.
+    /// The holder finishes its work.
     Work,
     /// A write to the storage node times out.
     Write,
-    /// The holder reports its health.
+    /// The holder sends a health report.
     Report,
 }
 
@@ -54,7 +55,6 @@ pub struct App {
     config: Rc<Config>,
     id: NodeId,
     client: Client,
-    /// The number of the last call or watch.
     calls: u64,
     console: Console,
     queue: std::collections::VecDeque<Rc<Action>>,
@@ -83,37 +83,37 @@ impl App {
         }
     }
 
-    /// Its connection to etcd.
+    /// The etcd client.
     pub const fn client(&self) -> &Client {
         &self.client
     }
 
-    /// Its bid for a lock or for the leadership.
+    /// The current attempt to acquire a lock or win an election.
     pub const fn contender(&self) -> Option<&Contender> {
         self.contender.as_ref()
     }
 
-    /// How its last bid ended, until the next one begins.
+    /// Why the last attempt ended. It is cleared when the next one starts.
     pub const fn ending(&self) -> Option<Ending> {
         self.ending
     }
 
-    /// Its view of an election. [`Cache::oldest`] is the leader.
+    /// The cached keys of the observed election. [`Cache::oldest`] is the leader.
     pub const fn observer(&self) -> Option<&Cache> {
         self.observer.as_ref()
     }
 
-    /// Its entry in the service directory.
+    /// The client's entry in the service directory.
     pub const fn registration(&self) -> Option<&Registration> {
         self.registration.as_ref()
     }
 
-    /// Its view of the service directory.
+    /// The cached service directory.
     pub const fn discovery(&self) -> Option<&Cache> {
         self.discovery.as_ref()
     }
 
-    /// The latest `etcdctl` commands, oldest first.
+    /// The most recent `etcdctl` commands, oldest first.
     pub fn console(&self) -> impl DoubleEndedIterator<Item = &Exchange> {
         self.console.exchanges()
     }
@@ -278,7 +278,7 @@ impl App {
         self.observer = Some(Cache::start(Subject::Election, cx.app().form.keys(election), cx));
     }
 
-    /// Stops the newest running command of the console, or else a recipe that only watches.
+    /// Stops the newest running console command, or else the election observer or discovery.
     fn interrupt(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         let cache = match self.console.interrupt(cx) {
             Some(line) if line.contest().is_some() => return self.act(Action::Release, cx),

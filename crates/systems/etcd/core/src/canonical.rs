@@ -1,4 +1,4 @@
-//! How values enter the digest of a run. Links record digests, so these encodings never change.
+//! Canonical encodings for the digest of a run. Links store digests, so these must never change.
 
 use protocol::{Canonical, Digest};
 
@@ -8,7 +8,7 @@ use crate::{
     WatchResponse,
 };
 
-/// A result, as a pair of which one half is there.
+/// Splits a result into two options, which have a canonical encoding.
 fn halves<T, E>(result: &Result<T, E>) -> (Option<&T>, Option<&E>) {
     (result.as_ref().ok(), result.as_ref().err())
 }

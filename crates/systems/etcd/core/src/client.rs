@@ -1,8 +1,8 @@
-//! A client, like etcd's `clientv3`: calls, watches and lease keep-alives over one connection,
-//! which fails over between the endpoints.
+//! An etcd client, modelled on `clientv3`: calls, watches and lease keep-alives over one connection
+//! that fails over between endpoints.
 //!
-//! Its owner gives it [`ClientCommand`]s and reads [`ClientOutput`]s. Any number of calls and
-//! watches may be open at once.
+//! The application sends [`ClientCommand`]s and receives [`ClientOutput`]s. Any number of calls and
+//! watches may be in progress at once.
 
 mod calls;
 mod connection;
@@ -26,7 +26,7 @@ use keep_alive::KeptLease;
 pub use watches::OpenWatch;
 pub use workload::{Mix, Workload};
 
-/// The owner's name for a call or a watch. Outputs repeat it; open watches need distinct ones.
+/// The application's ID for a call or watch, echoed in outputs. Open watches need distinct IDs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct CallId(pub u64);
 
@@ -37,12 +37,12 @@ impl CallId {
     pub const KEEP_ALIVE: Self = Self(u64::MAX - 1);
 }
 
-/// A call, as it began.
+/// A unary call.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Call {
-    /// The owner's name for it.
+    /// The application's ID for the call.
     pub id: CallId,
-    /// Its number in messages and in the log.
+    /// The serial number that identifies the call in messages and in the log.
     pub serial: Serial,
     /// The request.
     pub request: Rc<Request>,
@@ -52,52 +52,53 @@ pub struct Call {
 #[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ClientCommand {
-    /// Makes a call. With `to`, it makes one attempt, at that member.
+    /// Makes a call. With `to`, it is sent once to that member and never retried.
     Call { id: CallId, request: Request, to: Option<NodeId> },
     /// Opens a watch. With `to`, its first stream goes to that member.
     Watch { id: CallId, watch: Watch, to: Option<NodeId> },
     /// Closes a watch.
     CancelWatch(CallId),
-    /// Renews a lease after each third of its TTL, which is in seconds.
+    /// Renews a lease every third of its TTL, which is in seconds.
     KeepAlive { lease: LeaseId, ttl: u64 },
     /// Stops renewing a lease.
     StopKeepAlive(LeaseId),
-    /// Connects to this member for the calls and watches that follow.
+    /// Connects to this member for subsequent calls and watches.
     Connect(NodeId),
 }
 
-/// What a client reports to its owner.
+/// An output of the client to the application.
 #[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ClientOutput {
-    /// A call began.
+    /// A call started.
     Invoked(Call),
-    /// A call ended.
+    /// A call completed.
     Completed { call: Call, result: Result<Rc<Reply>, Failure> },
-    /// A watch began.
+    /// A watch started.
     Watching { id: CallId, watch: Watch },
-    /// A watch has news. `Created` comes once, and `Compacted` ends the watch. `Cancelled` never
-    /// comes: the client opens a new watch, which `clientv3` leaves to the application.
+    /// A watch received a response. `Created` is reported once, and `Compacted` ends the watch.
+    /// `Cancelled` is never reported: the client reopens the watch, which `clientv3` leaves to the
+    /// application.
     Watched { id: CallId, response: WatchResponse },
-    /// A lease is no longer kept alive: it is gone, or no renewal succeeded for a whole TTL.
+    /// A lease is no longer kept alive: it was revoked, or no renewal succeeded for a whole TTL.
     LeaseLost(LeaseId),
 }
 
-/// Something that a client did.
+/// A client event, for the event log.
 #[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientNote {
-    /// It sent a request to a member, for the first time or again.
+    /// The client sent or resent a request to a member.
     Sent { call: Call, member: NodeId, is_retry: bool },
-    /// A call ended.
+    /// A call completed.
     Completed { call: Call, result: Result<Rc<Reply>, Failure> },
-    /// It left one endpoint for the next.
+    /// The client failed over to the next endpoint.
     FailedOver { from: NodeId, to: NodeId, why: Failure },
-    /// It asked a member for a watch stream from this revision on; 0 is "from now".
+    /// The client requested a watch stream from `start`; 0 means the current revision.
     Watching { keys: KeyRange, start: Revision, member: NodeId, is_resumed: bool },
-    /// It received a message on a watch stream.
+    /// The client received a watch response.
     Watched { keys: KeyRange, response: WatchResponse },
-    /// It stopped renewing a lease: the leader said that it is gone, or a TTL passed in silence.
+    /// The client stopped renewing a lease: the leader confirmed its expiry, or a TTL passed.
     LeaseLost { lease: LeaseId, is_confirmed: bool },
 }
 
@@ -106,13 +107,13 @@ pub enum ClientNote {
 pub enum ClientTimer {
     /// The backoff ends, or a connection attempt times out.
     Connect,
-    /// The next call, or an attempt of it, times out.
+    /// The earliest call or attempt times out.
     Call,
     /// The next lease must be renewed.
     KeepAlive,
     /// The next lease has gone a whole TTL without a renewal.
     Session,
-    /// The workload makes its next request.
+    /// The think time ends, and the workload sends its next request.
     Think,
 }
 
@@ -121,7 +122,7 @@ pub enum ClientTimer {
 pub struct Client {
     config: Rc<ClientConfig>,
     id: NodeId,
-    /// The last serial that it used.
+    /// The last serial number used.
     serial: Serial,
     connection: Connection,
     calls: Vec<OpenCall>,
@@ -180,7 +181,7 @@ impl Client {
         }
     }
 
-    /// Sends what waits for a connection, and sets the timers.
+    /// Sends the calls and watches that were waiting for a connection, and updates the timers.
     fn settle(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         if (self.has_unsent_call() || self.has_unbound_watch())
             && let Some(member) = self.ready_endpoint(out)
@@ -197,7 +198,7 @@ impl Process for Client {
     type Message = Message;
     type Timer = ClientTimer;
     type Command = ClientCommand;
-    /// It writes nothing. The type is that of [`Node`](crate::Node), which nests it.
+    /// A client persists nothing. The type matches that of the enclosing [`Node`](crate::Node).
     type Record = Record;
     type Disk = ();
     type Output = ClientOutput;

@@ -1,4 +1,4 @@
-//! The settings of members and clients, the injected bugs, and the numbers of the nodes.
+//! Member and client configuration, injected bugs, and node ID assignment.
 
 use std::rc::Rc;
 
@@ -11,13 +11,13 @@ use crate::client::Workload;
 /// An injected bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Flaw {
-    /// A deposed leader forwards the revocations of the leases that it saw expire.
+    /// A deposed leader forwards revocations for the leases that expired on it.
     DeposedLeaderRevokes,
     /// A member serves linearizable reads without the read index.
     LocalRead,
     /// A transaction whose comparison fails adds a revision.
     FailedTxnAddsRevision,
-    /// Compaction drops a delete at the compacted revision.
+    /// Compaction drops a tombstone at the compacted revision.
     TombstoneCompacted,
     /// A client renews a lease only once.
     KeepAliveOnce,
@@ -25,36 +25,36 @@ pub enum Flaw {
     ResumeFromNow,
     /// A waiter does not check its own key again after the wait.
     NoRecheck,
-    /// A waiter watches from now, and not from the revision that it has read.
+    /// A waiter watches from the current revision instead of the revision of its read.
     WatchFromNow,
-    /// All waiters watch the holder's key.
+    /// All waiters watch the holder's key, which causes a thundering herd.
     Herd,
-    /// A new holder writes its key without naming the lease, which detaches the key.
+    /// A new holder writes its key without the lease, which detaches the key.
     PutWithoutLease,
 }
 
-/// The settings of the members. They have the lowest node numbers.
+/// The settings of the members, which have the lowest node IDs.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MemberConfig {
     /// The settings of Raft: see [`Self::raft`].
     pub raft: Rc<raft::Config>,
-    /// The number of nodes that can be added as members. They follow the first members.
+    /// The number of nodes that can be added as members. Their IDs follow the initial members'.
     pub spare: u8,
-    /// How often the leader writes the remaining TTL of a lease to the log. None: never.
+    /// How often the leader checkpoints the remaining TTL of a lease. `None` disables checkpoints.
     pub checkpoint_interval: Option<Micros>,
     /// `auto-compaction-retention`, in revisions. The leader compacts when it has twice as many.
     pub retention: Option<u64>,
-    /// The time between progress notifications, for watches that ask for them.
+    /// The time between progress notifications, for watches that request them.
     pub progress_interval: Micros,
-    /// How long a peer must have been connected to count in the check before a membership change.
-    /// It is also the time after which a silent connection is closed.
+    /// How long a peer must have been connected to count as healthy for a membership change. An
+    /// idle connection is also closed after this time.
     pub health_interval: Micros,
     /// The injected bug.
     pub flaw: Option<Flaw>,
 }
 
 impl MemberConfig {
-    /// Raft as etcd configures it, from `heartbeat-interval` and `election-timeout`. The latter is
+    /// The Raft configuration for etcd's `heartbeat-interval` and `election-timeout`. The latter is
     /// rounded down to whole ticks. `pre_vote` and `snapshot_count` have the defaults of etcd 3.5.
     pub fn raft(members: u8, heartbeat: Micros, election: Micros) -> raft::Config {
         let min = Micros(election.0 / heartbeat.0 * heartbeat.0);
@@ -85,12 +85,12 @@ impl MemberConfig {
         }
     }
 
-    /// The first members and the spares.
+    /// The initial members and the spares.
     pub fn ids(&self) -> NodeSet {
         (0..self.count()).map(NodeId).collect()
     }
 
-    /// The number of first members and spares.
+    /// The number of initial members and spares.
     pub fn count(&self) -> u8 {
         u8::try_from(self.raft.members.len()).expect("nodes have small numbers") + self.spare
     }
@@ -100,12 +100,12 @@ impl MemberConfig {
         self.raft.election.min
     }
 
-    /// How long a member works on a request: 5 s, and two election timeouts.
+    /// The server-side request timeout: 5 s plus two election timeouts.
     pub fn request_timeout(&self) -> Micros {
         Micros(5_000_000 + 2 * self.election_timeout().0)
     }
 
-    /// The shortest TTL that a member grants, in seconds.
+    /// The minimum TTL that a member grants, in seconds.
     pub fn minimum_ttl(&self) -> u64 {
         mvcc::minimum_ttl(self.election_timeout().0.div_ceil(1_000))
     }
@@ -118,14 +118,14 @@ impl MemberConfig {
 /// The settings of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ClientConfig {
-    /// The members that it may connect to, in the order in which it tries them. At least one.
+    /// The members to connect to, in failover order. There must be at least one.
     pub endpoints: Vec<NodeId>,
     /// How long a call may take, with all its attempts (`--command-timeout`).
     pub timeout: Micros,
-    /// How long it waits for a connection, or for the reply to a request that is safe to repeat,
-    /// before it tries the next endpoint.
+    /// The timeout for connecting, or for one attempt of an idempotent request, before failing
+    /// over.
     pub failover_after: Micros,
-    /// The requests that it makes by itself.
+    /// The background workload.
     pub workload: Option<Workload>,
     /// The injected bug.
     pub flaw: Option<Flaw>,
@@ -148,7 +148,7 @@ impl ClientConfig {
     }
 }
 
-/// The settings of all nodes. They are numbered: members, spares, storage, clients.
+/// The settings of all nodes. Node IDs are assigned in order: members, spares, storage, clients.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Config {
     /// The settings of the members.
@@ -174,7 +174,7 @@ impl Config {
         (0..self.clients).map(|place| NodeId(self.first_client() + place)).collect()
     }
 
-    /// The place of a client among the clients, from 0.
+    /// The zero-based index of a client.
     pub fn client_place(&self, client: NodeId) -> u8 {
         client.0 - self.first_client()
     }

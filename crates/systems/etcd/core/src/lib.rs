@@ -1,14 +1,14 @@
 //! etcd on Raft (`docs/systems/etcd.md`).
 //!
-//! A [`Member`] replicates an [`mvcc::Store`] with [`kv_server::Driver`], counts leases down while it
-//! leads, and serves watches. A [`Client`] connects to one member at a time and fails over to the
-//! next. Both are processes that another system can nest in its own nodes. An [`App`] adds the
-//! recipes and a console to a client. A [`Node`] is any node of a cluster, as the simulator runs it.
+//! A [`Member`] replicates an [`mvcc::Store`] with [`kv_server::Driver`], expires leases while it
+//! is the leader, and serves watches. A [`Client`] connects to one member at a time and fails over
+//! to the next. Both are processes that another system can embed in its own nodes. An [`App`] adds
+//! the recipes and a console to a client. The simulator runs each of them as a [`Node`].
 //!
-//! All links must be streams, as TCP is: a duplicated proposal would be applied twice, and a watch
-//! relies on order.
+//! All links must be ordered, reliable streams like TCP: a duplicated proposal would be applied
+//! twice, and watches rely on ordering.
 //!
-//! Invariant: a client repeats a write only if it certainly was not proposed.
+//! Invariant: a client retries a write only if it was definitely not proposed.
 
 mod alarm;
 mod api;

@@ -1,7 +1,7 @@
-//! A member: Raft with the store, and the services around them.
+//! An etcd member: Raft, the store, and the lease, watch and cluster services.
 //!
-//! Every input is followed by [`Member::settle`], which applies what is committed and moves each
-//! waiting request on as far as it can.
+//! Every input is followed by [`Member::settle`], which applies committed entries and advances the
+//! pending requests.
 
 mod cluster;
 mod health;
@@ -36,9 +36,9 @@ pub use watches::Watcher;
 /// A timer of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum MemberTimer {
-    /// One of Raft's.
+    /// A Raft timer.
     Raft(raft::Timer),
-    /// The first tick after a start. Its random time puts the members' ticks out of phase.
+    /// The first tick after startup. Its random delay desynchronises the members' ticks.
     FirstTick,
     /// The next lease expires.
     Lease,
@@ -58,14 +58,14 @@ impl From<raft::Timer> for MemberTimer {
     }
 }
 
-/// The report that a member has applied an entry.
+/// The output of a member that has applied an entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Applied {
     /// The index of the entry.
     pub index: Index,
     /// The entry.
     pub entry: Entry<Op>,
-    /// The store afterwards. It shares its structure with the member's.
+    /// The store after the entry. It shares structure with the member's store.
     pub store: Store,
 }
 
@@ -81,9 +81,9 @@ pub struct Member {
     lessor: Lessor,
     watchers: Vec<Watcher>,
     peers: Peers,
-    /// The revision of the last automatic compaction that it proposed.
+    /// The revision of the last automatic compaction that this member proposed.
     compacting: Revision,
-    /// From a restart until it has joined the cluster.
+    /// Present from a restart until the member has rejoined the cluster.
     joining: Option<Box<Joining>>,
 }
 
@@ -106,22 +106,22 @@ impl Member {
         }
     }
 
-    /// Its Raft server.
+    /// The Raft server.
     pub const fn raft(&self) -> &Raft<Op> {
         self.driver.raft()
     }
 
-    /// Its store.
+    /// The key-value store.
     pub const fn store(&self) -> &Store {
         self.driver.machine().store()
     }
 
-    /// The index of its last applied entry.
+    /// The index of the last applied entry.
     pub const fn applied(&self) -> Index {
         self.driver.applied()
     }
 
-    /// Hashes the state that a model check compares: all but the numbers of writes.
+    /// Hashes the state that a model check compares: everything except write IDs.
     pub fn view(&self, hasher: &mut impl Hasher) {
         let Self {
             config: _,
@@ -218,7 +218,7 @@ impl Member {
         !self.wal.is_blocked() && self.raft().next_position().is_ok()
     }
 
-    /// The leader that it can forward to.
+    /// The leader to forward to, if it is another member and Raft is not blocked.
     fn other_leader(&self) -> Option<NodeId> {
         self.raft().leader().filter(|leader| *leader != self.id() && !self.wal.is_blocked())
     }
@@ -239,19 +239,19 @@ impl Member {
         true
     }
 
-    /// The same for a request of the member itself.
+    /// Submits a request that originates from this member rather than from a client.
     fn submit_own(&mut self, request: mvcc::Request, out: &mut impl Effects<Self>) -> bool {
         self.submit(&Rc::new(Proposal { origin: Origin::Leader(self.id()), request }), out)
     }
 
-    /// Does everything that the last input has made possible.
+    /// Applies committed entries, and advances joining, lease revocation and pending requests.
     fn settle(&mut self, now: Now, out: &mut impl Effects<Self>) {
         self.handle_events(now.monotonic, out);
         self.try_to_join(now.monotonic, out);
         self.revoke_expired(out);
         self.compact_automatically(out);
         self.advance_requests(now, out);
-        // A cluster of one confirms a read at once.
+        // A single-member cluster confirms a read immediately.
         self.handle_events(now.monotonic, out);
         self.set_request_timer(now.monotonic, out);
         self.wal.wrote(out.last_write(), now.monotonic);
@@ -330,7 +330,7 @@ impl Member {
 impl Process for Member {
     type Message = Message;
     type Timer = MemberTimer;
-    /// It takes none: operators use a client.
+    /// A member takes no commands; operators use a client.
     type Command = ();
     type Record = raft::Record<Op>;
     type Disk = raft::Disk<Op>;

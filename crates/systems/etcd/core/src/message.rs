@@ -8,12 +8,13 @@ use raft::Index;
 
 use crate::api::{Reply, Request, Response, Watch, WatchResponse};
 
-/// A client's number for a request or a watch stream. It is never used again, even after a restart.
+/// A client's serial number for a request or watch stream. It is never reused, even after a
+/// restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Serial {
-    /// How often the client had started before.
+    /// The number of earlier boots of the client.
     pub incarnation: u32,
-    /// The count since that start, from 1.
+    /// The sequence number within this incarnation, starting at 1.
     pub number: u32,
 }
 
@@ -22,17 +23,17 @@ pub struct Serial {
 pub struct Caller {
     /// The client.
     pub client: NodeId,
-    /// Its number for the request.
+    /// The client's serial number for the request.
     pub serial: Serial,
 }
 
 /// The operation of a log entry.
 pub type Op = Rc<Proposal>;
 
-/// A request to the store, on its way through the log.
+/// A store request that is proposed to the Raft log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Proposal {
-    /// Who wants it.
+    /// The proposer.
     pub origin: Origin,
     /// The request.
     pub request: mvcc::Request,
@@ -43,24 +44,24 @@ pub struct Proposal {
 pub enum Origin {
     /// A client.
     Client(Caller),
-    /// This member as leader: a lease expiry, a lease checkpoint or an automatic compaction.
+    /// The leader itself, for a lease expiry, a lease checkpoint or an automatic compaction.
     Leader(NodeId),
 }
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Between members: Raft.
+    /// A Raft message between members.
     Raft(raft::Message<Op>),
     /// A follower forwards a proposal to its leader, which does not reply.
     Propose(Op),
-    /// A follower forwards a request about a lease or the membership to its leader.
+    /// A follower forwards a lease or membership request to its leader.
     Forward(Caller, Rc<Request>),
     /// The leader's reply to a forwarded request.
     Forwarded(Caller, Result<Rc<Response>, Error>),
     /// A client opens a connection.
     Connect,
-    /// The member accepts it.
+    /// The member accepts the connection.
     Connected,
     /// A client's request.
     Request(Serial, Rc<Request>),
@@ -68,16 +69,16 @@ pub enum Message {
     Reply(Serial, Result<Rc<Reply>, Error>),
     /// A client opens a watch stream.
     Watch(Serial, Watch),
-    /// A client closes it.
+    /// A client closes a watch stream.
     CancelWatch(Serial),
-    /// A member's message on it.
+    /// A member's response on a watch stream.
     Watched(Serial, WatchResponse),
     /// A client writes to the storage node.
     Write(fenced_storage::Write),
     /// The storage node's reply.
     Written(fenced_storage::Write, fenced_storage::Outcome),
-    /// etcd's heartbeat, which differs from an empty `AppendEntries` only for a follower that has
-    /// lost entries, and is sent only to such a follower.
+    /// etcd's heartbeat. It differs from an empty `AppendEntries` only for a follower that has lost
+    /// entries, so it is sent only to such a follower.
     Heartbeat {
         /// The last committed entry that the follower has acknowledged.
         commit: Index,

@@ -1,4 +1,4 @@
-//! Any node of a cluster as one process.
+//! The process that the simulator runs for each node: a member, the storage node or a client.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -26,33 +26,33 @@ pub enum Node {
 /// A timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Of a member.
+    /// A member's timer.
     Member(MemberTimer),
-    /// Of a client.
+    /// A client's timer.
     Client(ClientTimer),
-    /// Of a client's recipes.
+    /// A recipe's timer.
     App(AppTimer),
 }
 
-/// What a node reports.
+/// An output of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
     /// A member applied an entry.
     Applied(Applied),
-    /// A client's calls, watches and leases.
+    /// A client's call, watch or lease event.
     Client(ClientOutput),
-    /// A client's bid for a lock or for the leadership.
+    /// An event of a lock or election contender.
     Contender(Milestone),
 }
 
-/// Something that a node did.
+/// A node event, for the event log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// A member.
+    /// A member's note.
     Member(MemberNote),
-    /// A client.
+    /// A client's note.
     Client(ClientNote),
-    /// A client's recipes or console.
+    /// A note of a recipe or the console.
     App(AppNote),
     /// The storage node accepted or rejected a write.
     Storage(fenced_storage::Write, Outcome),
@@ -61,7 +61,7 @@ pub enum Note {
 /// A write to a disk.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// Of a member.
+    /// A member's Raft record.
     Raft(raft::Record<Op>),
     /// The state of the storage node.
     Storage(Storage),
@@ -152,7 +152,7 @@ impl Process for Node {
     }
 }
 
-/// The input for a nested process; none for a command, or for a timer of another process.
+/// Converts an input for a nested process; `None` for a command or another process's timer.
 pub(crate) fn narrow<Q: Process<Message = Message>>(
     input: Input<Node>,
     timer: impl FnOnce(Timer) -> Option<Q::Timer>,

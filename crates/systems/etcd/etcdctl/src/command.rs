@@ -7,11 +7,11 @@ use mvcc::{Bytes, KeyRange, LeaseId, Op, Revision, Txn};
 /// A command with its global flags. Its `Display` is one line that parses to the same value.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Invocation {
-    /// What to do.
+    /// The command.
     pub command: Command,
     /// The values of `--endpoints`.
     pub endpoints: Vec<String>,
-    /// How to print replies.
+    /// The output flags.
     pub style: Style,
     pub(crate) line: String,
 }
@@ -64,7 +64,7 @@ pub enum Command {
         keys: KeyRange,
         /// The first revision to report; 0 for the next one.
         start: Revision,
-        /// Whether events have the previous value.
+        /// Whether events include the previous value.
         prev_kv: bool,
     },
     /// `lease grant`, with the TTL in seconds.
@@ -113,7 +113,7 @@ pub enum Command {
         name: String,
         /// Its peer URLs, as typed.
         peer_urls: String,
-        /// Whether it starts without a vote.
+        /// Whether it joins as a learner.
         learner: bool,
     },
     /// `member remove`, with the member's id.
@@ -122,26 +122,26 @@ pub enum Command {
     MemberPromote(u64),
     /// `endpoint status`
     EndpointStatus {
-        /// Whether to ask all members instead of the endpoints.
+        /// Whether to query all members instead of the endpoints.
         cluster: bool,
     },
     /// `endpoint health`
     EndpointHealth {
-        /// Whether to ask all members instead of the endpoints.
+        /// Whether to query all members instead of the endpoints.
         cluster: bool,
     },
     /// `move-leader`, with the id of the transferee.
     MoveLeader(u64),
 }
 
-/// Why a line is not run.
+/// An error in a command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ParseError {
-    /// The real `etcdctl` fails too, with this text.
+    /// A usage error, with the message of the real `etcdctl`.
     Usage(String),
-    /// The line asks for something that is not simulated, or for help.
+    /// The line requests help, or a feature that is not simulated.
     Unsupported(String),
-    /// The real `etcdctl` would ignore a part of the input without a warning.
+    /// The real `etcdctl` would silently ignore part of the input.
     Ignored(String),
 }
 

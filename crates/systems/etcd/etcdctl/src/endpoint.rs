@@ -1,7 +1,7 @@
-//! The members that the addresses of `--endpoints` stand for.
+//! Maps `--endpoints` addresses to member names.
 
-/// The name of the member at an address in lower case. On the local host, `2379` and `12379` are
-/// `s1`, `22379` is `s2` and so on, as in the local cluster of etcd's documentation.
+/// The member name for a lower-case address. On localhost, ports `2379` and `12379` map to `s1`,
+/// `22379` to `s2` and so on, as in the local cluster of etcd's documentation.
 pub fn member_name(address: &str) -> String {
     let bare = address.split_once("://").filter(|(scheme, _)| ["http", "https"].contains(scheme));
     let bare = bare.map_or(address, |(_, rest)| rest).trim_end_matches('/');

@@ -1,8 +1,8 @@
-//! The conventions of Go's standard library that show in the input and output of `etcdctl`.
+//! The parsing and formatting conventions of Go's standard library that `etcdctl` exposes.
 
 use std::num::{IntErrorKind, ParseIntError};
 
-/// The escapes of one letter, with their bytes.
+/// The single-letter escape sequences and their byte values.
 const ESCAPES: [(char, u8); 9] = [
     ('a', 7),
     ('b', 8),
@@ -29,7 +29,7 @@ fn escape(letter: char) -> String {
     if let Some((name, _)) = ESCAPES.iter().find(|(_, byte)| u32::from(*byte) == code) {
         return format!("\\{name}");
     }
-    // After a first letter, Rust escapes only what is not printable, and the apostrophe.
+    // Except at the start of a string, Rust escapes only unprintable characters and quotes.
     let is_printable = letter == '\'' || format!("a{letter}").escape_debug().count() == 2;
     match code {
         _ if is_printable => letter.to_string(),
@@ -55,7 +55,7 @@ pub(crate) fn unquote(text: &str) -> Option<(Vec<u8>, &str)> {
     }
 }
 
-/// Appends the escape at the start of `text`, which follows a backslash.
+/// Decodes the escape sequence at the start of `text`, after its backslash, into `bytes`.
 fn unescape<'a>(text: &'a str, bytes: &mut Vec<u8>) -> Option<&'a str> {
     let first = text.chars().next()?;
     let (digits, radix) = match first {

@@ -1,7 +1,7 @@
-//! The command line of `etcdctl` 3.4: text to [`Invocation`], and [`Reply`] to text.
+//! The command line of `etcdctl` 3.4: parses an [`Invocation`] and formats a [`Reply`].
 //!
-//! It sends nothing. Flags, output and errors are those of the real program, which recordings check
-//! (`docs/reference/recording.md`). What is not simulated is refused by name.
+//! This crate does no I/O. Flags, output and errors match the real program, and are checked against
+//! recordings (`docs/reference/recording.md`). An unsupported feature gives an error that names it.
 
 mod command;
 mod endpoint;

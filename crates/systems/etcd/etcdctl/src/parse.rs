@@ -1,4 +1,4 @@
-//! From a typed line or a list of arguments to an [`Invocation`].
+//! Parses a command line or an argument list into an [`Invocation`].
 
 mod canonical;
 mod flags;
@@ -29,9 +29,8 @@ fn unsupported<T>(text: impl Into<String>) -> Result<T, ParseError> {
 impl Invocation {
     /// Parses the text after the word `etcdctl`.
     ///
-    /// The input of `txn` follows on further lines, or on the same line as
-    /// `txn if COMPARE and … then REQUEST; … else REQUEST; …`. A field of one line can have `⏎`
-    /// for each line break.
+    /// The input of `txn` follows on further lines, or on the same line as `txn if COMPARE and …
+    /// then REQUEST; … else REQUEST; …`. In a single-line text field, `⏎` represents a line break.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
         let (words, input) = shell::split(text)?;
         let invocation = Self::from_args(&words, input.as_deref().unwrap_or_default())?;
@@ -73,7 +72,7 @@ fn format(args: &Arguments) -> Result<Format, ParseError> {
     }
 }
 
-/// A transaction appends its input to `line`.
+/// Parses the named command. `txn` also appends its input to `line`.
 fn command(
     name: Name,
     args: &Arguments,

@@ -1,4 +1,4 @@
-//! From replies and errors to the text that `etcdctl` prints.
+//! Formats replies and errors as `etcdctl` prints them.
 
 mod fields;
 mod json;
@@ -15,7 +15,7 @@ pub(crate) const WATCH_CANCELED: &str = "watch is canceled by the server";
 pub(crate) const TXN_PROMPTS: [&str; 3] =
     ["compares:", "success requests (get, put, del):", "failure requests (get, put, del):"];
 
-/// Whole lines of output. Bytes that are not UTF-8 are replaced, as in a terminal.
+/// Complete lines of output. Invalid UTF-8 is replaced, as in a terminal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Printed {
     /// Standard output.
@@ -35,18 +35,18 @@ impl Printed {
         Self { out: String::new(), err: format!("{text}\n") }
     }
 
-    /// The line with which the program fails.
+    /// The error line of a failed command.
     pub fn error(text: impl Display) -> Self {
         Self::warning(format_args!("Error: {text}"))
     }
 
-    /// This output, followed by `more`.
+    /// Appends `other` to this output.
     #[must_use]
     pub fn then(self, more: &Self) -> Self {
         Self { out: self.out + &more.out, err: self.err + &more.err }
     }
 
-    /// The line with which the program failed, if it did.
+    /// The error line, if the command failed.
     pub fn failure(&self) -> Option<&str> {
         self.err.lines().rfind(|line| line.starts_with("Error: "))
     }
@@ -97,7 +97,7 @@ impl Invocation {
         }
     }
 
-    /// The output of `lease keep-alive` when its lease is gone.
+    /// The output of `lease keep-alive` when its lease has expired.
     pub fn print_expired(&self) -> Printed {
         match (&self.command, self.style.format) {
             (Command::LeaseKeepAlive { once: true, .. }, _) => {

@@ -1,30 +1,30 @@
-//! What `etcdctl` prints: the replies of a cluster, as far as its output shows them.
+//! The replies of a cluster, reduced to the fields that `etcdctl` prints.
 
 use mvcc::{Bytes, Event, LeaseId, Response, Revision};
 
 /// The header of a response.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Header {
-    /// The cluster.
+    /// The cluster ID.
     pub cluster_id: u64,
     /// The member that replied.
     pub member_id: u64,
-    /// The revision of its store.
+    /// The revision of the member's store.
     pub revision: Revision,
-    /// Its Raft term.
+    /// The member's Raft term.
     pub raft_term: u64,
 }
 
 /// A reply to a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reply {
-    /// From the store. `lock` and `elect` print the read of the holder's key.
+    /// A response from the store. `lock` and `elect` print the result of reading the holder's key.
     Store(Response),
-    /// One batch of a watch.
+    /// One batch of watch events.
     Events(Vec<Event>),
-    /// The watch is cancelled, because the history is compacted up to this revision.
+    /// The watch was cancelled because the history is compacted up to this revision.
     Compacted(Revision),
-    /// The lease is renewed to this TTL, in seconds.
+    /// The lease was renewed with this TTL, in seconds.
     Renewed(LeaseId, u64),
     /// The state of a lease; `None` if it does not exist.
     TimeToLive(LeaseId, Option<TimeToLive>),
@@ -32,9 +32,9 @@ pub enum Reply {
     Leases(Vec<LeaseId>),
     /// All members, after the change if the command made one.
     Members(Vec<Member>),
-    /// The member with this id was added to these.
+    /// The ID of the added member, and all members.
     MemberAdded(u64, Vec<Member>),
-    /// The leadership has moved from the member in the header to the one with this id.
+    /// Leadership moved from the member in the header to the member with this ID.
     LeaderMoved(u64),
     /// The status of each endpoint that replied.
     Status(Vec<Status>),
@@ -42,48 +42,48 @@ pub enum Reply {
     Health(Vec<Health>),
 }
 
-/// A lease that exists.
+/// The state of an existing lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimeToLive {
-    /// The whole seconds that remain.
+    /// The remaining TTL, in whole seconds.
     pub remaining: u64,
     /// The granted TTL, in seconds.
     pub granted: u64,
-    /// The attached keys, if they were asked for.
+    /// The attached keys, if requested.
     pub keys: Vec<Bytes>,
 }
 
 /// A member of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Member {
-    /// Its id.
+    /// The member ID.
     pub id: u64,
-    /// Its name.
+    /// The member name.
     pub name: String,
-    /// Where its peers reach it.
+    /// The URL for peer traffic.
     pub peer_url: String,
-    /// Where clients reach it.
+    /// The URL for client traffic.
     pub client_url: String,
-    /// Whether it has no vote.
+    /// Whether the member is a learner.
     pub is_learner: bool,
 }
 
-/// A member's view of itself.
+/// The status that a member reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Status {
-    /// The address that was asked.
+    /// The queried address.
     pub endpoint: String,
-    /// The header of its reply.
+    /// The response header.
     pub header: Header,
-    /// The size of its store, in bytes.
+    /// The size of the store, in bytes.
     pub db_size: u64,
-    /// The id of the leader that it knows.
+    /// The ID of the member's current leader.
     pub leader: Option<u64>,
-    /// Whether it has no vote.
+    /// Whether the member is a learner.
     pub is_learner: bool,
-    /// Its commit index.
+    /// The commit index.
     pub raft_index: u64,
-    /// The index of the last entry that it applied.
+    /// The index of the last applied entry.
     pub applied_index: u64,
 }
 
@@ -99,10 +99,10 @@ impl Status {
 /// The result of a linearizable read at one endpoint.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Health {
-    /// The address that was asked.
+    /// The queried address.
     pub endpoint: String,
     /// How long the read took, in microseconds.
     pub took_us: u64,
-    /// Why it failed.
+    /// The error, if the read failed.
     pub error: Option<String>,
 }

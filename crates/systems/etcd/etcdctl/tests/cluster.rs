@@ -1,4 +1,4 @@
-//! Output about members and endpoints. The expected text is that of `etcdctl` 3.4.23.
+//! Output of the member and endpoint commands. The expected text comes from `etcdctl` 3.4.23.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 

@@ -1,4 +1,4 @@
-//! What recordings cannot check: typed and pasted text, refusals, and output about a cluster.
+//! Tests of what recordings cannot cover: typed and pasted input, errors, and cluster output.
 
 mod cluster;
 mod typed;

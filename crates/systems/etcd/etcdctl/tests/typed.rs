@@ -1,8 +1,8 @@
-//! Lines as people type and paste them.
+//! Parsing of typed and pasted command lines.
 
 use synod_etcdctl::{Invocation, ParseError};
 
-/// The line as it is printed back, which must parse to the same command.
+/// Parses `text` and returns its canonical line, which must parse to the same command.
 fn printed(text: &str) -> String {
     let invocation = Invocation::parse(text).unwrap_or_else(|error| panic!("{text}: {error}"));
     let line = invocation.to_string();

@@ -1,4 +1,4 @@
-//! The injected bugs: four of members, two of the client, and four of the recipes.
+//! The injected bugs: four in members, two in the client, and four in the recipes.
 
 use lab::Flaw;
 
@@ -110,7 +110,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
     },
 ];
 
-/// The notes that show a bug at work.
+/// For each bug, the patterns of the notes in which it takes effect.
 pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("deposed-revokes", &["forwarded_proposal origin={self}"]),
     ("local-read", &["replied read=linearizable"]),

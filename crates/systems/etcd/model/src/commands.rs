@@ -1,4 +1,4 @@
-//! A client's command line: verbs for its recipes, and `etcdctl` for everything else.
+//! A client's command line: verbs for the recipes, and `etcdctl` for everything else.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use verify::ActionError;
 use crate::nodes::{self, Nodes};
 use crate::system::Etcd;
 
-/// A saved action begins with the name of the client.
+/// The maximum command length. A saved action also includes the client's name.
 const LINE_MAX: usize = TEXT_MAX - "c1 ".len();
 
 /// The verbs of the recipes, each with its arguments.
@@ -38,7 +38,7 @@ const SYNTAX: Syntax = Syntax {
     programs: &["etcdctl", "etcdctl.exe"],
     has_queue: true,
     layout: |line| if etcdctl::reads_input(line) { Layout::Input } else { Layout::Line },
-    // With a hyphen, a negative number would be an unknown flag.
+    // Keep a typographic dash before a digit: as a hyphen it would parse as an unknown flag.
     is_data: |_, word, _| {
         word.strip_prefix(kit::is_dash)
             .is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()))
@@ -191,7 +191,7 @@ fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
     })
 }
 
-/// A line that `etcdctl` rejects gets its error without being sent, so the run stays as it was.
+/// Parses an `etcdctl` command. An invalid one is rejected here, so it does not change the run.
 fn etcdctl(config: &Config, text: &str) -> Result<Action, ActionError> {
     let invocation = Invocation::parse(text).map_err(|error| match &error {
         ParseError::Usage(why) if why.starts_with("unknown command") => {

@@ -1,4 +1,4 @@
-//! What a script can wait for, and the role words. `docs/systems/etcd.md` lists them.
+//! The conditions and role selectors that scripts can use. `docs/systems/etcd.md` lists them.
 
 use std::rc::Rc;
 
@@ -39,7 +39,7 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
     flags.chain(serving.map(|(member, _)| ("watches", world.name(member)))).collect()
 }
 
-/// Parses the conditions that are no facts about a client.
+/// Parses the conditions that [`script_facts`] does not cover.
 pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Test, String>> {
     if let Some(test) = raft_view::condition::<Etcd>(config, text) {
         return Some(Ok(test));
@@ -65,7 +65,7 @@ pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Test, String>>
     }))
 }
 
-/// Holds in a step in which any node, or the named one, records an event with this code.
+/// A condition that holds in a step in which `node`, or any node, emits a note with this code.
 fn event(node: Option<NodeId>, code: &str) -> Result<Test, String> {
     let mut codes = SPEC.sentences.notes().filter_map(|pattern| pattern.split(' ').next());
     let code = codes.find(|known| *known == code).ok_or_else(|| {

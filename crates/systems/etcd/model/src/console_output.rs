@@ -1,11 +1,11 @@
-//! What `etcdctl` printed in a step, for reports and traces.
+//! The output of `etcdctl` in one step, for reports and traces.
 
 use etcd::{AppNote, Note};
 use lab::ConsoleOutput;
 use lab::kit::{self, Cluster};
 use sim::{Event, World};
 
-/// Standard output comes before standard error, as in the page.
+/// Standard output precedes standard error, as on the page.
 pub(crate) fn of(world: &World<Cluster>, events: &[Event<kit::Node>]) -> Vec<ConsoleOutput> {
     let printed = kit::notes(events).filter_map(|(node, note)| {
         let Note::App(AppNote::Printed { line, output }) = note else { return None };

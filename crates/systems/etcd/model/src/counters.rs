@@ -1,4 +1,4 @@
-//! The metrics of the store. The common request metrics count all calls but keep-alives.
+//! etcd's metrics. The shared request metrics count all calls except keep-alives.
 
 use etcd::{CallId, ClientNote, ClientOutput, MemberNote, Note, Output, WatchResponse};
 use lab::kit::{self, Node};

@@ -1,4 +1,4 @@
-//! How nodes look. A colour is a term, as in Raft.
+//! How nodes are drawn. As in Raft, a member's colour indicates its term.
 
 mod client;
 
@@ -18,7 +18,7 @@ use crate::words;
 
 pub(crate) use client::{Activity, IDLE, activity, contests};
 
-/// The longest line of state beside a node, in characters.
+/// The maximum length of a state line beside a node, in characters.
 const STATE_MAX: usize = 20;
 
 pub(crate) fn node_view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeView {
@@ -35,8 +35,8 @@ pub(crate) fn node_view(world: &World<Cluster>, observed: &Observed, id: NodeId)
     }
 }
 
-/// The revision takes the place of Raft's commit index, which the logs show. It gives way to
-/// the leases that have expired but are not revoked yet.
+/// Shows the revision instead of Raft's commit index, which the log panel already shows. If leases
+/// have expired but are not yet revoked, their count is shown instead.
 fn of_member(member: &Member, mut view: NodeView) -> NodeView {
     view.state.retain(|line| !line.text.starts_with("commit"));
     if member.is_blocked() {

@@ -10,7 +10,7 @@ use crate::nodes::Nodes;
 use crate::system::Etcd;
 use crate::words;
 
-/// The most items of a list that a fact names.
+/// The maximum number of list items shown in one field.
 const LISTED_MAX: usize = 8;
 
 pub(crate) fn of_node(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {

@@ -93,7 +93,7 @@ impl Fuzzing for Etcd {
         &FUZZ
     }
 
-    /// Recovery may have to wait for client timeouts and for leases.
+    /// Extends the timeout, because recovery may have to wait for client timeouts and lease expiry.
     fn election_timeout(&self, config: &kit::Config) -> Span {
         let config = nodes::config(config);
         let Span { min, max } = config.member.raft.election;
@@ -103,7 +103,7 @@ impl Fuzzing for Etcd {
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
         let program = rng.one([WORKLOAD, WORKLOAD, CONTEST, CONTEST, DISCOVERY]);
         let mut settings = kit::draw_settings(program.iter().chain(FUZZ.settings), rng);
-        // With etcd's 5 s, nearly every membership change would be refused.
+        // With etcd's 5 s, nearly every membership change would be rejected.
         settings.push(Setting { key: "health-interval".to_owned(), value: "30ms".to_owned() });
         settings
     }
@@ -116,7 +116,7 @@ impl Fuzzing for Etcd {
         raft_view::deciding::<Self>(world)
     }
 
-    /// A membership change that leaves a majority with disks, or a leadership transfer.
+    /// A leadership transfer, or a membership change after which a majority still has its disks.
     fn order(&self, world: &World<Cluster>, rng: &mut Rng, _: Option<NodeId>) -> Option<String> {
         let (_, leader) = raft_view::leader::<Self>(world)?;
         let (_, now) = leader.membership().latest();
@@ -137,7 +137,8 @@ impl Fuzzing for Etcd {
         raft_view::decides(&[next], with_disks).then(|| format!("{client} {command}"))
     }
 
-    /// A request to a named member is a put, which the progress check waits for.
+    /// A request to a specific member is always a put, because the liveness check waits for a
+    /// write.
     fn fuzz_request(
         &self,
         world: &World<Cluster>,

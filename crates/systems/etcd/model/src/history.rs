@@ -1,6 +1,6 @@
-//! The calls on single keys as a history (`docs/reference/history.md`): put, get, delete, and a
-//! transaction that compares a value and sets it. The key-value model has no leases, ranges or
-//! revisions.
+//! Converts single-key calls into a history for the linearizability checker
+//! (`docs/reference/history.md`): put, get, delete and compare-and-set transactions. The checker's
+//! key-value model has no leases, ranges or revisions.
 
 use etcd::{Call, ClientOutput, Failure, Reply, Request, Response};
 use mvcc::{Bytes, Compare, KeyRange, Op, Put, Relation, Target, Txn};
@@ -61,7 +61,7 @@ fn compare_and_set(txn: &Txn) -> Option<(&Bytes, Operation)> {
 fn ending(result: Result<&Reply, &Failure>) -> Ending {
     match result.map(|reply| &reply.response) {
         Ok(Response::Store(mvcc::Response::Range(range))) => match range.kvs.first() {
-            // Its put is not in the history.
+            // The put of a leased key is not in the history, so this read cannot be checked.
             Some(kv) if kv.lease.is_some() => Ending::Info,
             kv => Ending::Ok(Some(kv.map_or(Value::Null, |kv| value(&kv.value)))),
         },

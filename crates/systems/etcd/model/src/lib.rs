@@ -1,5 +1,5 @@
-//! The etcd lab: settings, console, captions, picture, invariants and scenarios, described with
-//! [`lab::kit`]. Start at `system.rs`. Everything about Raft itself comes from [`raft_view`].
+//! The etcd model: settings, console, captions, views, invariants and scenarios. Start at
+//! `system.rs`. Everything about Raft itself comes from [`raft_view`].
 
 mod bugs;
 mod commands;

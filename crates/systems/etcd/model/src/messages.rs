@@ -1,4 +1,4 @@
-//! The kinds of messages, their appearance and their fields.
+//! Message kinds, how messages are drawn, and their fields in traces.
 
 use etcd::{Config, Message, Request, Response, WatchResponse};
 use fenced_storage::Outcome;
@@ -13,7 +13,7 @@ use scene::{PacketKind, Tone};
 use crate::system::Etcd;
 use crate::words;
 
-/// The longest tag, in characters.
+/// The maximum length of the text drawn on a message, in characters.
 const TAG_MAX: usize = 24;
 
 const OF_MEMBERS: [&str; 6] =
@@ -21,7 +21,7 @@ const OF_MEMBERS: [&str; 6] =
 const OF_CLIENTS: [&str; 5] = ["connect", "request", "watch", "cancel-watch", "write"];
 const OF_STORAGE: [&str; 1] = ["write-reply"];
 
-/// All kinds, under the names that a user types: `lose propose 1000`.
+/// All message kinds, as named in commands such as `lose propose 1000`.
 pub(crate) const KINDS: &[&str] = &{
     let parts: [&[&str]; 4] = [raft_view::KINDS, &OF_MEMBERS, &OF_CLIENTS, &OF_STORAGE];
     let mut all =
@@ -64,7 +64,7 @@ pub(crate) fn sends(config: &Config, node: NodeId, kind: &str) -> bool {
     }
 }
 
-/// Requests name only members, whose names follow from their numbers.
+/// Requests refer only to members, so names can be derived from node IDs.
 fn request_text(request: &Request) -> String {
     words::request(request, &|member| format!("s{}", member.0 + 1))
 }

@@ -1,4 +1,4 @@
-//! The default model checks. Time stands still in them, so a lease may expire at any step.
+//! The default model checks. The clock does not advance in them, so a lease may expire at any step.
 
 use lab::kit::{ModelChecking, Search};
 use lab::search::Disks;
@@ -13,7 +13,7 @@ const REPLICATED: Search = Search {
     ..Search::PLAIN
 };
 
-/// Two clients take a lock in turn, on one member.
+/// Two clients acquire a lock in turn, on a single member.
 const LOCKED: Search = Search {
     settings: &[("servers", "1"), ("clients", "2"), ("work", "1s")],
     workload: &["c1 acquire", "c2 acquire"],

@@ -1,4 +1,4 @@
-//! Typed access to the nodes of a world, and to the Raft in its members.
+//! Typed access to the nodes of a world, and to the Raft servers in its members.
 
 use etcd::{
     App, Client, Config, Contender, Disk, Member, MemberNote, Message, Node, Note, Op, Output,
@@ -20,7 +20,7 @@ pub(crate) fn config(config: &kit::Config) -> &Config {
     config.nodes()
 }
 
-/// A world of this system. A node that is down has no process.
+/// Accessors for a world that runs etcd. Those for a process return `None` while its node is down.
 pub(crate) trait Nodes {
     fn etcd(&self) -> &Config;
     fn machine(&self, id: NodeId) -> &Host<kit::Node>;
@@ -53,7 +53,7 @@ pub(crate) trait Nodes {
         self.etcd().client_ids().iter().filter_map(|id| Some((id, self.app(id)?.contender()?)))
     }
 
-    /// The state of the storage node; while it is down, that on its disk.
+    /// The state of the storage node, read from its disk while it is down.
     fn storage(&self, id: NodeId) -> Storage {
         if let Some(Node::Storage(_, storage)) = self.node(id) {
             *storage
@@ -62,7 +62,7 @@ pub(crate) trait Nodes {
         }
     }
 
-    /// The time that a lease has left on this member, if the member counts it down.
+    /// The remaining time of a lease on this member, if the member is tracking its expiry.
     fn lease_left(&self, id: NodeId, lease: LeaseId) -> Option<Micros> {
         Some(self.time_until(id, self.member(id)?.lease_deadline(lease)?))
     }

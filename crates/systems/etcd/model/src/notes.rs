@@ -1,5 +1,5 @@
-//! Notes as data. A trace writes it, and `notes.txt` has a sentence for each, with its reason and
-//! source. Other programs read codes and fields: once published, each keeps its meaning.
+//! Converts notes to codes and fields. Traces contain them, and `notes.txt` has a sentence for
+//! each. Other programs read them, so a published code or field never changes its meaning.
 
 mod app;
 mod client;
@@ -28,7 +28,7 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     }
 }
 
-/// A note about a message on a watch stream.
+/// A note about a watch response.
 fn of_stream(code: &'static str, keys: &mvcc::KeyRange, response: &WatchResponse) -> NoteData {
     let fields = [data! { keys: words::keys(keys) }, watch_data(response)].concat();
     let summary =

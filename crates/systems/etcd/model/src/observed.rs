@@ -1,4 +1,4 @@
-//! What the picture needs of the past, and the world forgets.
+//! Past events that the views need but the world does not retain.
 
 use std::borrow::Cow;
 
@@ -8,14 +8,14 @@ use mvcc::LeaseId;
 use protocol::{NodeId, SortedMap};
 use sim::Event;
 
-/// Older leases lose only the line to their client.
+/// The number of grants retained. An older lease is drawn without the line to its client.
 const GRANTS_MAX: usize = 64;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Observed {
-    /// The latest grants, each with the client that asked for it.
+    /// The most recent grants, each with the client that requested it.
     grants: Vec<(LeaseId, NodeId)>,
-    /// The latest reply or event of each client, since its start or the end of its last bid.
+    /// Each client's latest reply or watch event, since it started or last stopped contending.
     received: SortedMap<NodeId, ClientNote>,
     /// The highest fencing token that the storage node has received.
     pub(crate) highest_token: Option<u64>,

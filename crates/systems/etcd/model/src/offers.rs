@@ -1,4 +1,4 @@
-//! The menu entries of a member. Each is an `etcdctl` command that the first running client sends.
+//! The menu actions of a member. Each is an `etcdctl` command that the first running client sends.
 
 use lab::MenuGroup;
 use lab::kit::{Cluster, offer};

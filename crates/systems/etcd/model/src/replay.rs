@@ -12,7 +12,7 @@ use protocol::{Micros, NodeId};
 use crate::nodes::Nodes;
 use crate::system::{Etcd, SPEC};
 
-/// Heartbeats make each simulated second cost time.
+/// The limit on the simulated time of a test case. Even idle time is costly, due to heartbeats.
 const CASE_MAX: Micros = Micros(3_600_000_000);
 /// How long a command such as `watch` runs before it is interrupted.
 const QUIET_MS: u64 = 90;
@@ -23,7 +23,7 @@ const LOST_DELETE: &str = "a watch from the compacted revision loses a delete at
 pub(crate) struct Etcdctl {
     session: Session,
     leader: NodeId,
-    /// The leases that `$L1`, `$L2` and so on stand for.
+    /// The leases that the placeholders `$L1`, `$L2` and so on refer to.
     leases: Vec<LeaseId>,
 }
 
@@ -110,7 +110,8 @@ impl Etcdctl {
         Ok(printed)
     }
 
-    /// Replaces `$L1` by the first lease: in hexadecimal, but in decimal as the value of a field.
+    /// Replaces `$L1` and so on with lease IDs: in decimal as a field value, otherwise in
+    /// hexadecimal.
     fn with_leases(&self, text: &str, format: Format) -> String {
         let mut parts = text.split("$L");
         let mut replaced = parts.next().unwrap_or_default().to_owned();
@@ -128,7 +129,7 @@ impl Etcdctl {
         replaced
     }
 
-    /// What a server with the bug [`LOST_DELETE`] prints, if the command is a watch that it affects.
+    /// The output of a server with the bug [`LOST_DELETE`], if the command is an affected watch.
     fn without_compacted_deletes(&self, invocation: &Invocation) -> Option<String> {
         let etcdctl::Command::Watch { keys, start, prev_kv } = &invocation.command else {
             return None;

@@ -1,4 +1,4 @@
-//! The entry of this lab in the catalog, and its scenario files.
+//! The catalog entry and the scenario files of etcd.
 
 use lab::kit::AsFacts;
 use lab::search::ModelChecker;
@@ -9,7 +9,7 @@ use crate::bugs::FLAWS;
 use crate::fuzz::FUZZER;
 use crate::system::{Etcd, SPEC};
 
-/// This lab in the catalog.
+/// The catalog entry for etcd.
 pub const ENTRY: SystemEntry = SystemEntry {
     name: SPEC.name,
     title: SPEC.title,
@@ -90,7 +90,7 @@ const fn with_keys<const N: usize>(scenarios: &[Scenario; N]) -> [Scenario; N] {
     scenarios
 }
 
-/// The run that the page starts with: one client watches a key, and another writes it.
+/// The default run: one client watches a key, and another writes it.
 pub fn first() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
     "One client writes a key, and another watches it".clone_into(&mut run.title);

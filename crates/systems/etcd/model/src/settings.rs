@@ -1,4 +1,4 @@
-//! All settings, in the order of the form, and the configuration that they make.
+//! The settings, in the order of the settings form, and the configuration built from them.
 
 use std::rc::Rc;
 

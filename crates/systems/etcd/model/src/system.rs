@@ -1,4 +1,4 @@
-//! etcd in the traits of the kit.
+//! Implements the system traits for etcd.
 
 use std::hash::Hasher;
 

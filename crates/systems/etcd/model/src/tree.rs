@@ -1,7 +1,7 @@
-//! The keys of one member under their prefixes, beside the clients that own and watch them.
+//! The key tree panel: one member's keys grouped by prefix, and the clients that own or watch them.
 //!
-//! etcd's key space is flat. The prefixes are those that end a key's last `/`, and those that a
-//! client watches. Siblings are in the order of their creation, which is the order of a queue.
+//! etcd's key space is flat. The tree groups keys by the prefix up to their last `/`, and by
+//! watched prefixes. Siblings are sorted by create revision, which is the order of a lock queue.
 
 mod cards;
 mod clients;
@@ -30,7 +30,7 @@ const STYLE: TreeStyle = TreeStyle {
     holder: "member",
 };
 
-/// The tree of this member if it runs, else of the member with the highest revision.
+/// The tree of the selected member if it is running, else of the member with the highest revision.
 pub(crate) fn panel(world: &World<Cluster>, observed: &Observed, of: Option<u8>) -> TreePanel {
     let rank = |(id, it): &(NodeId, &Member)| {
         (

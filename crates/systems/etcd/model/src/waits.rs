@@ -1,4 +1,4 @@
-//! What members and clients wait for.
+//! What each member or client is waiting for, to explain why it makes no progress.
 
 use etcd::Phase;
 use lab::kit::{Cluster, Exchange, Requirement, Wait};

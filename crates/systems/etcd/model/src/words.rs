@@ -1,13 +1,13 @@
-//! Requests, replies and events in the words of `etcdctl`, short enough for a sentence.
+//! Short descriptions of requests, replies and events, in `etcdctl`'s terms.
 
 use etcd::{Ending, Failure, Request, Response};
 use lab::kit::Names;
 use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Txn};
 use scene::measure::clip;
 
-/// The longest key or value in a sentence, in characters.
+/// The maximum length of a key or value in a sentence, in characters.
 const TEXT_MAX: usize = 28;
-/// The longest text in a cell of the log.
+/// The maximum length of the text in a log cell.
 const CELL_MAX: usize = 20;
 
 /// `1 key`, `2 keys`.
@@ -16,12 +16,12 @@ pub(crate) fn count(count: impl TryInto<u64>, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// A key or a value.
+/// A key or value, truncated if it is long.
 pub(crate) fn text(bytes: &Bytes) -> String {
     if bytes.is_empty() { "\"\"".to_owned() } else { clip(bytes.to_string(), TEXT_MAX) }
 }
 
-/// The prefix that all keys of this range have, if the range is exactly those keys.
+/// The prefix, if `keys` is exactly a prefix range.
 pub(crate) fn prefix(keys: &KeyRange) -> Option<Bytes> {
     if *keys == KeyRange::all() {
         return Some(Bytes::default());
@@ -49,7 +49,7 @@ fn put(put: &Put) -> String {
     format!("put {}{value}", text(&put.key))
 }
 
-/// A transaction is named by what it does first if it succeeds.
+/// Describes a transaction by its first success operation.
 fn txn(txn: &Txn) -> String {
     match txn.success.first() {
         None => "txn".to_owned(),
@@ -79,7 +79,7 @@ pub(crate) fn store_request(request: &mvcc::Request) -> String {
     }
 }
 
-/// A request in a cell of the log.
+/// A request abbreviated for a log cell.
 pub(crate) fn cell(request: &mvcc::Request) -> String {
     let text = if let mvcc::Request::Put(put) = request {
         key_value(&put.key, &put.value).replacen(" = ", "=", 1)
@@ -140,7 +140,7 @@ pub(crate) fn response(response: &Response) -> String {
     }
 }
 
-/// An error without the name of its package.
+/// An error message without the Go package prefix.
 pub(crate) fn error(error: mvcc::Error) -> &'static str {
     error.text().trim_start_matches("etcdserver: ").trim_start_matches("mvcc: ")
 }
@@ -153,7 +153,7 @@ pub(crate) fn failure(failure: Failure) -> &'static str {
     }
 }
 
-/// A failure beside a node, in at most 20 characters.
+/// An error to show beside a node, in at most 20 characters.
 pub(crate) fn brief(it: Failure) -> &'static str {
     use mvcc::Error::{Compacted, FutureRevision, LeaseNotFound, Timeout, TimeoutLeaderFailure};
     match it {
@@ -167,7 +167,7 @@ pub(crate) fn brief(it: Failure) -> &'static str {
     }
 }
 
-/// The end of a bid: its code in traces, and its words beside a node.
+/// The trace code and the node label of an end reason.
 pub(crate) const fn ending(ending: Ending) -> (&'static str, &'static str) {
     match ending {
         Ending::Released => ("released", "released"),

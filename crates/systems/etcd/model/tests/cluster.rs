@@ -1,4 +1,4 @@
-//! Members and clients, tested on their own types: a run that takes commands as a person types them.
+//! Tests of members and clients that enter console commands and inspect the typed state.
 
 mod failover;
 mod growth;
@@ -18,7 +18,7 @@ use sim::{Setup, Step, World};
 use synod_etcd_model::Etcd;
 use verify::{Named, Plan, Run, Subject};
 
-/// Settings as in `servers=5 pre-vote=off`, on a fast network with fast disks.
+/// A run with settings such as `servers=5 pre-vote=off`, a fast network and fast disks.
 fn saved(settings: &str) -> SavedRun {
     let mut run = SavedRun::new("etcd");
     run.network.delay = Delay::Uniform { min_us: 100, max_us: 500 };
@@ -71,7 +71,7 @@ impl Test {
         self
     }
 
-    /// Takes these actions, separated by semicolons, and waits 20 ms after each.
+    /// Applies semicolon-separated actions, and waits 20 ms after each.
     fn act(&mut self, actions: &str) -> &mut Self {
         for action in actions.split("; ") {
             let choice = Cluster::choice(self.run.world(), action).expect(action);
@@ -83,7 +83,7 @@ impl Test {
         self
     }
 
-    /// The result of the last call; none while it is open.
+    /// The result of the last call; `None` while it is pending.
     fn result(&self) -> Option<Result<Response, Failure>> {
         let last = self.outputs.iter().rev().find_map(|output| {
             if let ClientOutput::Invoked(call) = output { Some(call) } else { None }
@@ -94,7 +94,7 @@ impl Test {
         })
     }
 
-    /// The value that a `get` returns at once.
+    /// Runs a `get` that must succeed immediately, and returns the value.
     fn get(&mut self, command: &str) -> Option<String> {
         let Some(Ok(Response::Store(mvcc::Response::Range(range)))) = self.act(command).result()
         else {
@@ -110,7 +110,7 @@ impl Test {
         })
     }
 
-    /// The member with this number, from 1.
+    /// The member with this one-based number.
     fn member(&self, number: u8) -> &Member {
         let node = self.run.world().process(NodeId(number - 1)).expect("it runs");
         node.get::<Node>().member().expect("it is a member")

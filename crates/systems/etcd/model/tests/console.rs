@@ -1,4 +1,4 @@
-//! Typed commands: good ones survive in links and files, bad ones change nothing.
+//! Console commands: valid ones are preserved in links and files, and invalid ones have no effect.
 
 use lab::OpensAt;
 use lab::kit::CommandLine;

@@ -1,4 +1,4 @@
-//! Fuzz runs violate nothing unexpectedly, and replay from their links.
+//! Fuzz runs cause no unexpected violations, and can be replayed from their links.
 
 use lab::fuzz::Report;
 use lab::{Stop, Travel, Window};

@@ -6,13 +6,13 @@ use scene::Panel;
 use sim::delay::Delay;
 use synod_etcd_model::ENTRY;
 
-/// Long enough for a recipe to take several steps through the log.
+/// Long enough for a recipe to commit several log entries.
 const SETTLE_MS: u64 = 50;
 
 pub(crate) struct Lab(pub(crate) Box<dyn Simulation>);
 
 impl Lab {
-    /// A cluster with a leader, 1 ms of latency, and settings as in `spare=1 clients=4`.
+    /// A cluster with a leader, 1 ms of latency, and settings such as `spare=1 clients=4`.
     pub(crate) fn new(settings: &str) -> Self {
         let mut run = SavedRun::new("etcd");
         run.network.delay = Delay::Constant { us: 1_000 };
@@ -34,7 +34,7 @@ impl Lab {
         self
     }
 
-    /// Makes these interventions, separated by semicolons, and lets each settle.
+    /// Applies semicolon-separated actions, and waits [`SETTLE_MS`] after each.
     pub(crate) fn act(&mut self, actions: &str) -> &mut Self {
         actions.split("; ").fold(self, |lab, action| {
             lab.0.intervene(action).unwrap_or_else(|why| panic!("{action}: {}", why.0));
@@ -47,7 +47,7 @@ impl Lab {
         self.act(&format!("c1 {command}")).output("c1")
     }
 
-    /// What the last command of a client has printed so far.
+    /// The output so far of a client's last command.
     pub(crate) fn output(&mut self, client: &str) -> String {
         let scene = self.0.frame(Window::default()).scene;
         let actor = scene.actors.iter().find(|it| it.name == client).expect("it exists").id;

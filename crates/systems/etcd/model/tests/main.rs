@@ -1,4 +1,4 @@
-//! The tests of the etcd lab, in one binary.
+//! The integration tests of the etcd model.
 
 mod cluster;
 mod console;

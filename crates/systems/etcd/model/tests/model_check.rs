@@ -1,4 +1,4 @@
-//! The default model checks find the bugs that say so, and nothing in the correct system.
+//! The default model checks find the bugs that they should, and no violation without a bug.
 
 use lab::search::End;
 use synod_etcd_model::ENTRY;

@@ -1,4 +1,4 @@
-//! The recipes, as their users see them in the console and in the store.
+//! The recipes, observed through the console and the store.
 
 use crate::harness::Lab;
 

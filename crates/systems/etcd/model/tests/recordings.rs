@@ -1,4 +1,4 @@
-//! The simulated cluster answers as the recorded real servers did.
+//! Compares the simulated cluster with recordings of real servers.
 
 use serde_json::Value;
 use synod_etcd_model::ENTRY;

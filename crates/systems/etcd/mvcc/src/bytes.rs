@@ -1,4 +1,4 @@
-//! The byte strings that keys and values are made of.
+//! Byte strings for keys and values.
 
 use std::fmt;
 use std::ops::Deref;
@@ -49,7 +49,7 @@ impl From<Bytes> for Vec<u8> {
     }
 }
 
-/// One line of text: control characters and invalid UTF-8 are written as `\xff`.
+/// Formats on one line: control characters and invalid UTF-8 are escaped, as in `\xff`.
 impl fmt::Display for Bytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for chunk in self.utf8_chunks() {

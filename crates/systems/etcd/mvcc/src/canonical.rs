@@ -1,4 +1,4 @@
-//! How the API's types enter the digest of a run.
+//! Canonical encodings of the API types, for the digest of a run.
 
 use protocol::{Canonical, Digest};
 
@@ -20,7 +20,7 @@ impl Canonical for LeaseId {
     }
 }
 
-/// The attached keys are left out: each key names its lease.
+/// The attached keys are omitted, because each key already refers to its lease.
 impl Canonical for Lease {
     fn canonical(&self, digest: &mut Digest) {
         (self.ttl, self.checkpoint).canonical(digest);

@@ -1,19 +1,19 @@
-//! The errors of etcd's API, with etcd's texts.
+//! The errors of etcd's API, with etcd's exact messages.
 
 use std::fmt;
 
-/// Why a request failed. The store returns those up to `LeaseTtlTooLarge`, a member the rest.
+/// A request error. The store returns the variants up to `LeaseTtlTooLarge`, and a member the rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Error {
     /// The key is empty.
     EmptyKey,
-    /// A put keeps the value or lease of a key that does not exist.
+    /// A put sets `ignore_value` or `ignore_lease` for a key that does not exist.
     KeyNotFound,
-    /// A put both keeps the value and gives one.
+    /// A put sets `ignore_value` but also provides a value.
     ValueProvided,
-    /// A put both keeps the lease and gives one.
+    /// A put sets `ignore_lease` but also provides a lease.
     LeaseProvided,
-    /// A part of a transaction has more than 128 items.
+    /// A transaction has more than 128 comparisons, or more than 128 operations in a branch.
     TooManyOps,
     /// A branch of a transaction writes a key twice.
     DuplicateKey,
@@ -27,7 +27,7 @@ pub enum Error {
     LeaseExists,
     /// The TTL is above [`crate::MAX_LEASE_TTL`].
     LeaseTtlTooLarge,
-    /// The member knows no leader.
+    /// The member has no leader.
     NoLeader,
     /// The request must be sent to the leader.
     NotLeader,
@@ -58,7 +58,7 @@ pub enum Error {
 }
 
 impl Error {
-    /// The text that a client receives.
+    /// The error message that a client receives.
     pub fn text(self) -> &'static str {
         match self {
             Self::EmptyKey => "etcdserver: key is not provided",

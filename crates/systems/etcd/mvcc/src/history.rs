@@ -1,4 +1,4 @@
-//! The history: events for watchers, past states, and compaction.
+//! Revision history: watch events, reads at past revisions, and compaction.
 
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ impl Store {
         Ok(events.filter(|event| keys.contains(&event.kv.key)))
     }
 
-    /// Checks that the state at `revision` can be read. 0 stands for the current revision.
+    /// Checks that `revision` is readable. 0 means the current revision.
     pub(crate) fn require_revision(&self, revision: Revision) -> Result<(), Error> {
         if revision > self.revision {
             Err(Error::FutureRevision)
@@ -39,7 +39,7 @@ impl Store {
         }
     }
 
-    /// The keys of a range as they were at `revision`, in order. 0 stands for the current revision.
+    /// The keys in a range at `revision`, in order. 0 means the current revision.
     pub fn keys_at(&self, keys: &KeyRange, revision: Revision) -> Result<Vec<KeyValue>, Error> {
         self.require_revision(revision)?;
         if revision == 0 {
@@ -55,7 +55,7 @@ impl Store {
         Ok(state.into_values().cloned().collect())
     }
 
-    /// Discards what is needed only to read or watch before `revision`.
+    /// Discards the history before `revision`.
     pub(crate) fn compact(&mut self, revision: Revision) -> Result<Revision, Error> {
         if Some(revision) <= self.compacted {
             return Err(Error::Compacted);
@@ -72,7 +72,7 @@ impl Store {
         Ok(self.revision)
     }
 
-    /// What remains of the compacted revision: the last event of each key, without its past.
+    /// The events retained at the compacted revision: the last one per key, without `prev_kv`.
     fn surviving(&self, events: &[Event]) -> Vec<Event> {
         let last: BTreeMap<_, _> = events.iter().zip(0..).map(|(e, at)| (&e.kv.key, at)).collect();
         let keeps_tombstone = self.rules.compaction_keeps_tombstone;

@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::{Bytes, LeaseId};
 
-/// The store's logical clock. It starts at 1, and each request that changes keys adds 1.
+/// The store's logical clock. It starts at 1, and each request that modifies keys increments it.
 pub type Revision = u64;
 
 /// A key with its value and metadata.
@@ -31,7 +31,7 @@ pub struct KeyValue {
 pub struct KeyRange {
     /// The first key.
     pub key: Bytes,
-    /// Empty for `key` alone; a single zero byte for all keys from `key` on.
+    /// The exclusive end. Empty selects only `key`; a single zero byte selects all keys from `key`.
     pub end: Bytes,
 }
 
@@ -96,23 +96,23 @@ impl KeyRange {
     }
 }
 
-/// What happened to a key.
+/// The type of an [`Event`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 pub enum EventKind {
-    /// It was created or updated.
+    /// The key was created or updated.
     Put,
-    /// It was deleted, by a request or with its lease.
+    /// The key was deleted, by a request or because its lease was revoked.
     Delete,
 }
 
 /// A change of one key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
 pub struct Event {
-    /// What happened.
+    /// The event type.
     pub kind: EventKind,
     /// The new state. For a delete it is a tombstone: only `key` and `mod_revision` are set.
     pub kv: KeyValue,
-    /// The state at the revision before, unless the change creates the key or that is compacted.
+    /// The previous state, unless the key is new or the previous revision is compacted.
     pub prev_kv: Option<KeyValue>,
 }
 

@@ -1,4 +1,4 @@
-//! The replicated part of a lease. The countdown is not replicated: only the leader keeps it.
+//! The replicated state of a lease. Expiry times are not replicated: only the leader tracks them.
 
 use std::fmt;
 
@@ -7,10 +7,10 @@ use serde::Serialize;
 
 use crate::Bytes;
 
-/// The longest TTL that etcd grants, in seconds.
+/// The maximum TTL that etcd grants, in seconds.
 pub const MAX_LEASE_TTL: u64 = 9_000_000_000;
 
-/// The shortest TTL that etcd grants, in seconds: one and a half election timeouts, rounded up.
+/// The minimum TTL that etcd grants, in seconds: 1.5 election timeouts, rounded up.
 pub fn minimum_ttl(election_timeout_ms: u64) -> u64 {
     (3 * election_timeout_ms).div_ceil(2000)
 }
@@ -31,7 +31,7 @@ impl fmt::Display for LeaseId {
 pub struct Lease {
     /// The granted TTL, in seconds.
     pub ttl: u64,
-    /// The seconds that remained at the last checkpoint.
+    /// The remaining TTL at the last checkpoint, in seconds.
     pub checkpoint: Option<u64>,
     pub(crate) keys: RedBlackTreeSet<Bytes>,
 }
@@ -41,7 +41,7 @@ impl Lease {
         Self { ttl, checkpoint, keys: RedBlackTreeSet::new() }
     }
 
-    /// The seconds from which a new leader counts down.
+    /// The TTL in seconds with which a new leader restarts the lease.
     pub fn remaining_ttl(&self) -> u64 {
         self.checkpoint.unwrap_or(self.ttl)
     }

@@ -1,9 +1,9 @@
 //! etcd's key-value API as plain types, and the multi-version store that serves it.
 //!
-//! The store is the state machine that Raft replicates. It has no clock and no connections: a
-//! member counts leases down, and delivers [`Store::events`] to its watchers.
+//! The store is the state machine that Raft replicates. It has no clock and no connections: the
+//! member that owns it expires leases and delivers [`Store::events`] to watchers.
 //!
-//! Behaviour and error texts follow etcd 3.4. Nested transactions are left out.
+//! Behaviour and error messages follow etcd 3.4. Nested transactions are not supported.
 
 mod bytes;
 mod canonical;

@@ -1,4 +1,4 @@
-//! Reads: filtering, sorting and limiting, in the order in which etcd does them.
+//! Range reads: filtering, sorting and limiting, in the same order as etcd.
 
 use std::cmp::Ordering;
 

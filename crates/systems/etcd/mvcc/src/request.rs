@@ -1,4 +1,4 @@
-//! The requests of etcd's KV and Lease services, and the checks that need no store.
+//! The requests of etcd's KV and Lease services, and their stateless validation.
 
 use crate::{Bytes, Error, KeyRange, LeaseId, Revision};
 
@@ -25,9 +25,10 @@ pub enum Request {
         /// The TTL in seconds, already raised to [`crate::minimum_ttl`].
         ttl: u64,
     },
-    /// Ends a lease and deletes its keys.
+    /// Revokes a lease and deletes its keys.
     LeaseRevoke(LeaseId),
-    /// Records the seconds that remain of each lease; 0 clears the record after a renewal.
+    /// Records the remaining TTL of each lease, in seconds. 0 clears the checkpoint after a
+    /// renewal.
     LeaseCheckpoint(Vec<(LeaseId, u64)>),
 }
 
@@ -61,7 +62,7 @@ pub enum SortOrder {
 pub struct Range {
     /// The keys.
     pub keys: KeyRange,
-    /// The most keys to return; 0 for all.
+    /// The maximum number of keys to return; 0 for no limit.
     pub limit: u64,
     /// The revision to read at; 0 for the current one.
     pub revision: Revision,
@@ -71,9 +72,9 @@ pub struct Range {
     pub sort_order: Option<SortOrder>,
     /// Read from the member's own store, which may be stale, without asking the leader.
     pub serializable: bool,
-    /// Leave the values out.
+    /// Omit the values.
     pub keys_only: bool,
-    /// Leave out keys created after this revision; 0 for no bound.
+    /// Omit keys created after this revision; 0 for no bound.
     pub max_create_revision: Revision,
 }
 
@@ -119,7 +120,7 @@ impl Put {
         Self { key: key.into(), value: value.into(), ..Self::default() }
     }
 
-    /// The same put under `lease`.
+    /// Attaches the key to `lease`.
     #[must_use]
     pub fn with_lease(self, lease: LeaseId) -> Self {
         Self { lease: Some(lease), ..self }
@@ -153,7 +154,7 @@ impl DeleteRange {
     }
 }
 
-/// How a field of a key must relate to the operand.
+/// The operator of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Relation {
     /// `=`
@@ -166,7 +167,7 @@ pub enum Relation {
     NotEqual,
 }
 
-/// The field to compare, with the operand. The numbers of a missing key are 0.
+/// The field to compare, with the operand. The numeric fields of a missing key are 0.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Target {
     /// The version.
@@ -271,7 +272,7 @@ fn require_key(key: &[u8]) -> Result<(), Error> {
 }
 
 impl Request {
-    /// The checks that a member makes before it proposes or serves the request.
+    /// Validates the request. A member does this before it proposes or serves the request.
     pub fn validate(&self) -> Result<(), Error> {
         match self {
             Self::Range(Range { keys, .. }) | Self::DeleteRange(DeleteRange { keys, .. }) => {

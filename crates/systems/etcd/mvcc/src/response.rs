@@ -1,4 +1,4 @@
-//! The store's responses. Each has the store's revision after the request, as etcd's header does.
+//! The store's responses. Like etcd's header, each carries the revision after the request.
 
 use crate::{KeyValue, LeaseId, Revision};
 
@@ -15,7 +15,7 @@ pub enum Response {
     Txn(TxnResponse),
     /// The history was compacted. This is the current revision, not the compacted one.
     Compact(Revision),
-    /// The lease exists.
+    /// The lease was granted.
     LeaseGrant {
         /// The current revision.
         revision: Revision,
@@ -24,9 +24,9 @@ pub enum Response {
         /// The granted TTL, in seconds.
         ttl: u64,
     },
-    /// The lease and its keys are gone.
+    /// The lease was revoked and its keys were deleted.
     LeaseRevoke(Revision),
-    /// The remaining times are recorded.
+    /// The remaining TTLs were recorded.
     LeaseCheckpoint(Revision),
 }
 
@@ -53,7 +53,7 @@ pub struct RangeResponse {
     pub revision: Revision,
     /// The keys.
     pub kvs: Vec<KeyValue>,
-    /// Whether the limit left keys out.
+    /// Whether the limit truncated the result.
     pub more: bool,
     /// The number of keys in the range, before the limit and the filter.
     pub count: u64,
@@ -64,7 +64,7 @@ pub struct RangeResponse {
 pub struct PutResponse {
     /// The revision of the put.
     pub revision: Revision,
-    /// The previous state, if it was asked for and the key existed.
+    /// The previous state, if `prev_kv` was set and the key existed.
     pub prev_kv: Option<KeyValue>,
 }
 
@@ -75,7 +75,7 @@ pub struct DeleteResponse {
     pub revision: Revision,
     /// The number of deleted keys.
     pub deleted: u64,
-    /// The deleted keys, if they were asked for.
+    /// The deleted keys, if `prev_kv` was set.
     pub prev_kvs: Vec<KeyValue>,
 }
 
@@ -93,11 +93,11 @@ pub struct TxnResponse {
 /// The result of an operation in a transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum OpResponse {
-    /// Of a read.
+    /// The result of a read.
     Range(RangeResponse),
-    /// Of a put.
+    /// The result of a put.
     Put(PutResponse),
-    /// Of a delete.
+    /// The result of a delete.
     DeleteRange(DeleteResponse),
 }
 

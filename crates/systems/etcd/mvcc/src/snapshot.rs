@@ -1,4 +1,4 @@
-//! The store in a Raft snapshot. Equal stores have equal encodings.
+//! Snapshots of the store for Raft. Equal stores have equal encodings.
 //!
 //! The history only grows between compactions, so a snapshot shares its encoding with the previous
 //! one and encodes only the new revisions.
@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use crate::{KeyValue, LeaseId, Revision, Store};
 
-/// The encoding up to the events of the history.
+/// Everything that is encoded before the history.
 #[derive(Serialize)]
 struct Head<'a> {
     revision: Revision,
@@ -25,7 +25,7 @@ struct Head<'a> {
 pub struct Snapshot {
     store: Store,
     head: Vec<u8>,
-    /// One part for each snapshot since the last compaction.
+    /// One chunk per snapshot since the last compaction.
     history: Vector<Vec<u8>>,
     history_size: usize,
 }
@@ -35,7 +35,7 @@ fn append(bytes: Vec<u8>, value: impl Serialize) -> Vec<u8> {
 }
 
 impl Snapshot {
-    /// Saves a store. `previous` must be a snapshot of an earlier state of it.
+    /// Takes a snapshot of `store`. `previous` must be an earlier snapshot of the same store.
     pub fn new(store: &Store, previous: Option<&Self>) -> Self {
         let (mut history, earlier_size, after) = previous
             .filter(|it| it.store.compacted == store.compacted)
@@ -66,7 +66,7 @@ impl Snapshot {
         self.head.len() + self.history_size
     }
 
-    /// The encoding, in parts.
+    /// The encoding, in chunks.
     pub fn parts(&self) -> impl Iterator<Item = &[u8]> {
         std::iter::once(&self.head).chain(&self.history).map(Vec::as_slice)
     }

@@ -1,7 +1,8 @@
 //! The store: the current keys, the events that led to them, and the leases.
 //!
 //! etcd keeps every version of every key. This store keeps the same information as the current
-//! state and a history of events with their previous values, which a read at a past revision undoes.
+//! state plus a history of events with their previous values. A read at a past revision undoes the
+//! later events.
 
 use protocol::{Canonical, Digest};
 
@@ -11,12 +12,13 @@ use crate::{
     LeaseId, MAX_LEASE_TTL, Put, PutResponse, Request, Response, Revision,
 };
 
-/// Rules that an injected bug can switch off. All are on by default.
+/// Correct behaviours that an injected bug can disable. All are enabled by default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rules {
     /// A transaction whose comparison fails, and which changes no key, adds no revision.
     pub failed_txn_keeps_revision: bool,
-    /// Compaction keeps a delete at the compacted revision. etcd does so from 3.4.36 and 3.5.18.
+    /// Compaction keeps a tombstone at the compacted revision, as etcd does since 3.4.36 and
+    /// 3.5.18.
     pub compaction_keeps_tombstone: bool,
 }
 
@@ -87,7 +89,7 @@ impl Store {
         self.leases.iter().map(|(id, lease)| (*id, lease))
     }
 
-    /// Applies a request. One that fails changes nothing.
+    /// Applies a request. A failed request leaves the store unchanged.
     pub fn apply(&mut self, request: &Request) -> Result<Response, Error> {
         request.validate()?;
         let mut events = Vec::new();
@@ -107,12 +109,13 @@ impl Store {
         Ok(response)
     }
 
-    /// The response that [`Self::apply`] would give. It serves read-only requests.
+    /// Serves a read-only request: returns the response of [`Self::apply`] without changing the
+    /// store.
     pub fn read(&self, request: &Request) -> Result<Response, Error> {
         self.clone().apply(request)
     }
 
-    /// The revision of a change that follows `events` in the same request.
+    /// The revision for the next write of a request. Only its first write increments the revision.
     fn revision_after(&self, events: &[Event]) -> Revision {
         self.revision + u64::from(events.is_empty())
     }
@@ -163,7 +166,7 @@ impl Store {
         self.change(EventKind::Delete, tombstone, events);
     }
 
-    /// Makes one change, and adds it to the `events` of the request.
+    /// Writes or deletes one key, and appends the event to `events`.
     fn change(&mut self, kind: EventKind, kv: KeyValue, events: &mut Vec<Event>) {
         self.revision = kv.mod_revision;
         let old = self.get(&kv.key).cloned();

@@ -6,7 +6,7 @@ use std::ops::Deref;
 use protocol::{Canonical, Digest};
 use rpds::RedBlackTreeMap;
 
-/// A map with the sum of the digests of its entries, which does not depend on the order of writes.
+/// A map that maintains the sum of its entries' digests, which is independent of write order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SummedMap<K: Ord, V> {
     sum: u64,

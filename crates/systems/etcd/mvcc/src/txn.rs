@@ -1,4 +1,4 @@
-//! Transactions: all comparisons at one revision, then one branch, all or nothing.
+//! Transactions: evaluate all comparisons at one revision, then apply one branch atomically.
 
 use crate::{
     Compare, Error, Event, KeyValue, Op, OpResponse, Relation, Store, Target, Txn, TxnResponse,
@@ -19,7 +19,7 @@ impl Store {
         Ok(TxnResponse { revision: self.revision, succeeded, responses })
     }
 
-    /// Whether a condition holds now.
+    /// Evaluates a comparison against the current state.
     fn holds(&self, compare: &Compare) -> bool {
         let mut kvs = self.keys_in(&compare.keys).peekable();
         if kvs.peek().is_some() {
@@ -28,7 +28,7 @@ impl Store {
         !matches!(compare.target, Target::Value(_)) && satisfies(&KeyValue::default(), compare)
     }
 
-    /// Checks a branch against the state before it: first its puts, then its reads.
+    /// Validates a branch against the state before the transaction: first puts, then reads.
     fn check(&self, branch: &[Op]) -> Result<(), Error> {
         for op in branch {
             if let Op::Put(put) = op {

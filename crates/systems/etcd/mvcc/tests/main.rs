@@ -1,4 +1,4 @@
-//! The store against its specification. Recordings of a real server are replayed in `etcd-model`.
+//! Specification tests of the store. Recordings of a real server are replayed in `etcd-model`.
 
 mod model;
 mod rules;

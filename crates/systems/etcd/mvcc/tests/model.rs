@@ -1,4 +1,4 @@
-//! Random requests, checked against a full copy of the keys at every revision.
+//! Property tests: random requests, checked against a full copy of the keys at every revision.
 
 use std::collections::BTreeMap;
 
@@ -48,7 +48,7 @@ fn request() -> impl Strategy<Value = Request> {
     ]
 }
 
-/// The store after the requests, and its keys at each revision from 1 on.
+/// Applies the requests. Returns the store, and its keys at each revision starting from 1.
 fn play(requests: &[Request]) -> (Store, Vec<Vec<KeyValue>>) {
     let (mut store, mut states) = (Store::default(), vec![Vec::new()]);
     for request in requests {

@@ -1,4 +1,4 @@
-//! The rules that can be switched off, and what `etcdctl` cannot ask for.
+//! Tests of [`Rules`], and of requests that `etcdctl` cannot send.
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 

@@ -1,4 +1,4 @@
-//! How long callers can keep using a crashed instance, computed from the settings.
+//! Upper bounds on how long callers keep using a crashed instance, computed from the settings.
 //!
 //! The bounds assume that the registry is up and reachable, that clocks do not drift, and that
 //! neither self-preservation nor the eviction limit delays the eviction.
@@ -8,7 +8,7 @@ use protocol::Micros;
 use crate::config::{Backend, Config, Discovery};
 
 impl Config {
-    /// The longest time from a crash until the registry marks or removes the instance, without
+    /// The maximum time from a crash until the registry marks or removes the instance, excluding
     /// network latency.
     pub fn detection_bound(&self) -> Micros {
         let by_lease = match self.backend {
@@ -19,16 +19,16 @@ impl Config {
         Micros(by_check.map_or(by_lease, |by_check| by_check.min(by_lease)))
     }
 
-    /// The longest time from a change in the registry until every load balancer has it, without
-    /// network latency: the sum of the caches.
+    /// The maximum time from a change in the registry until every load balancer has it, excluding
+    /// network latency: the sum of the cache intervals.
     pub fn propagation_bound(&self) -> Micros {
         let poll = (self.discovery == Discovery::Poll).then_some(self.poll_interval);
         let caches = [self.response_cache, poll, self.balancer_cache];
         Micros(caches.iter().flatten().map(|cache| cache.0).sum())
     }
 
-    /// The longest time from a crash until the last request is sent to the instance, if no message
-    /// and no disk write takes longer than `latency`.
+    /// The maximum time from a crash until the last request is sent to the instance, if no message
+    /// or disk write takes longer than `latency`.
     pub fn failure_window(&self, latency: Micros) -> Micros {
         let delays = match self.backend {
             // The last heartbeat, then a reply, a query and its reply.

@@ -1,6 +1,6 @@
-//! A caller: it caches the list of its service's instances, and sends requests to them.
+//! A caller: a client that caches the instance list of its service and sends requests to them.
 //!
-//! This file has the caches. `resolver` talks to the registry, and `requests` to the instances.
+//! This file manages the caches. `resolver` queries the registry, and `requests` calls instances.
 
 use std::rc::Rc;
 
@@ -20,7 +20,7 @@ pub use requests::Attempt;
 pub(crate) use requests::draw;
 use resolver::Resolver;
 
-/// A list that a caller has received.
+/// An instance list that a caller has received.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cached {
     /// The list.
@@ -31,16 +31,16 @@ pub struct Cached {
     pub received: Micros,
 }
 
-/// What a resolver reports.
+/// An output of a resolver.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Resolved {
     /// This server sent a list of the caller's service.
     List(NodeId, Listing),
-    /// A lookup from the console ended; without a list, it failed.
+    /// A console lookup completed; `None` if it failed.
     Lookup(Option<Listing>),
 }
 
-/// A caller.
+/// A client of a service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Caller {
     config: Rc<Config>,
@@ -48,15 +48,15 @@ pub struct Caller {
     resolver: Resolver,
     discovery: Discovery,
     cached: Option<Cached>,
-    /// The load balancer's list. None until a list has had a passing instance.
+    /// The load balancer's list. `None` until a list has contained a passing instance.
     balanced: Option<Cached>,
     lookup: Option<(Service, Lookup)>,
-    /// The last number of a request or an attempt.
+    /// The last number assigned to a request or an attempt.
     serial: u64,
     attempts: Deadlines<Attempt>,
     /// The instance that round robin chose last.
     last_choice: Option<NodeId>,
-    /// Whether its last request found no instance.
+    /// Whether the last request found no instance.
     lacks_instance: bool,
     /// The instances whose last attempt failed.
     failing: NodeSet,
@@ -65,14 +65,14 @@ pub struct Caller {
     ejected: Deadlines<NodeId>,
 }
 
-/// The state of a lookup from the console.
+/// The state of a console lookup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Lookup {
     /// The registry has not answered yet.
     Pending,
-    /// Its answer.
+    /// The registry returned this list.
     Found(Listing),
-    /// It did not answer in time, or refused.
+    /// The registry timed out or rejected the query.
     Failed,
 }
 
@@ -96,17 +96,17 @@ impl Caller {
         }
     }
 
-    /// The last list that it received.
+    /// The last list received.
     pub const fn cached(&self) -> Option<&Cached> {
         self.cached.as_ref()
     }
 
-    /// The list that its load balancer uses. It lags behind only with [`Config::balancer_cache`].
+    /// The list that the load balancer uses. It lags only with [`Config::balancer_cache`].
     pub const fn balanced(&self) -> Option<&Cached> {
         self.balanced.as_ref()
     }
 
-    /// The instances that the load balancer takes for healthy, including ejected ones.
+    /// The instances that the load balancer considers healthy, including ejected ones.
     pub fn targets(&self) -> NodeSet {
         match &self.balanced {
             Some(list) if self.config.has(Flaw::IgnoreHealth) => list.listing.instances(),
@@ -115,17 +115,17 @@ impl Caller {
         }
     }
 
-    /// The last lookup from the console.
+    /// The last console lookup.
     pub const fn lookup(&self) -> Option<&(Service, Lookup)> {
         self.lookup.as_ref()
     }
 
-    /// The registry server that it talks to.
+    /// The registry server currently in use.
     pub const fn server(&self) -> NodeId {
         self.resolver.server()
     }
 
-    /// How it keeps its list up to date.
+    /// Whether the caller polls or watches.
     pub const fn discovery(&self) -> Discovery {
         self.discovery
     }
@@ -134,7 +134,8 @@ impl Caller {
         let time = now.monotonic;
         match input {
             Input::Start => {
-                // Instances that start at the same time register first.
+                // Delay the first poll, so that instances that start at the same time can register
+                // first.
                 let timeout = self.config.registry_timeout.0;
                 out.set_timer(
                     Timer::Poll,
@@ -170,7 +171,7 @@ impl Caller {
         }
     }
 
-    /// Until it knows an instance, a caller asks more often.
+    /// Polls the registry, at a shorter interval until the first instance is found.
     fn poll(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let Config { poll_interval, registry_timeout, .. } = *self.config;
         let is_known = self.balanced.is_some();
@@ -194,7 +195,7 @@ impl Caller {
         }
     }
 
-    /// Replaces the cached list, even by an empty or an older one.
+    /// Replaces the cached list, even with an empty or older one.
     fn adopt(&mut self, mut list: Cached, out: &mut impl Effects<Node>) {
         let (from, index) = (list.from, list.listing.index);
         if let Some(old) = &self.cached {
@@ -219,7 +220,7 @@ impl Caller {
         self.cached = Some(list);
     }
 
-    /// Starts the periodic work, each timer at a random phase.
+    /// Starts the periodic timers, each at a random phase.
     fn begin(&self, out: &mut impl Effects<Node>) {
         let timers = [
             (Timer::Poll, Some(self.config.poll_interval)),
@@ -254,7 +255,7 @@ fn repeat(timer: Timer, interval: Option<Micros>, out: &mut impl Effects<Node>) 
     }
 }
 
-/// The new instances, and the old ones that the new list lacks: see [`Flaw::MergeLists`].
+/// The union of both lists, preferring new entries: see [`Flaw::MergeLists`].
 fn merge(old: &Listing, new: &Listing) -> Rc<[Endpoint]> {
     let both = old.endpoints.iter().chain(new.endpoints.iter());
     let latest: SortedMap<_, _> = both.map(|it| (it.registration.instance, it)).collect();

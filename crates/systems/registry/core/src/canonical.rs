@@ -1,5 +1,5 @@
-//! How values enter the digest of a run. Links record digests, so these encodings never change,
-//! and new variants of the plain enums go at the end.
+//! Canonical encodings for the digest of a run. Links store digests, so these must never change,
+//! and new variants of fieldless enums must be added at the end.
 
 use protocol::{Canonical, Digest};
 

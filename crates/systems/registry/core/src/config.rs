@@ -1,13 +1,13 @@
-//! The settings of a deployment, and the numbers of its nodes.
+//! The configuration of a deployment, and its node ID assignment.
 
 use std::rc::Rc;
 
 use protocol::{Micros, NodeId, NodeSet};
 
-/// How the registry is built.
+/// The registry implementation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Backend {
-    /// One server that keeps the registry in memory.
+    /// A single in-memory server, modelled on Consul.
     Single,
     /// An etcd cluster: each instance holds a key with a lease.
     Consistent,
@@ -18,7 +18,7 @@ pub enum Backend {
 /// How callers keep their lists up to date.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Discovery {
-    /// They fetch the list after each [`Config::poll_interval`].
+    /// Callers fetch the list every [`Config::poll_interval`].
     Poll,
     /// The registry reports changes: blocking queries, or an etcd watch.
     Watch,
@@ -27,11 +27,11 @@ pub enum Discovery {
 /// How a caller chooses among instances.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Balancing {
-    /// Each in turn.
+    /// Round robin.
     RoundRobin,
-    /// Any, with equal probability.
+    /// Uniformly at random.
     Random,
-    /// Of two random instances, the one with fewer of this caller's requests in flight.
+    /// Power of two choices: of two random instances, the one with fewer requests in flight.
     TwoChoices,
 }
 
@@ -62,7 +62,7 @@ pub struct Ejection {
 pub enum Flaw {
     /// A heartbeat for an unknown instance registers it, even after a deregistration.
     HeartbeatResurrects,
-    /// Watchers are not told when an instance recovers.
+    /// Watchers are not notified when an instance recovers.
     SilentRecovery,
     /// Leases are measured by the wall clock.
     WallClockExpiry,
@@ -76,43 +76,44 @@ pub enum Flaw {
     LateReply,
     /// Callers add instances to their list, but never remove any.
     MergeLists,
-    /// An instance that the registry has dropped does not register again.
+    /// An evicted instance does not register again.
     NoReregistration,
 }
 
-/// A service, by its position in [`Config::services`].
+/// An index into [`Config::services`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Service(pub u8);
 
-/// The settings that all nodes share. Nodes are numbered: servers, instances, spares, callers.
+/// The settings that all nodes share. IDs are assigned in order: servers, instances, spares,
+/// callers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
 pub struct Config {
-    /// How the registry is built.
+    /// The registry implementation.
     pub backend: Backend,
     /// The number of registry servers; 1 for [`Backend::Single`].
     pub servers: u8,
     /// The number of instances that run from the start.
     pub instances: u8,
-    /// The number of further instances, which wait for [`Command::Start`](crate::Command::Start).
+    /// The number of spare instances, which wait for [`Command::Start`](crate::Command::Start).
     pub spares: u8,
     /// The number of callers.
     pub callers: u8,
-    /// The names of the services, at least one. Instances and callers are assigned to them in turn.
+    /// The service names, at least one. Instances and callers are assigned to them round robin.
     pub services: Vec<Rc<str>>,
-    /// The metadata that instances register with, unless they are started with their own.
+    /// The default metadata that instances register with.
     pub metadata: Rc<str>,
 
     /// The time between two heartbeats of an instance.
     pub heartbeat: Micros,
-    /// How long a starting instance answers 503. With active checks it registers at once, and
-    /// otherwise when this time is over.
+    /// How long a starting instance returns 503. With active health checks it registers
+    /// immediately, and otherwise after this time.
     pub startup: Micros,
-    /// A further delay before an instance first registers.
+    /// An additional delay before an instance first registers.
     pub register_delay: Micros,
     /// How long a stopping instance keeps serving after it begins to deregister.
     pub drain: Micros,
-    /// How long a slow instance takes to answer.
+    /// The response time of a slow instance.
     pub slow_latency: Micros,
     /// How long instances and callers wait for the registry before they try another server.
     pub registry_timeout: Micros,
@@ -121,11 +122,11 @@ pub struct Config {
     pub ttl: Micros,
     /// The time between two scans for expired leases. Not for [`Backend::Consistent`].
     pub eviction_interval: Micros,
-    /// [`Backend::Single`]: how long an instance is critical before it is removed. None: for ever.
+    /// [`Backend::Single`]: how long an instance stays critical before removal. `None` keeps it.
     pub deregister_after: Option<Micros>,
     /// [`Backend::Single`]: active health checks.
     pub checks: Option<Checks>,
-    /// Whether a restarted server refuses reads until it has caught up: with a leader, with a peer,
+    /// Whether a restarted server rejects reads until it has caught up: from a leader, from a peer,
     /// or else by waiting one TTL for instances to register again.
     pub read_guard: bool,
 
@@ -133,28 +134,29 @@ pub struct Config {
     pub response_cache: Option<Micros>,
     /// [`Backend::Available`]: whether eviction stops while too few heartbeats arrive.
     pub self_preservation: bool,
-    /// [`Backend::Available`]: the share of expected heartbeats that must be exceeded, below 100.
-    /// One scan also keeps at least this share of the instances, rounded down.
+    /// [`Backend::Available`]: eviction requires more than this percentage (below 100) of the
+    /// expected heartbeats. A scan also keeps at least this percentage of the instances, rounded
+    /// down.
     pub renewal_percent: u64,
     /// [`Backend::Available`]: the heartbeat interval that servers assume.
     pub expected_heartbeat: Micros,
     /// [`Backend::Available`]: whether a lease lasts twice its TTL, as in Eureka's `Lease.renew`.
     pub doubled_lease: bool,
 
-    /// [`Backend::Consistent`]: whether a member answers reads from its own state.
+    /// [`Backend::Consistent`]: whether members serve reads from their local state.
     pub stale_reads: bool,
     /// [`Backend::Consistent`]: the settings of the members, from [`etcd_config`](crate::etcd_config).
     pub etcd: Rc<etcd::MemberConfig>,
 
     /// How callers keep their lists up to date.
     pub discovery: Discovery,
-    /// The time between two polls, and the longest time that a watch stays silent.
+    /// The time between two polls, and the maximum time for which a watch sends nothing.
     pub poll_interval: Micros,
     /// The refresh interval of the load balancer's own copy of the list, if it has one.
     pub balancer_cache: Option<Micros>,
     /// How callers choose among instances.
     pub balancing: Balancing,
-    /// The time between two requests of a caller. None: it waits for commands.
+    /// The time between two requests of a caller. With `None`, requests are sent only on command.
     pub request_interval: Option<Micros>,
     /// How long a caller waits for an instance.
     pub request_timeout: Micros,
@@ -183,7 +185,7 @@ impl Config {
         (0..self.callers).map(|nth| NodeId(self.first_caller() + nth)).collect()
     }
 
-    /// Whether this node is an instance that does not run from the start.
+    /// Whether this node is a spare instance, which is initially stopped.
     pub const fn is_spare(&self, node: NodeId) -> bool {
         self.servers + self.instances <= node.0 && node.0 < self.first_caller()
     }
@@ -231,19 +233,18 @@ impl Config {
         self.eviction_interval.max(Micros(2 * self.expected_heartbeat.0))
     }
 
-    /// With self-preservation and this many instances, a peer evicts only if it counts more
-    /// heartbeats than this in a window.
+    /// The number of heartbeats per window at or below which self-preservation stops eviction.
     pub fn renewal_threshold(&self, registered: u64) -> u64 {
         registered * self.renewal_window().0 * self.renewal_percent
             / (100 * self.expected_heartbeat.0)
     }
 
-    /// How many of this many instances a peer may evict in one scan.
+    /// The maximum number of instances that a peer may evict in one scan.
     pub const fn eviction_limit(&self, registered: u64) -> u64 {
         registered - registered * self.renewal_percent / 100
     }
 
-    /// Whether the indexes of these two servers can be compared. Each peer counts for itself.
+    /// Whether the indexes of two servers are comparable. Each Eureka peer has its own index.
     pub fn shares_index(&self, one: NodeId, other: NodeId) -> bool {
         one == other || self.backend == Backend::Consistent
     }
@@ -256,7 +257,7 @@ impl Config {
         self.servers + self.instances + self.spares
     }
 
-    /// The position of an instance or a caller in its group, counted from 0.
+    /// The zero-based index of an instance or a caller within its group.
     pub(crate) const fn position(&self, node: NodeId) -> u8 {
         node.0 - if node.0 < self.first_caller() { self.servers } else { self.first_caller() }
     }

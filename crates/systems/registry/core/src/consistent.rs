@@ -1,8 +1,8 @@
 //! The registry on etcd. An instance puts a key under a lease and renews the lease; a caller reads
 //! and watches the keys of its service.
 //!
-//! The members and clients are those of the crate `etcd`. This module nests them, and reports what
-//! they do in the notes of a registry, so that all backends can be compared.
+//! The members and clients come from the `etcd` crate. This module embeds them and translates their
+//! notes into registry notes, so that all backends can be compared.
 
 use std::rc::Rc;
 
@@ -32,7 +32,7 @@ pub fn etcd_config(members: u8, election_timeout: Micros, poll_interval: Micros)
     MemberConfig { progress_interval: poll_interval, ..MemberConfig::new(raft) }
 }
 
-/// The input for a nested process; none if it is not meant for one.
+/// Converts an input for a nested process; `None` if the input is not addressed to it.
 fn narrow<Q: Process<Message = etcd::Message>>(
     input: Input<Node>,
     timer: impl FnOnce(Timer) -> Option<Q::Timer>,
@@ -49,8 +49,8 @@ fn narrow<Q: Process<Message = etcd::Message>>(
     }
 }
 
-/// Steps a nested process and carries out its effects. Unlike [`protocol::Nested`], it also returns
-/// the notes to the owner, which translates them.
+/// Steps a nested process and forwards its effects. Unlike [`protocol::Nested`], it also returns
+/// the notes, so that the enclosing node can translate them.
 fn step_nested<Q: Process<Message = etcd::Message>>(
     process: &mut Q,
     now: Now,
@@ -89,7 +89,7 @@ struct Connection {
 }
 
 impl Connection {
-    /// `generation` differs between all clients that this node ever creates.
+    /// `generation` must be unique among the clients that this node ever creates.
     fn new(config: &Config, node: NodeId, generation: u32) -> Self {
         let settings = ClientConfig {
             timeout: config.registry_timeout,
@@ -100,12 +100,12 @@ impl Connection {
         Self { client: Client::boot(Rc::new(settings), node, config.home(node), generation) }
     }
 
-    /// No command completes a call at once, so there is no output to return.
+    /// Sends a command. A command never completes a call synchronously, so there is no output.
     fn command(&mut self, now: Now, command: ClientCommand, out: &mut impl Effects<Node>) {
         step_nested(&mut self.client, now, Input::Command(command), Timer::Client, out);
     }
 
-    /// `unavailable` makes the note about a member that has failed.
+    /// Steps the client. `unavailable` builds the note for a member that has failed.
     fn step(
         &mut self,
         now: Now,

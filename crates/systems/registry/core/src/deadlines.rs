@@ -1,4 +1,4 @@
-//! Several deadlines behind one timer.
+//! A queue of deadlines that share one timer.
 
 use protocol::{Effects, Micros, Span};
 

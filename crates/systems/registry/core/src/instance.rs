@@ -19,37 +19,37 @@ use registrar::Registrar;
 /// The state of an instance's process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It does not run: it is a spare, or it has stopped. Connections are refused.
+    /// Not running: a spare, or a stopped instance. Connections are refused.
     Stopped,
-    /// It runs, but answers 503.
+    /// Running, but returning 503.
     Starting,
-    /// It serves requests.
+    /// Serving requests.
     Serving,
-    /// It is deregistering, and still serves requests.
+    /// Deregistering, but still serving requests.
     Draining,
 }
 
-/// How a running instance answers requests and health checks. Its heartbeats are not affected.
+/// How a running instance responds to requests and health checks. Heartbeats are not affected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Behaviour {
-    /// With 200, at once.
+    /// Returns 200 immediately.
     Healthy,
-    /// With 200, after [`Config::slow_latency`].
+    /// Returns 200 after [`Config::slow_latency`].
     Slow,
-    /// With 500.
+    /// Returns 500.
     Failing,
-    /// Never.
+    /// Never responds.
     Hanging,
 }
 
-/// An instance.
+/// An instance of a service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Instance {
     config: Rc<Config>,
     registration: Rc<Registration>,
     phase: Phase,
     behaviour: Behaviour,
-    /// None while it is stopped.
+    /// `None` while the instance is stopped.
     registrar: Option<Registrar>,
     /// Whether the heartbeat timer has fired since the process started.
     has_begun_heartbeats: bool,
@@ -78,33 +78,33 @@ impl Instance {
         }
     }
 
-    /// What it registers. A spare that has never run has start 0 in its incarnation.
+    /// The registration. For a spare that has never run, the incarnation's `start` is 0.
     pub fn registration(&self) -> &Registration {
         &self.registration
     }
 
-    /// The state of its process.
+    /// The state of the process.
     pub const fn phase(&self) -> Phase {
         self.phase
     }
 
-    /// How it answers.
+    /// How the instance responds.
     pub const fn behaviour(&self) -> Behaviour {
         self.behaviour
     }
 
-    /// Whether it believes that it is registered.
+    /// Whether the instance believes that it is registered.
     pub fn is_registered(&self) -> bool {
         self.registrar.as_ref().is_some_and(Registrar::is_registered)
     }
 
-    /// The registry server that it talks to.
+    /// The registry server currently in use.
     pub fn server(&self) -> NodeId {
         let home = self.config.home(self.registration.instance);
         self.registrar.as_ref().map_or(home, Registrar::server)
     }
 
-    /// How many requests it has received since it booted.
+    /// The number of requests received since boot.
     pub const fn requests(&self) -> u64 {
         self.requests
     }
@@ -190,7 +190,7 @@ impl Instance {
         }
     }
 
-    /// The first interval is random, so that instances that start together do not stay in step.
+    /// The first interval is jittered, so that instances that start together do not synchronise.
     fn heartbeat(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let max = self.config.heartbeat;
         let min = if self.has_begun_heartbeats { max } else { Micros(max.0 / 2) };

@@ -1,10 +1,10 @@
 //! Service discovery: instances register and send heartbeats, and callers look them up.
 //!
-//! Read [`Instance`] for the life of a service process, [`Server`] for leases, health checks and
-//! replication, [`Member`] for the registry on etcd, and [`Caller`] for caching and load balancing.
-//! [`Config::failure_window`] bounds how long callers keep using a dead instance.
+//! See [`Instance`] for the life cycle of a service process, [`Server`] for leases, health checks
+//! and replication, [`Member`] for the registry on etcd, and [`Caller`] for caching and load
+//! balancing. [`Config::failure_window`] bounds how long callers keep using a dead instance.
 //!
-//! `docs/systems/registry.md` lists what the model leaves out.
+//! `docs/systems/registry.md` lists what is not modelled.
 
 mod bound;
 mod caller;

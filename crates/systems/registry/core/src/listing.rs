@@ -1,4 +1,4 @@
-//! What the registry knows about instances, and what it tells callers.
+//! Registrations, and the instance lists that the registry returns to callers.
 
 use std::fmt;
 use std::rc::Rc;
@@ -10,9 +10,9 @@ use crate::config::Service;
 /// One run of an instance's process. Later runs compare greater.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Incarnation {
-    /// The boot of the machine, counted from 1.
+    /// The number of the machine's boot, starting at 1.
     pub boot: u32,
-    /// The start of the process since that boot, counted from 1.
+    /// The number of the process start within that boot, starting at 1.
     pub start: u32,
 }
 
@@ -22,12 +22,12 @@ impl fmt::Display for Incarnation {
     }
 }
 
-/// What an instance registers.
+/// The record that an instance registers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Registration {
     /// The instance.
     pub instance: NodeId,
-    /// The run of its process.
+    /// The incarnation of its process.
     pub incarnation: Incarnation,
     /// The service that it provides.
     pub service: Service,
@@ -40,18 +40,18 @@ pub struct Registration {
 /// The health of a registered instance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Health {
-    /// Callers may use it.
+    /// Healthy, so callers may use the instance.
     Passing,
-    /// Its TTL has expired, or its health check has not passed.
+    /// The TTL has expired, or the health check is not passing.
     Critical,
 }
 
 /// A registered instance.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Endpoint {
-    /// What it registered.
+    /// The registration.
     pub registration: Rc<Registration>,
-    /// Its health.
+    /// The current health.
     pub health: Health,
 }
 
@@ -60,9 +60,9 @@ pub struct Endpoint {
 pub struct Listing {
     /// The service.
     pub service: Service,
-    /// It rises with each change on one server, from 1. For etcd, it is the revision.
+    /// The server's change counter, starting at 1, like Consul's index. For etcd, the revision.
     pub index: u64,
-    /// The instances, by rising number.
+    /// The instances, sorted by node ID.
     pub endpoints: Rc<[Endpoint]>,
 }
 
@@ -84,6 +84,6 @@ impl Listing {
 pub struct Row {
     /// The instance and its health.
     pub endpoint: Endpoint,
-    /// When its lease expires, by the server's monotonic clock. None on an etcd follower.
+    /// When the lease expires, by the server's monotonic clock. `None` on an etcd follower.
     pub expires: Option<Micros>,
 }

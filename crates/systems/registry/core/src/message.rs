@@ -1,12 +1,12 @@
-//! The messages between nodes. Each stands for an HTTP request or response of its own, so they can
-//! be lost or overtake each other.
+//! The messages between nodes. Each models a separate HTTP request or response, so messages can be
+//! lost or reordered.
 
 use std::rc::Rc;
 
 use crate::config::Service;
 use crate::listing::{Listing, Registration};
 
-/// What an instance asks of the registry.
+/// An instance's update to the registry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Operation {
     /// Add the instance, or replace an earlier incarnation.
@@ -17,10 +17,10 @@ pub enum Operation {
     Deregister,
 }
 
-/// The registry's answer to an [`Operation`].
+/// The registry's response to an [`Operation`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// It is done.
+    /// The update was applied.
     Accepted,
     /// The instance is not registered (404).
     Unknown,
@@ -28,7 +28,7 @@ pub enum Outcome {
     Outdated,
 }
 
-/// An instance's answer to a request or a health check.
+/// An instance's response to a request or a health check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Status {
     /// 200.
@@ -44,37 +44,37 @@ pub enum Status {
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Instance to server.
+    /// Instance to server: a registration, heartbeat or deregistration.
     Update(Operation, Rc<Registration>),
-    /// Server to instance.
+    /// Server to instance: the result of an update.
     Updated(Operation, Rc<Registration>, Outcome),
     /// Peer to peer: an update that the sender accepted. It has no reply.
     Replicate(Operation, Rc<Registration>),
-    /// A restarted peer asks for a copy of the registry.
+    /// Peer to peer: a restarted peer requests a copy of the registry.
     Sync,
-    /// The copy.
+    /// Peer to peer: the copy of the registry.
     Synced(Vec<Rc<Registration>>),
-    /// Caller to server: it asks for the instances of a service.
+    /// Caller to server: a query for the instances of a service.
     Discover {
         /// Identifies the reply.
         query: u64,
         /// The service.
         service: Service,
-        /// For a watch, the index that the caller has: the server waits until its own differs.
+        /// For a blocking query, the caller's index. The server waits until its own index differs.
         index: Option<u64>,
     },
     /// Server to caller: the reply to this query.
     Instances(u64, Listing),
-    /// Server to caller: it has restarted, and refuses this query (503).
+    /// Server to caller: the server has restarted, and rejects this query (503).
     NotReady(u64),
     /// Server to instance: the health check with this number.
     Check(u64),
-    /// Instance to server.
+    /// Instance to server: the result of that health check.
     Checked(u64, Status),
     /// Caller to instance: the attempt with this number, to the service with this name.
     Request(u64, Rc<str>),
-    /// Instance to caller.
+    /// Instance to caller: the response to that attempt.
     Response(u64, Status),
-    /// Between etcd members, or between one and an instance or a caller. These need streams.
+    /// An etcd message between members, or between a member and a client. It needs a stream link.
     Etcd(etcd::Message),
 }

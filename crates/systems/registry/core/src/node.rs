@@ -1,4 +1,4 @@
-//! Any node of a deployment as one process, with its timers, commands and outputs.
+//! The process that the simulator runs for each node, with its timers, commands and outputs.
 
 use std::rc::Rc;
 
@@ -29,62 +29,62 @@ pub enum Node {
 /// A timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Server: the period over which it counts heartbeats ends.
+    /// Server: the window for counting heartbeats ends.
     RenewalWindow,
-    /// Server: it scans for expired leases.
+    /// Server: scan for expired leases.
     Eviction,
-    /// Server: it refreshes the response cache.
+    /// Server: refresh the response cache.
     ResponseCache,
-    /// Server: it sends health checks.
+    /// Server: send health checks.
     Check,
-    /// Server: the unanswered health checks fail.
+    /// Server: the unanswered health checks time out.
     CheckTimeout,
-    /// Server: it answers the watches that have seen no change.
+    /// Server: the oldest blocking query times out.
     WatchWait,
-    /// Server: it has waited long enough after a restart.
+    /// Server: the wait for registrations after a restart ends.
     ReadGuard,
-    /// Instance: its startup time ends.
+    /// Instance: startup finishes.
     Startup,
-    /// Instance: it registers, or sends a heartbeat.
+    /// Instance: register, or send a heartbeat.
     Heartbeat,
     /// Instance: a slow response is ready.
     Respond,
     /// Instance: draining ends.
     Drain,
-    /// Instance and caller: the registry has not answered.
+    /// Instance and caller: a registry request times out.
     RegistryTimeout,
-    /// Caller: it queries the registry.
+    /// Caller: poll the registry.
     Poll,
-    /// Caller: a lookup from the console times out.
+    /// Caller: a console lookup times out.
     LookupTimeout,
-    /// Caller: the load balancer copies the list.
+    /// Caller: refresh the load balancer's copy of the list.
     BalancerCache,
-    /// Caller: it sends the next request.
+    /// Caller: send the next request.
     Request,
     /// Caller: the oldest attempt times out.
     RequestTimeout,
     /// Caller: the oldest ejection ends.
     Ejection,
-    /// Of an etcd member.
+    /// A timer of an etcd member.
     Member(etcd::MemberTimer),
-    /// Of the etcd client in an instance or a caller.
+    /// A timer of the etcd client in an instance or a caller.
     Client(etcd::ClientTimer),
 }
 
-/// A command from a person. A node ignores those for other kinds of nodes.
+/// A user command. A node ignores commands for other kinds of nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Stopped instance: start and register, with this metadata if any is given.
+    /// Stopped instance: start and register, optionally with new metadata.
     Start(Option<Rc<str>>),
     /// Starting or serving instance: deregister, drain and stop.
     Stop,
-    /// Instance: answer requests and health checks in this way. Heartbeats continue.
+    /// Instance: change how it responds to requests and health checks. Heartbeats continue.
     Behave(Behaviour),
     /// Starting or serving instance: send a heartbeat now.
     Heartbeat,
     /// Caller: send one request.
     Request,
-    /// Caller: look up a service for the console. Its cached list stays as it is.
+    /// Caller: look up a service for the console, without changing the cached list.
     Discover(Service),
     /// Caller: watch instead of polling, until the next restart.
     Watch,
@@ -94,14 +94,14 @@ pub enum Command {
     SelfPreservation(bool),
 }
 
-/// What a node reports. Callers number their requests.
+/// An output of a node. Requests are identified by a number that the caller assigns.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
-    /// A request began.
+    /// A request started.
     Requested(u64),
-    /// An instance answered 200.
+    /// A request succeeded with status 200.
     Succeeded(u64),
-    /// Its last attempt failed, or there was no instance to try.
+    /// A request failed: its last attempt failed, or there was no instance to try.
     Failed(u64),
     /// An etcd member applied an entry.
     Applied(etcd::Applied),
@@ -113,7 +113,7 @@ pub type Record = etcd::Record;
 pub type Disk = etcd::Disk;
 
 impl Node {
-    /// Boots a node from its disk; `boots` counts its earlier boots.
+    /// Boots a node from its disk; `boot_count` is the number of earlier boots.
     pub fn boot(config: &Rc<Config>, id: NodeId, disk: &Disk, boots: u32) -> Self {
         let config = Rc::clone(config);
         if config.server_ids().contains(id) && config.backend == Backend::Consistent {
@@ -127,7 +127,7 @@ impl Node {
         }
     }
 
-    /// The table of a registry server of any backend, by rising instance. Empty for other nodes.
+    /// The table of a registry server of any backend, sorted by instance. Empty for other nodes.
     pub fn rows(&self) -> Vec<Row> {
         match self {
             Self::Server(server) => server.rows(),

@@ -1,4 +1,4 @@
-//! What nodes did and why.
+//! Notes: the events that nodes report for the event log and traces.
 
 use protocol::{Micros, NodeId, NodeSet};
 
@@ -12,24 +12,24 @@ use crate::server::Renewals;
 /// A note of any node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// Of a registry server.
+    /// A registry server's note.
     Server(ServerNote),
-    /// Of an instance.
+    /// An instance's note.
     Instance(InstanceNote),
-    /// Of a caller.
+    /// A caller's note.
     Caller(CallerNote),
-    /// Of the Raft server in an etcd member.
+    /// A note of the Raft server in an etcd member.
     Raft(raft::Note),
-    /// Any node received this command.
+    /// The node received this command.
     Command(Command),
 }
 
 /// Why the health of an instance changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
-    /// Its TTL expired, or a heartbeat arrived after that.
+    /// The TTL expired, or a heartbeat arrived after it had expired.
     Ttl,
-    /// Its health checks reached a threshold.
+    /// The health checks reached a threshold.
     Check,
 }
 
@@ -38,27 +38,27 @@ pub enum Cause {
 pub enum Removal {
     /// The instance deregistered.
     Deregistered,
-    /// Its lease expired.
+    /// The lease expired.
     Expired,
-    /// It was critical for too long.
+    /// The instance was critical for too long.
     Critical,
-    /// An operator removed it.
+    /// An operator evicted the instance.
     Operator,
 }
 
 /// Why an attempt failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// The instance did not answer in time.
+    /// The instance did not respond in time.
     Timeout,
-    /// It answered with this status.
+    /// The instance responded with this status.
     Status(Status),
 }
 
 /// A note of a registry server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerNote {
-    /// It added an instance, or a later incarnation of it.
+    /// An instance or a later incarnation was added. `via` is the peer that replicated it, if any.
     Registered {
         /// The instance.
         instance: NodeId,
@@ -69,19 +69,19 @@ pub enum ServerNote {
         /// The peer that reported it, if the instance did not.
         via: Option<NodeId>,
     },
-    /// It renewed the lease of this instance.
+    /// The lease of this instance was renewed.
     Renewed(NodeId),
-    /// As etcd's leader, it found the lease of this instance expired, and proposes to revoke it.
+    /// The etcd leader found this instance's lease expired, and proposes to revoke it.
     LeaseExpired(NodeId),
-    /// As etcd's new leader, it restarted this many leases, and added an election timeout to each.
+    /// A new etcd leader restarted this many leases, each extended by an election timeout.
     LeasesExtended(u64),
-    /// It rejected an update of this instance.
+    /// An update from this instance was rejected.
     Rejected(NodeId, Operation, Outcome),
-    /// A health check of this instance ended; without a status, by its timeout.
+    /// A health check of this instance completed; `None` means that it timed out.
     Checked(NodeId, Option<Status>),
-    /// This instance has a new health.
+    /// The health of this instance changed.
     HealthChanged(NodeId, Health, Cause),
-    /// It removed this instance.
+    /// This instance was removed.
     Removed(NodeId, Incarnation, Removal),
     /// Self-preservation kept these instances, whose leases have expired.
     Preserved(NodeSet, Renewals),
@@ -91,15 +91,15 @@ pub enum ServerNote {
     SelfPreservationSet(bool),
     /// The response cache of this service changed, and now has this index.
     CacheRefreshed(Service, u64),
-    /// It answered the watch of this caller, because the index changed to this one.
+    /// This caller's blocking query was answered, because the index changed to this value.
     Notified(NodeId, u64),
-    /// It restarted with an empty registry.
+    /// The server restarted with an empty registry.
     Restarted,
-    /// It refused a read of this caller, because it has not caught up since its restart.
+    /// This caller's read was rejected, because the server has not caught up since its restart.
     ReadRefused(NodeId),
-    /// It copied this many instances from this peer.
+    /// The server copied this many instances from this peer.
     Synced(NodeId, u64),
-    /// It serves reads again.
+    /// The server serves reads again.
     Ready,
     /// An etcd member exits, because it has lost entries that it acknowledged.
     Exited,
@@ -108,30 +108,30 @@ pub enum ServerNote {
 /// A note of an instance.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InstanceNote {
-    /// Its process started.
+    /// The process started.
     Started(Incarnation),
-    /// Its startup time is over.
+    /// Startup finished.
     Ready,
-    /// The registry accepted its registration.
+    /// The registry accepted the registration.
     Registered,
-    /// The registry does not know it, so it must register again.
+    /// The registry has no record of the instance, which must register again.
     Forgotten,
-    /// This server did not answer in time, or it is an etcd member that failed in another way.
+    /// This server timed out or, for an etcd member, failed in another way.
     RegistryTimeout(NodeId),
-    /// It begins to deregister, and keeps serving for this long.
+    /// The instance starts to deregister, and keeps serving for this long.
     Draining(Micros),
-    /// The registry accepted its deregistration.
+    /// The registry accepted the deregistration.
     Deregistered,
-    /// Its process stopped.
+    /// The process stopped.
     Stopped,
-    /// It answers requests in this way from now on.
+    /// The instance changed how it responds to requests.
     Behaves(Behaviour),
 }
 
 /// A note of a caller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallerNote {
-    /// It received a list. Both sets are empty if the passing instances are the same as before.
+    /// A list with `passing` instances arrived. `added` and `removed` are the changes among those.
     Listed {
         /// The server.
         from: NodeId,
@@ -144,39 +144,40 @@ pub enum CallerNote {
         /// How many instances are passing.
         passing: u64,
     },
-    /// The index of the new list is lower than that of the last one.
+    /// The index of the new list is lower than that of the previous one.
     IndexWentBack {
         /// The earlier index.
         from: u64,
         /// The new index.
         to: u64,
     },
-    /// The load balancer's copy of the list changed.
+    /// The passing instances in the load balancer's copy of the list changed.
     BalancerRefreshed {
         /// The instances that are newly passing.
         added: NodeSet,
         /// The instances that are no longer passing.
         removed: NodeSet,
     },
-    /// This server did not answer or refused, so the caller keeps its cached list.
+    /// This server timed out or rejected the query, so the caller keeps its cached list.
     RegistryUnavailable(NodeId),
-    /// A lookup from the console found these passing instances.
+    /// A console lookup found these passing instances.
     LookedUp(Service, NodeSet),
-    /// It sent a request.
+    /// A request was sent to an instance, after `retry` failed attempts.
     Sent {
         /// The instance.
         to: NodeId,
         /// How many attempts of this request failed before.
         retry: u64,
     },
-    /// A request succeeded.
+    /// A request succeeded at an instance, after `retry` failed attempts.
     Succeeded {
         /// The instance.
         at: NodeId,
         /// How many attempts of this request failed before.
         retry: u64,
     },
-    /// An attempt failed.
+    /// An attempt failed. `next` is the instance to retry; without one, the request has failed.
+    /// `is_first` marks the first failure at this instance since its last success.
     Failed {
         /// The instance.
         at: NodeId,
@@ -187,12 +188,12 @@ pub enum CallerNote {
         /// Whether this is the first failure at this instance since its last success.
         is_first: bool,
     },
-    /// A request failed, because the list has no passing instance.
+    /// A request failed for lack of a passing instance. `is_first` marks the first in a row.
     NoInstance {
         /// Whether the request before it still had an instance to try.
         is_first: bool,
     },
-    /// It ejected this instance.
+    /// This instance was ejected.
     Ejected(NodeId),
     /// The ejection of this instance ended.
     Readmitted(NodeId),

@@ -1,7 +1,8 @@
 //! A registry server that keeps its table in memory: the single server, or a Eureka-style peer.
 //!
-//! This file has registration and replication. `expiry` has leases and self-preservation, `checks`
-//! the active health checks, and `queries` reads, watches and the response cache.
+//! This file implements registration and replication. `expiry` implements leases and
+//! self-preservation, `checks` active health checks, and `queries` reads, watches and the response
+//! cache.
 
 use std::rc::Rc;
 
@@ -27,11 +28,11 @@ use queries::Watch;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Entry {
     registration: Rc<Registration>,
-    /// The monotonic and the wall clock at its last heartbeat.
+    /// The monotonic and wall-clock times of the last heartbeat.
     renewed: (Micros, Micros),
     is_expired: bool,
     check: CheckState,
-    /// None while it is passing.
+    /// `None` while the instance is passing.
     critical_since: Option<Micros>,
 }
 
@@ -42,7 +43,7 @@ impl Entry {
     }
 }
 
-/// A server.
+/// An in-memory registry server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     config: Rc<Config>,
@@ -52,7 +53,7 @@ pub struct Server {
     entries: SortedMap<NodeId, Entry>,
     /// The last incarnation of each instance that has deregistered or been replaced.
     retired: SortedMap<NodeId, Incarnation>,
-    /// How often each service has changed.
+    /// The number of changes to each service.
     changes: SortedMap<Service, u64>,
     /// The response cache. A service enters it when it is first read, as in Eureka.
     cache: SortedMap<Service, Listing>,
@@ -79,7 +80,7 @@ impl Server {
         }
     }
 
-    /// Whether it serves reads: see [`Config::read_guard`].
+    /// Whether the server is ready to serve reads: see [`Config::read_guard`].
     pub const fn is_ready(&self) -> bool {
         self.is_ready
     }
@@ -257,7 +258,7 @@ impl Server {
         out.note(ServerNote::Removed(instance, registration.incarnation, why).into());
     }
 
-    /// An instance is passing while both its lease and its health check are good.
+    /// An instance is passing while its lease is valid and its health check passes.
     fn update_health(
         &mut self,
         now: Now,
@@ -277,7 +278,7 @@ impl Server {
         out.note(ServerNote::HealthChanged(instance, entry.endpoint().health, cause).into());
     }
 
-    /// Adds the instances of a peer that this server lacks. Their leases start anew.
+    /// Adds the instances of a peer that this server lacks, each with a fresh lease.
     fn copy(
         &mut self,
         now: Now,

@@ -102,7 +102,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
     },
 ];
 
-/// The notes that show a bug at work.
+/// For each bug, the patterns of the notes in which it takes effect.
 pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("heartbeat-resurrects", &["added"]),
     ("silent-recovery", &["health health=passing"]),

@@ -45,7 +45,7 @@ const SYNTAX: Syntax = Syntax {
     ..Syntax::PLAIN
 };
 
-/// Metadata is the rest of the line, exactly as it is typed.
+/// Whether the command takes metadata, which is the rest of the line, verbatim.
 fn takes_metadata(command: &str) -> bool {
     let verb = command.split(' ').next().unwrap_or_default();
     ["register", "start"].iter().any(|known| known.eq_ignore_ascii_case(verb))
@@ -213,7 +213,7 @@ fn command(
     })
 }
 
-/// A command as it is typed.
+/// Formats a command as a user would type it.
 pub(crate) fn line(config: &Config, command: &Command) -> String {
     let word = match command {
         Command::Start(Some(metadata)) => return format!("register {metadata}"),
@@ -236,7 +236,7 @@ pub(crate) fn line(config: &Config, command: &Command) -> String {
     word.to_owned()
 }
 
-/// Why the command would change nothing now, as a sentence without its subject.
+/// Why the command would have no effect now, phrased to follow the node's name.
 fn refusal(world: &World<Cluster>, node: NodeId, command: &Command) -> Option<&'static str> {
     let instance = || world.instance(node);
     match command {

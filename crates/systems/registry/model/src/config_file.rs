@@ -19,7 +19,7 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
         description: "a configuration file of Eureka",
         settings: vec![
             ("backend", Some("available".to_owned())),
-            // A value that the file does not set is Eureka's default.
+            // Values that the file does not set get Eureka's defaults.
             (
                 "heartbeat",
                 file.number("lease-renewal-interval-in-seconds", "s").or(Some("30s".into())),

@@ -1,4 +1,4 @@
-//! The backend on etcd: where its Raft is, and how its messages look.
+//! The etcd backend: access to its Raft servers, and how its messages are drawn.
 
 use etcd::{Message, Op, Request, Response, WatchResponse};
 use lab::kit::{Config, Data};
@@ -58,7 +58,7 @@ impl raft_view::HasRaft for Registry {
     }
 }
 
-/// The name of a request in etcd's API, and the kind of registry message that it stands for.
+/// The name of a request in etcd's API, and the corresponding kind of registry message.
 const fn of_store(request: &mvcc::Request) -> (&'static str, &'static str) {
     match request {
         mvcc::Request::LeaseGrant { .. } => ("LeaseGrant", "register"),
@@ -71,7 +71,7 @@ const fn of_store(request: &mvcc::Request) -> (&'static str, &'static str) {
     }
 }
 
-/// Instances and callers send only requests to the store, and renewals.
+/// Instances and callers send only store requests and lease renewals.
 const fn of_request(request: &Request) -> (&'static str, &'static str) {
     if let Request::Store(request) = request {
         of_store(request)
@@ -100,7 +100,7 @@ pub(crate) fn kind(message: &Message) -> &'static str {
     }
 }
 
-/// Connections, renewals and progress reports are routine, and have no tag.
+/// Connections, renewals and progress notifications are routine, so they are drawn without text.
 pub(crate) fn view(message: &Message) -> MessageView {
     let request = |label: &str| (label.to_owned(), PacketKind::Request);
     let (label, kind) = match message {

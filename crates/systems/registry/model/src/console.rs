@@ -1,4 +1,4 @@
-//! The transcripts of the consoles: each command, with the output that the notes of its node give.
+//! Console transcripts: each command, with output derived from the notes of its node.
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::commands;
 use crate::messages::{failure, health};
 use crate::nodes::Nodes;
 
-/// The most commands in a transcript, and the most lines in the output of a watch.
+/// The maximum number of commands in a transcript, and of lines in the output of a watch.
 const KEPT: usize = 8;
 
 /// The consoles of all nodes.
@@ -21,20 +21,20 @@ const KEPT: usize = 8;
 pub(crate) struct Consoles {
     /// The last commands of each node. Checkpoints share them.
     exchanges: SortedMap<NodeId, Rc<Vec<Exchange>>>,
-    /// What they printed in the latest step.
+    /// The output of the latest step.
     latest: Vec<ConsoleOutput>,
 }
 
 #[derive(Clone, Debug)]
 struct Exchange {
     command: Command,
-    /// The number of the request that the command began.
+    /// The number of the request that the command started.
     request: Option<u64>,
     output: Vec<String>,
 }
 
 impl Consoles {
-    /// Takes in a step.
+    /// Updates the transcripts with the events of a step.
     pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
         self.latest.clear();
         for event in events {
@@ -73,7 +73,7 @@ impl Consoles {
         }
     }
 
-    /// What the latest step printed.
+    /// The output of the latest step.
     pub(crate) fn latest_output(&self) -> Vec<ConsoleOutput> {
         self.latest.clone()
     }
@@ -99,7 +99,7 @@ impl Consoles {
 }
 
 impl Exchange {
-    /// What this step adds to the output. Only a watch prints more than once.
+    /// The line that this step adds to the output. Only a watch prints more than once.
     fn next_line(
         &self,
         world: &World<Cluster>,

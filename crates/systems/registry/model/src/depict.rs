@@ -1,5 +1,5 @@
-//! How nodes look. An instance shows the truth; registry nodes and callers show their beliefs, with
-//! the stale entries marked.
+//! How nodes are drawn. An instance shows its actual state. Registry nodes and callers show their
+//! own view of the instances, with stale entries marked.
 
 use lab::kit::Cluster;
 use lab::{Narration, NodeView};
@@ -18,7 +18,7 @@ use crate::notes::behaviour;
 use crate::system::Registry;
 use crate::truth;
 
-/// The most characters of a service name, and of metadata, beside an instance.
+/// The maximum length of the service name and of the metadata beside an instance.
 const NAME_MAX: usize = 12;
 
 pub(crate) fn node_view(world: &World<Cluster>, id: NodeId) -> NodeView {
@@ -133,7 +133,7 @@ fn of_instance(world: &World<Cluster>, id: NodeId, instance: &Instance) -> NodeV
     }
 }
 
-/// The instances that get the requests of a caller. It ignores ejections if all are ejected.
+/// The instances that receive a caller's requests. Ejections are ignored if all are ejected.
 fn receivers(caller: &Caller) -> NodeSet {
     let admitted = caller.targets().without(caller.ejected());
     if admitted.is_empty() { caller.targets() } else { admitted }
@@ -184,7 +184,7 @@ fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView {
     NodeView { state, uses: uses.collect(), ..NodeView::plain(&role) }
 }
 
-/// The narration when only the current state is known: the first stale entry of any caller.
+/// Describes the current state without any history: the first stale entry of any caller.
 pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let callers =
         || world.registry().caller_ids().iter().filter_map(|id| Some((id, world.caller(id)?)));

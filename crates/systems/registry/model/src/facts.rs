@@ -53,7 +53,7 @@ fn yes_or_no(is_so: bool) -> String {
     if is_so { "yes" } else { "no" }.to_owned()
 }
 
-/// The table of a registry node, with a fact for each instance.
+/// The table of a registry node, with one field per instance.
 fn registrations(world: &World<Cluster>, id: NodeId) -> FactGroup {
     let fact = |Endpoint { registration: it, health: state }| {
         let service = world.registry().service_name(it.service);

@@ -1,4 +1,4 @@
-//! Fuzz runs: all three backends, with times short enough for faults to outlast a lease.
+//! Fuzz runs: all three backends, with timers short enough for faults to outlast a lease.
 
 use lab::fuzz::{Diagnosis, Expected, FaultProfile, FaultWithRepair, StallCause};
 use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
@@ -182,7 +182,7 @@ impl Fuzzing for Registry {
         Some(FaultWithRepair { now, later: repair.map(|it| (us, it)).into_iter().collect() })
     }
 
-    /// Every caller has received a new list. Once all faults are healed, the lists must be right.
+    /// The liveness check: every caller receives a new list, and without faults the lists converge.
     fn works(&self, work: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
         let served = work.change::<NodeSet>();
         for (caller, note) in kit::notes(events) {
@@ -193,7 +193,7 @@ impl Fuzzing for Registry {
         *served == world.registry().caller_ids() && (!is_healed(world) || has_converged(world))
     }
 
-    /// Heartbeats can keep a leader in office whose reads take longer than a caller waits.
+    /// Heartbeats can sustain a leader whose reads take longer than the callers' timeout.
     fn diagnose(&self, _: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
         let mut members = core.iter().filter_map(|id| world.member(id));
         let is_slow =

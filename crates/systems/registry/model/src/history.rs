@@ -1,4 +1,4 @@
-//! What the chart and the metrics need of the past: outcomes of requests, and outages.
+//! The history that the chart and the metrics need: request outcomes and outages.
 
 use std::collections::BTreeMap;
 
@@ -14,15 +14,15 @@ use crate::staleness::Staleness;
 
 /// The number of bars in the chart.
 const SLOTS: u64 = 100;
-/// The longest interval of a bar, in seconds. After that, the chart scrolls.
+/// The maximum interval of a bar, in seconds. Longer runs scroll the chart.
 const INTERVAL_S_MAX: u64 = 4;
 
-/// The past of a run. Its size is bounded.
+/// The history of a run. Its size is bounded.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct History {
-    /// The outcomes of the requests that began in each second, as far as the chart can show them.
+    /// The outcomes of the requests that started in each second, within the chart's range.
     seconds: BTreeMap<u64, Outcomes>,
-    /// The second in which each unfinished request began, by its caller and number.
+    /// The second in which each pending request started, by caller and request number.
     pending: BTreeMap<(NodeId, u64), u64>,
     total: Outcomes,
     pub(crate) outages: Outages,
@@ -31,7 +31,7 @@ pub(crate) struct History {
 }
 
 impl History {
-    /// Takes in a step.
+    /// Updates the history with the events of a step.
     pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
         let now = world.now();
         self.outages.take_in(world, events);
@@ -46,7 +46,7 @@ impl History {
         self.consoles.take_in(world, events);
     }
 
-    /// A request counts in the second in which it began, so that timeouts do not shift failures.
+    /// A request counts in the second in which it started, so that timeouts do not shift failures.
     fn record(&mut self, now: Micros, caller: NodeId, output: &Output) {
         let second = now.0 / 1_000_000;
         if let Output::Requested(request) = output {
@@ -65,7 +65,7 @@ impl History {
         }
     }
 
-    /// The chart of requests up to this time. Its bars get wider until the whole run fits.
+    /// The request chart up to `now`. Its bars widen to cover the whole run.
     pub(crate) fn chart(&self, now: Micros) -> ChartPanel {
         let second = now.0 / 1_000_000;
         let interval_s = (second / SLOTS + 1).next_power_of_two().min(INTERVAL_S_MAX);

@@ -1,5 +1,5 @@
-//! The service registry lab: settings, console, captions, picture, invariants and scenarios,
-//! described with [`lab::kit`]. Start at `system.rs`; `truth.rs` has what no node can know.
+//! The service registry model: settings, console, captions, views, invariants and scenarios. Start
+//! at `system.rs`. `ground_truth.rs` has the actual state, which nodes can only estimate.
 
 mod bugs;
 mod commands;

@@ -1,4 +1,4 @@
-//! The kind, the look and the fields of each message.
+//! Message kinds, how messages are drawn, and their fields in traces.
 
 use lab::kit::Data;
 use lab::{MessageView, data};
@@ -12,10 +12,10 @@ use scene::measure::clip;
 
 use crate::consensus;
 
-/// The longest text on a message.
+/// The maximum length of the text drawn on a message, in characters.
 const TAG_MAX: usize = 24;
 
-/// The kinds of messages, as a person types them: `lose heartbeat 1000`.
+/// All message kinds, as named in commands such as `lose heartbeat 1000`.
 pub(crate) const KINDS: &[&str] = &[
     "register",
     "heartbeat",
@@ -153,7 +153,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
     MessageView { letter: label.chars().next().unwrap_or('?'), kind, tone, label, tag }
 }
 
-/// A label, shortened to fit on a message.
+/// Truncates a label for drawing on a message.
 pub(crate) fn tag(label: &str) -> String {
     clip(label.to_owned(), TAG_MAX)
 }

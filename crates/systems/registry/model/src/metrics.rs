@@ -10,7 +10,7 @@ use crate::nodes::Nodes;
 use crate::settings::INSTANCES_MAX;
 use crate::truth;
 
-/// The counters that every run has, followed by the load of each of these instances.
+/// The counters of every run, followed by a load counter for each given instance.
 macro_rules! counters {
     ($($instance:literal)*) => {
         &[
@@ -52,7 +52,7 @@ macro_rules! counters {
 pub(crate) const ALL: &[Counter] =
     counters!("i1" "i2" "i3" "i4" "i5" "i6" "i7" "i8" "i9" "i10" "i11" "i12");
 
-/// The counters of a run with these instances.
+/// The counters of a run with this configuration.
 pub(crate) fn of(config: &Config) -> &'static [Counter] {
     &ALL[..ALL.len() - usize::from(INSTANCES_MAX - config.instances - config.spares)]
 }

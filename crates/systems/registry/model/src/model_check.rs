@@ -1,5 +1,5 @@
-//! The default model checks. Time stands still in them, so no lease expires: they test the order of
-//! registrations, deregistrations and replies, and leave eviction to the fuzzer.
+//! The default model checks. The clock does not advance in them, so no lease expires: they test the
+//! ordering of registrations, deregistrations and replies, and leave eviction to the fuzzer.
 
 use lab::kit::{self, ModelChecking, Search};
 use registry::Backend;

@@ -14,7 +14,8 @@ pub(crate) fn config(config: &kit::Config) -> &Config {
     config.nodes::<Rc<Config>>()
 }
 
-/// A world of this system. A node that is down has no process.
+/// Accessors for a world that runs the registry. Those for a process return `None` while it is
+/// down.
 pub(crate) trait Nodes {
     fn registry(&self) -> &Config;
     fn machine(&self, id: NodeId) -> &Host<kit::Node>;
@@ -46,7 +47,7 @@ pub(crate) trait Nodes {
         self.node(id).map(Node::rows).unwrap_or_default()
     }
 
-    /// How long ago the clock of a node showed this time, in microseconds.
+    /// The age of a timestamp from this node's clock, in microseconds.
     fn age_us(&self, id: NodeId, then: Micros) -> u64 {
         self.clock(id).0.saturating_sub(then.0)
     }

@@ -37,7 +37,7 @@ pub(crate) const fn behaviour(behaviour: Behaviour) -> &'static str {
     }
 }
 
-/// Absent if it is empty, so that a sentence can depend on it.
+/// An empty set becomes an absent field, so that sentence templates can test for it.
 fn nonempty(nodes: NodeSet) -> Datum {
     if nodes.is_empty() { Datum::Absent } else { nodes.into() }
 }

@@ -1,5 +1,5 @@
-//! The detection time and the failure window. An instance that a node cannot reach has failed for
-//! that node.
+//! Measures the detection time and the failure window. An instance that a node cannot reach counts
+//! as failed for that node.
 
 use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
@@ -9,12 +9,12 @@ use sim::{Event, World};
 use crate::nodes::Nodes;
 use crate::truth;
 
-/// The outages of instances, as each caller and registry node is affected by them.
+/// The instance outages, tracked separately for each caller and registry node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outages {
-    /// By instance, and by the node that it cannot serve.
+    /// The ongoing outages, by instance and affected node.
     current: SortedMap<(NodeId, NodeId), Outage>,
-    /// The instances that can serve nobody.
+    /// The instances that cannot serve any request.
     defective: NodeSet,
     has_network_fault: bool,
     /// The latest detection time, in microseconds.
@@ -30,7 +30,7 @@ struct Outage {
 }
 
 impl Outages {
-    /// Takes in a step.
+    /// Updates the outages with the events of a step.
     pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
         self.update(world);
         for (node, note) in kit::notes(events) {

@@ -1,4 +1,4 @@
-//! The entry of this lab in the catalog, and its scenario files.
+//! The catalog entry and the scenario files of the service registry.
 
 use lab::fuzz::Fuzzer;
 use lab::kit::AsFacts;
@@ -10,7 +10,7 @@ use crate::bugs::FLAWS;
 use crate::fuzz::FUZZ;
 use crate::system::{Registry, SPEC};
 
-/// This lab in the catalog.
+/// The catalog entry for the service registry.
 pub const ENTRY: SystemEntry = SystemEntry {
     name: SPEC.name,
     title: SPEC.title,
@@ -63,7 +63,7 @@ pub const SCENARIOS: &[Scenario] = lab::scenarios![
         "no-reregistration" at 70_000_000;
 ];
 
-/// The run that the page starts with: three instances register, and two callers use them.
+/// The default run: three instances register, and two callers use them.
 pub fn first() -> SavedRun {
     let mut run = SavedRun::new(SPEC.name);
     "Two callers discover three instances".clone_into(&mut run.title);

@@ -1,4 +1,4 @@
-//! The configuration and the nodes that follow from the settings.
+//! Builds the configuration and the node groups from the settings.
 
 mod table;
 
@@ -11,9 +11,9 @@ pub(crate) use table::SETTINGS;
 
 use crate::bugs;
 
-/// The most instances, including the spares.
+/// The maximum number of instances, including spares.
 pub(crate) const INSTANCES_MAX: u8 = 12;
-/// The most characters of metadata.
+/// The maximum length of metadata, in characters.
 pub(crate) const METADATA_MAX: usize = 60;
 const SERVICES_MAX: usize = 4;
 const NAME_MAX: usize = 24;
@@ -134,7 +134,7 @@ fn conflict_of_backend(config: &Config) -> Option<(&'static str, String)> {
     Some((key, why.to_owned()))
 }
 
-/// The groups in the order of their numbers. On the stage, the registry stands in the middle.
+/// The node groups, in ID order. The registry is drawn between the callers and the instances.
 pub(crate) fn roster(config: &Config) -> Roster {
     let tier = |column, prefix, title, count| NodeGroup {
         prefix,

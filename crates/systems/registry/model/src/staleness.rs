@@ -1,7 +1,7 @@
-//! How long the lists of callers have missed a change.
+//! Measures how long the callers' lists have been missing a change.
 //!
-//! The time since a list arrived does not tell: a registry node that is cut off or deposed keeps
-//! confirming what it last knew.
+//! The time since a list arrived is not enough: a partitioned or deposed registry node keeps
+//! returning its stale state.
 
 use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
@@ -11,15 +11,15 @@ use sim::{Event, World};
 use crate::nodes::Nodes;
 use crate::truth;
 
-/// The entries in which the load balancers are behind the registry.
+/// The load balancer entries that lag behind the registry.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Staleness {
-    /// Since when, by caller and instance.
+    /// When each entry became stale, by caller and instance.
     since: SortedMap<(NodeId, NodeId), Micros>,
 }
 
 impl Staleness {
-    /// Takes in a step.
+    /// Updates the stale entries with the events of a step.
     pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
         let has_stopped = events.iter().any(|event| matches!(event, Event::Stopped(_)));
         if !has_stopped && !kit::notes(events).any(|(_, note)| changes_list(note)) {
@@ -35,7 +35,7 @@ impl Staleness {
         self.since = since;
     }
 
-    /// How long ago the oldest change was that a caller still lacks, in microseconds.
+    /// The age of the oldest change that a caller is still missing, in microseconds.
     pub(crate) fn longest_us(&self, now: Micros) -> u64 {
         self.since.values().map(|since| now.0 - since.0).max().unwrap_or(0)
     }
@@ -53,8 +53,8 @@ const fn changes_list(note: &Note) -> bool {
     )
 }
 
-/// The instances about which the list is wrong, and some registry node is right. An etcd member
-/// counts only if it is ahead of the list.
+/// The instances that are wrong in `listing` but correct on some registry node. An etcd member
+/// counts only if its revision is ahead of the list.
 fn missed(world: &World<Cluster>, listing: &Listing) -> NodeSet {
     let config = world.registry();
     let is_wrong = |id: &NodeId| {

@@ -1,4 +1,4 @@
-//! The typed status of each node, the role words, and the facts that scripts wait for.
+//! The status of each node, and the role selectors and conditions that scripts can use.
 
 use lab::kit::{Cluster, Fields, RoleWord};
 use lab::{Role, Status};
@@ -79,7 +79,7 @@ fn flags<const N: usize>(all: [(&'static str, bool); N]) -> Fields {
     all.into_iter().filter(|(_, holds)| *holds).map(|(key, _)| (key, String::new())).collect()
 }
 
-/// A fact for each instance of each set.
+/// One field for each instance in each set.
 fn each<const N: usize>(world: &World<Cluster>, sets: [(&'static str, NodeSet); N]) -> Fields {
     let facts = |(key, set): (_, NodeSet)| set.iter().map(move |id| (key, world.name(id)));
     sets.into_iter().flat_map(facts).collect()

@@ -1,4 +1,4 @@
-//! The service registry in the traits of the kit.
+//! Implements the system traits for the service registry.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -302,7 +302,7 @@ impl Presentation for Registry {
         depict::narrate(world)
     }
 
-    /// The last instance that runs from the start.
+    /// Selects the last non-spare instance.
     fn focus(&self, world: &World<Cluster>) -> NodeId {
         NodeId(world.registry().servers + world.registry().instances - 1)
     }

@@ -1,4 +1,4 @@
-//! The true state of the instances, which the registry and the callers can only estimate.
+//! The actual state of the instances, which the registry and the callers can only estimate.
 
 use lab::kit::{self, Cluster};
 use protocol::NodeId;
@@ -12,7 +12,7 @@ pub(crate) fn is_dead(world: &World<Cluster>, id: NodeId) -> bool {
     world.instance(id).is_none_or(|instance| instance.phase() == Phase::Stopped)
 }
 
-/// Why an instance cannot serve a request now, in a word. None if it can.
+/// Why an instance cannot serve requests now, as a short label. `None` if it can.
 pub(crate) fn defect(world: &World<Cluster>, id: NodeId) -> Option<&'static str> {
     let Some(instance) = world.instance(id) else { return Some("down") };
     let is_too_slow = world.registry().request_timeout <= world.registry().slow_latency;
@@ -27,13 +27,12 @@ pub(crate) fn defect(world: &World<Cluster>, id: NodeId) -> Option<&'static str>
     }
 }
 
-/// Why requests from this caller to this instance fail now. None if they can succeed.
+/// Why requests from this caller to this instance fail now. `None` if they can succeed.
 pub(crate) fn obstacle(world: &World<Cluster>, caller: NodeId, id: NodeId) -> Option<&'static str> {
     defect(world, id).or_else(|| is_cut_off(world, caller, id).then_some("unreachable"))
 }
 
-/// Whether the network lets no exchange between this caller or registry node and this running
-/// instance succeed.
+/// Whether network faults make a running instance unreachable for this caller or registry node.
 pub(crate) fn is_cut_off(world: &World<Cluster>, node: NodeId, id: NodeId) -> bool {
     let loses = |kind: &str, from, to| {
         world.active_faults().losses.iter().any(|loss| {

@@ -1,4 +1,4 @@
-//! What callers, instances and servers wait for, and why the registry is not up to date.
+//! What each node is waiting for, and why the registry is not up to date.
 
 use lab::kit::{Cluster, Exchange, Requirement, Wait, diagnose_election, outage};
 use protocol::{NodeId, NodeSet};
@@ -36,7 +36,7 @@ pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
         }),
         Node::Member(_) => {
             let mut wait = raft_view::wait::<Registry>(world, id)?;
-            // All of Raft's messages are of one kind here.
+            // All Raft messages have the kind `raft` in this system.
             for Requirement { exchange, .. } in &mut wait.requirements {
                 exchange.reply.1 = &["raft"];
                 if !exchange.request.1.is_empty() {

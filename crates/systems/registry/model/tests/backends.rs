@@ -1,4 +1,4 @@
-//! What each backend does on its own, and the incidents that follow from it.
+//! Backend-specific behaviour, and the incidents that it causes.
 
 use registry::{Note, ServerNote};
 

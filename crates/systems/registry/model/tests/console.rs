@@ -1,4 +1,4 @@
-//! The consoles and the settings: what they print, and how they refuse bad input.
+//! Console output, and the errors for invalid commands and settings.
 
 use run_format::{Setting, normalize};
 use synod_registry_model::ENTRY;

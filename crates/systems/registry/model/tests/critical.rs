@@ -1,4 +1,4 @@
-//! How long one server keeps a critical instance.
+//! How long the single server keeps a critical instance (`deregister-after`).
 
 use crate::viewer::Viewer;
 

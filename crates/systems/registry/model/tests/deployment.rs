@@ -1,4 +1,4 @@
-//! A run without a picture, whose nodes and notes a test can read.
+//! A test harness that runs a deployment without rendering, and exposes its nodes and notes.
 
 use lab::kit::{self, Cluster};
 use protocol::{Micros, NodeId, NodeSet};
@@ -9,17 +9,17 @@ use sim::{Event, Setup, Step, World};
 use synod_registry_model::Registry;
 use verify::{Named, Plan, Run, Subject};
 
-/// The longest time that a message or a disk write takes.
+/// The maximum latency of a message or a disk write.
 pub(crate) const LATENCY: Micros = Micros(5_000);
 
-/// The three backends, with 3 instances of which one may be evicted at once.
+/// The three backends, configured so that one of the 3 instances can be evicted without delay.
 pub(crate) const BACKENDS: [&str; 3] = [
     "backend=single",
     "backend=consistent",
     "backend=available self-preservation=off response-cache=1s",
 ];
 
-/// Short times, which later settings override.
+/// Short default timers, which a test's settings override.
 const USUAL: &str = "heartbeat=1s ttl=3s eviction-interval=1s deregister-after=5s poll-interval=2s \
     drain=4s request-interval=500ms request-timeout=400ms";
 
@@ -27,13 +27,13 @@ pub(crate) struct Deployment {
     run: Run<Cluster>,
     plan: Plan<Cluster>,
     pub(crate) now: Micros,
-    /// The notes since the last intervention, with their times and nodes.
+    /// The notes since the last action, with their times and nodes.
     pub(crate) notes: Vec<(Micros, NodeId, Note)>,
-    /// The requests that have failed since the last intervention.
+    /// The number of requests that have failed since the last action.
     pub(crate) failed: usize,
 }
 
-/// A run with these settings, as in `ttl=1s retries=1`.
+/// A run with settings such as `ttl=1s retries=1`.
 pub(crate) fn saved(settings: &str, seed: u64) -> SavedRun {
     let mut run = SavedRun::new("registry");
     run.seed = seed;
@@ -80,7 +80,7 @@ impl Deployment {
         self
     }
 
-    /// Makes these interventions, which are separated by semicolons, at the same time.
+    /// Applies semicolon-separated actions, all at the current time.
     pub(crate) fn act(&mut self, actions: &str) -> &mut Self {
         (self.notes, self.failed) = (Vec::new(), 0);
         let mut events = Vec::new();
@@ -126,7 +126,7 @@ impl Deployment {
         rows.collect::<Vec<_>>().join(" ")
     }
 
-    /// When requests were sent to an instance since the last intervention.
+    /// The times of the requests sent to an instance since the last action.
     pub(crate) fn requests_to(&self, instance: &str) -> Vec<Micros> {
         let id = self.id(instance);
         let is_it =

@@ -1,4 +1,4 @@
-//! The life of an instance, on every backend.
+//! The life cycle of an instance, on every backend.
 
 use registry::InstanceNote;
 

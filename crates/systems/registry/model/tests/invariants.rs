@@ -1,8 +1,8 @@
-//! Each invariant fires, and names its broken assumption only if one is broken.
+//! Each invariant can be violated, and reports a broken assumption only if there is one.
 
 use crate::deployment::{BACKENDS, Deployment};
 
-/// The verdicts after a script, whose steps are interventions and milliseconds to wait.
+/// The violations after a script, whose steps are actions and the milliseconds to wait after them.
 fn verdicts(settings: &str, script: &[(&str, u64)]) -> Vec<String> {
     let mut it = Deployment::new(settings);
     for (actions, ms) in script {
@@ -11,7 +11,7 @@ fn verdicts(settings: &str, script: &[(&str, u64)]) -> Vec<String> {
     it.verdicts()
 }
 
-/// The script violates the invariant with the bug, and no invariant unexpectedly without it.
+/// Asserts that the script violates `invariant` with the bug, and nothing unexpected without it.
 fn finds(flaw: &str, invariant: &str, settings: &str, script: &[(&str, u64)]) {
     let with = verdicts(&format!("{settings} flaw={flaw}"), script);
     assert!(with.contains(&format!("{invariant}: bug")), "{flaw}, {settings}: {with:?}");

@@ -1,4 +1,4 @@
-//! The tests of the service registry lab.
+//! The integration tests of the service registry model.
 
 mod backends;
 mod bound;

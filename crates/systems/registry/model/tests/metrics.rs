@@ -1,4 +1,4 @@
-//! The metrics of discovery under faults of links and of etcd.
+//! The discovery metrics under link faults and etcd faults.
 
 use lab::Leadership;
 use run_format::file;
@@ -7,7 +7,7 @@ use crate::viewer::Viewer;
 
 const SECOND: u64 = 1_000_000;
 
-/// A run with these settings after 20 s, and then these faults for this many seconds.
+/// Runs for 20 s, injects the faults, and runs for `seconds` more.
 fn played(config: &str, faults: &[&str], seconds: u64) -> Viewer {
     let saved = file::read(&format!("lab = 'registry'\nconfig = {{ {config} }}")).expect(config);
     let mut run = Viewer::at(&saved, 20 * SECOND);

@@ -1,4 +1,4 @@
-//! The picture, the chart and the metrics, and the numbers that the scenarios state.
+//! The rendered scene, the chart and the metrics, and the figures that the scenarios quote.
 
 use lab::{AtPausePoints, Pace};
 

@@ -1,4 +1,4 @@
-//! A run as the page sees it: frames, consoles and metrics.
+//! A test harness that reads a run as the page does: through frames, consoles and metrics.
 
 use lab::{Frame, Simulation, Stop, Travel, Window};
 use run_format::{SavedRun, file};
@@ -33,7 +33,7 @@ impl Viewer {
         self
     }
 
-    /// Makes an intervention, and waits.
+    /// Applies an action, and waits `ms` milliseconds.
     pub(crate) fn act(&mut self, action: &str, ms: u64) -> &mut Self {
         assert_eq!(self.0.intervene(action), Ok(()), "{action}");
         self.seek(self.0.position().at_us + ms * 1_000)
@@ -43,7 +43,7 @@ impl Viewer {
         self.0.frame(Window::default())
     }
 
-    /// The line of a node in the picture as text.
+    /// A node's line in the text rendering of the scene.
     pub(crate) fn line(&mut self, name: &str) -> String {
         let text = scene::text::paint(&self.frame().scene);
         text.lines().find(|line| line.starts_with(&format!("{name},"))).expect(name).to_owned()
@@ -65,7 +65,7 @@ impl Viewer {
         chart
     }
 
-    /// The value of one of the system's own metrics.
+    /// The value of a system-specific metric.
     pub(crate) fn metric(&mut self, name: &str) -> Option<u64> {
         let counters = self.frame().metrics.counters;
         counters.into_iter().find(|(counter, _)| counter.name == name).map(|(_, value)| value)

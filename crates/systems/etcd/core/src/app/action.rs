@@ -1,4 +1,4 @@
-//! What a person or a script can tell a client to do, and when it cannot.
+//! The commands that a user or a script can give a client, and their preconditions.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use super::{App, Line, Phase};
 /// A command for a client node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Action {
-    /// Waits for the lock.
+    /// Acquires the lock, waiting if necessary.
     Acquire,
     /// Campaigns in the election.
     Campaign,
@@ -20,21 +20,21 @@ pub enum Action {
     Proclaim(Bytes),
     /// Releases the lock, resigns, or stops waiting.
     Release,
-    /// Follows who leads the election.
+    /// Observes the leader of the election.
     Observe,
-    /// Registers this key and value under a session; without them, the client's own address.
+    /// Registers a key and value under a session lease; by default, the client's own address.
     Register(Option<(Bytes, Bytes)>),
-    /// Ends the registration.
+    /// Removes the registration.
     Deregister,
     /// Lists the keys with this prefix, then watches them.
     Discover(Bytes),
-    /// Uses this member from now on.
+    /// Connects to this member.
     Connect(NodeId),
-    /// Ctrl-C.
+    /// Stops the newest running command, like Ctrl-C.
     Interrupt,
     /// Runs `etcdctl`.
     Console(Rc<Line>),
-    /// Does this once the earlier commands have their replies, as the next line of a shell script.
+    /// Runs an action after the earlier commands have their replies, like a line of a shell script.
     Queued(Rc<Self>),
 }
 
@@ -59,7 +59,7 @@ impl Canonical for Action {
 }
 
 impl App {
-    /// Why it cannot do this now, as the rest of a sentence that begins with its name.
+    /// Why `action` is not possible now, phrased to follow the client's name in an error message.
     pub fn refusal(&self, action: &Action) -> Option<&'static str> {
         let phase = self.contender.as_ref().map(super::Contender::phase);
         let when = |condition: bool, why| condition.then_some(why);

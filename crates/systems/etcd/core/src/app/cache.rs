@@ -1,6 +1,6 @@
-//! A local copy of some keys: list them, then watch from the revision after the list.
+//! A local cache of a key range: list the keys, then watch from the next revision.
 //!
-//! It serves service discovery, and the observer of an election.
+//! Service discovery and the election observer both use it.
 
 use mvcc::{
     Bytes, Event, EventKind, KeyRange, KeyValue, Range, RangeResponse, Request, Response, Revision,
@@ -14,7 +14,6 @@ use crate::api::WatchResponse;
 use crate::client::{CallId, ClientCommand, ClientOutput};
 use crate::node::Node;
 
-/// What the keys mean.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Subject {
     Directory,
@@ -25,7 +24,6 @@ pub(super) enum Subject {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cache {
     subject: Subject,
-    /// The client's name.
     owner: Bytes,
     keys: KeyRange,
     entries: RedBlackTreeMap<Bytes, KeyValue>,
@@ -35,7 +33,7 @@ pub struct Cache {
 }
 
 impl Cache {
-    /// The range that it copies.
+    /// The cached range.
     pub const fn keys(&self) -> &KeyRange {
         &self.keys
     }
@@ -45,7 +43,7 @@ impl Cache {
         self.entries.values()
     }
 
-    /// The revision of the list or of the last event; none before the first list.
+    /// The revision of the list or of the last event; `None` before the first list.
     pub const fn revision(&self) -> Option<Revision> {
         self.revision
     }
@@ -55,7 +53,8 @@ impl Cache {
         self.entries().min_by_key(|kv| kv.create_revision)
     }
 
-    /// The keys whose value is the client's name. It runs them, as a Kubernetes node runs its pods.
+    /// The keys whose value is the client's name. They model the pods assigned to a Kubernetes
+    /// node.
     pub fn pods(&self) -> impl Iterator<Item = &Bytes> {
         self.entries().filter(|kv| kv.value == self.owner).map(|kv| &kv.key)
     }
@@ -103,7 +102,7 @@ impl Cache {
         }
     }
 
-    /// Makes a change, and reports a new leader.
+    /// Applies `change`, and reports the leader of an election if it changed.
     fn update<E: Effects<Node>>(
         &mut self,
         cx: &mut Context<'_, E>,

@@ -3,23 +3,23 @@
 use mvcc::{Bytes, KeyRange, LeaseId};
 use protocol::Micros;
 
-/// What the clients do without being told.
+/// The recipe that clients run automatically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Recipe {
-    /// All contend for one lock, again and again.
+    /// All clients repeatedly contend for one lock.
     Lock,
-    /// All campaign in one election, again and again.
+    /// All clients repeatedly campaign in one election.
     Election,
     /// The first client watches the service directory, and the others register in it.
     Discovery,
 }
 
-/// How clients contend for a lock or for the leadership.
+/// The algorithm for locks and elections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Form {
-    /// As in etcd's `concurrency` package: each creates a key, and waits for the one before it.
+    /// As in etcd's `concurrency` package: each client creates a key and waits for its predecessor.
     Queue,
-    /// All try to create the same key, and try again when it is deleted.
+    /// All clients try to create the same key, and retry when it is deleted.
     SingleKey,
 }
 
@@ -32,7 +32,7 @@ impl Form {
         }
     }
 
-    /// The key of the contender with this session.
+    /// The key of the contender whose session has this lease.
     pub(super) fn key(self, name: &Bytes, lease: LeaseId) -> Bytes {
         match self {
             Self::Queue => [name, format!("/{lease}").as_bytes()].concat().into(),
@@ -44,17 +44,18 @@ impl Form {
 /// The settings of the recipes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct AppConfig {
-    /// The recipe that each client starts by itself. Commands can start any.
+    /// The recipe that each client starts automatically. Commands can start any recipe.
     pub recipe: Option<Recipe>,
-    /// A client waits between once and twice this long before it starts that recipe.
+    /// The minimum delay before a client starts that recipe. The maximum is twice as long.
     pub think: Micros,
-    /// The form of locks and elections.
+    /// The algorithm for locks and elections.
     pub form: Form,
     /// The TTL of sessions, in seconds.
     pub ttl: u64,
-    /// How long a holder works before it writes to the storage node and releases. None: until told.
+    /// How long a holder works before it writes to storage and releases. `None` waits for a
+    /// command.
     pub work: Option<Micros>,
-    /// How often a holder rewrites its key to show that it is healthy. It steps down if that fails.
+    /// How often a holder rewrites its key as a health report. It steps down if that fails.
     pub report_interval: Option<Micros>,
     /// Whether discovery lists with a serializable read.
     pub serializable_list: bool,
@@ -63,9 +64,9 @@ pub struct AppConfig {
 }
 
 impl AppConfig {
-    /// The name of the lock, unless `etcdctl lock` gives another.
+    /// The default lock name; `etcdctl lock` can specify another.
     pub const LOCK: &str = "lock";
-    /// The name of the election, unless `etcdctl elect` gives another.
+    /// The default election name; `etcdctl elect` can specify another.
     pub const ELECTION: &str = "election";
     /// The prefix of the service directory.
     pub const SERVICES: &str = "services/";

@@ -1,4 +1,4 @@
-//! The `etcdctl` console of a client. Commands run side by side, each as if in its own terminal.
+//! The `etcdctl` console of a client. Commands run concurrently, as if in separate terminals.
 
 mod exchange;
 mod line;
@@ -21,7 +21,7 @@ use crate::client::{Client, ClientOutput};
 use crate::message::Message;
 use crate::node::Node;
 
-/// How many commands the console shows. All of them may be running.
+/// The number of commands that the console keeps, which also limits the running commands.
 const SCROLLBACK: usize = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -76,7 +76,7 @@ impl Console {
         self.running().for_each(|exchange| exchange.take(output, client, cx));
     }
 
-    /// The client would resume a watch that its member cancels, but `etcdctl watch` fails.
+    /// Fails an `etcdctl watch` that the member cancels. The client itself would resume the watch.
     pub(super) fn take_message(
         &mut self,
         message: &Message,

@@ -1,7 +1,7 @@
-//! The lock and the election. Both are a contest for the oldest key (etcd's `concurrency` package).
+//! The lock and election recipes of etcd's `concurrency` package. In both, the oldest key wins.
 //!
-//! A contender creates a key under its session. It is the holder once no older key is left, and the
-//! create revision of its key is its fencing token. `holder.rs` has what it does from then on.
+//! A contender creates a key under its session lease, and becomes the holder once no older key is
+//! left. The key's create revision is its fencing token. `holder.rs` covers the holder's behaviour.
 
 mod holder;
 
@@ -19,49 +19,49 @@ use crate::client::{CallId, ClientCommand, ClientOutput};
 use crate::config::Flaw;
 use crate::node::Node;
 
-/// What a contender wants.
+/// The concurrency primitive that a contender uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Purpose {
     /// A lock.
     Lock,
-    /// The leadership.
+    /// A leader election.
     Election,
 }
 
-/// A bid for a lock or for the leadership.
+/// A request to acquire a lock or to campaign in an election.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Contest {
-    /// What it is for.
+    /// Lock or election.
     pub purpose: Purpose,
     /// The name of the lock or election.
     pub name: Bytes,
     /// The value of the contender's key.
     pub value: Bytes,
-    /// The TTL of its session, in seconds.
+    /// The session TTL, in seconds.
     pub ttl: u64,
 }
 
 /// The state of a contender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It asks for a lease.
+    /// Requesting a session lease.
     Granting,
-    /// It tries to create its key.
+    /// Creating its key.
     Enqueuing,
-    /// It looks for the key before its own.
+    /// Looking up the key that precedes its own.
     Searching,
-    /// It waits for the deletion of this key.
+    /// Waiting for the deletion of this key.
     Waiting(Bytes),
-    /// No older key is left. It checks that its own still exists.
+    /// Checking that its own key still exists, now that no older key is left.
     Checking,
-    /// It holds the lock, or leads.
+    /// Holding the lock or the leadership.
     Holding,
-    /// It waits for the storage node, still as the holder.
+    /// Still the holder, and waiting for the storage node's reply.
     Writing {
-        /// Whether it releases afterwards.
+        /// Whether to release after the write.
         is_last: bool,
     },
-    /// It deletes its key.
+    /// Deleting its key.
     Releasing,
 }
 
@@ -86,27 +86,27 @@ pub struct Contender {
 }
 
 impl Contender {
-    /// What it contends for.
+    /// The lock or election that it contends for.
     pub const fn contest(&self) -> &Contest {
         &self.contest
     }
 
-    /// Its state.
+    /// The current phase.
     pub const fn phase(&self) -> &Phase {
         &self.phase
     }
 
-    /// The lease of its session.
+    /// The session lease.
     pub const fn lease(&self) -> Option<LeaseId> {
         self.session.lease()
     }
 
-    /// Its key, once it knows that it has created it.
+    /// The contender's key, once its creation is confirmed.
     pub fn key(&self) -> Option<&Bytes> {
         self.revision.map(|_| &self.key)
     }
 
-    /// The create revision of its key: its place in the queue, and its fencing token.
+    /// The key's create revision, which is both the queue position and the fencing token.
     pub const fn revision(&self) -> Option<Revision> {
         self.revision
     }
@@ -138,7 +138,7 @@ impl Contender {
             }
             Some(Change::Refused(error)) => self.end(Ending::Refused(error), cx),
             Some(Change::Lost) if self.phase.holds() => self.end(Ending::SessionExpired, cx),
-            // As in etcd, a waiter goes on waiting. It finds out when its turn comes.
+            // As in etcd, a waiter keeps waiting, and detects the loss when its turn comes.
             Some(Change::Lost) | None => {}
         }
         if let Some(result) = output.ends(&mut self.call) {
@@ -168,7 +168,7 @@ impl Contender {
         }
     }
 
-    /// Every step up to the acquisition is safe to repeat.
+    /// Retries the current step. All steps before acquisition are idempotent.
     fn try_again(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         match self.revision {
             Some(revision) => self.search(revision, cx),
@@ -209,7 +209,7 @@ impl Contender {
         self.search(revision, cx);
     }
 
-    /// Only the key directly ahead matters, so that each deletion wakes one waiter.
+    /// Finds the immediate predecessor. Watching only that key wakes one waiter per deletion.
     fn search(&mut self, own: Revision, cx: &mut Context<'_, impl Effects<Node>>) {
         let mut ahead = Range::last_created(Form::Queue.keys(&self.contest.name), own - 1);
         if cx.has(Flaw::Herd) {
@@ -231,7 +231,8 @@ impl Contender {
         }
     }
 
-    /// The key existed at revision `seen`. Watching from the next one misses no deletion.
+    /// Waits for the deletion of a key that existed at `revision`. Watching from the next revision
+    /// cannot miss the deletion.
     fn wait_for(&mut self, key: Bytes, seen: Revision, cx: &mut Context<'_, impl Effects<Node>>) {
         let start = if cx.has(Flaw::WatchFromNow) { 0 } else { seen + 1 };
         cx.note(AppNote::Waiting { key: key.clone(), start });
@@ -265,7 +266,7 @@ impl Contender {
     }
 }
 
-/// The first key that the operation at `place` read.
+/// The first key returned by the operation at `index`.
 fn first_key(txn: &TxnResponse, place: usize) -> Option<&KeyValue> {
     let OpResponse::Range(range) = txn.responses.get(place)? else { return None };
     range.kvs.first()

@@ -1,4 +1,4 @@
-//! What a recipe can do during one step.
+//! The context in which a recipe makes calls, sets timers and emits events during one step.
 
 use std::collections::VecDeque;
 
@@ -11,11 +11,11 @@ use crate::client::{CallId, ClientCommand, ClientOutput};
 use crate::config::{Config, Flaw};
 use crate::node::{Node, Note, Output, Timer};
 
-/// What one part of the program has for another. It is handled within the same step.
+/// An internal message between parts of the application, handled within the same step.
 pub(super) enum Signal {
     Command(ClientCommand),
     Milestone(Milestone),
-    /// The observer, at this revision, has found a new leader or value.
+    /// The election observer found a new leader or value at this revision.
     Leader(Revision, KeyValue),
 }
 
@@ -52,7 +52,6 @@ impl<'a, E: Effects<Node>> Context<'a, E> {
         format!("c{}", self.config.client_place(self.id) + 1).into()
     }
 
-    /// The number of the last call or watch.
     pub(super) const fn calls(&self) -> u64 {
         self.calls
     }
@@ -96,7 +95,7 @@ impl<'a, E: Effects<Node>> Context<'a, E> {
         id
     }
 
-    /// A watch with the options of the recipes.
+    /// Opens a watch with the options configured for recipes.
     pub(super) fn watch(&mut self, keys: KeyRange, start: Revision) -> CallId {
         let require_leader = self.app().require_leader;
         self.watch_at(None, Watch { require_leader, ..Watch::new(keys, start) })
@@ -115,7 +114,7 @@ impl<'a, E: Effects<Node>> Context<'a, E> {
 }
 
 impl ClientOutput {
-    /// The store's response, if this output ends the call in `awaited`, which it then clears.
+    /// If this output completes the call in `awaited`, clears it and returns the store's result.
     pub(super) fn ends(
         &self,
         awaited: &mut Option<CallId>,
@@ -129,7 +128,7 @@ impl ClientOutput {
         }
     }
 
-    /// The news, if this output belongs to `watch`.
+    /// The watch response, if this output belongs to `watch`.
     pub(super) fn news_of(&self, watch: Option<CallId>) -> Option<&WatchResponse> {
         let Self::Watched { id, response } = self else { return None };
         (Some(*id) == watch).then_some(response)
@@ -137,7 +136,7 @@ impl ClientOutput {
 }
 
 impl Failure {
-    /// The error, unless it only says that the cluster is unavailable for now.
+    /// The error, if it is permanent, so that retrying cannot help.
     pub(super) const fn refusal(self) -> Option<mvcc::Error> {
         use mvcc::Error::{EmptyKey, LeaseNotFound, LeaseTtlTooLarge};
         match self {

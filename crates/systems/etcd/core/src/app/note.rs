@@ -1,4 +1,4 @@
-//! What the recipes and the console report.
+//! The events and notes of the recipes and the console.
 
 use std::rc::Rc;
 
@@ -8,38 +8,38 @@ use protocol::{Canonical, Digest};
 
 use super::{Line, Purpose};
 
-/// How a bid for a lock or for the leadership ended.
+/// Why an attempt to acquire or hold a lock or the leadership ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Ending {
     /// The client released the lock, resigned, or stopped waiting.
     Released,
-    /// Its lease is gone, or no renewal succeeded for a whole TTL.
+    /// The session lease was revoked, or no renewal succeeded for a whole TTL.
     SessionExpired,
-    /// It found its key deleted.
+    /// The contender's key was deleted.
     KeyLost,
-    /// The storage node rejected its fencing token.
+    /// The storage node rejected the fencing token.
     Fenced,
     /// The storage node did not reply in time.
     WriteTimedOut,
-    /// It could not write its health report, and stepped down.
+    /// The holder could not write its health report, and stepped down.
     ReportFailed,
-    /// etcd refused its session or its key with this error.
+    /// etcd rejected the lease grant or the key with this error.
     Refused(mvcc::Error),
 }
 
-/// The progress of a bid, as its caller sees it.
+/// An event in the life cycle of a contender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Milestone {
-    /// It began.
+    /// The client started to contend.
     Requested,
     /// The client now believes that it is the holder.
     Acquired {
-        /// Its key.
+        /// The holder's key.
         key: Bytes,
         /// The create revision of that key: the fencing token.
         revision: Revision,
     },
-    /// It ended, whether or not the client was the holder.
+    /// The attempt ended, whether or not the client was the holder.
     Ended(Ending),
 }
 
@@ -63,42 +63,43 @@ impl Canonical for Milestone {
 #[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AppNote {
-    /// It began to contend for the lock or election with this name.
+    /// The client started to contend for the named lock or election.
     Contending { purpose: Purpose, name: Bytes },
-    /// It has a lease with this TTL in seconds, and keeps it alive.
+    /// A session lease was granted with this TTL in seconds, and is being kept alive.
     SessionOpened { lease: LeaseId, ttl: u64 },
-    /// Its key was created at this revision, behind another one.
+    /// The contender created its key at this revision, and has a predecessor.
     Enqueued { key: Bytes, revision: Revision },
-    /// It waits for the deletion of this key, watching from `start`; 0 is "from now".
+    /// The contender watches for the deletion of this key from `start`; 0 means the current
+    /// revision.
     Waiting { key: Bytes, start: Revision },
-    /// The key that it waited for was deleted at this revision.
+    /// The awaited key was deleted at this revision.
     Woken { key: Bytes, revision: Revision },
-    /// No key is ahead of it any more, so it checks that its own still exists.
+    /// The contender has no predecessor left, and checks that its own key still exists.
     Checking { key: Bytes },
-    /// It holds the lock or leads the election, with the key created at this revision.
+    /// The contender became the holder, with the key created at this revision.
     Acquired { purpose: Purpose, key: Bytes, revision: Revision },
-    /// It wrote this value to its key, with or without naming its lease.
+    /// The holder wrote this value to its key, with or without its lease.
     Proclaimed { key: Bytes, value: Bytes, is_leased: bool },
-    /// It sent a write with this fencing token to the storage node.
+    /// The holder sent a write with this fencing token to the storage node.
     Writing { fence: Revision },
-    /// Its bid ended.
+    /// The attempt to acquire or hold ended.
     Ended { purpose: Purpose, ending: Ending, was_holder: bool },
-    /// As an observer, it learned of a new leader or value; none if nobody leads.
+    /// The observer saw a new leader or value; `None` if there is no leader.
     Observed(Option<KeyValue>),
-    /// Its entry in the directory exists.
+    /// The client's key was written to the service directory.
     Registered { key: Bytes, lease: LeaseId },
-    /// It ends its registration by revoking the lease.
+    /// The client deregisters by revoking its lease.
     Deregistered { key: Bytes },
-    /// It listed this many keys at this revision.
+    /// The cache listed this many keys at this revision.
     Listed { count: u64, revision: Revision, is_serializable: bool },
-    /// A key appeared in its cache, or has a new value.
+    /// A key was added to the cache, or its value changed.
     Discovered { key: Bytes, value: Bytes },
-    /// A key left its cache.
+    /// A key was removed from the cache.
     Forgotten { key: Bytes },
-    /// It started the pod with this key, because its cache assigns the pod to it.
+    /// The client started this pod, because the cached key assigns the pod to it.
     Started { key: Bytes },
-    /// It stopped that pod.
+    /// The client stopped this pod.
     Stopped { key: Bytes },
-    /// A command of the console printed this.
+    /// A console command printed this output.
     Printed { line: Rc<Line>, output: Printed },
 }

@@ -14,7 +14,7 @@ impl App {
         is_full.then_some("cannot queue more than 32 commands").or_else(|| self.refusal(action))
     }
 
-    /// Starts the queued commands whose turn has come, until one causes a signal.
+    /// Runs queued commands that are ready, until one produces a signal.
     pub(super) fn run_queued(
         &mut self,
         cx: &mut Context<'_, impl Effects<Node>>,

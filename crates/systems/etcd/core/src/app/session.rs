@@ -1,4 +1,4 @@
-//! A session: a lease that the client keeps alive. Its keys disappear when the client does.
+//! A session: a lease that the client keeps alive. Its keys are deleted if the client fails.
 
 use mvcc::LeaseId;
 use protocol::Effects;
@@ -17,7 +17,6 @@ pub(super) struct Session {
     is_lost: bool,
 }
 
-/// A change of a session.
 pub(super) enum Change {
     Opened(LeaseId),
     Refused(mvcc::Error),
@@ -33,7 +32,7 @@ impl Session {
         self.lease
     }
 
-    /// Whether the client has stopped renewing the lease, because it is or may be gone.
+    /// Whether the client has stopped renewing the lease because it has, or may have, expired.
     pub(super) const fn is_lost(&self) -> bool {
         self.is_lost
     }
@@ -63,7 +62,7 @@ impl Session {
         }
     }
 
-    /// Revokes the lease, in one attempt: if that fails, the lease expires.
+    /// Tries once to revoke the lease. If that fails, the lease expires anyway.
     pub(super) fn close(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         self.grant = None;
         if let Some(lease) = self.lease.take() {

@@ -1,4 +1,4 @@
-//! Calls: their attempts, their timeouts, and which of them are safe to retry.
+//! Unary calls: attempts, timeouts and the retry policy.
 
 use std::rc::Rc;
 
@@ -9,17 +9,16 @@ use super::{Call, CallId, Client, ClientNote, ClientOutput, ClientTimer};
 use crate::api::{Failure, Reply, Request};
 use crate::message::{Message, Serial};
 
-/// A call that has not ended.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct OpenCall {
     call: Call,
-    /// True if its owner chose the member. Such a call has only one attempt.
+    /// Whether the application chose the member. Such a call is never retried.
     is_pinned: bool,
     is_retry: bool,
-    /// The member of the current attempt; none while the call waits for a connection.
+    /// The member of the current attempt; `None` while the call waits for a connection.
     member: Option<NodeId>,
     deadline: Micros,
-    /// When the current attempt is given up for another one.
+    /// When the current attempt times out and is retried.
     retry_at: Option<Micros>,
 }
 
@@ -37,13 +36,13 @@ impl OpenCall {
     }
 }
 
-/// Whether the member did nothing with the request, and another one may serve it.
+/// Whether the member rejected the request without effect, so another member may serve it.
 const fn is_refusal(error: Error) -> bool {
     matches!(error, Error::NoLeader | Error::NotLeader | Error::NotSupportedForLearner)
 }
 
 impl Client {
-    /// Its open calls, oldest first, each with the member that it waits for.
+    /// The pending calls, oldest first, each with the member of its current attempt.
     pub fn calls(&self) -> impl Iterator<Item = (&Call, Option<NodeId>)> {
         self.calls.iter().map(|open| (&open.call, open.member))
     }
@@ -77,7 +76,7 @@ impl Client {
     }
 
     pub(super) fn send_calls(&mut self, now: Micros, to: NodeId, out: &mut impl Effects<Self>) {
-        // A lease must survive the loss of one attempt.
+        // Retry early enough for every lease to survive one lost attempt.
         let limit = self.renewal_intervals().fold(self.config.failover_after, Micros::min);
         for open in self.calls.iter_mut().filter(|open| open.member.is_none()) {
             open.retry_at = open.call.request.is_repeatable().then_some(Micros(now.0 + limit.0));

@@ -1,7 +1,7 @@
 //! The connection to one endpoint at a time.
 //!
-//! Requests wait until the member has accepted the connection. So a write is not lost to a member
-//! that was down before the call began.
+//! Requests wait until the member has accepted the connection, so a write is never lost to a member
+//! that was already down when the call started.
 
 use protocol::{Effects, Micros, NodeId, Span};
 
@@ -39,7 +39,7 @@ impl Connection {
 }
 
 impl Client {
-    /// The member that it uses, or will try next.
+    /// The current endpoint, or the next one to try.
     pub const fn endpoint(&self) -> NodeId {
         self.connection.endpoint
     }
@@ -49,7 +49,7 @@ impl Client {
         self.connection.state == State::Ready
     }
 
-    /// The endpoint, if it is connected. An idle connection is opened.
+    /// The endpoint, if it is connected. Dials if the connection is idle.
     pub(super) fn ready_endpoint(&mut self, out: &mut impl Effects<Self>) -> Option<NodeId> {
         if self.connection.state == State::Idle {
             self.dial(out);
@@ -78,7 +78,7 @@ impl Client {
         }
     }
 
-    /// Moves on to the next endpoint, if it still uses the member that has failed.
+    /// Fails over to the next endpoint, unless the client has already left `from`.
     pub(super) fn fail_over(&mut self, from: NodeId, why: Failure, out: &mut impl Effects<Self>) {
         let Connection { endpoint, state, failures } = self.connection;
         if from != endpoint || matches!(state, State::Idle | State::Backoff) {

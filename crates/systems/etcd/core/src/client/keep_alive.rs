@@ -1,4 +1,4 @@
-//! Keeps leases alive, and tells the owner when one is lost.
+//! Lease keep-alives, and the detection of lost leases.
 
 use mvcc::LeaseId;
 use protocol::{Effects, Micros};
@@ -8,20 +8,20 @@ use crate::alarm::seconds_after;
 use crate::api::{Reply, Request, Response};
 use crate::config::Flaw;
 
-/// A lease that the client renews.
+/// The renewal state of one lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct KeptLease {
     pub(super) id: LeaseId,
-    /// A third of its TTL.
+    /// A third of the TTL.
     interval: Micros,
-    /// None while a renewal is in flight.
+    /// `None` while a renewal is in flight.
     renew_at: Option<Micros>,
-    /// When it counts as lost: a TTL after the reply to the last renewal.
+    /// When the lease is considered lost: one TTL after the last successful renewal.
     lost_at: Option<Micros>,
 }
 
 impl Client {
-    /// The leases that it keeps alive.
+    /// The leases that the client keeps alive.
     pub fn leases(&self) -> impl Iterator<Item = LeaseId> {
         self.leases.iter().map(|kept| kept.id)
     }
@@ -58,7 +58,7 @@ impl Client {
         }
     }
 
-    /// Handles the end of a renewal. After a failure, the next one begins at once.
+    /// Handles the result of a renewal. A failed renewal is retried immediately.
     pub(super) fn take_renewal(
         &mut self,
         now: Micros,

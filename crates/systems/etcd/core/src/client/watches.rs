@@ -1,5 +1,5 @@
-//! Watches. When a stream ends, the watch resumes at the next endpoint, after the last revision
-//! that it has received. A stream that merely stays silent is not moved.
+//! Client watches. When a stream ends, the watch resumes at the next endpoint, after the last
+//! received revision. A stream that is merely idle does not fail over.
 
 use protocol::{Effects, NodeId};
 
@@ -11,18 +11,18 @@ use crate::message::{Message, Serial};
 /// A watch of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct OpenWatch {
-    /// The owner's name for it.
+    /// The application's ID for the watch.
     pub id: CallId,
-    /// The request. Its start moves on with each response.
+    /// The request. Its start revision advances with each response.
     pub watch: Watch,
-    /// The member and the number of its stream; none while it waits for a connection.
+    /// The member and serial number of the stream; `None` while waiting for a connection.
     pub stream: Option<(NodeId, Serial)>,
-    /// Whether a member has ever confirmed it.
+    /// Whether any member has confirmed the watch.
     pub is_created: bool,
 }
 
 impl Client {
-    /// Its watches, oldest first.
+    /// The open watches, oldest first.
     pub fn watches(&self) -> &[OpenWatch] {
         &self.watches
     }

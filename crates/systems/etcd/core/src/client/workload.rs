@@ -1,5 +1,5 @@
-//! Background requests, one at a time. Each is chosen by a hash of the time, which is random
-//! because the think time is.
+//! A closed-loop background workload. Each request is chosen by a hash of the current time, which
+//! is random because the think time is.
 
 use mvcc::{
     Bytes, Compare, DeleteRange, KeyRange, LeaseId, Op, Put, Range, Relation, Revision, Target, Txn,
@@ -9,12 +9,12 @@ use protocol::{Canonical, Digest, Effects, Micros, Span};
 use super::{CallId, Client, ClientTimer};
 use crate::api::{Reply, Request, Response, Watch};
 
-/// The keys of the plain requests. Nothing else in the workload writes them.
+/// The keys of the single-key requests. Nothing else in the workload writes them.
 const KEYS: [&str; 3] = ["app/a", "app/b", "app/c"];
 /// The keys that are written under leases, and deleted together.
 const LEASED_KEYS: [&str; 2] = ["app/ttl/a", "app/ttl/b"];
 
-/// The requests that a client makes by itself.
+/// The requests that a client generates automatically.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Workload {
     /// The mean time between a reply and the next request.
@@ -34,12 +34,12 @@ pub enum Mix {
     Everything,
 }
 
-/// What the workload has learned from its replies.
+/// The state that the workload keeps from earlier replies.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Memory {
     revision: Revision,
     lease: Option<LeaseId>,
-    /// The last plain put.
+    /// The last put without a lease.
     written: Option<Put>,
 }
 
@@ -72,7 +72,7 @@ impl Memory {
         }
     }
 
-    /// One of eight other requests. `past` is a recent revision.
+    /// One of the eight additional requests of [`Mix::Everything`].
     fn other(&self, kind: u64, put: Put, past: Revision) -> Request {
         let all = Range::new(KeyRange::prefix("app/"));
         Request::Store(match (kind, self.lease) {
@@ -109,7 +109,7 @@ impl Client {
             Mix::Everything => 15,
         });
         let (place, past) = (below(6), self.memory.revision.saturating_sub(below(4)));
-        // Values are unique within one start of a client.
+        // Values are unique within one incarnation of a client.
         let value = Bytes::from(format!("{}.{}", self.id.0, self.serial.number + 1));
         let put = |keys: &[&str]| {
             let key = (0..).zip(keys).find(|(nth, _)| *nth == place % keys.len() as u64);

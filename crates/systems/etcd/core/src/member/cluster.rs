@@ -1,4 +1,4 @@
-//! The requests that only the leader serves, among them membership changes and leadership transfer.
+//! Requests that only the leader serves, including membership changes and leadership transfer.
 
 use mvcc::Error;
 use protocol::{Effects, Micros, NodeId};
@@ -27,7 +27,7 @@ impl Member {
         request: &Request,
         out: &mut impl Effects<Self>,
     ) -> Progress {
-        // Until then it may not know all leases and members.
+        // A leader that is not yet primary may not have applied all leases and members.
         if !self.is_primary() {
             return Progress::Waits(Stage::Queued);
         }
@@ -83,7 +83,7 @@ impl Member {
         Progress::Done(Err(error))
     }
 
-    /// Why this node cannot be added.
+    /// The error for a change that adds an invalid member.
     fn objection(&self, change: Change) -> Option<Error> {
         let (Change::Add(node) | Change::AddLearner(node)) = change else { return None };
         let configuration = self.raft().configuration();
@@ -97,8 +97,8 @@ impl Member {
         }
     }
 
-    /// Tells the members that the entry at `at` removes that it is committed. Raft no longer sends
-    /// to them, and they would go on accepting clients.
+    /// Sends the commit of the entry at `at` to the members that it removes. Raft no longer
+    /// replicates to them, so they would otherwise keep accepting clients.
     pub(super) fn dismiss_removed(&self, at: Position, out: &mut impl Effects<Self>) {
         let raft = self.raft();
         let members = |index| raft.membership().as_of(index).members();
@@ -110,7 +110,7 @@ impl Member {
         }
     }
 
-    /// Replies to the request that made this configuration, if it waits here.
+    /// Replies to the request that proposed this configuration, if it is pending on this member.
     pub(super) fn finish_change(
         &mut self,
         at: Position,

@@ -1,7 +1,7 @@
 //! etcd's `strict-reconfig-check`: a membership change must not endanger the quorum.
 //!
-//! The member that receives the request checks its own connections, and needs no leader for that.
-//! Followers exchange no messages here, so a follower knows little of the others, and the leader
+//! The member that receives the request checks its own connections, which needs no leader.
+//! Simulated followers do not exchange messages, so a follower's check is incomplete and the leader
 //! checks a forwarded request again.
 
 use mvcc::Error;
@@ -11,14 +11,15 @@ use raft::Index;
 use super::Member;
 use crate::api::Request;
 
-/// What a member knows about its connections to the others.
+/// The state of a member's connections to its peers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Peers {
     started: Micros,
     heard: SortedMap<NodeId, Micros>,
-    /// When each peer was last known to be disconnected. Every message to it renews that.
+    /// When each peer was last seen disconnected. Every failed send to the peer updates this.
     broken: SortedMap<NodeId, Micros>,
-    /// Since when it leads or knows no leader, and so expects to hear every peer.
+    /// Since when this member has been leader or leaderless, and so expects messages from all
+    /// peers.
     listening: Option<Micros>,
 }
 
@@ -44,7 +45,7 @@ impl Member {
         self.peers.heard.insert(peer, now);
     }
 
-    /// The connection to a member that this entry adds begins now.
+    /// Starts the connection time of each member that this entry adds.
     pub(super) fn connect_added(&mut self, entry: Index, now: Micros) {
         let members = |index| self.raft().membership().as_of(index).members();
         for member in members(entry).without(members(entry.previous())).iter() {
@@ -52,7 +53,8 @@ impl Member {
         }
     }
 
-    /// Slow timers make the gaps between Raft's messages longer than the usual limit.
+    /// The limit includes the election timeout, because slow Raft timers can exceed the health
+    /// interval.
     fn is_silent(&self, peer: NodeId, now: Micros) -> bool {
         let limit = self.config.health_interval.max(self.config.raft.election.max);
         let heard = self.peers.heard.get(peer).copied().unwrap_or_default();
@@ -69,7 +71,8 @@ impl Member {
         since.0 + self.config.health_interval.0 <= now.0 && !self.is_silent(peer, now)
     }
 
-    /// An addition needs all voters, and the removal of a connected voter a quorum of the others.
+    /// Adding needs all voters healthy. Removing a connected voter needs a healthy quorum of the
+    /// rest.
     pub(super) fn check_health(&self, request: &Request, now: Micros) -> Option<Error> {
         let voters = self.raft().configuration().voters();
         let counts = |node: &NodeId| *node == self.id() || self.is_stable(*node, now);

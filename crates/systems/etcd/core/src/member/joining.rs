@@ -1,9 +1,9 @@
-//! A member that comes back: it serves no client until it has joined the cluster again, and it
+//! Rejoining after a restart. A member serves no clients until it has rejoined the cluster, and
 //! exits if it has lost entries that it acknowledged.
 //!
 //! etcd opens its client port once a proposal of its own is applied. Here a member has joined once
-//! it has applied an entry of the current term, and all that was committed when it first heard a
-//! leader. That needs a quorum too, but no entry.
+//! it has applied an entry of the current term, and everything up to the first commit index that it
+//! received from a leader. That also needs a quorum, but no extra entry.
 
 use protocol::{Effects, Micros, NodeId, NodeSet};
 use raft::{AppendReply, AppendResult, Index, Role};
@@ -12,28 +12,28 @@ use super::{Member, MemberNote};
 use crate::api::Watch;
 use crate::message::{Caller, Message, Op};
 
-/// What waits for a restarted member. Requests wait in its usual queue.
+/// The connections and watches that wait for a restarted member. Requests wait in `pending`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Joining {
-    /// The commit index of the first leader that it has heard.
+    /// The first commit index received from a leader.
     target: Option<Index>,
     connections: NodeSet,
     pub(super) watches: Vec<(Caller, Watch)>,
 }
 
 impl Member {
-    /// Makes a member that has just booted wait with its clients until it has joined the cluster.
+    /// Marks the member as restarted, so that it serves no clients until it has rejoined.
     #[must_use]
     pub fn restarted(self) -> Self {
         Self { joining: Some(Box::default()), ..self }
     }
 
-    /// Whether its clients wait for it to join. A server that is no member refuses them instead.
+    /// Whether clients must wait for this member to join. A non-member rejects them instead.
     pub fn is_joining(&self) -> bool {
         self.joining.is_some() && self.raft().configuration().members().contains(self.id())
     }
 
-    /// Where a connection or a watch waits, if it must.
+    /// The wait list for connections and watches, while the member is joining.
     pub(super) fn waiting_clients(&mut self) -> Option<&mut Joining> {
         let is_joining = self.is_joining();
         self.joining.as_deref_mut().filter(|_| is_joining)
@@ -56,7 +56,7 @@ impl Member {
         }
     }
 
-    /// Serves the clients that wait, as soon as it can.
+    /// Admits the waiting clients once the member has joined, or is no longer in the configuration.
     pub(super) fn try_to_join(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         let Some(joining) = self.joining.as_deref() else { return };
         let (raft, applied) = (self.raft(), self.applied());
@@ -78,8 +78,8 @@ impl Member {
         }
     }
 
-    /// As leader, answers a refusal which shows that the follower lacks acknowledged entries. Links
-    /// are streams, so the refusal is not older than the acknowledgement.
+    /// As leader, sends a heartbeat to a follower whose rejection shows that it lost acknowledged
+    /// entries. Links are ordered, so the rejection cannot predate the acknowledgement.
     pub(super) fn check_follower_log(
         &self,
         follower: NodeId,

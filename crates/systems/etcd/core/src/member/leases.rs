@@ -1,7 +1,7 @@
-//! The countdowns of leases, which only the leader keeps (etcd's primary lessor).
+//! Lease expiry, which only the leader tracks (etcd's primary lessor).
 //!
-//! A renewal is not replicated. So a new leader restarts every lease at its full TTL, or at its
-//! last checkpoint, and adds an election timeout. An expiry is a revocation in the log.
+//! Renewals are not replicated, so a new leader restarts every lease at its full TTL or its last
+//! checkpoint, plus an election timeout. An expired lease is revoked through the log.
 
 use mvcc::{Error, LeaseId, Request};
 use protocol::{Effects, Micros, SortedMap};
@@ -15,11 +15,11 @@ use crate::config::Flaw;
 /// The state of the leases that is not replicated.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Lessor {
-    /// True from the first applied entry of its own term until it is deposed.
+    /// True from when the leader applies an entry of its own term until it is deposed.
     is_primary: bool,
-    /// The leases that have not expired. Empty unless it is primary.
+    /// The unexpired leases. Empty unless this member is primary.
     countdowns: SortedMap<LeaseId, Countdown>,
-    /// The expired leases whose revocation it has yet to propose.
+    /// The expired leases whose revocation has not been proposed yet.
     expired: Vec<LeaseId>,
     expiry: Alarm,
     checkpoint: Alarm,
@@ -29,11 +29,11 @@ pub(super) struct Lessor {
 struct Countdown {
     deadline: Micros,
     next_checkpoint: Option<Micros>,
-    /// The last checkpoint of the lease in the log, applied or not.
+    /// The state of the lease's last checkpoint in the log, whether or not it is applied.
     logged: Logged,
 }
 
-/// A renewal must first clear a checkpoint, or the next leader would count down from too little.
+/// A renewal must first clear a checkpoint, or the next leader would expire the lease too early.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Logged {
     Nothing,
@@ -42,12 +42,13 @@ enum Logged {
 }
 
 impl Member {
-    /// Whether it counts the leases down.
+    /// Whether this member is the primary lessor, which expires leases.
     pub const fn is_primary(&self) -> bool {
         self.lessor.is_primary
     }
 
-    /// When a lease expires, by this member's monotonic clock. None if it is not counting it down.
+    /// When a lease expires by this member's monotonic clock; `None` if it is not tracking the
+    /// lease.
     pub fn lease_deadline(&self, lease: LeaseId) -> Option<Micros> {
         self.lessor.countdowns.get(lease).map(|countdown| countdown.deadline)
     }
@@ -93,7 +94,7 @@ impl Member {
         self.set_lease_timers(now, out);
     }
 
-    /// Starts or stops a countdown after an applied request.
+    /// Updates the lease timers after a request is applied.
     pub(super) fn track_lease(
         &mut self,
         now: Micros,
@@ -160,7 +161,7 @@ impl Member {
         Some(TimeToLive { remaining: left / 1_000_000, granted: lease.ttl, keys })
     }
 
-    /// Ends the countdowns that are over. This runs even while Raft waits for the disk.
+    /// Marks the leases that are due as expired. This runs even while Raft is blocked on the disk.
     pub(super) fn expire_leases(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         let Lessor { countdowns, expired, expiry, .. } = &mut self.lessor;
         let due = expiry.ring(now);
@@ -180,7 +181,7 @@ impl Member {
         }
     }
 
-    /// Proposes the remaining TTLs that are due, rounded up. A blocked leader skips its turn.
+    /// Proposes the checkpoints that are due, with TTLs rounded up. A blocked leader skips them.
     pub(super) fn checkpoint_leases(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         let due = self.lessor.checkpoint.ring(now);
         let is_due = |it: &Countdown| it.next_checkpoint.is_some_and(|at| at <= due);

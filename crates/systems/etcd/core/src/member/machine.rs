@@ -32,7 +32,7 @@ impl StateMachine for Machine {
     type Op = Op;
     type Result = Result<Response, Error>;
 
-    /// A lease without an id gets the index of its entry, which is unique and short.
+    /// A grant without a lease ID uses the index of its entry, which is unique and short.
     fn apply(&mut self, index: Index, op: &Op) -> Self::Result {
         if let Request::LeaseGrant { id: crate::Request::ANY_LEASE, ttl } = op.request {
             return self.store.apply(&Request::LeaseGrant { id: LeaseId(index.0), ttl });

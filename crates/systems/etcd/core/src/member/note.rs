@@ -1,4 +1,4 @@
-//! Notes about the actions of a member.
+//! The notes of a member.
 
 use std::rc::Rc;
 
@@ -9,52 +9,53 @@ use raft::Index;
 use crate::api::{Request, Response, WatchResponse};
 use crate::message::Op;
 
-/// Something that a member did.
+/// A member event, for the event log.
 #[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MemberNote {
-    /// Its Raft server did something.
+    /// A Raft event.
     Raft(raft::Note),
-    /// As leader it appends a proposal at this index.
+    /// The leader appends a proposal at this index.
     Proposed { op: Op, index: Index },
-    /// It forwarded a proposal to its leader.
+    /// A follower forwarded a proposal to the leader.
     ForwardedProposal { op: Op, leader: NodeId },
-    /// It dropped a forwarded proposal, because it knows no leader or is transferring leadership.
+    /// A forwarded proposal was dropped, because there is no leader or leadership is being
+    /// transferred.
     Dropped(Op),
-    /// It forwarded a request about a lease or the membership to its leader.
+    /// A follower forwarded a lease or membership request to the leader.
     ForwardedRequest { client: NodeId, request: Rc<Request>, leader: NodeId },
-    /// It holds a request until it knows a leader.
+    /// A request is queued until the member has a leader.
     AwaitsLeader { client: NodeId, request: Rc<Request> },
-    /// It applied an entry to its store, as leader or not.
+    /// An entry was applied to the store.
     Applied { index: Index, op: Op, result: Result<mvcc::Response, Error>, leads: bool },
-    /// It replied to a client. Its store is at this revision.
+    /// The member replied to a client, with its store at this revision.
     Replied {
         client: NodeId,
         request: Rc<Request>,
         result: Result<Response, Error>,
         revision: Revision,
     },
-    /// It has restarted, and serves no client until it has joined the cluster.
+    /// The member restarted, and serves no clients until it has rejoined the cluster.
     Joining,
-    /// It has caught up with a leader, and serves clients again.
+    /// The member has caught up with a leader, and serves clients again.
     Joined,
-    /// It exits: its log ends before a committed entry that it had acknowledged.
+    /// The member exits, because its log ends before a committed entry that it had acknowledged.
     Exited { commit: Index, last: Index },
-    /// A write has taken longer than a tick, so its Raft server waits for the disk.
+    /// A write has taken longer than a tick, so Raft is blocked on the disk.
     Blocked,
-    /// The write is durable, and its Raft server continues.
+    /// The write is durable, and Raft resumes.
     Unblocked,
-    /// As new leader it restarted the countdowns of this many leases, plus an election timeout.
+    /// The new leader restarted this many leases, each extended by an election timeout.
     Promoted { leases: u64, extension: Micros },
-    /// It no longer leads, and stopped the countdowns of this many leases.
+    /// The deposed leader stopped tracking this many leases.
     Demoted { leases: u64 },
-    /// As leader it restarted the countdown of a lease at its TTL, in seconds.
+    /// The leader renewed a lease with this TTL, in seconds.
     Renewed { lease: LeaseId, ttl: u64 },
-    /// The countdown of a lease ended. It will propose the revocation.
+    /// A lease expired. The leader will propose its revocation.
     Expired(LeaseId),
-    /// It opened a watch stream from this revision on.
+    /// A watch stream was opened with this start revision.
     WatchOpened { client: NodeId, keys: KeyRange, start: Revision },
-    /// It sent events or progress on a watch stream, or ended the stream.
+    /// The member sent events, a progress notification or a cancellation on a watch stream.
     Notified { client: NodeId, keys: KeyRange, response: WatchResponse },
 }
 

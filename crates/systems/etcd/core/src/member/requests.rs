@@ -1,4 +1,5 @@
-//! The life of a request: accepted, moved on when the leader allows it, and answered or timed out.
+//! The life cycle of a request: accepted, queued, proposed or forwarded, then answered or timed
+//! out.
 
 use std::rc::Rc;
 
@@ -11,7 +12,6 @@ use crate::api::{Header, Reply, Request, Response};
 use crate::config::Flaw;
 use crate::message::{Caller, Message, Origin, Proposal};
 
-/// A request that waits for its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Pending {
     pub(super) caller: Caller,
@@ -19,27 +19,27 @@ pub(super) struct Pending {
     via: Option<NodeId>,
     request: Rc<Request>,
     pub(super) stage: Stage,
-    /// The member's term when the request came.
+    /// The member's term when the request arrived.
     term: Term,
     deadline: Micros,
 }
 
-/// What a request waits for.
+/// What a pending request is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Stage {
-    /// For this member to join the cluster. It is checked again then.
+    /// Waiting for this member to join the cluster, after which it is validated again.
     Joining,
-    /// For its turn: it is tried again after every input.
+    /// Not yet served. It is retried after every input.
     Queued,
-    /// For its entry to be applied.
+    /// Waiting for its entry to be applied.
     Proposed,
-    /// For the read index.
+    /// Waiting for the read index.
     Reading,
-    /// For the leader's reply.
+    /// Waiting for the leader's reply.
     Forwarded,
-    /// For this configuration to be applied.
+    /// Waiting for the configuration at this position to be applied.
     Changing(Position),
-    /// For this member to lead.
+    /// Waiting for the given member to become leader.
     Transferring(NodeId),
 }
 
@@ -49,7 +49,7 @@ pub(super) enum Progress {
     Waits(Stage),
 }
 
-/// Clients restart far fewer than 2²⁴ times.
+/// Packs a caller into a read ID. This assumes that a client restarts fewer than 2²⁴ times.
 fn read_id(Caller { client, serial }: Caller) -> ReadId {
     let (incarnation, number) = (u64::from(serial.incarnation), u64::from(serial.number));
     ReadId(u64::from(client.0) << 56 | incarnation << 32 | number)
@@ -61,7 +61,7 @@ impl Member {
         self.pending.iter().map(|pending| (pending.caller, &*pending.request))
     }
 
-    /// Why it serves no clients: it is a learner, or no member.
+    /// The error for clients if this node is a learner or not a member.
     pub(super) fn unavailable(&self) -> Option<Error> {
         let configuration = self.raft().configuration();
         if configuration.learners().contains(self.id()) {
@@ -85,7 +85,7 @@ impl Member {
             let (client, request) = (caller.client, Rc::clone(&request));
             out.note(MemberNote::AwaitsLeader { client, request });
         }
-        // It may be a retry.
+        // A retry replaces the earlier attempt.
         self.take_pending(caller);
         let deadline = Micros(now.monotonic.0 + self.config.request_timeout().0);
         let (stage, term) = (Stage::Queued, self.raft().term());
@@ -105,7 +105,7 @@ impl Member {
         self.unavailable().filter(|error| !learner_serves(error)).or(request.validate().err())
     }
 
-    /// Checks and queues the requests that waited for it to join.
+    /// Validates and queues the requests that were waiting for the member to join.
     pub(super) fn admit_requests(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         while let Some(place) = self.pending.iter().position(|it| it.stage == Stage::Joining) {
             self.pending[place].stage = Stage::Queued;
@@ -133,7 +133,7 @@ impl Member {
         }
     }
 
-    /// The result of a request that needs no other member.
+    /// The result of a request that can be served without other members.
     fn serve_locally(&self, request: &Request) -> Option<Result<Response, Error>> {
         Some(Ok(match request {
             Request::Store(request) => {
@@ -212,7 +212,7 @@ impl Member {
         }
     }
 
-    /// Handles a new leader. A proposal that was sent to the old one can only wait.
+    /// Handles a new leader. Proposals sent to the old leader are not retried, as they may commit.
     pub(super) fn redirect_requests(
         &mut self,
         leader: Option<NodeId>,
@@ -254,7 +254,7 @@ impl Member {
         }
     }
 
-    /// Forgets the requests that came over a broken connection.
+    /// Drops the requests that arrived over a connection that has closed.
     pub(super) fn abandon_requests(&mut self, peer: NodeId) {
         let came_from = |pending: &&Pending| pending.via.unwrap_or(pending.caller.client) == peer;
         while let Some(caller) = self.pending.iter().find(came_from).map(|it| it.caller) {
@@ -268,8 +268,8 @@ impl Member {
         Some(self.pending.remove(place))
     }
 
-    /// Replies to a request, if it waits here. A reply reports only what is committed, so it need
-    /// not wait for this member's disk.
+    /// Replies to a request if it is pending on this member. A reply reports only committed state,
+    /// so it need not wait for the local disk.
     pub(super) fn finish(
         &mut self,
         caller: Caller,

@@ -1,8 +1,8 @@
 //! A slow write-ahead log blocks Raft.
 //!
-//! etcd's Raft loop waits for each fsync, and sends nothing meanwhile, not even heartbeats. Its
-//! lease timers and client connections run on. Here Raft is blocked once a write has taken longer
-//! than a tick; a faster disk works in parallel, as in thesis §10.2.1.
+//! etcd's Raft loop waits for each fsync and sends nothing meanwhile, not even heartbeats, while
+//! lease timers and client connections keep running. Here Raft blocks once a write has taken longer
+//! than a tick. Faster writes run in parallel with Raft, as in the Raft thesis §10.2.1.
 
 use std::hash::{Hash, Hasher};
 
@@ -11,16 +11,16 @@ use protocol::{Effects, Input, Micros, NodeId, Now, WriteId};
 use super::{Member, MemberNote};
 use crate::message::Message;
 
-/// The most messages that wait for a blocked Raft server. Later ones are dropped.
+/// The maximum number of messages queued while Raft is blocked. Further ones are dropped.
 const BACKLOG_MAX: usize = 64;
 
-/// The progress of a member's writes.
+/// The sync state of a member's write-ahead log.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Wal {
     synced: WriteId,
-    /// The write that it waits for, and since when.
+    /// The oldest unsynced write, and when it started.
     writing: Option<(WriteId, Micros)>,
-    /// While Raft is blocked, the messages that wait for it.
+    /// The queued messages; `Some` while Raft is blocked.
     backlog: Option<Vec<(NodeId, Message)>>,
 }
 
@@ -53,7 +53,7 @@ impl Wal {
 }
 
 impl Member {
-    /// Whether its Raft server waits for a slow disk.
+    /// Whether Raft is blocked on a slow disk.
     pub const fn is_blocked(&self) -> bool {
         self.wal.is_blocked()
     }

@@ -1,5 +1,4 @@
-//! Watch streams. Each is bound to one member and follows that member's store, however far behind
-//! it is.
+//! Server-side watch streams. Each follows the store of one member, even if that member lags.
 
 use mvcc::{Error, Event, Revision, Store};
 use protocol::{Effects, Micros, NodeId, Span};
@@ -11,11 +10,11 @@ use crate::message::{Caller, Message};
 /// A watch stream on a member.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Watcher {
-    /// The client, and its number for the stream.
+    /// The client and its serial number for the stream.
     pub caller: Caller,
-    /// What it watches.
+    /// The watch request.
     pub watch: Watch,
-    /// The first revision that it has not been told of.
+    /// The next revision to send.
     pub next: Revision,
 }
 
@@ -26,7 +25,7 @@ impl Watcher {
         out.send_at_once(client, Message::Watched(serial, response));
     }
 
-    /// Sends the events that it lacks. Returns false if they are compacted, which ends the stream.
+    /// Sends the outstanding events. Returns false if they are compacted, which ends the stream.
     fn catch_up(&mut self, store: &Store, out: &mut impl Effects<Member>) -> bool {
         if store.revision() < self.next {
             return true;
@@ -49,7 +48,7 @@ impl Watcher {
 }
 
 impl Member {
-    /// Its watch streams, oldest first.
+    /// The open watch streams, oldest first.
     pub fn watchers(&self) -> &[Watcher] {
         &self.watchers
     }
@@ -97,7 +96,7 @@ impl Member {
         self.watchers.retain_mut(|watcher| watcher.catch_up(store, out));
     }
 
-    /// A stream that starts in the member's future gets no notification.
+    /// Sends progress notifications, except to streams that start at a future revision.
     pub(super) fn notify_progress(&self, out: &mut impl Effects<Self>) {
         let revision = self.store().revision();
         for watcher in &self.watchers {
@@ -125,7 +124,7 @@ impl Member {
         }
     }
 
-    /// Ends all streams if it is no longer a voter.
+    /// Cancels all streams if this member is no longer a voter.
     pub(super) fn cancel_unserved_watches(&mut self, out: &mut impl Effects<Self>) {
         let Some(error) = self.unavailable() else { return };
         self.watchers.drain(..).for_each(|it| it.send(WatchResponse::Cancelled(error), out));

@@ -1,11 +1,10 @@
-//! The one line that stands for a command in transcripts, links and digests.
+//! The canonical single-line form of a command, used in transcripts, links and digests.
 
 use super::flags::Kind;
 use super::quote;
 use super::table::{Found, GLOBAL, TLS};
 
-/// The words as they were typed, but with the full name of the command, endpoints in lower case,
-/// and no TLS flags.
+/// Normalises the arguments: expands the command name, lower-cases endpoints and drops TLS flags.
 pub(super) fn line(words: &[String], found: &Found) -> String {
     let mut words = words.to_vec();
     for (at, name) in found.positions.iter().zip(found.spec.path.split(' ')) {

@@ -1,4 +1,4 @@
-//! Separates flags from operands by the rules, and with the errors, of Go's `pflag`.
+//! Separates flags from operands, with the rules and error messages of Go's `pflag`.
 
 use mvcc::Bytes;
 
@@ -8,11 +8,11 @@ use crate::{ParseError, go};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// It is on when named, and takes a value only after `=`.
+    /// True if present. It takes a value only after `=`.
     Switch,
     Number,
     Text,
-    /// The real program has it; the simulation does not.
+    /// A flag of the real program that is not simulated.
     Unsupported,
 }
 
@@ -38,10 +38,9 @@ impl Flag {
     }
 }
 
-/// The words after the name of a command.
+/// The parsed arguments after the command name.
 #[derive(Default)]
 pub(super) struct Arguments {
-    /// The operands.
     pub(super) words: Vec<Bytes>,
     /// Whether `--` ended the flags.
     pub(super) has_separator: bool,
@@ -97,7 +96,7 @@ impl Arguments {
         }
     }
 
-    /// Several switches may share one dash, and a value may follow its letter directly.
+    /// Parses short flags. Booleans may share one dash, and a value may directly follow its letter.
     fn shorts(
         &mut self,
         known: &[&Flag],
@@ -107,7 +106,7 @@ impl Arguments {
         let mut rest = letters.chars();
         let Some(letter) = rest.next() else { return Ok(()) };
         let Some(flag) = known.iter().find(|flag| flag.short == Some(letter)) else {
-            // Go names the first byte.
+            // Go reports only the first byte.
             let letter = char::from(letters.as_bytes()[0]);
             return usage(format!("unknown shorthand flag: '{letter}' in -{letters}"));
         };
@@ -163,7 +162,7 @@ impl Arguments {
         self.text(name).is_some_and(|value| go::parse_bool(value) == Ok(true))
     }
 
-    /// The only operand, or the error `otherwise`.
+    /// The only operand, or a usage error with the message `error`.
     pub(super) fn only(&self, otherwise: &str) -> Result<String, ParseError> {
         match &self.words[..] {
             [word] => Ok(String::from_utf8_lossy(word).into_owned()),

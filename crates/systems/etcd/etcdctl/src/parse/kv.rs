@@ -1,4 +1,4 @@
-//! `put`, `get` and `del`, alone or in a transaction. Errors come in the order of `etcdctl`.
+//! Parses `put`, `get` and `del`, alone or in a transaction. Checks run in `etcdctl`'s order.
 
 use mvcc::{Bytes, DeleteRange, KeyRange, LeaseId, Op, Put, Range, SortOrder, SortTarget};
 

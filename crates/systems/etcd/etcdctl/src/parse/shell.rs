@@ -1,4 +1,4 @@
-//! What a shell does before `etcdctl` starts: it splits words and supplies standard input.
+//! The shell's part of running `etcdctl`: splitting arguments and supplying standard input.
 
 use std::borrow::Cow;
 
@@ -8,7 +8,7 @@ use super::table::{self, Name};
 use super::{txn, unsupported};
 use crate::ParseError;
 
-/// `word` as a shell must read it, with quotes only where they are needed.
+/// Quotes an argument for a shell, if necessary.
 pub fn quote(word: &str) -> Cow<'_, str> {
     let is_plain = |c: char| c.is_alphanumeric() || "-_=/.,:@%+".contains(c);
     if txn::KEYWORDS.contains(&word) {
@@ -56,7 +56,7 @@ pub(super) fn split(text: &str) -> Result<(Vec<String>, Option<String>), ParseEr
     Ok((words, (!input.is_empty()).then(|| txn::from_pasted(input.lines()))))
 }
 
-/// Whether the command that begins with this line reads further lines: it is `txn`.
+/// Whether this line starts a command that reads standard input. Only `txn` does.
 pub fn reads_input(line: &str) -> bool {
     let words = line.split(|c: char| c.is_whitespace() || c == '<' || c == '⏎');
     let words = words.filter(|word| !word.is_empty()).skip_while(|word| is_variable(word));
@@ -72,7 +72,7 @@ fn is_txn(words: &[String]) -> bool {
     table::find(&words).is_ok_and(|found| found.spec.name == Name::Txn)
 }
 
-/// The arguments in a line.
+/// Splits a line into arguments, dropping comments and `ETCDCTL_API=3`.
 fn words(line: &str) -> Result<Vec<String>, ParseError> {
     let starts_comment = |&(at, c): &(usize, char)| c == '#' && line[..at].ends_with(' ');
     let line = &line[..unquoted(line).find(starts_comment).map_or(line.len(), |(at, _)| at)];

@@ -1,4 +1,4 @@
-//! The commands and flags of `etcdctl`, and how the words of a line select a command.
+//! The commands and flags of `etcdctl`, and command lookup.
 
 use mvcc::Bytes;
 
@@ -34,7 +34,7 @@ pub(super) enum Name {
 /// A simulated command.
 pub(super) struct Spec {
     pub(super) name: Name,
-    /// One or two words.
+    /// The command and its subcommand, if any, as in `lease grant`.
     pub(super) path: &'static str,
     pub(super) operands: &'static str,
     pub(super) flags: &'static [Flag],
@@ -120,7 +120,7 @@ const NOT_SIMULATED: &[&str] = &[
 /// The other subcommands of the real program.
 const SUBCOMMANDS_NOT_SIMULATED: &[&str] = &["endpoint hashkv", "member update"];
 
-/// The flags that only secure the connection. They are accepted, and have no effect.
+/// The TLS flags, which are accepted and ignored.
 pub(super) const TLS: &[&str] =
     &["cacert", "cert", "key", "insecure-skip-tls-verify", "insecure-transport"];
 
@@ -146,16 +146,16 @@ pub(super) const GLOBAL: &[Flag] = &[
     long("user", Unsupported),
 ];
 
-/// The command in a list of words.
+/// The command found in an argument list.
 pub(super) struct Found {
     pub(super) spec: &'static Spec,
-    /// The indices of the words that name it.
+    /// The indices of the arguments that form its name.
     pub(super) positions: Vec<usize>,
-    /// The other words.
+    /// The remaining arguments.
     pub(super) rest: Vec<Bytes>,
 }
 
-/// Finds the command. Flags may stand before its name.
+/// Finds the command. Flags may precede its name.
 pub(super) fn find(all: &[Bytes]) -> Result<Found, ParseError> {
     let (mut path, mut positions, mut rest) = (Vec::new(), Vec::new(), Vec::new());
     let mut words = all.iter();
@@ -184,7 +184,7 @@ pub(super) fn find(all: &[Bytes]) -> Result<Found, ParseError> {
     no_command(&path)
 }
 
-/// The only name that begins with this word. `etcdctl` accepts `compact` for `compaction`.
+/// Expands an unambiguous prefix of a name. `etcdctl` accepts `compact` for `compaction`.
 fn complete(group: Option<&String>, word: &str) -> Option<&'static str> {
     let others = NOT_SIMULATED.iter().chain(SUBCOMMANDS_NOT_SIMULATED).chain(&["help"]);
     let paths = COMMANDS.iter().map(|spec| spec.path).chain(others.copied());

@@ -1,7 +1,7 @@
-//! The input of `txn`: comparisons, requests for success and requests for failure, one per line.
+//! Parses the input of `txn`: comparisons, success requests and failure requests, one per line.
 //!
-//! An empty line ends each part. The console has a single line, so the same can be written as
-//! `if COMPARE and … then REQUEST; … else REQUEST; …`.
+//! An empty line ends each section. The console input is a single line, so a transaction can also
+//! be written as `if COMPARE and … then REQUEST; … else REQUEST; …`.
 
 use mvcc::{Bytes, Compare, KeyRange, Op, Relation, Target, Txn};
 
@@ -11,10 +11,10 @@ use super::{kv, shell, unsupported, usage};
 use crate::print::TXN_PROMPTS;
 use crate::{ParseError, go};
 
-/// The first three begin the parts of the one-line form.
+/// The keywords of the one-line form. The first three start its sections.
 pub(super) const KEYWORDS: [&str; 4] = ["if", "then", "else", "and"];
 
-/// The keywords that stand unquoted in `text`, as positions and indices into [`KEYWORDS`].
+/// The unquoted keywords in `text`, as byte offsets and indices into [`KEYWORDS`].
 pub(super) fn keywords(text: &str) -> impl Iterator<Item = (usize, usize)> {
     let is_gap = |c: char| c.is_whitespace() || c == ';';
     shell::unquoted(text).filter_map(move |(at, _)| {
@@ -58,7 +58,7 @@ pub(super) fn from_one_line(text: &str) -> Result<String, ParseError> {
     Ok(parts.join("\n") + "\n")
 }
 
-/// Turns pasted lines into standard input. They may have prompts, and lack the last empty lines.
+/// Turns pasted lines into standard input. They may include prompts and omit trailing empty lines.
 pub(super) fn from_pasted<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let mut input: Vec<&str> = Vec::new();
     for line in lines.map(str::trim) {
@@ -66,18 +66,18 @@ pub(super) fn from_pasted<'a>(lines: impl Iterator<Item = &'a str>) -> String {
             input.push(line);
             continue;
         };
-        // A prompt names its part, however many empty lines stand before it.
+        // A prompt determines the section, regardless of the empty lines before it.
         while input.pop_if(|line| line.is_empty()).is_some() {}
         match part.checked_sub(input.iter().filter(|line| line.is_empty()).count()) {
             Some(missing) => input.extend(std::iter::repeat_n("", missing)),
-            // It is out of order, and the parser refuses it.
+            // The prompt is out of order, so leave it for the parser to reject.
             None => input.push(line),
         }
     }
     input.into_iter().chain(["", "", ""]).flat_map(|line| [line, "\n"]).collect()
 }
 
-/// The index of the part that a prompt asks for. Versions differ in the text in brackets.
+/// The index of the section that a prompt starts. The text in parentheses varies by version.
 fn part_of_prompt(line: &str) -> Option<usize> {
     let name = |prompt: &str| prompt.strip_suffix(':')?.split(" (").next().map(str::to_owned);
     TXN_PROMPTS.iter().position(|prompt| name(prompt) == name(line))
@@ -96,8 +96,7 @@ pub(super) fn read(stdin: &str, line: &mut String) -> Result<Txn, ParseError> {
     Ok(txn)
 }
 
-/// Refuses valid input of which `etcdctl` would skip a part: text after a comparison, or after the
-/// third part.
+/// Rejects input that `etcdctl` would silently ignore: text after a comparison or the last section.
 pub(super) fn refuse_unread(stdin: &str) -> Result<(), ParseError> {
     let mut lines = stdin.lines().map(str::trim);
     let mut compares = lines.by_ref().take_while(|line| !line.is_empty());
@@ -124,7 +123,7 @@ fn after_comparison(line: &str) -> Option<&str> {
     Some(rest).filter(|rest| !rest.is_empty() && !rest.starts_with('#'))
 }
 
-/// Reads items up to an empty line. `parse` also gives the text of an item for the one-line form.
+/// Reads one section, up to an empty line. `parse` also returns each item's one-line form.
 fn part<'a, T>(
     lines: &mut impl Iterator<Item = &'a str>,
     parse: fn(&str) -> Result<(T, String), ParseError>,
@@ -204,7 +203,7 @@ fn invalid<T>(what: &str, line: &str) -> Result<T, ParseError> {
     usage(format!("invalid txn {what}: {line}"))
 }
 
-/// Splits a request at spaces. A word in double quotes has Go's escapes, so it may be binary.
+/// Splits a request at spaces. A double-quoted token uses Go's escapes, so it may be binary.
 fn words(line: &str) -> Result<Vec<Bytes>, ParseError> {
     let (mut words, mut rest) = (Vec::new(), line);
     while !rest.is_empty() {
@@ -223,7 +222,7 @@ fn words(line: &str) -> Result<Vec<Bytes>, ParseError> {
     Ok(words)
 }
 
-/// A word of a request, as the one-line form must have it.
+/// Quotes a token of a request for the one-line form.
 fn quote(word: &Bytes) -> String {
     let text = word.to_string();
     if shell::quote(&text) == text { text } else { go::quote(&**word) }

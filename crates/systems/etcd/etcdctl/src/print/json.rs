@@ -1,4 +1,4 @@
-//! `--write-out=json`, with the field order and the omissions of Go's encoder.
+//! `--write-out=json`, with the field order and `omitempty` behaviour of Go's encoder.
 
 use std::fmt::{self, Display};
 
@@ -70,7 +70,7 @@ pub(super) fn print(header: Header, reply: &Reply) -> String {
     object.to_string()
 }
 
-/// The responses about leases have the fields of the header among their own.
+/// The fields of the header. Lease responses embed them directly.
 fn inline(header: Header) -> Object {
     Object::default()
         .unless_zero("cluster_id", header.cluster_id)

@@ -34,7 +34,7 @@ pub(super) fn print(invocation: &Invocation, header: Header, reply: &Reply) -> P
     })
 }
 
-/// The id is signed in etcd.
+/// Formats a lease ID, which is signed in etcd.
 pub(super) fn lease(id: LeaseId) -> String {
     match id.0.cast_signed() {
         negative @ ..0 => format!("-{:015x}", negative.unsigned_abs()),
@@ -104,7 +104,7 @@ fn membership(id: u64, change: &str, header: Header) -> String {
     format!("Member {id:16x} {change} cluster {:16x}", header.cluster_id)
 }
 
-/// The environment with which to start the new member follows the confirmation.
+/// The confirmation of `member add`, followed by the environment variables for the new member.
 fn added(id: u64, members: &[Member], header: Header) -> Vec<String> {
     let mut lines = vec![membership(id, "added to", header)];
     if let Some(new) = members.iter().find(|member| member.id == id) {

@@ -60,7 +60,7 @@ fn size(bytes: u64) -> String {
     };
     match (bytes + unit / 20) / (unit / 10) {
         tenths @ ..100 => format!("{}.{} {name}", tenths / 10, tenths % 10),
-        // A half is rounded to the even number.
+        // Round half to even.
         tenths => format!("{} {name}", (tenths + 4 + tenths / 10 % 2) / 10),
     }
 }

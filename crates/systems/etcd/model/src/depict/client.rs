@@ -1,4 +1,4 @@
-//! What a client is doing, as its node and its card beside the keys show it.
+//! A client's current activity, as shown on its node and on its card in the key tree.
 
 use std::collections::BTreeMap;
 
@@ -20,12 +20,12 @@ use crate::words;
 /// The role of a client without a recipe or a watch.
 pub(crate) const IDLE: &str = "Client";
 
-/// The main occupation of a client.
+/// A summary of what a client is doing.
 pub(crate) struct Activity {
-    /// In one word: `Waiting`.
+    /// A one-word label, such as `Waiting`.
     pub(crate) role: &'static str,
     pub(crate) tone: Tone,
-    /// Its most important fact, which may be empty: `watches lock/4`.
+    /// A short detail, such as `watches lock/4`. It may be empty.
     pub(crate) detail: String,
 }
 
@@ -83,7 +83,7 @@ fn contending(world: &World<Cluster>, contender: &Contender) -> Activity {
     }
 }
 
-/// Whether some member has applied the deletion of its key. The contender may not know.
+/// Whether any member has applied the deletion of the contender's key, which it may not know yet.
 fn has_lost_key(world: &World<Cluster>, contender: &Contender) -> bool {
     let (Some(key), Some(created)) = (contender.key(), contender.revision()) else { return false };
     let stores = world.members().map(|(_, member)| member.store());
@@ -115,12 +115,12 @@ fn discovering(world: &World<Cluster>, cache: &Cache) -> Activity {
     Activity { role: "Watching", tone, detail }
 }
 
-/// A client without a recipe shows what it waits for, or else what it received last.
+/// The activity of a client without a recipe: its pending call, or else its last response.
 fn requesting(app: &App, received: Option<&ClientNote>) -> Activity {
     let client = app.client();
     let role = if client.watches().is_empty() { IDLE } else { "Watching" };
     let failed = |why: &str| Activity { role, tone: Tone::Doubt, detail: why.to_owned() };
-    // The last request of a bid revokes its lease, which says less than how the bid ended.
+    // A contender ends by revoking its lease. Show why it ended instead of that call.
     let is_news = |call: &Call| {
         let revokes = matches!(*call.request, Request::Store(mvcc::Request::LeaseRevoke(_)));
         call.id != CallId::KEEP_ALIVE && !(revokes && app.ending().is_some())
@@ -169,7 +169,7 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> N
     NodeView { caption, state, uses, alert: alert(world, id), ..NodeView::plain(role) }
 }
 
-/// Marks a holder that is not the only one.
+/// An alert for a holder if other clients also believe that they hold the same lock or election.
 fn alert(world: &World<Cluster>, id: NodeId) -> String {
     let holders = || world.contenders().filter(|(_, it)| it.phase().holds());
     let Some((_, own)) = holders().find(|(holder, _)| *holder == id) else { return String::new() };
@@ -179,7 +179,7 @@ fn alert(world: &World<Cluster>, id: NodeId) -> String {
     }
 }
 
-/// A sentence for each lock and election: who believes that it is the holder, and how many wait.
+/// A sentence for each lock and election: which clients act as holder, and how many are waiting.
 pub(crate) fn contests(world: &World<Cluster>) -> Vec<String> {
     let mut contests: BTreeMap<&Bytes, Vec<(NodeId, &Contender)>> = BTreeMap::new();
     for (id, contender) in world.contenders() {

@@ -1,5 +1,5 @@
-//! The progress check of fuzz runs. A healthy majority must acknowledge a new write. Once every
-//! fault is healed, moreover, abandoned leases expire, watches catch up, and a contender wins.
+//! The liveness check of fuzz runs. A healthy majority must acknowledge a new write. Once all
+//! faults are healed, abandoned leases must also expire, watches catch up, and a contender win.
 
 use etcd::{Caller, ClientOutput, MemberNote, Note, OpenWatch, Output, Request};
 use lab::fuzz::{Diagnosis, Expected, StallCause};
@@ -57,16 +57,16 @@ enum Stall {
     NoQuorum,
 }
 
-/// What has happened since the check began.
+/// The observations since the check started.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Progress {
-    /// The writes that began since then.
+    /// The writes invoked since the check started.
     writes: SortedSet<Caller>,
-    /// The revision when the first of them was acknowledged.
+    /// The revision at which the first of those writes was acknowledged.
     written: Option<Revision>,
-    /// The leases that existed then, and have not been renewed since.
+    /// The leases that existed at that revision and have not been renewed since.
     leases: Vec<LeaseId>,
-    /// The members that have led, and those that have campaigned.
+    /// The members that have been leader, and those that have campaigned.
     leaders: NodeSet,
     candidates: NodeSet,
 }
@@ -124,7 +124,7 @@ impl Progress {
         }
         let apps = || world.etcd().client_ids().iter().filter_map(|id| world.app(id));
         let watches = || apps().flat_map(|app| app.client().watches());
-        // A member that has missed its removal keeps its watches, in silence.
+        // A member that missed its own removal keeps its watches open but sends no events.
         let members = leader.raft().configuration().members();
         if watches().any(|open| open.stream.is_some_and(|(at, _)| !members.contains(at))) {
             return None;

@@ -1,4 +1,4 @@
-//! The notes of the recipes and of the console as data.
+//! The codes and fields of recipe and console notes.
 
 use etcd::{AppNote, Purpose};
 use lab::data;

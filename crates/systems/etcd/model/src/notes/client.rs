@@ -1,4 +1,4 @@
-//! The notes of a client as data.
+//! The codes and fields of client notes.
 
 use etcd::{Call, CallId, ClientNote};
 use lab::data;

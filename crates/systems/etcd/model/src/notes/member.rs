@@ -1,4 +1,4 @@
-//! The notes of a member as data.
+//! The codes and fields of member notes.
 
 use etcd::{MemberNote, Op, Request};
 use lab::kit::{Config, Data, Datum, NoteData};
@@ -74,7 +74,7 @@ fn read_mode(request: &Request) -> Option<&'static str> {
     request.is_read_only().then_some(mode)
 }
 
-/// What an entry did to the store.
+/// The fields that describe the result of applying an entry.
 fn effect(op: &Op, result: &Result<Response, Error>) -> Data {
     let response = match result {
         Ok(response) => response,

@@ -19,9 +19,9 @@ pub(super) struct Cards<'a> {
     world: &'a World<Cluster>,
     observed: &'a Observed,
     store: &'a Store,
-    /// The running members that are at another revision.
+    /// The running members whose revision differs from the shown member's.
     others: Vec<(NodeId, &'a Store)>,
-    /// The member whose countdowns are shown.
+    /// The member whose lease timers are shown.
     lessor: Option<NodeId>,
 }
 
@@ -128,7 +128,7 @@ impl<'a> Cards<'a> {
         }
     }
 
-    /// Adds the countdown of a lease to a card, and the line to its client.
+    /// Adds a lease's remaining TTL and its owning client to a card.
     fn leased(&self, id: LeaseId, mut card: TreeNode) -> TreeNode {
         let ttl = self.store.lease(id).map_or(0, |lease| lease.ttl);
         card.facts.extend([fact("lease", &id), fact("granted TTL", &format!("{ttl} s"))]);
@@ -150,7 +150,7 @@ impl<'a> Cards<'a> {
         Some(self.world.etcd().client_place(self.observed.grantee(lease)?).into())
     }
 
-    /// The members that have this key at another revision, or not at all.
+    /// Describes the members that have this key at another revision, or not at all.
     fn differences(&self, key: &Bytes) -> String {
         let revision = |store: &Store| store.get(key).map(|kv| kv.mod_revision);
         let others = self.others.iter().filter(|(_, it)| revision(it) != revision(self.store));

@@ -12,14 +12,14 @@ use crate::depict;
 use crate::nodes::Nodes;
 use crate::observed::Observed;
 
-/// A watch stream, or events on their way to a client.
+/// An arrow for a watch stream, or for a batch of events in flight on it.
 pub(super) struct Arrow<'a> {
-    /// The place of the client among the clients.
+    /// The index of the client.
     client: u8,
     member: String,
     pub(super) keys: KeyRange,
     pub(super) events: &'a [Event],
-    /// When the events left, and when they arrive.
+    /// The send and delivery times of the events.
     flight: Option<(u64, u64)>,
 }
 

@@ -1,4 +1,4 @@
-//! The rows of the key tree: which there are, in which order, and under which prefix.
+//! The structure of the key tree: its rows, their order and their nesting.
 
 use std::collections::BTreeMap;
 
@@ -7,7 +7,7 @@ use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, LeaseId, Revision, Store
 use super::clients::Arrow;
 use crate::words;
 
-/// The subject of a row.
+/// What a row shows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Subject {
     Prefix(Bytes),
@@ -27,7 +27,7 @@ impl Subject {
         }
     }
 
-    /// The prefixes that it could stand under, the longest first.
+    /// The candidate parent prefixes, longest first.
     fn prefixes(&self) -> impl Iterator<Item = Self> {
         let (bytes, lengths): (&[u8], _) = match self {
             Self::Prefix(prefix) => (prefix, 0..prefix.len()),
@@ -40,19 +40,19 @@ impl Subject {
 
 pub(super) struct Row {
     pub(super) subject: Subject,
-    /// The place of its parent.
+    /// The index of the parent row.
     pub(super) parent: Option<u32>,
     /// The event that deleted this key, if it is still shown.
     pub(super) deletion: Option<Event>,
 }
 
-/// Rows with each parent before its children.
+/// The rows in depth-first order.
 pub(super) struct Outline(Vec<Row>);
 
-/// The place in time of what has never been created.
+/// The create revision of an item that does not exist, which sorts it last.
 const NEVER: Revision = Revision::MAX;
 
-/// The subjects to show, each with the revision of its creation.
+/// The items to show, each with its create revision.
 #[derive(Default)]
 struct Subjects(BTreeMap<Subject, Revision>);
 
@@ -71,8 +71,8 @@ impl Subjects {
 }
 
 impl Outline {
-    /// The keys of a store, those that only `others` have, those that were just deleted, and
-    /// whatever is watched.
+    /// Lists the keys of `store`, keys that only `others` have, recently deleted keys, and watched
+    /// ranges.
     pub(super) fn new<'a>(
         store: &'a Store,
         others: impl Iterator<Item = &'a Store>,

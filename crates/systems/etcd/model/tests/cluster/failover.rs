@@ -1,7 +1,7 @@
-//! Failover times agree with those of three real etcd 3.4.16 members, 200 samples for each setting.
+//! Compares failover times with those of a real three-member etcd 3.4.16 (200 samples per setting).
 //!
-//! The method is that of the measurement: wait for a leader, then 2 s and a random 0 to 300 ms; kill
-//! it; stop the clock when a survivor wins; restart the killed member.
+//! The method matches the measurement: wait for a leader, then 2 s plus a random 0 to 300 ms; kill
+//! the leader; stop the clock when a survivor wins; restart the killed member.
 
 use etcd::{MemberNote, Note};
 use lab::kit::{Cluster, notes};
@@ -11,7 +11,7 @@ use verify::{Rng, Subject};
 
 const SAMPLES: usize = 2_000;
 
-/// Plays until `until`, or until a member wins an election.
+/// Runs until a member wins an election, or until the time `until`.
 fn next_winner(world: &mut World<Cluster>, until: Micros) -> Option<NodeId> {
     while let Some(step) = world.next_due().filter(|step| step.at <= until) {
         let mut events = Vec::new();
@@ -50,7 +50,7 @@ fn failovers(pre_vote: &str) -> Vec<u64> {
     samples
 }
 
-/// Returns the share of failovers above 2 s, in thousandths.
+/// Checks that median and p90 are within 10%. Returns the share of failovers above 2 s, in ‰.
 fn compare(pre_vote: &str, real_median: u64, real_p90: u64) -> usize {
     let samples = failovers(pre_vote);
     let (median, p90) = (samples[SAMPLES / 2], samples[SAMPLES * 9 / 10]);

@@ -1,4 +1,4 @@
-//! Under a lasting fault, steps grow linearly, and requests do not pile up.
+//! Under a permanent fault, the step count grows linearly and requests do not accumulate.
 
 use super::Test;
 
@@ -20,7 +20,7 @@ fn a_run_ten_times_as_long_has_at_most_twelve_times_the_steps() {
     }
 }
 
-/// Nothing compacts the history. The flapping member also installs one snapshot after another.
+/// The history is never compacted here, and a flapping member installs snapshots repeatedly.
 #[test]
 fn snapshots_allocate_linearly() {
     for action in ["c1 put a 1", "flap s3 off 2s on 1s"] {

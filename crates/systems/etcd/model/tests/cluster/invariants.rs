@@ -1,5 +1,5 @@
-//! A violation is expected exactly if an assumption is broken. The injected bugs, which
-//! `docs/results/bugs/etcd.md` lists, cause the unexpected ones.
+//! A violation is marked as expected only if the run breaks an assumption. Unexpected violations
+//! come from the injected bugs, which `docs/results/bugs/etcd.md` lists.
 
 use super::Test;
 

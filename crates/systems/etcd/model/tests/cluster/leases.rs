@@ -1,4 +1,4 @@
-//! The countdown of leases: expiry, renewal, leader changes and checkpoints.
+//! Leases: expiry, renewal, leader changes and checkpoints.
 
 use etcd::Response;
 
@@ -11,7 +11,7 @@ fn with_lease(settings: &str, ttl: u64) -> Test {
     test
 }
 
-/// The remaining and the granted seconds.
+/// The remaining and the granted TTL, in seconds.
 fn time_to_live(test: &mut Test) -> (u64, u64) {
     let result = test.act("c3 lease timetolive 2").result();
     let Some(Ok(Response::LeaseTimeToLive(Some(lease)))) = result else { panic!("{result:?}") };

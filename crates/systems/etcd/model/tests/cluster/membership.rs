@@ -60,7 +60,7 @@ fn health_interval_is_configurable() {
     assert!(succeeds(&mut Test::new("spare=1 health-interval=100ms"), ADD));
 }
 
-/// Followers do not hear each other, which must not count as a broken connection.
+/// Followers exchange no messages, which must not count as a broken connection.
 #[test]
 fn add_accepted_after_leader_change() {
     let mut test = stable("spare=1");

@@ -1,4 +1,4 @@
-//! Members that come back, with or without their data. The outcomes are those of etcd 3.4.23.
+//! Members that restart with or without their data. The outcomes match etcd 3.4.23.
 
 use etcd::{Failure, Response, WatchResponse};
 use protocol::NodeId;
@@ -77,7 +77,7 @@ fn member_without_data_exits() {
     }
 }
 
-/// A snapshot can arrive before the first heartbeat, and then restores all that was lost.
+/// A snapshot can arrive before the first heartbeat, and then restores the lost data.
 #[test]
 fn member_without_data_never_stays_behind() {
     for down_ms in (0..1_000).step_by(130) {

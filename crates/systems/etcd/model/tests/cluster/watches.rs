@@ -1,4 +1,4 @@
-//! Watches: resumption, compaction, and the need for a leader.
+//! Watches: resumption, compaction and `require-leader`.
 
 use etcd::WatchResponse;
 use mvcc::{Event, Revision};

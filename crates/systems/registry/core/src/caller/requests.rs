@@ -10,12 +10,12 @@ use crate::message::{Message, Status};
 use crate::node::{Node, Output};
 use crate::note::{CallerNote, Failure};
 
-/// An attempt that waits for a response.
+/// An attempt of a request that is awaiting its response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Attempt {
-    /// The number of its request, as in [`Output`].
+    /// The request number, as in [`Output`].
     pub request: u64,
-    /// Its own number, as in [`Message::Request`].
+    /// The attempt number, as in [`Message::Request`].
     pub number: u64,
     /// The instance.
     pub to: NodeId,
@@ -23,8 +23,8 @@ pub struct Attempt {
     pub failed: NodeSet,
 }
 
-/// Draws a node. A core has no random numbers, so the draw is a hash of `salt`, which includes a
-/// time and thereby depends on the seed of the run.
+/// Picks a node pseudo-randomly. Cores have no RNG, so this hashes `salt`, which includes a
+/// timestamp and therefore depends on the run's seed.
 pub(crate) fn draw(nodes: NodeSet, salt: impl Canonical) -> Option<NodeId> {
     let mut digest = Digest::default();
     salt.canonical(&mut digest);
@@ -33,12 +33,12 @@ pub(crate) fn draw(nodes: NodeSet, salt: impl Canonical) -> Option<NodeId> {
 }
 
 impl Caller {
-    /// The attempts that wait for a response, oldest first.
+    /// The attempts in flight, oldest first.
     pub fn attempts(&self) -> impl Iterator<Item = &Attempt> {
         self.attempts.iter()
     }
 
-    /// The instances that it has ejected.
+    /// The currently ejected instances.
     pub fn ejected(&self) -> NodeSet {
         self.ejected.iter().copied().collect()
     }
@@ -133,7 +133,7 @@ impl Caller {
         let mut candidates = if admitted.is_empty() { untried } else { admitted };
         let salt = (self.id, now, self.serial);
         match self.config.balancing {
-            // Retries do not move the rotation on, which would skew the load.
+            // Retries do not advance the rotation, which would skew the load.
             Balancing::RoundRobin => {
                 let after = candidates.iter().find(|it| Some(*it) > self.last_choice);
                 let choice = after.or_else(|| candidates.first())?;

@@ -1,4 +1,4 @@
-//! A caller's client of the registry, for any backend.
+//! A caller's registry client, which dispatches to the configured backend.
 
 use std::rc::Rc;
 
@@ -35,7 +35,7 @@ impl Resolver {
         }
     }
 
-    /// Asks for the list, unless a query or a watch is in progress.
+    /// Requests the list, unless a query or a watch is in progress.
     pub(super) fn refresh(&mut self, now: Now, out: &mut impl Effects<Node>) {
         match self {
             Self::Http(it) => it.refresh(out),

@@ -37,7 +37,7 @@ pub(super) fn register(
     mvcc::Request::Txn(Txn { compare: vec![is_outdated], success: Vec::new(), failure: vec![put] })
 }
 
-/// The registration in a key.
+/// Decodes the registration stored in a key.
 pub(super) fn decode(config: &Config, kv: &KeyValue) -> Option<Endpoint> {
     let (_, number) = str::from_utf8(&kv.key).ok()?.rsplit_once('/')?;
     let instance = NodeId(config.servers + number.parse::<u8>().ok()? - 1);
@@ -54,7 +54,8 @@ pub(super) fn decode(config: &Config, kv: &KeyValue) -> Option<Endpoint> {
     Some(Endpoint { registration, health: Health::Passing })
 }
 
-/// The instances of a service among these keys. A prefix also matches a service such as `orders/v2`.
+/// The instances of a service among these keys. They are filtered, because the prefix of `orders`
+/// also matches a service such as `orders/v2`.
 pub(super) fn listing(
     config: &Config,
     service: Service,

@@ -35,17 +35,17 @@ impl Member {
         }
     }
 
-    /// The member itself, with its Raft server and its store.
+    /// The embedded etcd member.
     pub const fn etcd(&self) -> &etcd::Member {
         &self.etcd
     }
 
-    /// Whether it serves stale reads: see [`Config::read_guard`].
+    /// Whether the member is ready to serve stale reads: see [`Config::read_guard`].
     pub const fn is_ready(&self) -> bool {
         self.is_ready
     }
 
-    /// The instances of a service at a revision. None if its store has not reached that.
+    /// The instances of a service at a revision; `None` if the store has not reached it.
     pub fn listing_at(&self, service: Service, revision: Revision) -> Option<Listing> {
         let range = Range { revision, ..Range::new(keys::of_service(&self.config, service)) };
         let Ok(Response::Range(found)) = self.etcd.store().read(&mvcc::Request::Range(range))
@@ -93,7 +93,7 @@ impl Member {
         }
     }
 
-    /// Keeps what matters to a registry.
+    /// Translates the etcd notes that are relevant to a registry.
     fn translate(&self, note: &MemberNote) -> Option<Note> {
         let holder = |lease| self.table.iter().find(|(_, it)| it.1 == lease).map(|(id, _)| id);
         Some(if let MemberNote::Raft(note) = note {
@@ -133,7 +133,7 @@ impl Member {
     }
 }
 
-/// Whether the instance itself revoked a lease in these entries. Otherwise the leader did.
+/// Whether these entries contain a revocation by the instance itself, rather than by the leader.
 fn has_deregistered(instance: NodeId, applied: &[etcd::Applied]) -> bool {
     applied.iter().filter_map(|it| it.entry.op.as_deref()).any(|Proposal { origin, request }| {
         matches!(origin, Origin::Client(caller) if caller.client == instance)

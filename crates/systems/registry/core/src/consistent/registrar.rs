@@ -1,4 +1,5 @@
-//! Keeps an instance registered in etcd: it is granted a lease, puts its key under it, and renews it.
+//! Keeps an instance registered in etcd: it obtains a lease, attaches its key, and renews the
+//! lease.
 
 use std::rc::Rc;
 
@@ -12,7 +13,7 @@ use crate::listing::{Incarnation, Registration};
 use crate::node::Node;
 use crate::note::InstanceNote;
 
-/// What an instance knows about its key. Each state has one call that leads on.
+/// The state of the registration. Each state determines the next call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum State {
     NoLease,
@@ -30,7 +31,7 @@ pub(crate) struct Registrar {
     connection: Connection,
     state: State,
     calls: u64,
-    /// The call that it waits for.
+    /// The call in flight.
     pending: Option<CallId>,
 }
 
@@ -61,7 +62,8 @@ impl Registrar {
         }
     }
 
-    /// A put that is still in flight either fails or is undone by the revocation.
+    /// Revokes the lease. A put that is still in flight either fails or is undone by the
+    /// revocation.
     pub(crate) fn deregister(&mut self, now: Now, out: &mut impl Effects<Node>) {
         self.pending = None;
         self.state = match self.state {
@@ -84,7 +86,7 @@ impl Registrar {
         }
     }
 
-    /// Every call is safe to repeat: a second grant only leaves an unused lease, which expires.
+    /// Failed calls are retried: a duplicate grant only leaves an unused lease, which expires.
     fn completed(
         &mut self,
         now: Now,

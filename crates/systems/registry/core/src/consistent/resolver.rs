@@ -1,5 +1,5 @@
-//! Keeps a caller's list up to date from etcd: it reads the keys of its service, and either reads
-//! them again at each poll or watches them from the next revision on.
+//! Keeps a caller's list up to date from etcd. It reads the keys of its service, then either
+//! rereads them at each poll or watches them from the next revision.
 
 use std::rc::Rc;
 
@@ -13,14 +13,14 @@ use crate::config::{Config, Discovery, Service};
 use crate::node::{Node, Timer};
 use crate::note::CallerNote;
 
-/// The read and the watch of its own service. Lookups from the console count up from here.
+/// The ID for reading and watching the caller's service. Console lookups use higher IDs.
 const LIST: CallId = CallId(0);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum State {
     Idle,
     Reading,
-    /// With the keys as of the last event.
+    /// Watching, with the keys as of the last event.
     Watching(Vec<KeyValue>),
 }
 
@@ -31,7 +31,7 @@ pub(crate) struct Resolver {
     service: Service,
     connection: Connection,
     state: State,
-    /// The last lookup from the console.
+    /// The last console lookup.
     lookup: (CallId, Service),
 }
 
@@ -70,7 +70,7 @@ impl Resolver {
         out: &mut impl Effects<Node>,
     ) -> Vec<Resolved> {
         if input == Input::Timer(Timer::RegistryTimeout) {
-            // The watch has not even reported progress, so it starts again with a read.
+            // The watch has not even reported progress, so restart it with a fresh read.
             out.note(CallerNote::RegistryUnavailable(self.server()).into());
             self.connection.command(now, ClientCommand::CancelWatch(LIST), out);
             self.read_list(now, out);

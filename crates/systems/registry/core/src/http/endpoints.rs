@@ -1,10 +1,10 @@
-//! The registry server that an instance or a caller talks to.
+//! Server selection and failover for instances and callers.
 
 use protocol::NodeId;
 
 use crate::config::Config;
 
-/// A client keeps its server until that fails, and then tries each other one once.
+/// A client keeps its server until it fails, and then tries each of the others once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Endpoints {
     pub(super) current: NodeId,
@@ -21,7 +21,8 @@ impl Endpoints {
         self.failures = 0;
     }
 
-    /// Moves on to the next server. Returns whether to try it at once: false after all have failed.
+    /// Switches to the next server. Returns whether to retry immediately: false once all have
+    /// failed.
     pub(super) const fn fail_over(&mut self) -> bool {
         self.current = NodeId((self.current.0 + 1) % self.servers);
         self.failures = (self.failures + 1) % self.servers;

@@ -20,7 +20,7 @@ pub(crate) struct Registrar {
     is_registered: bool,
     /// False only with [`Flaw::NoReregistration`].
     registers_again: bool,
-    /// The update that waits for a reply.
+    /// The update in flight.
     pending: Option<Operation>,
 }
 

@@ -21,9 +21,9 @@ pub(crate) struct Resolver {
     endpoints: Endpoints,
     /// The number of the last query.
     serial: u64,
-    /// The query for the list that waits for a reply.
+    /// The list query in flight.
     pending: Option<u64>,
-    /// The lookup from the console that waits for a reply.
+    /// The console lookup in flight.
     lookup: Option<u64>,
 }
 
@@ -87,7 +87,7 @@ impl Resolver {
         Some(Resolved::List(from, listing.filter(|it| it.service == self.service)?))
     }
 
-    /// After a failure it starts without an index, which means nothing to another server.
+    /// Sends the next query. After a failover it omits the index, which is specific to a server.
     fn continue_after(
         &mut self,
         listing: Option<&Listing>,

@@ -1,4 +1,4 @@
-//! An instance's client of the registry, for any backend.
+//! An instance's registry client, which dispatches to the configured backend.
 
 use std::rc::Rc;
 
@@ -42,7 +42,7 @@ impl Registrar {
         }
     }
 
-    /// Sends a heartbeat, or registers if that is still to be done.
+    /// Sends a heartbeat, or registers if the instance is not yet registered.
     pub(super) fn renew(&mut self, now: Now, out: &mut impl Effects<Node>) {
         match self {
             Self::Http(it) => it.renew(out),

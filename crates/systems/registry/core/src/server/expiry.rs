@@ -1,5 +1,5 @@
 //! The scan for expired leases. The single server marks an instance critical and removes it later.
-//! A peer evicts at once, within the limits of Eureka's `AbstractInstanceRegistry.evict`.
+//! A peer evicts immediately, within the limits of Eureka's `AbstractInstanceRegistry.evict`.
 
 use protocol::{Effects, Micros, NodeSet, Now, Span};
 
@@ -12,11 +12,11 @@ use crate::note::{Cause, Removal, ServerNote};
 /// The heartbeats that a peer received in the last [`Config::renewal_window`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Renewals {
-    /// How many arrived, directly or from other peers.
+    /// The number received, directly or through other peers.
     pub received: u64,
-    /// How many the registered instances should send.
+    /// The number that the registered instances should send.
     pub expected: u64,
-    /// With self-preservation, eviction needs more than this many.
+    /// With self-preservation, eviction requires more than this number.
     pub threshold: u64,
 }
 
@@ -37,7 +37,7 @@ impl Preservation {
 }
 
 impl Server {
-    /// The heartbeats of the last window. None until the first has ended, and on the single server.
+    /// The heartbeats of the last window. `None` during the first window, and on the single server.
     pub fn renewals(&self) -> Option<Renewals> {
         let (config, registered) = (&self.config, self.entries.len() as u64);
         Some(Renewals {

@@ -9,7 +9,7 @@ use crate::message::Message;
 use crate::node::{Node, Timer};
 use crate::note::ServerNote;
 
-/// A query. With an index, it waits until the server's index differs.
+/// A query. With an index it is a blocking query, which waits until the server's index differs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Watch {
     pub(super) caller: NodeId,
@@ -26,12 +26,12 @@ impl Server {
         Listing { service, index: self.index(service), endpoints }
     }
 
-    /// What a query would return now: the response cache, or else the current instances.
+    /// The list that a query would return now: the response cache, or else the current instances.
     pub fn served(&self, service: Service) -> Listing {
         self.cache.get(service).cloned().unwrap_or_else(|| self.listing(service))
     }
 
-    /// The callers whose watches wait for a change, each with its service.
+    /// The callers with a pending blocking query, each with its service.
     pub fn watchers(&self) -> impl Iterator<Item = (NodeId, Service)> {
         self.watches.iter().map(|watch| (watch.caller, watch.service))
     }

@@ -1,4 +1,4 @@
-//! The settings, as rows of the form.
+//! The definitions of the settings.
 
 use lab::kit::{SettingSpec, Values};
 
@@ -9,7 +9,7 @@ const SWITCH: Values = Values::Choice(&[("off", "Off"), ("on", "On")]);
 const DURATION: Values = Values::Duration(10_000, 600_000_000);
 const DURATION_OR_OFF: Values = Values::DurationOr("off", 10_000, 600_000_000);
 
-/// All settings, in the order of the form.
+/// All settings, in the order of the settings form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "backend",

@@ -1,4 +1,4 @@
-//! One run of `etcdctl`: its requests, and what it has printed.
+//! One invocation of `etcdctl`: its requests and its output so far.
 
 use std::rc::Rc;
 
@@ -14,23 +14,23 @@ use crate::app::{AppNote, Ending, Milestone};
 use crate::client::{Call, CallId, Client, ClientCommand, ClientOutput};
 use crate::node::Node;
 
-/// A command that goes on printing keeps this many bytes of its earlier output.
+/// The bytes of earlier output that a long-running command retains.
 const OUTPUT_MAX: usize = 4_096;
 
-/// What a command waits for.
+/// What a job is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Task {
     Poll(Poll),
     Call(CallId),
-    /// A watch, and the revision of its member as far as it is known.
+    /// A watch, with the last known revision of its member.
     Watch(CallId, Revision),
     KeepAlive(LeaseId),
-    /// The contender or the observer.
+    /// The lock, election or observer recipe that implements the command.
     Recipe,
     Done,
 }
 
-/// A command and its output.
+/// A running or finished command, and its output.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Exchange {
     line: Rc<Line>,
@@ -44,17 +44,17 @@ impl Exchange {
         &self.line
     }
 
-    /// Its output so far.
+    /// The output so far.
     pub fn printed(&self) -> &Printed {
         &self.printed
     }
 
-    /// Whether it may print more.
+    /// Whether the command is still running.
     pub fn is_running(&self) -> bool {
         self.task != Task::Done
     }
 
-    /// Whether it waits for a reply, which comes or times out. Others run until interrupted.
+    /// Whether the command awaits a reply or its timeout. Other commands run until interrupted.
     pub const fn awaits_reply(&self) -> bool {
         matches!(self.task, Task::Poll(_) | Task::Call(_))
     }
@@ -225,7 +225,7 @@ impl Exchange {
         self.show(*header, &reply, cx);
     }
 
-    /// `lock` and `elect` read their key once they hold it, and print it.
+    /// `lock` and `elect` read and print their key once they have acquired it.
     pub(super) fn take_milestone(
         &mut self,
         milestone: &Milestone,
@@ -259,7 +259,7 @@ impl Exchange {
     }
 }
 
-/// A simulated watch stream does not carry the term, which is printed as absent.
+/// The header of a watch response. Simulated streams do not carry the term, so it is omitted.
 fn stream_header(member: Option<NodeId>, revision: Revision) -> etcdctl::Header {
     let member_id = member.map_or(0, line::member_id);
     etcdctl::Header { cluster_id: line::CLUSTER_ID, member_id, revision, raft_term: 0 }

@@ -1,4 +1,4 @@
-//! An `etcdctl` command with its addresses resolved, and the cluster as `etcdctl` names it.
+//! An `etcdctl` command line with resolved endpoints, and the IDs and URLs of members.
 //!
 //! The member `s2` has the id 2, serves clients at `s2:2379` and peers at `http://s2:2380`.
 
@@ -15,14 +15,14 @@ use crate::client::ClientCommand;
 use crate::config::Config;
 use crate::node::Node;
 
-/// The id of a real cluster with etcd's default settings.
+/// The cluster ID of a real cluster with etcd's default settings.
 pub(super) const CLUSTER_ID: u64 = 0xcdf8_1819_4e3a_8c32;
 
-/// A command for the console.
+/// A parsed console command with resolved endpoints.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Line {
     pub(super) invocation: Invocation,
-    /// The members that `--endpoints` names.
+    /// The members selected by `--endpoints`.
     pub(super) endpoints: Vec<NodeId>,
 }
 
@@ -33,7 +33,7 @@ impl fmt::Display for Line {
 }
 
 impl Line {
-    /// Resolves the addresses in a command. The error says which ones exist.
+    /// Resolves the addresses in a command. The error message lists the valid ones.
     pub fn new(config: &Config, invocation: Invocation) -> Result<Self, String> {
         let resolve = |address: &String| {
             member_named(config, &etcdctl::member_name(address)).ok_or_else(|| {
@@ -62,7 +62,7 @@ impl Line {
         &self.invocation.command
     }
 
-    /// The bid that `lock` or `elect` makes.
+    /// The request that a `lock` or `elect` command makes.
     pub(in crate::app) fn contest(&self) -> Option<Contest> {
         let (purpose, name, value, ttl) = if let Command::Lock { name, ttl } = self.command() {
             (Purpose::Lock, name, Bytes::default(), ttl)
@@ -79,12 +79,12 @@ impl Line {
         if let Command::Observe(election) = self.command() { Some(election) } else { None }
     }
 
-    /// Moves the client to the first endpoint, for a command that makes many calls.
+    /// Connects the client to the first endpoint, for a command that makes several calls.
     pub(in crate::app) fn connect(&self, cx: &mut Context<'_, impl Effects<Node>>) {
         self.endpoints.first().into_iter().for_each(|it| cx.command(ClientCommand::Connect(*it)));
     }
 
-    /// The first request of the command. The error is etcd's, for an id that no server has.
+    /// The first request of the command, or etcd's error for an unknown member ID.
     pub(super) fn request(&self, config: &Config) -> Result<Request, Error> {
         let member = |id: u64| config.member.ids().iter().find(|it| member_id(*it) == id);
         let known = |id| member(id).ok_or(Error::MemberNotFound);
@@ -118,7 +118,7 @@ impl Line {
         })
     }
 
-    /// How the output names a member: as `--endpoints` did, or else by its address.
+    /// The address to print for a member: as typed in `--endpoints`, or else its default address.
     pub(super) fn endpoint(&self, member: NodeId) -> String {
         use Command::{EndpointHealth, EndpointStatus};
         if let EndpointStatus { cluster: true } | EndpointHealth { cluster: true } = self.command()

@@ -1,4 +1,5 @@
-//! Asks several members at once: for their status or health, for the leader, or for one that is up.
+//! Probes several members in parallel: for status or health, or to find the leader or a live
+//! member.
 
 use std::rc::Rc;
 
@@ -15,7 +16,7 @@ use crate::node::Node;
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Poll {
     started: Micros,
-    /// Each member with its call, and the answer once there is one.
+    /// Each probed member with its call, and the result once it arrives.
     asked: Vec<(NodeId, CallId, Option<Answer>)>,
 }
 
@@ -25,14 +26,14 @@ struct Answer {
     took: Micros,
 }
 
-/// How the command goes on.
+/// The next step of the command: send its request to a member, or print and finish.
 pub(super) enum Verdict {
     Send(NodeId),
     Print(Printed),
 }
 
 impl Poll {
-    /// The poll with which a command begins, if it needs one.
+    /// Starts the probe that must precede the command, if it needs one.
     pub(super) fn before(line: &Line, cx: &mut Context<'_, impl Effects<Node>>) -> Option<Self> {
         use Command::{EndpointHealth, EndpointStatus, MoveLeader};
         let config = cx.config;

@@ -1,4 +1,4 @@
-//! What a contender does as the holder: it works, proclaims, writes to the storage node, and ends.
+//! The holder of a lock or election: working, proclaiming, writing to storage, and releasing.
 
 use fenced_storage::{Outcome, Write};
 use mvcc::{Bytes, Compare, DeleteRange, KeyRange, Op, Put, Request, Response, Txn};
@@ -64,7 +64,7 @@ impl Contender {
         }
     }
 
-    /// Writes without asking etcd again: the lease could just as well expire after that check.
+    /// Writes to storage without rechecking the lease, which could expire right after any check.
     pub(in crate::app) fn write(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         let (Some(fence), Some(storage)) = (self.revision, cx.config.storage_id()) else { return };
         self.phase = Phase::Writing { is_last: false };
