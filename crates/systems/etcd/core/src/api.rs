@@ -35,15 +35,15 @@ pub enum Request {
 
 impl Request {
     /// The lease ID with which a grant lets the cluster assign one.
-    pub const ANY_LEASE: LeaseId = LeaseId(0);
+    pub const AUTO_LEASE_ID: LeaseId = LeaseId(0);
 
     /// Grants a lease with this TTL in seconds.
     pub const fn grant(ttl: u64) -> Self {
-        Self::Store(mvcc::Request::LeaseGrant { id: Self::ANY_LEASE, ttl })
+        Self::Store(mvcc::Request::LeaseGrant { id: Self::AUTO_LEASE_ID, ttl })
     }
 
     /// Whether the request is safe to retry even if an earlier attempt took effect.
-    pub fn is_repeatable(&self) -> bool {
+    pub fn is_idempotent(&self) -> bool {
         match self {
             Self::Store(request) => request.is_read_only(),
             Self::LeaseKeepAlive(_)
@@ -155,7 +155,7 @@ impl Failure {
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Etcd(error) => error.text(),
+            Self::Etcd(error) => error.message(),
             Self::DeadlineExceeded => "context deadline exceeded",
             Self::Unavailable => "rpc error: code = Unavailable desc = transport is closing",
         })

@@ -23,18 +23,18 @@ use protocol::{Effects, Input, Nested, NodeId, Now, Process, Span};
 pub use action::Action;
 pub use cache::Cache;
 pub use config::{AppConfig, Form, Recipe};
-pub use console::{Exchange, Line};
-pub use contender::{Contender, Contest, Phase, Purpose};
-pub use note::{AppNote, Ending, Milestone};
+pub use console::{ConsoleJob, ConsoleLine};
+pub use contender::{AcquireRequest, Contender, ContenderPhase, Primitive};
+pub use note::{AppNote, EndReason, Milestone};
 pub use registration::Registration;
 
-use self::cache::Subject;
+use self::cache::CacheKind;
 use self::console::Console;
 use self::context::{Context, Signal};
 use crate::client::{Client, ClientCommand, ClientOutput};
 use crate::config::Config;
 use crate::message::Message;
-use crate::node::{Node, Output, Timer, narrow};
+use crate::node::{Node, Output, Timer, nested_input};
 
 /// A timer of the recipes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -55,11 +55,11 @@ pub struct App {
     config: Rc<Config>,
     id: NodeId,
     client: Client,
-    calls: u64,
+    last_call_id: u64,
     console: Console,
     queue: std::collections::VecDeque<Rc<Action>>,
     contender: Option<Contender>,
-    ending: Option<Ending>,
+    end_reason: Option<EndReason>,
     observer: Option<Cache>,
     registration: Option<Registration>,
     discovery: Option<Cache>,
@@ -72,11 +72,11 @@ impl App {
             config: Rc::new(config.clone()),
             id,
             client: Client::boot(Rc::clone(&config.client), id, first, incarnation),
-            calls: 0,
+            last_call_id: 0,
             console: Console::default(),
             queue: std::collections::VecDeque::new(),
             contender: None,
-            ending: None,
+            end_reason: None,
             observer: None,
             registration: None,
             discovery: None,
@@ -94,8 +94,8 @@ impl App {
     }
 
     /// Why the last attempt ended. It is cleared when the next one starts.
-    pub const fn ending(&self) -> Option<Ending> {
-        self.ending
+    pub const fn end_reason(&self) -> Option<EndReason> {
+        self.end_reason
     }
 
     /// The cached keys of the observed election. [`Cache::oldest`] is the leader.
@@ -114,53 +114,54 @@ impl App {
     }
 
     /// The most recent `etcdctl` commands, oldest first.
-    pub fn console(&self) -> impl DoubleEndedIterator<Item = &Exchange> {
-        self.console.exchanges()
+    pub fn console(&self) -> impl DoubleEndedIterator<Item = &ConsoleJob> {
+        self.console.jobs()
     }
 
     pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
         let config = Rc::clone(&self.config);
-        let mut cx = Context::new(&config, self.id, now.monotonic, self.calls, out);
+        let mut cx = Context::new(&config, self.id, now.monotonic, self.last_call_id, out);
         let input = match input {
             Input::Command(action) => {
-                if self.refusal(&action).is_none() {
+                if self.rejection_reason(&action).is_none() {
                     if action == Action::Interrupt {
                         self.queue.clear();
                     }
-                    self.act(action, &mut cx);
+                    self.execute(action, &mut cx);
                 }
                 None
             }
             Input::Timer(Timer::App(timer)) => {
-                self.take_timer(timer, &mut cx);
+                self.on_timer(timer, &mut cx);
                 None
             }
-            Input::Message { message: Message::Written(write, outcome), .. } => {
-                self.contender.iter_mut().for_each(|it| it.take_written(write, outcome, &mut cx));
+            Input::Message { message: Message::WriteReply(write, outcome), .. } => {
+                self.contender.iter_mut().for_each(|it| it.on_write_reply(write, outcome, &mut cx));
                 None
             }
             Input::Start => {
-                Self::start_later(&mut cx);
+                Self::schedule_start(&mut cx);
                 Some(Input::Start)
             }
             Input::Message { from, message } => {
-                self.console.take_message(&message, &self.client, &mut cx);
+                self.console.on_message(&message, &self.client, &mut cx);
                 Some(Input::Message { from, message })
             }
-            other @ (Input::Timer(_) | Input::Synced(_) | Input::Closed { .. }) => {
-                narrow(other, |timer| if let Timer::Client(it) = timer { Some(it) } else { None })
-            }
+            other @ (Input::Timer(_) | Input::Synced(_) | Input::Closed { .. }) => nested_input(
+                other,
+                |timer| if let Timer::Client(it) = timer { Some(it) } else { None },
+            ),
         };
         input.into_iter().for_each(|input| self.step_client(now, input, &mut cx));
         while let Some(signal) = cx.next_signal().or_else(|| self.run_queued(&mut cx)) {
             match signal {
                 Signal::Command(command) => self.step_client(now, Input::Command(command), &mut cx),
-                Signal::Milestone(milestone) => self.take_milestone(&milestone, &mut cx),
+                Signal::Contender(event) => self.on_contender_event(&event, &mut cx),
                 Signal::Leader(revision, kv) => self.console.show_leader(revision, kv, &mut cx),
             }
         }
         self.contender.take_if(|contender| contender.is_finished());
-        self.calls = cx.calls();
+        self.last_call_id = cx.last_call_id();
     }
 
     fn step_client(
@@ -173,95 +174,100 @@ impl App {
         self.client.step(now, input, &mut inner);
         for output in inner.into_outputs() {
             cx.out.output(Output::Client(output.clone()));
-            self.take_output(&output, cx);
+            self.on_output(&output, cx);
         }
     }
 
-    fn take_output(&mut self, output: &ClientOutput, cx: &mut Context<'_, impl Effects<Node>>) {
-        self.contender.iter_mut().for_each(|it| it.take(output, cx));
-        self.registration.iter_mut().for_each(|it| it.take(output, cx));
-        self.observer.iter_mut().chain(&mut self.discovery).for_each(|it| it.take(output, cx));
-        self.console.take(output, &self.client, cx);
+    fn on_output(&mut self, output: &ClientOutput, cx: &mut Context<'_, impl Effects<Node>>) {
+        self.contender.iter_mut().for_each(|it| it.on_output(output, cx));
+        self.registration.iter_mut().for_each(|it| it.on_output(output, cx));
+        self.observer.iter_mut().chain(&mut self.discovery).for_each(|it| it.on_output(output, cx));
+        self.console.on_output(output, &self.client, cx);
     }
 
-    fn take_milestone(&mut self, milestone: &Milestone, cx: &mut Context<'_, impl Effects<Node>>) {
-        match milestone {
-            Milestone::Requested => self.ending = None,
+    fn on_contender_event(&mut self, event: &Milestone, cx: &mut Context<'_, impl Effects<Node>>) {
+        match event {
+            Milestone::Requested => self.end_reason = None,
             Milestone::Acquired { .. } => {}
-            Milestone::Ended(ending) => {
-                self.ending = Some(*ending);
+            Milestone::Ended(end_reason) => {
+                self.end_reason = Some(*end_reason);
                 if cx.app().recipe != Some(Recipe::Discovery) {
-                    Self::start_later(cx);
+                    Self::schedule_start(cx);
                 }
             }
         }
-        self.console.take_milestone(milestone, cx);
+        self.console.on_contender_event(event, cx);
     }
 
-    fn start_later(cx: &mut Context<'_, impl Effects<Node>>) {
-        let AppConfig { recipe, think, .. } = *cx.app();
+    fn schedule_start(cx: &mut Context<'_, impl Effects<Node>>) {
+        let AppConfig { recipe, start_delay, .. } = *cx.app();
         if recipe.is_some() {
-            let max = protocol::Micros(2 * think.0);
-            cx.out.set_timer(Timer::App(AppTimer::Start), Span { min: think, max });
+            let max = protocol::Micros(2 * start_delay.0);
+            cx.out.set_timer(Timer::App(AppTimer::Start), Span { min: start_delay, max });
         }
     }
 
-    fn take_timer(&mut self, timer: AppTimer, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn on_timer(&mut self, timer: AppTimer, cx: &mut Context<'_, impl Effects<Node>>) {
         if timer != AppTimer::Start {
-            return self.contender.iter_mut().for_each(|it| it.take_timer(timer, cx));
+            return self.contender.iter_mut().for_each(|it| it.on_timer(timer, cx));
         }
         let action = match cx.app().recipe {
             None => return,
             Some(Recipe::Lock) => Action::Acquire,
             Some(Recipe::Election) => Action::Campaign,
-            Some(Recipe::Discovery) if self.config.client_place(self.id) == 0 => {
+            Some(Recipe::Discovery) if self.config.client_index(self.id) == 0 => {
                 Action::Discover(AppConfig::SERVICES.into())
             }
             Some(Recipe::Discovery) => Action::Register(None),
         };
-        if self.refusal(&action).is_none() {
-            self.act(action, cx);
-        } else if self.contender.as_ref().is_some_and(|it| *it.phase() == Phase::Releasing) {
-            Self::start_later(cx);
+        if self.rejection_reason(&action).is_none() {
+            self.execute(action, cx);
+        } else if self.contender.as_ref().is_some_and(|it| *it.phase() == ContenderPhase::Releasing)
+        {
+            Self::schedule_start(cx);
         }
     }
 
-    fn act(&mut self, action: Action, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn execute(&mut self, action: Action, cx: &mut Context<'_, impl Effects<Node>>) {
         let (name, ttl) = (cx.name(), cx.app().ttl);
-        let contest =
-            |purpose, of: &str| Contest { purpose, name: of.into(), value: name.clone(), ttl };
+        let request = |primitive, path: &str| AcquireRequest {
+            primitive,
+            name: path.into(),
+            value: name.clone(),
+            ttl,
+        };
         match action {
-            Action::Acquire => self.contend(contest(Purpose::Lock, AppConfig::LOCK), cx),
-            Action::Campaign => self.contend(contest(Purpose::Election, AppConfig::ELECTION), cx),
+            Action::Acquire => self.contend(request(Primitive::Lock, AppConfig::LOCK), cx),
+            Action::Campaign => self.contend(request(Primitive::Election, AppConfig::ELECTION), cx),
             Action::Write => self.contender.iter_mut().for_each(|it| it.write(cx)),
             Action::Proclaim(value) => {
                 self.contender.iter_mut().for_each(|it| it.proclaim(value.clone(), cx));
             }
             Action::Release => {
-                self.contender.iter_mut().for_each(|it| it.end(Ending::Released, cx));
+                self.contender.iter_mut().for_each(|it| it.end(EndReason::Released, cx));
             }
             Action::Observe => self.observe(&AppConfig::ELECTION.into(), cx),
             Action::Register(entry) => {
-                let own = || {
+                let default_entry = || {
                     (format!("{}{name}", AppConfig::SERVICES).into(), format!("{name}:80").into())
                 };
-                let (key, value) = entry.unwrap_or_else(own);
+                let (key, value) = entry.unwrap_or_else(default_entry);
                 self.registration = Some(Registration::start(key, value, cx));
             }
             Action::Deregister => self.registration.take().into_iter().for_each(|it| it.stop(cx)),
             Action::Discover(prefix) => {
                 self.discovery.take().into_iter().for_each(|it| it.stop(cx));
                 self.discovery =
-                    Some(Cache::start(Subject::Directory, KeyRange::prefix(prefix), cx));
+                    Some(Cache::start(CacheKind::Directory, KeyRange::prefix(prefix), cx));
             }
             Action::Connect(member) => cx.command(ClientCommand::Connect(member)),
             Action::Interrupt => self.interrupt(cx),
             Action::Queued(action) => self.queue.push_back(action),
             Action::Console(line) => {
-                if let Some(contest) = line.contest() {
+                if let Some(request) = line.acquire_request() {
                     line.connect(cx);
-                    self.contend(contest, cx);
-                } else if let Some(election) = line.observed() {
+                    self.contend(request, cx);
+                } else if let Some(election) = line.observed_election() {
                     line.connect(cx);
                     self.observe(election, cx);
                 }
@@ -270,19 +276,21 @@ impl App {
         }
     }
 
-    fn contend(&mut self, contest: Contest, cx: &mut Context<'_, impl Effects<Node>>) {
-        self.contender = Some(Contender::start(contest, cx));
+    fn contend(&mut self, request: AcquireRequest, cx: &mut Context<'_, impl Effects<Node>>) {
+        self.contender = Some(Contender::start(request, cx));
     }
 
     fn observe(&mut self, election: &Bytes, cx: &mut Context<'_, impl Effects<Node>>) {
-        self.observer = Some(Cache::start(Subject::Election, cx.app().form.keys(election), cx));
+        self.observer = Some(Cache::start(CacheKind::Election, cx.app().form.keys(election), cx));
     }
 
     /// Stops the newest running console command, or else the election observer or discovery.
     fn interrupt(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         let cache = match self.console.interrupt(cx) {
-            Some(line) if line.contest().is_some() => return self.act(Action::Release, cx),
-            Some(line) => self.observer.take_if(|_| line.observed().is_some()),
+            Some(line) if line.acquire_request().is_some() => {
+                return self.execute(Action::Release, cx);
+            }
+            Some(line) => self.observer.take_if(|_| line.observed_election().is_some()),
             None => self.observer.take().or_else(|| self.discovery.take()),
         };
         cache.into_iter().for_each(|it| it.stop(cx));

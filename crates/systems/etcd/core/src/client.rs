@@ -15,14 +15,14 @@ use std::rc::Rc;
 use mvcc::{KeyRange, LeaseId, Revision};
 use protocol::{Effects, Input, Micros, NodeId, Now, Process};
 
-use crate::alarm::Alarm;
 use crate::api::{Failure, Reply, Request, Watch, WatchResponse};
 use crate::config::ClientConfig;
+use crate::deadline_timer::DeadlineTimer;
 use crate::message::{Message, Serial};
 use crate::node::Record;
-use calls::OpenCall;
+use calls::PendingCall;
 use connection::Connection;
-use keep_alive::KeptLease;
+use keep_alive::KeepAlive;
 pub use watches::OpenWatch;
 pub use workload::{Mix, Workload};
 
@@ -93,7 +93,7 @@ pub enum ClientNote {
     /// A call completed.
     Completed { call: Call, result: Result<Rc<Reply>, Failure> },
     /// The client failed over to the next endpoint.
-    FailedOver { from: NodeId, to: NodeId, why: Failure },
+    FailedOver { from: NodeId, to: NodeId, reason: Failure },
     /// The client requested a watch stream from `start`; 0 means the current revision.
     Watching { keys: KeyRange, start: Revision, member: NodeId, is_resumed: bool },
     /// The client received a watch response.
@@ -125,13 +125,13 @@ pub struct Client {
     /// The last serial number used.
     serial: Serial,
     connection: Connection,
-    calls: Vec<OpenCall>,
-    timeout: Alarm,
+    calls: Vec<PendingCall>,
+    timeout: DeadlineTimer,
     watches: Vec<OpenWatch>,
-    leases: Vec<KeptLease>,
-    renewal: Alarm,
-    session: Alarm,
-    memory: workload::Memory,
+    leases: Vec<KeepAlive>,
+    renewal: DeadlineTimer,
+    session: DeadlineTimer,
+    workload: workload::WorkloadState,
 }
 
 impl Client {
@@ -141,14 +141,14 @@ impl Client {
             config,
             id,
             serial: Serial { incarnation, number: 0 },
-            connection: Connection::to(endpoint),
+            connection: Connection::new(endpoint),
             calls: Vec::new(),
-            timeout: Alarm::default(),
+            timeout: DeadlineTimer::default(),
             watches: Vec::new(),
             leases: Vec::new(),
-            renewal: Alarm::default(),
-            session: Alarm::default(),
-            memory: workload::Memory::default(),
+            renewal: DeadlineTimer::default(),
+            session: DeadlineTimer::default(),
+            workload: workload::WorkloadState::default(),
         }
     }
 
@@ -157,7 +157,7 @@ impl Client {
         self.serial
     }
 
-    fn obey(&mut self, now: Micros, command: ClientCommand, out: &mut impl Effects<Self>) {
+    fn on_command(&mut self, now: Micros, command: ClientCommand, out: &mut impl Effects<Self>) {
         match command {
             ClientCommand::Call { id, request, to } => self.call(now, id, request, to, out),
             ClientCommand::Watch { id, watch, to } => self.watch(id, watch, to, out),
@@ -165,24 +165,30 @@ impl Client {
             ClientCommand::KeepAlive { lease, ttl } => self.keep_alive(now, lease, ttl),
             ClientCommand::StopKeepAlive(lease) => self.leases.retain(|kept| kept.id != lease),
             ClientCommand::Connect(member) => {
-                self.connection = Connection::to(member);
+                self.connection = Connection::new(member);
                 self.dial(out);
             }
         }
     }
 
-    fn receive(&mut self, now: Micros, from: NodeId, it: Message, out: &mut impl Effects<Self>) {
-        if it == Message::Connected {
-            self.connected(from, out);
-        } else if let Message::Reply(serial, result) = it {
-            self.take_reply(now, from, serial, result, out);
-        } else if let Message::Watched(serial, response) = it {
-            self.take_watched(serial, response, out);
+    fn receive(
+        &mut self,
+        now: Micros,
+        from: NodeId,
+        message: Message,
+        out: &mut impl Effects<Self>,
+    ) {
+        if message == Message::Connected {
+            self.on_connected(from, out);
+        } else if let Message::Reply(serial, result) = message {
+            self.on_reply(now, from, serial, result, out);
+        } else if let Message::WatchReply(serial, response) = message {
+            self.on_watch_response(serial, response, out);
         }
     }
 
     /// Sends the calls and watches that were waiting for a connection, and updates the timers.
-    fn settle(&mut self, now: Micros, out: &mut impl Effects<Self>) {
+    fn flush(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         if (self.has_unsent_call() || self.has_unbound_watch())
             && let Some(member) = self.ready_endpoint(out)
         {
@@ -212,20 +218,20 @@ impl Process for Client {
                 self.think(out);
             }
             Input::Message { from, message } => self.receive(now, from, message, out),
-            Input::Timer(ClientTimer::Connect) => self.connect_timer(out),
+            Input::Timer(ClientTimer::Connect) => self.on_connect_timer(out),
             Input::Timer(ClientTimer::Call) => self.time_out_calls(now, out),
             Input::Timer(ClientTimer::KeepAlive) => self.renew_leases(now, out),
-            Input::Timer(ClientTimer::Session) => self.give_up_leases(now, out),
-            Input::Timer(ClientTimer::Think) => self.work(now, out),
-            Input::Command(command) => self.obey(now, command, out),
+            Input::Timer(ClientTimer::Session) => self.expire_leases(now, out),
+            Input::Timer(ClientTimer::Think) => self.send_workload_request(now, out),
+            Input::Command(command) => self.on_command(now, command, out),
             Input::Closed { peer } => {
                 self.fail_over(peer, Failure::Unavailable, out);
-                self.lose_calls(now, peer, out);
-                self.lose_watches(peer);
+                self.fail_calls_to(now, peer, out);
+                self.unbind_watches(peer);
             }
             Input::Synced(_) => {}
         }
-        self.settle(now, out);
+        self.flush(now, out);
     }
 
     fn write((): &mut (), _: Record) {}

@@ -10,7 +10,7 @@ use crate::client::Workload;
 
 /// An injected bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Flaw {
+pub enum Bug {
     /// A deposed leader forwards revocations for the leases that expired on it.
     DeposedLeaderRevokes,
     /// A member serves linearizable reads without the read index.
@@ -50,7 +50,7 @@ pub struct MemberConfig {
     /// idle connection is also closed after this time.
     pub health_interval: Micros,
     /// The injected bug.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 impl MemberConfig {
@@ -81,7 +81,7 @@ impl MemberConfig {
             retention: None,
             progress_interval: Micros::from_millis(5_000),
             health_interval: Micros::from_millis(5_000),
-            flaw: None,
+            bug: None,
         }
     }
 
@@ -110,8 +110,8 @@ impl MemberConfig {
         mvcc::minimum_ttl(self.election_timeout().0.div_ceil(1_000))
     }
 
-    pub(crate) fn has(&self, flaw: Flaw) -> bool {
-        self.flaw == Some(flaw)
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
+        self.bug == Some(bug)
     }
 }
 
@@ -128,7 +128,7 @@ pub struct ClientConfig {
     /// The background workload.
     pub workload: Option<Workload>,
     /// The injected bug.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 impl ClientConfig {
@@ -139,12 +139,12 @@ impl ClientConfig {
             timeout: Micros::from_millis(5_000),
             failover_after: Micros::from_millis(1_000),
             workload: None,
-            flaw: None,
+            bug: None,
         }
     }
 
-    pub(crate) fn has(&self, flaw: Flaw) -> bool {
-        self.flaw == Some(flaw)
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
+        self.bug == Some(bug)
     }
 }
 
@@ -171,18 +171,18 @@ impl Config {
 
     /// The clients.
     pub fn client_ids(&self) -> NodeSet {
-        (0..self.clients).map(|place| NodeId(self.first_client() + place)).collect()
+        (0..self.clients).map(|index| NodeId(self.first_client() + index)).collect()
     }
 
     /// The zero-based index of a client.
-    pub fn client_place(&self, client: NodeId) -> u8 {
+    pub fn client_index(&self, client: NodeId) -> u8 {
         client.0 - self.first_client()
     }
 
     /// The member that a client tries first: `c1` tries `s1`, `c2` tries `s2`, and so on.
     pub fn first_endpoint(&self, client: NodeId) -> NodeId {
         let members = &self.member.raft.members;
-        members[usize::from(self.client_place(client)) % members.len()]
+        members[usize::from(self.client_index(client)) % members.len()]
     }
 
     fn first_client(&self) -> u8 {

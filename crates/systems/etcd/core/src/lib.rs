@@ -10,12 +10,12 @@
 //!
 //! Invariant: a client retries a write only if it was definitely not proposed.
 
-mod alarm;
 mod api;
 mod app;
 mod canonical;
 mod client;
 mod config;
+mod deadline_timer;
 mod member;
 mod message;
 mod node;
@@ -24,14 +24,14 @@ pub use api::{
     Failure, Header, MemberStatus, Reply, Request, Response, TimeToLive, Watch, WatchResponse,
 };
 pub use app::{
-    Action, App, AppConfig, AppNote, AppTimer, Cache, Contender, Contest, Ending, Exchange, Form,
-    Line, Milestone, Phase, Purpose, Recipe, Registration,
+    AcquireRequest, Action, App, AppConfig, AppNote, AppTimer, Cache, ConsoleJob, ConsoleLine,
+    Contender, ContenderPhase, EndReason, Form, Milestone, Primitive, Recipe, Registration,
 };
 pub use client::{
     Call, CallId, Client, ClientCommand, ClientNote, ClientOutput, ClientTimer, Mix, OpenWatch,
     Workload,
 };
-pub use config::{ClientConfig, Config, Flaw, MemberConfig};
+pub use config::{Bug, ClientConfig, Config, MemberConfig};
 pub use member::{Applied, Machine, Member, MemberNote, MemberTimer, Watcher};
 pub use message::{Caller, Message, Op, Origin, Proposal, Serial};
 pub use node::{Disk, Node, Note, Output, Record, Timer};

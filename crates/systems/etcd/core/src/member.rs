@@ -1,6 +1,6 @@
 //! An etcd member: Raft, the store, and the lease, watch and cluster services.
 //!
-//! Every input is followed by [`Member::settle`], which applies committed entries and advances the
+//! Every input is followed by [`Member::advance`], which applies committed entries and advances the
 //! pending requests.
 
 mod cluster;
@@ -21,15 +21,15 @@ use mvcc::{Revision, Store};
 use protocol::{Effects, Input, Micros, NodeId, Now, Process, Span};
 use raft::{Entry, Index, Raft};
 
-use crate::alarm::Alarm;
 use crate::config::MemberConfig;
+use crate::deadline_timer::DeadlineTimer;
 use crate::message::{Caller, Message, Op, Origin, Proposal};
 use health::Peers;
 use joining::Joining;
 use leases::Lessor;
 pub use machine::Machine;
 pub use note::MemberNote;
-use requests::Pending;
+use requests::PendingRequest;
 use wal::Wal;
 pub use watches::Watcher;
 
@@ -76,13 +76,13 @@ pub struct Member {
     driver: Driver<Machine, Caller>,
     wal: Wal,
     /// The requests that wait for a reply, oldest first.
-    pending: Vec<Pending>,
-    timeout: Alarm,
+    pending: Vec<PendingRequest>,
+    timeout: DeadlineTimer,
     lessor: Lessor,
     watchers: Vec<Watcher>,
     peers: Peers,
     /// The revision of the last automatic compaction that this member proposed.
-    compacting: Revision,
+    compact_revision: Revision,
     /// Present from a restart until the member has rejoined the cluster.
     joining: Option<Box<Joining>>,
 }
@@ -93,15 +93,15 @@ impl Member {
     /// Boots a member from its disk.
     pub fn boot(config: Rc<MemberConfig>, id: NodeId, disk: &raft::Disk<Op>) -> Self {
         Self {
-            driver: Driver::boot(Rc::clone(&config.raft), id, disk, Machine::new(config.flaw)),
+            driver: Driver::boot(Rc::clone(&config.raft), id, disk, Machine::new(config.bug)),
             config,
             wal: Wal::default(),
             pending: Vec::new(),
-            timeout: Alarm::default(),
+            timeout: DeadlineTimer::default(),
             lessor: Lessor::default(),
             watchers: Vec::new(),
             peers: Peers::default(),
-            compacting: 0,
+            compact_revision: 0,
             joining: None,
         }
     }
@@ -122,7 +122,7 @@ impl Member {
     }
 
     /// Hashes the state that a model check compares: everything except write IDs.
-    pub fn view(&self, hasher: &mut impl Hasher) {
+    pub fn hash_state(&self, hasher: &mut impl Hasher) {
         let Self {
             config: _,
             driver,
@@ -132,12 +132,12 @@ impl Member {
             lessor,
             watchers,
             peers,
-            compacting,
+            compact_revision,
             joining,
         } = self;
         driver.view(hasher);
-        wal.view(hasher);
-        (pending, timeout, lessor, watchers, peers, compacting, joining).hash(hasher);
+        wal.hash_state(hasher);
+        (pending, timeout, lessor, watchers, peers, compact_revision, joining).hash(hasher);
     }
 
     fn id(&self) -> NodeId {
@@ -157,7 +157,7 @@ impl Member {
 
     fn receive(&mut self, now: Now, from: NodeId, message: Message, out: &mut impl Effects<Self>) {
         if matches!(message, Message::Raft(_)) {
-            self.hear(from, now.monotonic);
+            self.record_contact(from, now.monotonic);
         }
         match message {
             Message::Raft(_) | Message::Propose(_) if self.wal.is_blocked() => {
@@ -179,7 +179,7 @@ impl Member {
                 self.accept(now, Caller { client: from, serial }, None, request, out);
             }
             Message::Forward(caller, request) => self.accept(now, caller, Some(from), request, out),
-            Message::Forwarded(caller, result) => {
+            Message::ForwardReply(caller, result) => {
                 self.finish(caller, result.map(Rc::unwrap_or_clone), out);
             }
             Message::Watch(serial, watch) => {
@@ -190,13 +190,13 @@ impl Member {
             }
             Message::Connected
             | Message::Reply(..)
-            | Message::Watched(..)
+            | Message::WatchReply(..)
             | Message::Write(_)
-            | Message::Written(..) => {}
+            | Message::WriteReply(..) => {}
         }
     }
 
-    fn expire(&mut self, now: Now, timer: MemberTimer, out: &mut impl Effects<Self>) {
+    fn on_timer(&mut self, now: Now, timer: MemberTimer, out: &mut impl Effects<Self>) {
         match timer {
             MemberTimer::Raft(_) if self.wal.is_blocked() => {
                 out.set_timer(timer, Span::exactly(self.config.raft.heartbeat));
@@ -219,14 +219,14 @@ impl Member {
     }
 
     /// The leader to forward to, if it is another member and Raft is not blocked.
-    fn other_leader(&self) -> Option<NodeId> {
+    fn remote_leader(&self) -> Option<NodeId> {
         self.raft().leader().filter(|leader| *leader != self.id() && !self.wal.is_blocked())
     }
 
     /// Appends a proposal as leader, or forwards it to the leader. Returns false if it cannot.
     fn submit(&mut self, op: &Op, out: &mut impl Effects<Self>) -> bool {
         let op = Rc::clone(op);
-        if let Some(leader) = self.other_leader() {
+        if let Some(leader) = self.remote_leader() {
             out.note(MemberNote::ForwardedProposal { op: Rc::clone(&op), leader });
             out.send_at_once(leader, Message::Propose(op));
         } else if self.can_append() {
@@ -240,21 +240,21 @@ impl Member {
     }
 
     /// Submits a request that originates from this member rather than from a client.
-    fn submit_own(&mut self, request: mvcc::Request, out: &mut impl Effects<Self>) -> bool {
+    fn submit_internal(&mut self, request: mvcc::Request, out: &mut impl Effects<Self>) -> bool {
         self.submit(&Rc::new(Proposal { origin: Origin::Leader(self.id()), request }), out)
     }
 
     /// Applies committed entries, and advances joining, lease revocation and pending requests.
-    fn settle(&mut self, now: Now, out: &mut impl Effects<Self>) {
+    fn advance(&mut self, now: Now, out: &mut impl Effects<Self>) {
         self.handle_events(now.monotonic, out);
         self.try_to_join(now.monotonic, out);
         self.revoke_expired(out);
-        self.compact_automatically(out);
+        self.auto_compact(out);
         self.advance_requests(now, out);
         // A single-member cluster confirms a read immediately.
         self.handle_events(now.monotonic, out);
         self.set_request_timer(now.monotonic, out);
-        self.wal.wrote(out.last_write(), now.monotonic);
+        self.wal.on_write(out.last_write(), now.monotonic);
     }
 
     fn handle_events(&mut self, now: Micros, out: &mut impl Effects<Self>) {
@@ -262,8 +262,8 @@ impl Member {
         while let Some(event) = self.driver.next_event(out) {
             match event {
                 Event::LeaderChanged { leader } => {
-                    self.peers.follow(leader.filter(|it| *it != self.id()), now);
-                    self.redirect_requests(leader, out);
+                    self.peers.set_leader(leader.filter(|it| *it != self.id()), now);
+                    self.on_leader_change(leader, out);
                     self.monitor_leader(leader, out);
                 }
                 Event::Deposed { term: _ } => self.demote(now, out),
@@ -272,7 +272,7 @@ impl Member {
                 }
                 Event::Restored => {
                     self.notify_watchers(out);
-                    self.cancel_unserved_watches(out);
+                    self.cancel_watches_if_unavailable(out);
                 }
                 Event::ReadReady(caller) => self.serve_read(caller, out),
                 Event::ReadRefused(caller) => self.finish(caller, Err(mvcc::Error::NoLeader), out),
@@ -292,12 +292,12 @@ impl Member {
         out: &mut impl Effects<Self>,
     ) {
         if let (Some(op), Some(result)) = (&entry.op, result) {
-            let leads = self.raft().leads();
+            let is_leader = self.raft().leads();
             out.note(MemberNote::Applied {
                 index,
                 op: Rc::clone(op),
                 result: result.clone(),
-                leads,
+                is_leader,
             });
             self.track_lease(now, &op.request, &result, out);
             self.notify_watchers(out);
@@ -308,8 +308,8 @@ impl Member {
             let at = raft::Position { term: entry.term, index };
             self.finish_change(at, **configuration, out);
             self.connect_added(index, now);
-            self.dismiss_removed(at, out);
-            self.cancel_unserved_watches(out);
+            self.notify_removed(at, out);
+            self.cancel_watches_if_unavailable(out);
         }
         if self.raft().leads() && entry.term == self.raft().term() && !self.is_primary() {
             self.promote(now, out);
@@ -317,12 +317,12 @@ impl Member {
         out.output(Applied { index, entry, store: self.store().clone() });
     }
 
-    fn compact_automatically(&mut self, out: &mut impl Effects<Self>) {
+    fn auto_compact(&mut self, out: &mut impl Effects<Self>) {
         let Some(retention) = self.config.retention else { return };
         let (revision, compacted) = (self.store().revision(), self.store().compacted());
-        if compacted.max(self.compacting) + 2 * retention <= revision && self.can_append() {
-            self.compacting = revision - retention;
-            self.submit_own(mvcc::Request::Compact(self.compacting), out);
+        if compacted.max(self.compact_revision) + 2 * retention <= revision && self.can_append() {
+            self.compact_revision = revision - retention;
+            self.submit_internal(mvcc::Request::Compact(self.compact_revision), out);
         }
     }
 }
@@ -344,18 +344,18 @@ impl Process for Member {
         match input {
             Input::Start => self.start(now, out),
             Input::Message { from, message } => self.receive(now, from, message, out),
-            Input::Timer(timer) => self.expire(now, timer, out),
+            Input::Timer(timer) => self.on_timer(now, timer, out),
             Input::Synced(write) => self.synced(now, write, out),
             Input::Closed { peer } => {
                 self.close_watches(|caller| caller.client == peer);
-                self.abandon_requests(peer);
+                self.drop_requests_from(peer);
                 if self.config.ids().contains(peer) {
                     self.peers.disconnect(peer, now.monotonic);
                 }
             }
             Input::Command(()) => {}
         }
-        self.settle(now, out);
+        self.advance(now, out);
     }
 
     fn write(disk: &mut Self::Disk, record: Self::Record) {

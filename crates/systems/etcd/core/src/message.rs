@@ -58,7 +58,7 @@ pub enum Message {
     /// A follower forwards a lease or membership request to its leader.
     Forward(Caller, Rc<Request>),
     /// The leader's reply to a forwarded request.
-    Forwarded(Caller, Result<Rc<Response>, Error>),
+    ForwardReply(Caller, Result<Rc<Response>, Error>),
     /// A client opens a connection.
     Connect,
     /// The member accepts the connection.
@@ -72,11 +72,11 @@ pub enum Message {
     /// A client closes a watch stream.
     CancelWatch(Serial),
     /// A member's response on a watch stream.
-    Watched(Serial, WatchResponse),
+    WatchReply(Serial, WatchResponse),
     /// A client writes to the storage node.
     Write(fenced_storage::Write),
     /// The storage node's reply.
-    Written(fenced_storage::Write, fenced_storage::Outcome),
+    WriteReply(fenced_storage::Write, fenced_storage::Outcome),
     /// etcd's heartbeat. It differs from an empty `AppendEntries` only for a follower that has lost
     /// entries, so it is sent only to such a follower.
     Heartbeat {

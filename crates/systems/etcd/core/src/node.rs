@@ -105,9 +105,9 @@ impl Node {
     }
 
     /// Hashes the state that a model check compares.
-    pub fn view(&self, hasher: &mut impl Hasher) {
+    pub fn hash_state(&self, hasher: &mut impl Hasher) {
         match self.member() {
-            Some(member) => member.view(hasher),
+            Some(member) => member.hash_state(hasher),
             None => self.hash(hasher),
         }
     }
@@ -126,7 +126,7 @@ impl Process for Node {
         match self {
             Self::Member(member) => {
                 let timer = |timer| if let Timer::Member(it) = timer { Some(it) } else { None };
-                let Some(input) = narrow(input, timer) else { return };
+                let Some(input) = nested_input(input, timer) else { return };
                 let mut inner = Nested::within(out);
                 member.step(now, input, &mut inner);
                 inner.into_outputs().into_iter().for_each(|it| out.output(Output::Applied(it)));
@@ -139,7 +139,7 @@ impl Process for Node {
                     out.persist(Record::Storage(*storage));
                 }
                 out.note(Note::Storage(write, outcome));
-                out.send(from, Message::Written(write, outcome));
+                out.send(from, Message::WriteReply(write, outcome));
             }
         }
     }
@@ -153,7 +153,7 @@ impl Process for Node {
 }
 
 /// Converts an input for a nested process; `None` for a command or another process's timer.
-pub(crate) fn narrow<Q: Process<Message = Message>>(
+pub(crate) fn nested_input<Q: Process<Message = Message>>(
     input: Input<Node>,
     timer: impl FnOnce(Timer) -> Option<Q::Timer>,
 ) -> Option<Input<Q>> {

@@ -12,7 +12,7 @@ pub struct Invocation {
     /// The values of `--endpoints`.
     pub endpoints: Vec<String>,
     /// The output flags.
-    pub style: Style,
+    pub style: OutputStyle,
     pub(crate) line: String,
 }
 
@@ -24,7 +24,7 @@ impl fmt::Display for Invocation {
 
 /// The flags that affect only the output.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Style {
+pub struct OutputStyle {
     /// `--write-out`
     pub format: Format,
     /// `--hex`
@@ -32,7 +32,7 @@ pub struct Style {
     /// `get --print-value-only`
     pub value_only: bool,
     /// `txn --interactive`
-    pub prompts: bool,
+    pub interactive: bool,
 }
 
 /// An output format.

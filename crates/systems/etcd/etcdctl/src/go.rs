@@ -24,15 +24,15 @@ pub(crate) fn quote(bytes: impl AsRef<[u8]>) -> String {
     format!("\"{}\"", chunks.collect::<String>())
 }
 
-fn escape(letter: char) -> String {
-    let code = u32::from(letter);
+fn escape(character: char) -> String {
+    let code = u32::from(character);
     if let Some((name, _)) = ESCAPES.iter().find(|(_, byte)| u32::from(*byte) == code) {
         return format!("\\{name}");
     }
     // Except at the start of a string, Rust escapes only unprintable characters and quotes.
-    let is_printable = letter == '\'' || format!("a{letter}").escape_debug().count() == 2;
+    let is_printable = character == '\'' || format!("a{character}").escape_debug().count() == 2;
     match code {
-        _ if is_printable => letter.to_string(),
+        _ if is_printable => character.to_string(),
         0..0x80 => format!("\\x{code:02x}"),
         0x80..0x1_0000 => format!("\\u{code:04x}"),
         _ => format!("\\U{code:08x}"),
@@ -107,8 +107,8 @@ pub(crate) fn parse_hex(text: &str) -> Result<u64, String> {
 
 fn number_error(function: &str, text: &str, error: &ParseIntError) -> String {
     let overflows = matches!(error.kind(), IntErrorKind::PosOverflow | IntErrorKind::NegOverflow);
-    let why = if overflows { "value out of range" } else { "invalid syntax" };
-    format!("strconv.{function}: parsing {}: {why}", quote(text))
+    let reason = if overflows { "value out of range" } else { "invalid syntax" };
+    format!("strconv.{function}: parsing {}: {reason}", quote(text))
 }
 
 /// `strconv.ParseBool`, with its error text.

@@ -10,8 +10,8 @@ mod parse;
 mod print;
 mod reply;
 
-pub use command::{Command, Format, Invocation, ParseError, Style};
+pub use command::{Command, Format, Invocation, OutputStyle, ParseError};
 pub use endpoint::member_name;
 pub use parse::{quote, reads_input};
-pub use print::Printed;
+pub use print::CommandOutput;
 pub use reply::{Header, Health, Member, Reply, Status, TimeToLive};

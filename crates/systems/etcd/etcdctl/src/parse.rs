@@ -11,8 +11,8 @@ use mvcc::{Bytes, KeyRange, LeaseId};
 
 use self::flags::Arguments;
 pub use self::shell::{quote, reads_input};
-use self::table::Name;
-use crate::{Command, Format, Invocation, ParseError, Style, go};
+use self::table::CommandName;
+use crate::{Command, Format, Invocation, OutputStyle, ParseError, go};
 
 /// The TTL of a session of `etcdctl elect`, and of `etcdctl lock` with a TTL below 1, in seconds.
 const SESSION_TTL: u64 = 60;
@@ -32,34 +32,34 @@ impl Invocation {
     /// The input of `txn` follows on further lines, or on the same line as `txn if COMPARE and …
     /// then REQUEST; … else REQUEST; …`. In a single-line text field, `⏎` represents a line break.
     pub fn parse(text: &str) -> Result<Self, ParseError> {
-        let (words, input) = shell::split(text)?;
-        let invocation = Self::from_args(&words, input.as_deref().unwrap_or_default())?;
+        let (argv, input) = shell::split(text)?;
+        let invocation = Self::from_args(&argv, input.as_deref().unwrap_or_default())?;
         if input.is_some() && !matches!(invocation.command, Command::Txn(_)) {
             return unsupported("Enter one command at a time. Only txn reads further lines");
         }
-        txn::refuse_unread(input.as_deref().unwrap_or_default())?;
+        txn::reject_ignored_input(input.as_deref().unwrap_or_default())?;
         Ok(invocation)
     }
 
     /// Parses the arguments of the program, and its standard input.
-    pub fn from_args(words: &[String], stdin: &str) -> Result<Self, ParseError> {
-        let bytes: Vec<Bytes> = words.iter().map(|word| word.as_str().into()).collect();
-        let found = table::find(&bytes)?;
-        let args = Arguments::parse(found.spec, table::GLOBAL, &found.rest)?;
-        let mut line = canonical::line(words, &found);
-        let command = command(found.spec.name, &args, stdin, &mut line)?;
-        let style = Style {
-            format: format(&args)?,
-            hex: args.is_on("hex"),
-            value_only: args.is_on("print-value-only"),
-            prompts: args.is_on("interactive"),
+    pub fn from_args(argv: &[String], stdin: &str) -> Result<Self, ParseError> {
+        let bytes: Vec<Bytes> = argv.iter().map(|arg| arg.as_str().into()).collect();
+        let matched = table::find(&bytes)?;
+        let args = Arguments::parse(matched.spec, table::GLOBAL, &matched.rest)?;
+        let mut line = canonical::line(argv, &matched);
+        let command = command(matched.spec.name, &args, stdin, &mut line)?;
+        let style = OutputStyle {
+            format: parse_format(&args)?,
+            hex: args.is_set("hex"),
+            value_only: args.is_set("print-value-only"),
+            interactive: args.is_set("interactive"),
         };
         let endpoints = args.all("endpoints").flat_map(|list| list.split(','));
         Ok(Self { command, endpoints: endpoints.map(str::to_lowercase).collect(), style, line })
     }
 }
 
-fn format(args: &Arguments) -> Result<Format, ParseError> {
+fn parse_format(args: &Arguments) -> Result<Format, ParseError> {
     match args.text("write-out").unwrap_or("simple") {
         "simple" => Ok(Format::Simple),
         "json" => Ok(Format::Json),
@@ -74,71 +74,74 @@ fn format(args: &Arguments) -> Result<Format, ParseError> {
 
 /// Parses the named command. `txn` also appends its input to `line`.
 fn command(
-    name: Name,
+    name: CommandName,
     args: &Arguments,
     stdin: &str,
     line: &mut String,
 ) -> Result<Command, ParseError> {
     Ok(match name {
-        Name::Put => Command::Op(kv::put(args)?),
-        Name::Get => Command::Op(kv::get(args)?),
-        Name::Del => Command::Op(kv::del(args)?),
-        Name::Txn if args.words.is_empty() => Command::Txn(txn::read(stdin, line)?),
-        Name::Txn => return usage("txn command does not accept argument"),
-        Name::Compaction => compaction(args)?,
-        Name::Watch => watch(args)?,
-        Name::LeaseGrant => {
-            let ttl = go::parse_int(&args.only("lease grant command needs TTL argument")?, 10);
-            Command::LeaseGrant(at_least_0(ttl.or_else(|why| usage(format!("bad TTL ({why})")))?))
+        CommandName::Put => Command::Op(kv::put(args)?),
+        CommandName::Get => Command::Op(kv::get(args)?),
+        CommandName::Del => Command::Op(kv::del(args)?),
+        CommandName::Txn if args.operands.is_empty() => Command::Txn(txn::read(stdin, line)?),
+        CommandName::Txn => return usage("txn command does not accept argument"),
+        CommandName::Compaction => compaction(args)?,
+        CommandName::Watch => watch(args)?,
+        CommandName::LeaseGrant => {
+            let ttl =
+                go::parse_int(&args.single_operand("lease grant command needs TTL argument")?, 10);
+            Command::LeaseGrant(clamp_to_zero(
+                ttl.or_else(|error| usage(format!("bad TTL ({error})")))?,
+            ))
         }
-        Name::LeaseRevoke => {
+        CommandName::LeaseRevoke => {
             Command::LeaseRevoke(lease(args, "lease revoke command needs 1 argument")?)
         }
-        Name::LeaseTimeToLive => Command::LeaseTimeToLive {
+        CommandName::LeaseTimeToLive => Command::LeaseTimeToLive {
             id: lease(args, "lease timetolive command needs lease ID as argument")?,
-            keys: args.is_on("keys"),
+            keys: args.is_set("keys"),
         },
-        Name::LeaseList => Command::LeaseList,
-        Name::LeaseKeepAlive => Command::LeaseKeepAlive {
+        CommandName::LeaseList => Command::LeaseList,
+        CommandName::LeaseKeepAlive => Command::LeaseKeepAlive {
             id: lease(args, "lease keep-alive command needs lease ID as argument")?,
-            once: args.is_on("once"),
+            once: args.is_set("once"),
         },
-        Name::Lock => lock(args)?,
-        Name::Elect => elect(args)?,
-        Name::MemberList => Command::MemberList,
-        Name::MemberAdd => member_add(args)?,
-        Name::MemberRemove => Command::MemberRemove(member(args)?),
-        Name::MemberPromote => Command::MemberPromote(member(args)?),
-        Name::EndpointStatus => Command::EndpointStatus { cluster: args.is_on("cluster") },
-        Name::EndpointHealth => Command::EndpointHealth { cluster: args.is_on("cluster") },
-        Name::MoveLeader => {
-            let id = go::parse_hex(&args.only("move-leader command needs 1 argument")?);
+        CommandName::Lock => lock(args)?,
+        CommandName::Elect => elect(args)?,
+        CommandName::MemberList => Command::MemberList,
+        CommandName::MemberAdd => member_add(args)?,
+        CommandName::MemberRemove => Command::MemberRemove(member(args)?),
+        CommandName::MemberPromote => Command::MemberPromote(member(args)?),
+        CommandName::EndpointStatus => Command::EndpointStatus { cluster: args.is_set("cluster") },
+        CommandName::EndpointHealth => Command::EndpointHealth { cluster: args.is_set("cluster") },
+        CommandName::MoveLeader => {
+            let id = go::parse_hex(&args.single_operand("move-leader command needs 1 argument")?);
             Command::MoveLeader(id.or_else(usage)?)
         }
     })
 }
 
 /// etcd treats a negative limit, revision or TTL like 0.
-fn at_least_0(number: i64) -> u64 {
+fn clamp_to_zero(number: i64) -> u64 {
     number.max(0).cast_unsigned()
 }
 
 fn compaction(args: &Arguments) -> Result<Command, ParseError> {
-    let revision = go::parse_int(&args.only("compaction command needs 1 argument")?, 10);
+    let revision = go::parse_int(&args.single_operand("compaction command needs 1 argument")?, 10);
     match u64::try_from(revision.or_else(usage)?) {
         Ok(revision) => Ok(Command::Compaction(revision)),
-        Err(_) => usage(mvcc::Error::Compacted.text()),
+        Err(_) => usage(mvcc::Error::Compacted.message()),
     }
 }
 
 fn watch(args: &Arguments) -> Result<Command, ParseError> {
-    if args.is_on("interactive") {
+    if args.is_set("interactive") {
         return unsupported("watch --interactive is not simulated. Enter one watch at a time");
     }
     if args.has_separator {
         return unsupported("watch cannot run a program here. Remove -- and what follows it");
     }
-    let keys = match (&args.words[..], args.is_on("prefix")) {
+    let keys = match (&args.operands[..], args.is_set("prefix")) {
         ([], _) => return usage("bad number of arguments"),
         ([_, _], true) => return usage("`range_end` and `--prefix` are mutually exclusive"),
         ([key, end], false) => KeyRange { key: key.clone(), end: end.clone() },
@@ -151,20 +154,20 @@ fn watch(args: &Arguments) -> Result<Command, ParseError> {
     let Ok(start) = u64::try_from(args.number("rev").unwrap_or(0)) else {
         return unsupported("A negative --rev is not simulated. Enter a revision of 0 or more");
     };
-    Ok(Command::Watch { keys, start, prev_kv: args.is_on("prev-kv") })
+    Ok(Command::Watch { keys, start, prev_kv: args.is_set("prev-kv") })
 }
 
-fn lease(args: &Arguments, missing: &str) -> Result<LeaseId, ParseError> {
-    match go::parse_int(&args.only(missing)?, 16) {
+fn lease(args: &Arguments, missing_error: &str) -> Result<LeaseId, ParseError> {
+    match go::parse_int(&args.single_operand(missing_error)?, 16) {
         Ok(id) => Ok(LeaseId(id.cast_unsigned())),
-        Err(why) => usage(format!("bad lease ID arg ({why}), expecting ID in Hex")),
+        Err(error) => usage(format!("bad lease ID arg ({error}), expecting ID in Hex")),
     }
 }
 
 fn lock(args: &Arguments) -> Result<Command, ParseError> {
-    let ttl = at_least_0(args.number("ttl").unwrap_or(LOCK_TTL));
+    let ttl = clamp_to_zero(args.number("ttl").unwrap_or(LOCK_TTL));
     let ttl = if ttl == 0 { SESSION_TTL } else { ttl };
-    match &args.words[..] {
+    match &args.operands[..] {
         [] => usage("lock takes a lock name argument and an optional command to execute"),
         [name] => Ok(Command::Lock { name: name.clone(), ttl }),
         [_, program, ..] => {
@@ -174,7 +177,7 @@ fn lock(args: &Arguments) -> Result<Command, ParseError> {
 }
 
 fn elect(args: &Arguments) -> Result<Command, ParseError> {
-    match (&args.words[..], args.is_on("listen")) {
+    match (&args.operands[..], args.is_set("listen")) {
         ([name], true) => Ok(Command::Observe(name.clone())),
         ([_], false) => usage("no proposal argument but -l not set"),
         ([_, _], true) => usage("proposal given but -l is set"),
@@ -186,19 +189,19 @@ fn elect(args: &Arguments) -> Result<Command, ParseError> {
 }
 
 fn member_add(args: &Arguments) -> Result<Command, ParseError> {
-    match (&args.words[..], args.text("peer-urls").unwrap_or_default()) {
+    match (&args.operands[..], args.text("peer-urls").unwrap_or_default()) {
         ([], _) => usage("member name not provided"),
         ([_], "") => usage("member peer urls not provided"),
         ([name], urls) => Ok(Command::MemberAdd {
             name: name.to_string(),
             peer_urls: urls.to_owned(),
-            learner: args.is_on("learner"),
+            learner: args.is_set("learner"),
         }),
         _ => usage("too many arguments"),
     }
 }
 
 fn member(args: &Arguments) -> Result<u64, ParseError> {
-    go::parse_hex(&args.only("member ID is not provided")?)
-        .or_else(|why| usage(format!("bad member ID arg ({why}), expecting ID in Hex")))
+    go::parse_hex(&args.single_operand("member ID is not provided")?)
+        .or_else(|error| usage(format!("bad member ID arg ({error}), expecting ID in Hex")))
 }

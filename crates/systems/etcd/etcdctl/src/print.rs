@@ -9,7 +9,7 @@ use std::fmt::Display;
 
 use mvcc::Response;
 
-use crate::{Command, Format, Header, Invocation, Reply, Style};
+use crate::{Command, Format, Header, Invocation, OutputStyle, Reply};
 
 pub(crate) const WATCH_CANCELED: &str = "watch is canceled by the server";
 pub(crate) const TXN_PROMPTS: [&str; 3] =
@@ -17,22 +17,22 @@ pub(crate) const TXN_PROMPTS: [&str; 3] =
 
 /// Complete lines of output. Invalid UTF-8 is replaced, as in a terminal.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Printed {
+pub struct CommandOutput {
     /// Standard output.
-    pub out: String,
+    pub stdout: String,
     /// Standard error.
-    pub err: String,
+    pub stderr: String,
 }
 
-impl Printed {
+impl CommandOutput {
     /// One line of standard output.
     pub fn line(text: impl Display) -> Self {
-        Self { out: format!("{text}\n"), err: String::new() }
+        Self { stdout: format!("{text}\n"), stderr: String::new() }
     }
 
     /// One line of standard error.
     pub fn warning(text: impl Display) -> Self {
-        Self { out: String::new(), err: format!("{text}\n") }
+        Self { stdout: String::new(), stderr: format!("{text}\n") }
     }
 
     /// The error line of a failed command.
@@ -42,44 +42,44 @@ impl Printed {
 
     /// Appends `other` to this output.
     #[must_use]
-    pub fn then(self, more: &Self) -> Self {
-        Self { out: self.out + &more.out, err: self.err + &more.err }
+    pub fn concat(self, other: &Self) -> Self {
+        Self { stdout: self.stdout + &other.stdout, stderr: self.stderr + &other.stderr }
     }
 
     /// The error line, if the command failed.
-    pub fn failure(&self) -> Option<&str> {
-        self.err.lines().rfind(|line| line.starts_with("Error: "))
+    pub fn error_line(&self) -> Option<&str> {
+        self.stderr.lines().rfind(|line| line.starts_with("Error: "))
     }
 
     fn lines(lines: impl IntoIterator<Item = String>) -> Self {
-        Self { out: lines.into_iter().map(|line| line + "\n").collect(), err: String::new() }
+        Self { stdout: lines.into_iter().map(|line| line + "\n").collect(), stderr: String::new() }
     }
 }
 
 impl Invocation {
     /// The output for a reply.
-    pub fn print(&self, header: Header, reply: &Reply) -> Printed {
-        let Style { format, value_only, prompts, .. } = self.style;
+    pub fn print(&self, header: Header, reply: &Reply) -> CommandOutput {
+        let OutputStyle { format, value_only, interactive, .. } = self.style;
         if value_only && format != Format::Simple {
-            return Printed::error("print-value-only is only for `--write-out=simple`");
+            return CommandOutput::error("print-value-only is only for `--write-out=simple`");
         }
         let is_plain = matches!(reply, Reply::Store(Response::Compact(_)));
         let body = match if is_plain { Format::Simple } else { format } {
             Format::Simple => simple::print(self, header, reply),
-            Format::Json => Printed::line(json::print(header, reply)),
+            Format::Json => CommandOutput::line(json::print(header, reply)),
             Format::Fields => fields::print(&self.command, header, reply)
-                .map_or_else(|| no_such_format("fields"), Printed::lines),
+                .map_or_else(|| unsupported_format("fields"), CommandOutput::lines),
             Format::Table => table::print(&self.command, reply)
-                .map_or_else(|| no_such_format("table"), Printed::lines),
+                .map_or_else(|| unsupported_format("table"), CommandOutput::lines),
         };
-        if body.failure().is_some() {
+        if body.error_line().is_some() {
             body
-        } else if prompts {
-            Printed::lines(TXN_PROMPTS.map(str::to_owned)).then(&body)
+        } else if interactive {
+            CommandOutput::lines(TXN_PROMPTS.map(str::to_owned)).concat(&body)
         } else if matches!(reply, Reply::Compacted(_)) {
-            body.then(&self.print_error(mvcc::Error::Compacted))
+            body.concat(&self.print_error(mvcc::Error::Compacted))
         } else if matches!(reply, Reply::Health(all) if all.iter().any(|it| it.error.is_some())) {
-            body.then(&Printed::error("unhealthy cluster"))
+            body.concat(&CommandOutput::error("unhealthy cluster"))
         } else {
             body
         }
@@ -87,30 +87,36 @@ impl Invocation {
 
     /// The output for a failed request.
     #[expect(clippy::wildcard_enum_match_arm, reason = "most commands print the error as it is")]
-    pub fn print_error(&self, error: impl Display) -> Printed {
+    pub fn print_error(&self, error: impl Display) -> CommandOutput {
         match self.command {
-            Command::LeaseGrant(_) => Printed::error(format!("failed to grant lease ({error})")),
-            Command::LeaseRevoke(_) => Printed::error(format!("failed to revoke lease ({error})")),
-            Command::Watch { .. } => Printed::warning(format!("watch was canceled ({error})"))
-                .then(&Printed::error(WATCH_CANCELED)),
-            _ => Printed::error(error),
+            Command::LeaseGrant(_) => {
+                CommandOutput::error(format!("failed to grant lease ({error})"))
+            }
+            Command::LeaseRevoke(_) => {
+                CommandOutput::error(format!("failed to revoke lease ({error})"))
+            }
+            Command::Watch { .. } => {
+                CommandOutput::warning(format!("watch was canceled ({error})"))
+                    .concat(&CommandOutput::error(WATCH_CANCELED))
+            }
+            _ => CommandOutput::error(error),
         }
     }
 
     /// The output of `lease keep-alive` when its lease has expired.
-    pub fn print_expired(&self) -> Printed {
+    pub fn print_expired(&self) -> CommandOutput {
         match (&self.command, self.style.format) {
             (Command::LeaseKeepAlive { once: true, .. }, _) => {
-                Printed::error(mvcc::Error::LeaseNotFound)
+                CommandOutput::error(mvcc::Error::LeaseNotFound)
             }
             (Command::LeaseKeepAlive { id, .. }, Format::Simple) => {
-                Printed::line(format!("lease {} expired or revoked.", simple::lease(*id)))
+                CommandOutput::line(format!("lease {} expired or revoked.", simple::lease(*id)))
             }
-            _ => Printed::default(),
+            _ => CommandOutput::default(),
         }
     }
 }
 
-fn no_such_format(name: &str) -> Printed {
-    Printed::error(format!("{name} not supported as output format"))
+fn unsupported_format(name: &str) -> CommandOutput {
+    CommandOutput::error(format!("{name} not supported as output format"))
 }

@@ -92,7 +92,7 @@ impl Status {
     pub(crate) const VERSION: &str = "3.4.23";
 
     pub(crate) fn error(&self) -> Option<&'static str> {
-        self.leader.is_none().then(|| mvcc::Error::NoLeader.text())
+        self.leader.is_none().then(|| mvcc::Error::NoLeader.message())
     }
 }
 

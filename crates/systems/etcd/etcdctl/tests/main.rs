@@ -1,4 +1,4 @@
 //! Tests of what recordings cannot cover: typed and pasted input, errors, and cluster output.
 
 mod cluster;
-mod typed;
+mod parse;

@@ -7,7 +7,7 @@ use crate::invariants::{
     NO_LOST_WAKEUP, NO_ORPHANED_LOCK, SINGLE_WAKEUP, WATCH_GUARANTEES,
 };
 
-pub(crate) const FLAWS: &[Flaw] = &[
+pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "deposed-revokes",
         label: "Let a deposed leader revoke leases",
@@ -124,18 +124,18 @@ pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("put-without-lease", &["proclaimed"]),
 ];
 
-pub(crate) fn kind(flaw: &Flaw) -> etcd::Flaw {
-    match flaw.name {
-        "deposed-revokes" => etcd::Flaw::DeposedLeaderRevokes,
-        "local-read" => etcd::Flaw::LocalRead,
-        "failed-txn-revision" => etcd::Flaw::FailedTxnAddsRevision,
-        "compacted-delete" => etcd::Flaw::TombstoneCompacted,
-        "keep-alive-once" => etcd::Flaw::KeepAliveOnce,
-        "resume-from-now" => etcd::Flaw::ResumeFromNow,
-        "no-recheck" => etcd::Flaw::NoRecheck,
-        "watch-from-now" => etcd::Flaw::WatchFromNow,
-        "herd" => etcd::Flaw::Herd,
-        "put-without-lease" => etcd::Flaw::PutWithoutLease,
+pub(crate) fn to_core(bug: &Flaw) -> etcd::Bug {
+    match bug.name {
+        "deposed-revokes" => etcd::Bug::DeposedLeaderRevokes,
+        "local-read" => etcd::Bug::LocalRead,
+        "failed-txn-revision" => etcd::Bug::FailedTxnAddsRevision,
+        "compacted-delete" => etcd::Bug::TombstoneCompacted,
+        "keep-alive-once" => etcd::Bug::KeepAliveOnce,
+        "resume-from-now" => etcd::Bug::ResumeFromNow,
+        "no-recheck" => etcd::Bug::NoRecheck,
+        "watch-from-now" => etcd::Bug::WatchFromNow,
+        "herd" => etcd::Bug::Herd,
+        "put-without-lease" => etcd::Bug::PutWithoutLease,
         other => unreachable!("{other} is not in the table"),
     }
 }

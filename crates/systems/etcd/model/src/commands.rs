@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use etcd::{Action, AppConfig, Exchange, Line};
+use etcd::{Action, AppConfig, ConsoleJob, ConsoleLine};
 use etcdctl::{Invocation, ParseError, quote};
 use lab::kit::{self, Cluster, CommandLine, Config, Layout, QUEUED, Syntax};
 use mvcc::Bytes;
@@ -39,8 +39,9 @@ const SYNTAX: Syntax = Syntax {
     has_queue: true,
     layout: |line| if etcdctl::reads_input(line) { Layout::Input } else { Layout::Line },
     // Keep a typographic dash before a digit: as a hyphen it would parse as an unknown flag.
-    is_data: |_, word, _| {
-        word.strip_prefix(kit::is_dash)
+    is_data: |_, quoted, _| {
+        quoted
+            .strip_prefix(kit::is_dash)
             .is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()))
     },
     rewrite: |_, line| {
@@ -104,40 +105,40 @@ impl CommandLine for Etcd {
         text: &str,
     ) -> Result<Box<kit::Message>, ActionError> {
         if !config.roster.is_client(node) {
-            let why =
+            let reason =
                 "Only clients take commands. To choose a member, enter c1 get a --endpoints s2";
-            return Err(ActionError::Never(why.to_owned()));
+            return Err(ActionError::Never(reason.to_owned()));
         }
         let command = config.command(match text.strip_prefix(QUEUED) {
-            Some(text) => Action::Queued(Rc::new(action(config, text)?)),
-            None => action(config, text)?,
+            Some(text) => Action::Queued(Rc::new(parse_action(config, text)?)),
+            None => parse_action(config, text)?,
         });
         let line = self.print(config, &command);
         if LINE_MAX < line.chars().count() {
             Err(ActionError::Never(format!("A command has at most {LINE_MAX} characters")))
-        } else if line.contains(|letter: char| letter.is_control() || letter == '⏎') {
-            let why = r#"Enter a line break in a transaction, as in txn then put a "1\n2""#;
-            Err(ActionError::Never(why.to_owned()))
+        } else if line.contains(|character: char| character.is_control() || character == '⏎') {
+            let reason = r#"Enter a line break in a transaction, as in txn then put a "1\n2""#;
+            Err(ActionError::Never(reason.to_owned()))
         } else {
             Ok(command)
         }
     }
 
     fn print(&self, config: &Config, command: &kit::Message) -> String {
-        let word = |bytes: &Bytes| quote(&String::from_utf8_lossy(bytes)).into_owned();
+        let quoted = |bytes: &Bytes| quote(&String::from_utf8_lossy(bytes)).into_owned();
         match command.get() {
             Action::Acquire => "acquire".to_owned(),
             Action::Campaign => "campaign".to_owned(),
             Action::Write => "write".to_owned(),
-            Action::Proclaim(value) => format!("proclaim {}", word(value)),
+            Action::Proclaim(value) => format!("proclaim {}", quoted(value)),
             Action::Release => "release".to_owned(),
             Action::Observe => "observe".to_owned(),
             Action::Register(None) => "register".to_owned(),
             Action::Register(Some((key, value))) => {
-                format!("register {} {}", word(key), word(value))
+                format!("register {} {}", quoted(key), quoted(value))
             }
             Action::Deregister => "deregister".to_owned(),
-            Action::Discover(prefix) => format!("discover {}", word(prefix)),
+            Action::Discover(prefix) => format!("discover {}", quoted(prefix)),
             Action::Connect(member) => format!("connect {}", config.roster.name(*member)),
             Action::Interrupt => "interrupt".to_owned(),
             Action::Console(line) => line.to_string(),
@@ -153,19 +154,19 @@ impl CommandLine for Etcd {
         node: NodeId,
         command: &kit::Message,
     ) -> Option<String> {
-        let why = world.node(node)?.app()?.refusal(command.get())?;
-        Some(format!("{} {why}", world.name(node)))
+        let reason = world.node(node)?.app()?.rejection_reason(command.get())?;
+        Some(format!("{} {reason}", world.name(node)))
     }
 }
 
-fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
+fn parse_action(config: &Config, text: &str) -> Result<Action, ActionError> {
     let first = text.split_whitespace().next().unwrap_or_default();
     let Some((verb, operands)) = VERBS.into_iter().find(|(verb, _)| *verb == first) else {
-        return etcdctl(config, text);
+        return parse_etcdctl(config, text);
     };
     let usage = || ActionError::Never(format!("Usage: {verb}{operands}"));
-    let words = shlex::split(text).ok_or_else(usage)?;
-    Ok(match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+    let args = shlex::split(text).ok_or_else(usage)?;
+    Ok(match args.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["acquire"] => Action::Acquire,
         ["campaign"] => Action::Campaign,
         ["write"] => Action::Write,
@@ -192,31 +193,31 @@ fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
 }
 
 /// Parses an `etcdctl` command. An invalid one is rejected here, so it does not change the run.
-fn etcdctl(config: &Config, text: &str) -> Result<Action, ActionError> {
+fn parse_etcdctl(config: &Config, text: &str) -> Result<Action, ActionError> {
     let invocation = Invocation::parse(text).map_err(|error| match &error {
-        ParseError::Usage(why) if why.starts_with("unknown command") => {
+        ParseError::Usage(reason) if reason.starts_with("unknown command") => {
             let verbs = VERBS.map(|(verb, _)| verb).join(", ");
             ActionError::Never(format!("{error}. Enter help for its commands, or one of {verbs}"))
         }
         ParseError::Usage(_) | ParseError::Unsupported(_) => ActionError::Never(error.to_string()),
-        ParseError::Ignored(why) => ActionError::Unclear(why.clone()),
+        ParseError::Ignored(reason) => ActionError::Unclear(reason.clone()),
     })?;
-    let line = Line::new(nodes::config(config), invocation).map_err(ActionError::Absent)?;
+    let line = ConsoleLine::new(nodes::config(config), invocation).map_err(ActionError::Absent)?;
     Ok(Action::Console(Rc::new(line)))
 }
 
 /// The transcript of a client's console.
 pub(crate) fn console(world: &World<Cluster>, id: NodeId) -> ConsolePanel {
-    let exchange = |exchange: &Exchange| {
-        let text = [&*exchange.printed().out, &exchange.printed().err].concat();
+    let job = |job: &ConsoleJob| {
+        let text = [&*job.output().stdout, &job.output().stderr].concat();
         let output = text.strip_suffix('\n').unwrap_or_default().to_owned();
-        let is_pending = text.is_empty() && exchange.awaits_reply();
-        (exchange.line().to_string(), (!is_pending).then_some(output))
+        let is_pending = text.is_empty() && job.awaits_reply();
+        (job.line().to_string(), (!is_pending).then_some(output))
     };
     let app = world.node(id).and_then(etcd::Node::app);
     ConsolePanel {
         actor: id.0,
         prompt: "$ etcdctl".to_owned(),
-        exchanges: app.into_iter().flat_map(etcd::App::console).map(exchange).collect(),
+        exchanges: app.into_iter().flat_map(etcd::App::console).map(job).collect(),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use etcd::{Note, Phase};
+use etcd::{ContenderPhase, Note};
 use lab::kit::{self, Cluster, Config, Fields, RoleWord, Test};
 use mvcc::Bytes;
 use protocol::NodeId;
@@ -28,8 +28,8 @@ pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
     let Some(app) = world.app(id) else { return Fields::new() };
     let phase = app.contender().map(etcd::Contender::phase);
     let flags = [
-        ("holds", phase.is_some_and(Phase::holds)),
-        ("waits", matches!(phase, Some(Phase::Waiting(_)))),
+        ("holds", phase.is_some_and(ContenderPhase::holds)),
+        ("waits", matches!(phase, Some(ContenderPhase::Waiting(_)))),
         ("registered", app.registration().is_some_and(|it| it.lease().is_some())),
         ("answered", app.console().next_back().is_some_and(|it| !it.awaits_reply())),
     ];
@@ -44,9 +44,9 @@ pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Test, String>>
     if let Some(test) = raft_view::condition::<Etcd>(config, text) {
         return Some(Ok(test));
     }
-    let words: Vec<&str> = text.split_whitespace().collect();
+    let tokens: Vec<&str> = text.split_whitespace().collect();
     let member = |name| raft_view::server_named::<Etcd>(config, name).ok();
-    Some(Ok(match words[..] {
+    Some(Ok(match tokens[..] {
         ["event", code] => return Some(event(None, code)),
         [name, "event", code] => return Some(event(Some(config.roster.node(name)?), code)),
         [name, "revision", revision] => {
@@ -56,9 +56,9 @@ pub(crate) fn parse(config: &Config, text: &str) -> Option<Result<Test, String>>
             })
         }
         [name, verb @ ("has" | "lacks"), key] => {
-            let (id, key, is_wanted) = (member(name)?, Bytes::from(key), verb == "has");
+            let (id, key, should_exist) = (member(name)?, Bytes::from(key), verb == "has");
             Rc::new(move |world, _| {
-                world.member(id).is_some_and(|it| it.store().get(&key).is_some() == is_wanted)
+                world.member(id).is_some_and(|it| it.store().get(&key).is_some() == should_exist)
             })
         }
         _ => return None,
@@ -74,8 +74,8 @@ fn event(node: Option<NodeId>, code: &str) -> Result<Test, String> {
         )
     })?;
     Ok(Rc::new(move |world, events| {
-        kit::notes::<Note>(events).any(|(by, note)| {
-            node.is_none_or(|node| node == by) && notes::data(world.config(), note).code == code
+        kit::notes::<Note>(events).any(|(source, note)| {
+            node.is_none_or(|node| node == source) && notes::data(world.config(), note).code == code
         })
     }))
 }

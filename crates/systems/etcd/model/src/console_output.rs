@@ -6,10 +6,10 @@ use lab::kit::{self, Cluster};
 use sim::{Event, World};
 
 /// Standard output precedes standard error, as on the page.
-pub(crate) fn of(world: &World<Cluster>, events: &[Event<kit::Node>]) -> Vec<ConsoleOutput> {
+pub(crate) fn collect(world: &World<Cluster>, events: &[Event<kit::Node>]) -> Vec<ConsoleOutput> {
     let printed = kit::notes(events).filter_map(|(node, note)| {
         let Note::App(AppNote::Printed { line, output }) = note else { return None };
-        let text = [&*output.out, &output.err].concat();
+        let text = [&*output.stdout, &output.stderr].concat();
         Some(ConsoleOutput {
             node: world.name(node),
             command: line.to_string(),

@@ -11,18 +11,18 @@ use crate::system::Etcd;
 use crate::words;
 
 /// The maximum number of list items shown in one field.
-const LISTED_MAX: usize = 8;
+const LIST_MAX: usize = 8;
 
-pub(crate) fn of_node(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
+pub(crate) fn inspect(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
     if world.etcd().member.ids().contains(id) {
         let (subtitle, raft) = raft_view::facts::<Etcd>(world, id);
-        let store = world.member(id).map(|member| facts("Store", of_member(world, id, member)));
+        let store = world.member(id).map(|member| facts("Store", member_fields(world, id, member)));
         return (subtitle, store.into_iter().chain(raft).collect());
     }
     match world.node(id).and_then(Node::app) {
         Some(app) => (
             "An application with an etcdctl console".to_owned(),
-            vec![facts("Client", of_client(world, app)), facts("Recipes", of_recipes(app))],
+            vec![facts("Client", client_fields(world, app)), facts("Recipes", recipe_fields(app))],
         ),
         None if world.config().roster.is_client(id) => {
             ("Down: its memory is lost".to_owned(), Vec::new())
@@ -40,21 +40,21 @@ pub(crate) fn of_node(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGr
 
 fn list(items: impl IntoIterator<Item = impl ToString>) -> String {
     let mut items = items.into_iter();
-    let named: Vec<String> = items.by_ref().take(LISTED_MAX).map(|it| it.to_string()).collect();
+    let shown: Vec<String> = items.by_ref().take(LIST_MAX).map(|it| it.to_string()).collect();
     match items.count() {
-        _ if named.is_empty() => "none".to_owned(),
-        0 => named.join("; "),
-        more => format!("{}; {more} more", named.join("; ")),
+        _ if shown.is_empty() => "none".to_owned(),
+        0 => shown.join("; "),
+        more => format!("{}; {more} more", shown.join("; ")),
     }
 }
 
-fn of_member(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields {
+fn member_fields(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields {
     let (store, names) = (member.store(), |node| world.name(node));
     let leases = store.leases().map(|(lease, it)| {
-        let left = world
-            .lease_left(id, lease)
-            .map(|left| format!(", {} left", spaced(left.0 / 100_000 * 100_000)));
-        format!("{lease}: TTL {} s{}", it.ttl, left.unwrap_or_default())
+        let remaining = world
+            .lease_remaining(id, lease)
+            .map(|remaining| format!(", {} left", spaced(remaining.0 / 100_000 * 100_000)));
+        format!("{lease}: TTL {} s{}", it.ttl, remaining.unwrap_or_default())
     });
     let watches = member
         .watchers()
@@ -73,7 +73,7 @@ fn of_member(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields {
     ]
 }
 
-fn of_client(world: &World<Cluster>, app: &App) -> Fields {
+fn client_fields(world: &World<Cluster>, app: &App) -> Fields {
     let (client, names) = (app.client(), |node| world.name(node));
     let watches = client.watches().iter().map(|open| {
         let from = if open.watch.start == 0 {
@@ -95,13 +95,13 @@ fn of_client(world: &World<Cluster>, app: &App) -> Fields {
     ]
 }
 
-fn of_recipes(app: &App) -> Fields {
+fn recipe_fields(app: &App) -> Fields {
     let contender = app.contender();
     let cached = app.discovery().into_iter().flat_map(Cache::entries);
     vec![
         ("Lock or election key", list(contender.and_then(|it| it.key()).map(words::text))),
         ("Fencing token", list(contender.and_then(etcd::Contender::revision))),
-        ("Last bid", list(app.ending().map(|ending| words::ending(ending).1))),
+        ("Last bid", list(app.end_reason().map(|reason| words::end_reason(reason).1))),
         (
             "Observed leader",
             list(app.observer().and_then(Cache::oldest).map(|kv| words::text(&kv.value))),

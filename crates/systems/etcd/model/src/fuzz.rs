@@ -1,7 +1,7 @@
 //! Fuzz runs: workloads, recipes and membership changes, with timers short enough for faults to
 //! outlast an election and a lease.
 
-mod progress;
+mod liveness;
 
 use lab::fuzz::{Diagnosis, FaultProfile, FaultWithRepair, Fuzzer};
 use lab::kit::{self, Cluster, FuzzSpec, Fuzzing, Memo};
@@ -13,14 +13,14 @@ use verify::Rng;
 
 use crate::nodes::{self, Nodes};
 use crate::system::Etcd;
-use progress::Progress;
+use liveness::LivenessCheck;
 
 pub(crate) const FUZZER: Fuzzer = Fuzzer::of::<Etcd>(FUZZ.goals, FUZZ.stalls);
 
 type Choices = &'static [(&'static str, &'static [&'static str])];
 
 const WORKLOAD: Choices = &[("think", &["50ms", "200ms"]), ("workload", &["kv", "mixed", "mixed"])];
-const CONTEST: Choices = &[
+const CONTENTION: Choices = &[
     ("recipe", &["lock", "lock", "election"]),
     ("contention", &["queue", "queue", "single-key"]),
     ("work", &["20ms", "200ms", "2s"]),
@@ -68,7 +68,7 @@ const FUZZ: FuzzSpec = FuzzSpec {
         "observed",
         "forgotten",
     ],
-    stalls: progress::STALLS,
+    stalls: liveness::STALLS,
     requests: &[
         "put x 1",
         "get x",
@@ -101,8 +101,8 @@ impl Fuzzing for Etcd {
     }
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
-        let program = rng.one([WORKLOAD, WORKLOAD, CONTEST, CONTEST, DISCOVERY]);
-        let mut settings = kit::draw_settings(program.iter().chain(FUZZ.settings), rng);
+        let profile = rng.one([WORKLOAD, WORKLOAD, CONTENTION, CONTENTION, DISCOVERY]);
+        let mut settings = kit::draw_settings(profile.iter().chain(FUZZ.settings), rng);
         // With etcd's 5 s, nearly every membership change would be rejected.
         settings.push(Setting { key: "health-interval".to_owned(), value: "30ms".to_owned() });
         settings
@@ -132,7 +132,7 @@ impl Fuzzing for Etcd {
             (true, _) => (Some(Change::Promote(node)), format!("member promote {id}")),
         };
         let next = change.map_or(Ok(now), |change| now.after(change)).ok()?;
-        let with_disks = ids.iter().filter(|id| world.machine(*id).lost.is_none()).collect();
+        let with_disks = ids.iter().filter(|id| world.host_of(*id).lost.is_none()).collect();
         let client = kit::pick_node(world, rng, world.etcd().client_ids())?;
         raft_view::decides(&[next], with_disks).then(|| format!("{client} {command}"))
     }
@@ -187,10 +187,10 @@ impl Fuzzing for Etcd {
         }
     }
 
-    fn works(&self, work: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
-        let progress = work.change::<Progress>();
-        progress.take_in(world, events);
-        progress.is_done(world)
+    fn works(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
+        let liveness = memo.change::<LivenessCheck>();
+        liveness.observe(world, events);
+        liveness.has_passed(world)
     }
 
     fn attend(
@@ -200,10 +200,10 @@ impl Fuzzing for Etcd {
         _: NodeSet,
         events: &[Event<kit::Node>],
     ) {
-        memo.change::<Progress>().take_in(world, events);
+        memo.change::<LivenessCheck>().observe(world, events);
     }
 
     fn diagnose(&self, memo: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
-        memo.get().unwrap_or(&Progress::default()).diagnose(world, core)
+        memo.get().unwrap_or(&LivenessCheck::default()).diagnose(world, core)
     }
 }

@@ -6,24 +6,24 @@ use etcd::{Call, ClientOutput, Failure, Reply, Request, Response};
 use mvcc::{Bytes, Compare, KeyRange, Op, Put, Relation, Target, Txn};
 use verify::linear::{Ending, Heard, Key, Operation, Value};
 
-pub(crate) fn heard(output: &ClientOutput) -> Option<Heard> {
-    let (call, heard) = if let ClientOutput::Invoked(call) = output {
+pub(crate) fn history_event(output: &ClientOutput) -> Option<Heard> {
+    let (call, event) = if let ClientOutput::Invoked(call) = output {
         let (key, operation) = operation(call)?;
         (call, Heard::Began(Key(value(key)), operation))
     } else if let ClientOutput::Completed { call, result } = output {
         operation(call)?;
-        (call, Heard::Ended(ending(result.as_deref())))
+        (call, Heard::Ended(completion(result.as_deref())))
     } else {
         return None;
     };
-    Some(Heard::OfCall(call.serial.number.into(), Box::new(heard)))
+    Some(Heard::OfCall(call.serial.number.into(), Box::new(event)))
 }
 
 fn value(bytes: &Bytes) -> Value {
     Value::from(bytes.to_string().as_str())
 }
 
-fn single(keys: &KeyRange) -> Option<&Bytes> {
+fn single_key(keys: &KeyRange) -> Option<&Bytes> {
     keys.end.is_empty().then_some(&keys.key)
 }
 
@@ -38,9 +38,9 @@ fn operation(call: &Call) -> Option<(&Bytes, Operation)> {
         is_plain(put).then(|| (&put.key, Operation::Write(value(&put.value))))
     } else if let Range(range) = request {
         let is_current = range.revision == 0 && !range.keys_only && !request.is_serializable();
-        Some((single(&range.keys).filter(|_| is_current)?, Operation::Read))
+        Some((single_key(&range.keys).filter(|_| is_current)?, Operation::Read))
     } else if let DeleteRange(delete) = request {
-        Some((single(&delete.keys)?, Operation::Write(Value::Null)))
+        Some((single_key(&delete.keys)?, Operation::Write(Value::Null)))
     } else if let Txn(txn) = request {
         compare_and_set(txn)
     } else {
@@ -55,10 +55,10 @@ fn compare_and_set(txn: &Txn) -> Option<(&Bytes, Operation)> {
     };
     let only_reads = txn.failure.iter().all(|op| matches!(op, Op::Range(_)));
     let operation = Operation::CompareAndSet { from: value(from), to: value(&put.value) };
-    (single(keys)? == &put.key && is_plain(put) && only_reads).then_some((&put.key, operation))
+    (single_key(keys)? == &put.key && is_plain(put) && only_reads).then_some((&put.key, operation))
 }
 
-fn ending(result: Result<&Reply, &Failure>) -> Ending {
+fn completion(result: Result<&Reply, &Failure>) -> Ending {
     match result.map(|reply| &reply.response) {
         Ok(Response::Store(mvcc::Response::Range(range))) => match range.kvs.first() {
             // The put of a leased key is not in the history, so this read cannot be checked.

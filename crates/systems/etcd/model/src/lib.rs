@@ -1,23 +1,23 @@
 //! The etcd model: settings, console, captions, views, invariants and scenarios. Start at
 //! `system.rs`. Everything about Raft itself comes from [`raft_view`].
 
+mod actions;
 mod bugs;
 mod commands;
 mod conditions;
 mod config_file;
 mod console_output;
-mod counters;
-mod depict;
 mod facts;
 mod fuzz;
 mod history;
 mod invariants;
 mod messages;
+mod metrics;
 mod model_check;
+mod node_view;
 mod nodes;
 mod notes;
-mod observed;
-mod offers;
+mod observations;
 mod replay;
 mod scenarios;
 mod settings;

@@ -16,16 +16,18 @@ use crate::words;
 /// The maximum length of the text drawn on a message, in characters.
 const TAG_MAX: usize = 24;
 
-const OF_MEMBERS: [&str; 6] =
+const MEMBER_KINDS: [&str; 6] =
     ["propose", "forward", "forward-reply", "connected", "reply", "watch-response"];
-const OF_CLIENTS: [&str; 5] = ["connect", "request", "watch", "cancel-watch", "write"];
-const OF_STORAGE: [&str; 1] = ["write-reply"];
+const CLIENT_KINDS: [&str; 5] = ["connect", "request", "watch", "cancel-watch", "write"];
+const STORAGE_KINDS: [&str; 1] = ["write-reply"];
 
 /// All message kinds, as named in commands such as `lose propose 1000`.
 pub(crate) const KINDS: &[&str] = &{
-    let parts: [&[&str]; 4] = [raft_view::KINDS, &OF_MEMBERS, &OF_CLIENTS, &OF_STORAGE];
-    let mut all =
-        [""; raft_view::KINDS.len() + OF_MEMBERS.len() + OF_CLIENTS.len() + OF_STORAGE.len()];
+    let parts: [&[&str]; 4] = [raft_view::KINDS, &MEMBER_KINDS, &CLIENT_KINDS, &STORAGE_KINDS];
+    let mut all = [""; raft_view::KINDS.len()
+        + MEMBER_KINDS.len()
+        + CLIENT_KINDS.len()
+        + STORAGE_KINDS.len()];
     let (mut part, mut filled) = (0, 0);
     while part < parts.len() {
         all.split_at_mut(filled).1.split_at_mut(parts[part].len()).0.copy_from_slice(parts[part]);
@@ -41,26 +43,26 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
         Message::Heartbeat { .. } => "append",
         Message::Propose(_) => "propose",
         Message::Forward(..) => "forward",
-        Message::Forwarded(..) => "forward-reply",
+        Message::ForwardReply(..) => "forward-reply",
         Message::Connect => "connect",
         Message::Connected => "connected",
         Message::Request(..) => "request",
         Message::Reply(..) => "reply",
         Message::Watch(..) => "watch",
         Message::CancelWatch(_) => "cancel-watch",
-        Message::Watched(..) => "watch-response",
+        Message::WatchReply(..) => "watch-response",
         Message::Write(_) => "write",
-        Message::Written(..) => "write-reply",
+        Message::WriteReply(..) => "write-reply",
     }
 }
 
 pub(crate) fn sends(config: &Config, node: NodeId, kind: &str) -> bool {
     if config.member.ids().contains(node) {
-        OF_MEMBERS.contains(&kind) || raft_view::sends(&config.member.raft, kind)
+        MEMBER_KINDS.contains(&kind) || raft_view::sends(&config.member.raft, kind)
     } else if config.storage_id() == Some(node) {
-        OF_STORAGE.contains(&kind)
+        STORAGE_KINDS.contains(&kind)
     } else {
-        OF_CLIENTS.contains(&kind) && (kind != "write" || config.storage.is_some())
+        CLIENT_KINDS.contains(&kind) && (kind != "write" || config.storage.is_some())
     }
 }
 
@@ -101,7 +103,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
         }
         Message::Propose(op) => ('F', (Request, format!("Propose({})", Etcd::op_cell(op)))),
         Message::Forward(_, request) => ('F', (Request, request_text(request))),
-        Message::Forwarded(_, result) => ('F', result_text(result.as_deref())),
+        Message::ForwardReply(_, result) => ('F', result_text(result.as_deref())),
         Message::Connect => ('C', (Request, "connect".to_owned())),
         Message::Connected => ('C', (Granted, "connected".to_owned())),
         Message::Request(_, request) => ('Q', (Request, request_text(request))),
@@ -112,17 +114,19 @@ pub(crate) fn view(message: &Message) -> MessageView {
             ('W', (Request, format!("watch {}{from}", words::keys(&watch.keys))))
         }
         Message::CancelWatch(_) => ('W', (Request, "cancel watch".to_owned())),
-        Message::Watched(_, response) => ('W', watch_text(response)),
+        Message::WatchReply(_, response) => ('W', watch_text(response)),
         Message::Write(write) => {
             let token = write.fence.map(|fence| format!(", token {fence}"));
             ('D', (Request, format!("write{}", token.unwrap_or_default())))
         }
-        Message::Written(_, Outcome::Accepted) => ('D', (Granted, "written".to_owned())),
-        Message::Written(_, Outcome::Rejected { .. }) => ('D', (Refused, "stale token".to_owned())),
+        Message::WriteReply(_, Outcome::Accepted) => ('D', (Granted, "written".to_owned())),
+        Message::WriteReply(_, Outcome::Rejected { .. }) => {
+            ('D', (Refused, "stale token".to_owned()))
+        }
     };
     let is_background =
         matches!(message, Message::Connect | Message::Connected | Message::CancelWatch(_));
-    let is_event = matches!(message, Message::Watched(_, WatchResponse::Events(_)));
+    let is_event = matches!(message, Message::WatchReply(_, WatchResponse::Events(_)));
     MessageView {
         letter,
         kind,
@@ -135,7 +139,7 @@ pub(crate) fn view(message: &Message) -> MessageView {
 fn result_data(result: Result<&Response, &Error>) -> Data {
     match result {
         Ok(response) => data! { response: words::response(response) },
-        Err(error) => data! { error: error.text() },
+        Err(error) => data! { error: error.message() },
     }
 }
 
@@ -150,7 +154,7 @@ pub(crate) fn watch_data(response: &WatchResponse) -> Data {
         },
         WatchResponse::Progress(revision) => data! { response: "progress", revision: *revision },
         WatchResponse::Compacted(revision) => data! { response: "compacted", revision: *revision },
-        WatchResponse::Cancelled(error) => data! { response: "cancelled", error: error.text() },
+        WatchResponse::Cancelled(error) => data! { response: "cancelled", error: error.message() },
     }
 }
 
@@ -162,7 +166,7 @@ pub(crate) fn data(from: NodeId, message: &Message) -> Data {
         Message::Forward(caller, request) => {
             data! { client: caller.client, request: request_text(request) }
         }
-        Message::Forwarded(caller, result) => {
+        Message::ForwardReply(caller, result) => {
             [data! { client: caller.client }, result_data(result.as_deref())].concat()
         }
         Message::Connect | Message::Connected => Data::new(),
@@ -179,11 +183,11 @@ pub(crate) fn data(from: NodeId, message: &Message) -> Data {
             require_leader: watch.require_leader,
         },
         Message::CancelWatch(serial) => data! { id: serial.number },
-        Message::Watched(serial, response) => {
+        Message::WatchReply(serial, response) => {
             [data! { id: serial.number }, watch_data(response)].concat()
         }
         Message::Write(write) => data! { token: write.fence },
-        Message::Written(write, outcome) => {
+        Message::WriteReply(write, outcome) => {
             data! { token: write.fence, accepted: *outcome == Outcome::Accepted }
         }
     }

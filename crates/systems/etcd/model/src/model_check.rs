@@ -6,7 +6,7 @@ use lab::search::Disks;
 use crate::system::Etcd;
 
 /// Two members elect a leader, while one client writes and another reads.
-const REPLICATED: Search = Search {
+const REPLICATION: Search = Search {
     settings: &[("servers", "2"), ("clients", "2"), ("pre-vote", "off")],
     workload: &["c1 put a 1", "c2 get a"],
     timeouts: &[("election", 1)],
@@ -14,7 +14,7 @@ const REPLICATED: Search = Search {
 };
 
 /// Two clients acquire a lock in turn, on a single member.
-const LOCKED: Search = Search {
+const LOCKING: Search = Search {
     settings: &[("servers", "1"), ("clients", "2"), ("work", "1s")],
     workload: &["c1 acquire", "c2 acquire"],
     timeouts: &[("election", 1), ("work", 1), ("lease", 1)],
@@ -25,10 +25,10 @@ const LOCKED: Search = Search {
 impl ModelChecking for Etcd {
     fn searches(&self) -> &'static [Search] {
         &[
-            REPLICATED,
-            Search { flaw: "local-read", ..REPLICATED },
-            Search { flaw: "no-recheck", ..LOCKED },
-            Search { flaw: "watch-from-now", timeouts: &[("election", 1), ("work", 1)], ..LOCKED },
+            REPLICATION,
+            Search { flaw: "local-read", ..REPLICATION },
+            Search { flaw: "no-recheck", ..LOCKING },
+            Search { flaw: "watch-from-now", timeouts: &[("election", 1), ("work", 1)], ..LOCKING },
         ]
     }
 }

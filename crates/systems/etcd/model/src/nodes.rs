@@ -23,12 +23,12 @@ pub(crate) fn config(config: &kit::Config) -> &Config {
 /// Accessors for a world that runs etcd. Those for a process return `None` while its node is down.
 pub(crate) trait Nodes {
     fn etcd(&self) -> &Config;
-    fn machine(&self, id: NodeId) -> &Host<kit::Node>;
+    fn host_of(&self, id: NodeId) -> &Host<kit::Node>;
     /// The time left until a deadline on this node's monotonic clock.
     fn time_until(&self, id: NodeId, deadline: Micros) -> Micros;
 
     fn node(&self, id: NodeId) -> Option<&Node> {
-        self.machine(id).process.as_deref().map(kit::Value::get)
+        self.host_of(id).process.as_deref().map(kit::Value::get)
     }
 
     fn member(&self, id: NodeId) -> Option<&Member> {
@@ -58,12 +58,12 @@ pub(crate) trait Nodes {
         if let Some(Node::Storage(_, storage)) = self.node(id) {
             *storage
         } else {
-            self.machine(id).disk.content::<Disk>().map(|disk| disk.storage).unwrap_or_default()
+            self.host_of(id).disk.content::<Disk>().map(|disk| disk.storage).unwrap_or_default()
         }
     }
 
     /// The remaining time of a lease on this member, if the member is tracking its expiry.
-    fn lease_left(&self, id: NodeId, lease: LeaseId) -> Option<Micros> {
+    fn lease_remaining(&self, id: NodeId, lease: LeaseId) -> Option<Micros> {
         Some(self.time_until(id, self.member(id)?.lease_deadline(lease)?))
     }
 }
@@ -73,24 +73,24 @@ impl Nodes for World<Cluster> {
         config(self.config())
     }
 
-    fn machine(&self, id: NodeId) -> &Host<kit::Node> {
+    fn host_of(&self, id: NodeId) -> &Host<kit::Node> {
         self.host(id).expect("every node has a machine")
     }
 
     fn time_until(&self, id: NodeId, deadline: Micros) -> Micros {
-        Micros(deadline.0.saturating_sub(self.machine(id).clocks.at(self.now()).monotonic.0))
+        Micros(deadline.0.saturating_sub(self.host_of(id).clocks.at(self.now()).monotonic.0))
     }
 }
 
 impl HasRaft for Etcd {
     type Op = Op;
 
-    fn servers(kit: &kit::Config) -> NodeSet {
-        config(kit).member.ids()
+    fn servers(shared: &kit::Config) -> NodeSet {
+        config(shared).member.ids()
     }
 
-    fn raft_config(kit: &kit::Config) -> &raft::Config {
-        &config(kit).member.raft
+    fn raft_config(shared: &kit::Config) -> &raft::Config {
+        &config(shared).member.raft
     }
 
     fn raft(node: &Node) -> Option<&Raft<Op>> {
@@ -118,7 +118,7 @@ impl HasRaft for Etcd {
     }
 
     fn op_cell(op: &Op) -> String {
-        words::cell(&op.request)
+        words::log_cell(&op.request)
     }
 
     fn op_data(op: &Op) -> Data {

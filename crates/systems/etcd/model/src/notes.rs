@@ -29,7 +29,7 @@ pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
 }
 
 /// A note about a watch response.
-fn of_stream(code: &'static str, keys: &mvcc::KeyRange, response: &WatchResponse) -> NoteData {
+fn watch_note(code: &'static str, keys: &mvcc::KeyRange, response: &WatchResponse) -> NoteData {
     let fields = [data! { keys: words::keys(keys) }, watch_data(response)].concat();
     let summary =
         if let WatchResponse::Events(it) = response { Some(words::events(it)) } else { None };

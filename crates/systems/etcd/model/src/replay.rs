@@ -3,8 +3,8 @@
 
 use std::rc::Rc;
 
-use etcd::{Action, App, Exchange, Line, Member};
-use etcdctl::{Format, Header, Invocation, ParseError, Printed, Reply};
+use etcd::{Action, App, ConsoleJob, ConsoleLine, Member};
+use etcdctl::{CommandOutput, Format, Header, Invocation, ParseError, Reply};
 use lab::replay::{Comparison, Recorded, Session, Terminal};
 use mvcc::{Event, EventKind, LeaseId};
 use protocol::{Micros, NodeId};
@@ -13,9 +13,9 @@ use crate::nodes::Nodes;
 use crate::system::{Etcd, SPEC};
 
 /// The limit on the simulated time of a test case. Even idle time is costly, due to heartbeats.
-const CASE_MAX: Micros = Micros(3_600_000_000);
+const CASE_DURATION_MAX: Micros = Micros(3_600_000_000);
 /// How long a command such as `watch` runs before it is interrupted.
-const QUIET_MS: u64 = 90;
+const STREAM_MS: u64 = 90;
 const LOST_DELETE: &str = "a watch from the compacted revision loses a delete at that revision \
     (fixed in etcd 3.4.36 and 3.5.18)";
 
@@ -34,37 +34,42 @@ impl Terminal for Etcdctl {
             session.play_until(|it| Some(it.world.members().find(|(_, it)| it.is_primary())?.0));
         let leader = leader.expect("a healthy cluster elects a leader");
         let mut terminal = Self { session, leader, leases: Vec::new() };
-        terminal.act(Action::Connect(leader));
+        terminal.send_action(Action::Connect(leader));
         terminal
     }
 
     fn run(&mut self, recorded: Recorded<'_>) -> Result<Comparison, String> {
-        let with_leases = |text: &str| self.with_leases(text, Format::Simple);
-        let args: Vec<_> = recorded.args.iter().map(|arg| with_leases(arg)).collect();
-        let invocation = Invocation::from_args(&args, &with_leases(recorded.stdin));
+        let substitute_leases = |text: &str| self.substitute_leases(text, Format::Simple);
+        let args: Vec<_> = recorded.args.iter().map(|arg| substitute_leases(arg)).collect();
+        let invocation = Invocation::from_args(&args, &substitute_leases(recorded.stdin));
         let printed = match &invocation {
             Ok(invocation) => self.execute(invocation.clone())?,
             Err(
-                ParseError::Usage(why) | ParseError::Unsupported(why) | ParseError::Ignored(why),
-            ) => Printed::error(why),
+                ParseError::Usage(error)
+                | ParseError::Unsupported(error)
+                | ParseError::Ignored(error),
+            ) => CommandOutput::error(error),
         };
         let format = invocation.as_ref().map_or(Format::Simple, |it| it.style.format);
-        let (Ok(was) | Err(was)) = recorded.output;
-        let was = without_ids(&self.with_leases(was, format));
-        let is = without_ids(printed.failure().unwrap_or(&printed.out));
-        Ok(if is == was {
+        let (Ok(expected) | Err(expected)) = recorded.output;
+        let expected = without_ids(&self.substitute_leases(expected, format));
+        let actual = without_ids(printed.error_line().unwrap_or(&printed.stdout));
+        Ok(if actual == expected {
             Comparison::Same
         } else if invocation
-            .is_ok_and(|it| self.without_compacted_deletes(&it).as_ref() == Some(&was))
+            .is_ok_and(|it| self.without_compacted_deletes(&it).as_ref() == Some(&expected))
         {
             Comparison::UpstreamBug(LOST_DELETE)
         } else {
-            Comparison::Differs { is: format!("{is:?}"), was: format!("{was:?}") }
+            Comparison::Differs { is: format!("{actual:?}"), was: format!("{expected:?}") }
         })
     }
 
     fn sleep(&mut self, ms: u64) -> Result<(), &'static str> {
-        self.session.sleep(ms, CASE_MAX).then_some(()).ok_or("a case must last less than an hour")
+        self.session
+            .sleep(ms, CASE_DURATION_MAX)
+            .then_some(())
+            .ok_or("a case must last less than an hour")
     }
 }
 
@@ -72,12 +77,12 @@ fn app(session: &Session) -> &App {
     session.world.node(session.client).and_then(etcd::Node::app).expect("the client runs")
 }
 
-fn newest(session: &Session) -> &Exchange {
+fn last_job(session: &Session) -> &ConsoleJob {
     app(session).console().next_back().expect("a command was entered")
 }
 
 impl Etcdctl {
-    fn act(&mut self, action: Action) {
+    fn send_action(&mut self, action: Action) {
         self.session.command(self.session.world.config().command(action));
     }
 
@@ -85,26 +90,26 @@ impl Etcdctl {
         self.session.world.member(self.leader).map(Member::store).expect("the leader runs")
     }
 
-    fn execute(&mut self, invocation: Invocation) -> Result<Printed, String> {
+    fn execute(&mut self, invocation: Invocation) -> Result<CommandOutput, String> {
         let is_grant = matches!(invocation.command, etcdctl::Command::LeaseGrant(_));
-        let line = match Line::new(self.session.world.etcd(), invocation) {
+        let line = match ConsoleLine::new(self.session.world.etcd(), invocation) {
             Ok(line) => line,
-            Err(why) => return Ok(Printed::error(why)),
+            Err(error) => return Ok(CommandOutput::error(error)),
         };
-        self.act(Action::Console(Rc::new(line)));
-        self.session.play_until(|it| (!newest(it).awaits_reply()).then_some(()));
-        if newest(&self.session).is_running() {
-            self.sleep(QUIET_MS)?;
+        self.send_action(Action::Console(Rc::new(line)));
+        self.session.play_until(|it| (!last_job(it).awaits_reply()).then_some(()));
+        if last_job(&self.session).is_running() {
+            self.sleep(STREAM_MS)?;
         }
         // A command that has failed may have left a recipe running.
         for action in [Action::Interrupt, Action::Release] {
-            if app(&self.session).refusal(&action).is_none() {
-                self.act(action);
+            if app(&self.session).rejection_reason(&action).is_none() {
+                self.send_action(action);
             }
         }
         self.session.play_until(|it| app(it).client().calls().next().is_none().then_some(()));
-        let printed = newest(&self.session).printed().clone();
-        if is_grant && printed.failure().is_none() {
+        let printed = last_job(&self.session).output().clone();
+        if is_grant && printed.error_line().is_none() {
             self.leases.extend(self.store().leases().map(|(id, _)| id).max());
         }
         Ok(printed)
@@ -112,7 +117,7 @@ impl Etcdctl {
 
     /// Replaces `$L1` and so on with lease IDs: in decimal as a field value, otherwise in
     /// hexadecimal.
-    fn with_leases(&self, text: &str, format: Format) -> String {
+    fn substitute_leases(&self, text: &str, format: Format) -> String {
         let mut parts = text.split("$L");
         let mut replaced = parts.next().unwrap_or_default().to_owned();
         for part in parts {
@@ -146,7 +151,7 @@ impl Etcdctl {
             return Some(String::new());
         }
         let header = Header { revision: store.revision(), ..Header::default() };
-        Some(without_ids(&invocation.print(header, &Reply::Events(events)).out))
+        Some(without_ids(&invocation.print(header, &Reply::Events(events)).stdout))
     }
 }
 

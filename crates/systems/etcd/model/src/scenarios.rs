@@ -5,7 +5,7 @@ use lab::search::ModelChecker;
 use lab::{Scenario, Shows, SystemEntry};
 use run_format::{Action, SavedRun, Trigger};
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 use crate::fuzz::FUZZER;
 use crate::system::{Etcd, SPEC};
 
@@ -16,7 +16,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     open: lab::open::<Etcd>,
     first,
     scenarios: SCENARIOS,
-    flaws: FLAWS,
+    flaws: BUGS,
     sentences: SPEC.sentences,
     has_tree: true,
     has_leader: true,
@@ -29,7 +29,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
 };
 
 /// The scenario files, in the order of the gallery.
-pub const SCENARIOS: &[Scenario] = &with_keys(lab::scenarios![
+pub const SCENARIOS: &[Scenario] = &with_key_tree(lab::scenarios![
     "The etcd store":
         "first-put" at 1_046_000,
         "past-revisions" at 1_600_000,
@@ -81,11 +81,11 @@ pub const SCENARIOS: &[Scenario] = &with_keys(lab::scenarios![
 ]);
 
 /// Makes each scenario open with the key tree, which is shown together with the logs.
-const fn with_keys<const N: usize>(scenarios: &[Scenario; N]) -> [Scenario; N] {
-    let (mut scenarios, mut place) = (*scenarios, 0);
-    while place < N {
-        scenarios[place].shows = Shows::Tree;
-        place += 1;
+const fn with_key_tree<const N: usize>(scenarios: &[Scenario; N]) -> [Scenario; N] {
+    let (mut scenarios, mut index) = (*scenarios, 0);
+    while index < N {
+        scenarios[index].shows = Shows::Tree;
+        index += 1;
     }
     scenarios
 }

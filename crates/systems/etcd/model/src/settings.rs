@@ -203,24 +203,24 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(bugs::FLAWS),
+        Values::Flaw(bugs::BUGS),
         "none",
         "Disables one safeguard of a member, a client or a recipe to show why it is needed",
     ),
 ];
 
 pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
-    let member = member(settings)?;
+    let member = member_config(settings)?;
     let mix = match settings.text("workload") {
         "writes" => Mix::Writes,
-        "mixed" => Mix::Everything,
+        "mixed" => Mix::Mixed,
         _ => Mix::KeyValue,
     };
     let client = ClientConfig {
         timeout: duration(settings, "timeout"),
         failover_after: duration(settings, "failover-after"),
         workload: settings.us("think").map(|think| Workload { think: Micros(think), mix }),
-        flaw: member.flaw,
+        bug: member.bug,
         ..ClientConfig::new(member.ids())
     };
     let storage = match settings.text("storage") {
@@ -233,7 +233,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         client: Rc::new(client),
         clients: count(settings, "clients"),
         storage,
-        app: app(settings),
+        app: app_config(settings),
     })
 }
 
@@ -245,7 +245,7 @@ fn duration(settings: &Settings, key: &str) -> Micros {
     Micros(settings.us(key).expect("it is always a duration"))
 }
 
-fn member(settings: &Settings) -> Result<MemberConfig, String> {
+fn member_config(settings: &Settings) -> Result<MemberConfig, String> {
     let (members, spare) = (count(settings, "servers"), count(settings, "spare"));
     if MEMBERS_MAX < u64::from(members + spare) {
         return Err(format!(
@@ -271,12 +271,12 @@ fn member(settings: &Settings) -> Result<MemberConfig, String> {
         retention: settings.count("auto-compaction-retention"),
         progress_interval: duration(settings, "watch-progress-notify-interval"),
         health_interval: duration(settings, "health-interval"),
-        flaw: settings.flaw().map(bugs::kind),
+        bug: settings.flaw().map(bugs::to_core),
         ..MemberConfig::new(raft)
     })
 }
 
-fn app(settings: &Settings) -> AppConfig {
+fn app_config(settings: &Settings) -> AppConfig {
     AppConfig {
         recipe: match settings.text("recipe") {
             "lock" => Some(Recipe::Lock),
@@ -284,10 +284,10 @@ fn app(settings: &Settings) -> AppConfig {
             "discovery" => Some(Recipe::Discovery),
             _ => None,
         },
-        think: duration(settings, "recipe-delay"),
+        start_delay: duration(settings, "recipe-delay"),
         form: if settings.text("contention") == "queue" { Form::Queue } else { Form::SingleKey },
         ttl: settings.number("session-ttl"),
-        work: settings.us("work").map(Micros),
+        work_time: settings.us("work").map(Micros),
         report_interval: settings.us("report-interval").map(Micros),
         serializable_list: settings.text("list-consistency") == "serializable",
         require_leader: settings.is_on("require-leader"),

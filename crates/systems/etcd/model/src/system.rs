@@ -20,10 +20,10 @@ use verify::linear::Heard;
 use verify::{Monitor, Named};
 
 use crate::nodes::{self, Nodes};
-use crate::observed::Observed;
+use crate::observations::Observations;
 use crate::{
-    bugs, commands, conditions, counters, depict, facts, history, invariants, messages, notes,
-    offers, settings, tree, waits,
+    actions, bugs, commands, conditions, facts, history, invariants, messages, metrics, node_view,
+    notes, settings, tree, waits,
 };
 
 /// An etcd cluster, its clients, and the storage node that their lock protects.
@@ -47,7 +47,7 @@ pub(crate) const SPEC: Spec = Spec {
         slow_disk: "A commit needs only the disks of a majority, but a member sends no heartbeats \
             while an fsync takes longer than a tick (etcd documentation, Tuning)",
         assumptions: &[Texts::STABLE_STORAGE],
-        counters: counters::ALL,
+        counters: metrics::ALL,
     },
     lost_disk: raft_view::LOST_DISK,
     settings: settings::SETTINGS,
@@ -100,7 +100,7 @@ impl Protocol for Etcd {
     }
 
     fn view(node: &Node, mut hasher: &mut dyn Hasher) {
-        node.view(&mut hasher);
+        node.hash_state(&mut hasher);
     }
 }
 
@@ -155,8 +155,8 @@ impl Description for Etcd {
         conditions::script_facts(world, node)
     }
 
-    fn condition(&self, config: &Config, words: &str) -> Option<Result<Test, String>> {
-        conditions::parse(config, words)
+    fn condition(&self, config: &Config, text: &str) -> Option<Result<Test, String>> {
+        conditions::parse(config, text)
     }
 
     fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
@@ -164,11 +164,11 @@ impl Description for Etcd {
     }
 
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {
-        counters::request(output.get())
+        metrics::request_event(output.get())
     }
 
     fn count(&self, _: &World<Cluster>, _: &Seen, events: &[Event<kit::Node>], totals: &mut [u64]) {
-        counters::count(events, totals);
+        metrics::count(events, totals);
     }
 
     fn leader(&self, _: &Config) -> Option<&dyn LeaderElection> {
@@ -176,11 +176,15 @@ impl Description for Etcd {
     }
 
     fn begins_read(&self, output: &kit::Message) -> bool {
-        counters::begins_read(output.get())
+        metrics::starts_read(output.get())
     }
 
     fn history_event(&self, output: &kit::Message) -> Option<Heard> {
-        if let etcd::Output::Client(output) = output.get() { history::heard(output) } else { None }
+        if let etcd::Output::Client(output) = output.get() {
+            history::history_event(output)
+        } else {
+            None
+        }
     }
 
     fn guarantees_linearizability(&self, _: &Config) -> bool {
@@ -248,16 +252,16 @@ impl Presentation for Etcd {
         notes::mark(note.get())
     }
 
-    fn watch(&self, own: &mut Memo, _: &World<Cluster>, events: &[Event<kit::Node>]) {
-        Observed::take_in(own, events);
+    fn watch(&self, memo: &mut Memo, _: &World<Cluster>, events: &[Event<kit::Node>]) {
+        Observations::observe(memo, events);
     }
 
-    fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView {
-        depict::node_view(world, &Observed::of(seen), node)
+    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {
+        node_view::node_view(world, &Observations::get(observed), node)
     }
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        facts::of_node(world, node)
+        facts::inspect(world, node)
     }
 
     fn console_output(
@@ -266,13 +270,13 @@ impl Presentation for Etcd {
         _: &Seen,
         events: &[Event<kit::Node>],
     ) -> Vec<lab::ConsoleOutput> {
-        crate::console_output::of(world, events)
+        crate::console_output::collect(world, events)
     }
 
-    fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel> {
         let consoles = world.etcd().client_ids().iter().map(|id| commands::console(world, id));
         let panels = [
-            Panel::Tree(tree::panel(world, &Observed::of(seen), window.tree_of)),
+            Panel::Tree(tree::panel(world, &Observations::get(observed), window.tree_of)),
             Panel::Log(raft_view::log_panel::<Self>(world, window.log_first)),
             Panel::Quorum(raft_view::quorum_panel::<Self>(world)),
         ];
@@ -281,14 +285,14 @@ impl Presentation for Etcd {
 
     fn offers(&self, world: &World<Cluster>, node: NodeId) -> Vec<MenuGroup> {
         if world.etcd().member.ids().contains(node) {
-            offers::of_member(world, node)
+            actions::member_menu(world, node)
         } else {
             vec![kit::buttons(world, node)]
         }
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
-        waits::of(world, node)
+        waits::wait(world, node)
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

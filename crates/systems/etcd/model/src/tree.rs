@@ -13,10 +13,10 @@ use protocol::NodeId;
 use scene::{TreePanel, TreeShape, TreeStyle};
 use sim::World;
 
-use crate::depict;
+use crate::node_view;
 use crate::nodes::Nodes;
-use crate::observed::Observed;
-use cards::Cards;
+use crate::observations::Observations;
+use cards::CardBuilder;
 use outline::Outline;
 
 const STYLE: TreeStyle = TreeStyle {
@@ -31,10 +31,14 @@ const STYLE: TreeStyle = TreeStyle {
 };
 
 /// The tree of the selected member if it is running, else of the member with the highest revision.
-pub(crate) fn panel(world: &World<Cluster>, observed: &Observed, of: Option<u8>) -> TreePanel {
+pub(crate) fn panel(
+    world: &World<Cluster>,
+    observed: &Observations,
+    selected: Option<u8>,
+) -> TreePanel {
     let rank = |(id, it): &(NodeId, &Member)| {
         (
-            Some(id.0) == of,
+            Some(id.0) == selected,
             it.store().revision(),
             it.raft().term(),
             it.raft().leads(),
@@ -54,24 +58,24 @@ pub(crate) fn panel(world: &World<Cluster>, observed: &Observed, of: Option<u8>)
     };
     let Some((id, shown)) = world.members().max_by_key(rank) else { return empty };
     let arrows = clients::arrows(world);
-    let cards = Cards::new(world, observed, shown);
+    let cards = CardBuilder::new(world, observed, shown);
     let outline = Outline::new(shown.store(), cards.other_stores(), &arrows);
     TreePanel {
         title: format!("Keys on {}", world.name(id)),
-        about: about(world, shown),
+        about: description(world, shown),
         of: id.0,
-        nodes: outline.rows().iter().map(|row| cards.of(row)).collect(),
-        watches: arrows.iter().filter_map(|arrow| arrow.placed(&outline)).collect(),
+        nodes: outline.rows().iter().map(|row| cards.card(row)).collect(),
+        watches: arrows.iter().filter_map(|arrow| arrow.to_tree_watch(&outline)).collect(),
         ..empty
     }
 }
 
-fn about(world: &World<Cluster>, shown: &Member) -> String {
+fn description(world: &World<Cluster>, shown: &Member) -> String {
     let store = shown.store();
     let compacted = match store.compacted() {
         0 => String::new(),
         revision => format!(", compacted at {revision}"),
     };
     let revision = format!("Revision {}{compacted}.", store.revision());
-    [vec![revision], depict::contests(world)].concat().join(" ")
+    [vec![revision], node_view::holder_summaries(world)].concat().join(" ")
 }

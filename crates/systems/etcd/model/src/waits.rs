@@ -1,6 +1,6 @@
 //! What each member or client is waiting for, to explain why it makes no progress.
 
-use etcd::Phase;
+use etcd::ContenderPhase;
 use lab::kit::{Cluster, Exchange, Requirement, Wait};
 use protocol::NodeId;
 use sim::World;
@@ -18,21 +18,21 @@ const WRITE: Exchange =
     Exchange { request: ("write", &["write"]), reply: ("reply", &["write-reply"]) };
 const DELETION: Exchange = Exchange::unasked("watch event", &["watch-response"]);
 
-pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
+pub(crate) fn wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
     let Some(client) = world.client(id) else { return raft_view::wait::<Etcd>(world, id) };
     let call = client.calls().next().map(|(_, member)| {
         let exchange = if client.is_connected() { CALL } else { CONNECT };
         Wait::reply(world, id, member.unwrap_or(client.endpoint()), exchange)
     });
-    call.or_else(|| contest(world, id, client.endpoint()))
+    call.or_else(|| contender_wait(world, id, client.endpoint()))
 }
 
-fn contest(world: &World<Cluster>, id: NodeId, endpoint: NodeId) -> Option<Wait> {
+fn contender_wait(world: &World<Cluster>, id: NodeId, endpoint: NodeId) -> Option<Wait> {
     let phase = world.app(id)?.contender()?.phase();
-    if matches!(phase, Phase::Writing { .. }) {
+    if matches!(phase, ContenderPhase::Writing { .. }) {
         return Some(Wait::reply(world, id, world.etcd().storage_id()?, WRITE));
     }
-    let Phase::Waiting(key) = phase else { return None };
+    let ContenderPhase::Waiting(key) = phase else { return None };
     let owner = world.contenders().find(|(_, it)| it.key() == Some(key));
     let owner = owner.map_or("its owner".to_owned(), |(owner, _)| world.name(owner));
     let requirement = Requirement {

@@ -1,6 +1,6 @@
 //! Short descriptions of requests, replies and events, in `etcdctl`'s terms.
 
-use etcd::{Ending, Failure, Request, Response};
+use etcd::{EndReason, Failure, Request, Response};
 use lab::kit::Names;
 use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, Op, Put, RangeResponse, Txn};
 use scene::measure::clip;
@@ -11,8 +11,8 @@ const TEXT_MAX: usize = 28;
 const CELL_MAX: usize = 20;
 
 /// `1 key`, `2 keys`.
-pub(crate) fn count(count: impl TryInto<u64>, noun: &str) -> String {
-    let count = count.try_into().unwrap_or(u64::MAX);
+pub(crate) fn plural(plural: impl TryInto<u64>, noun: &str) -> String {
+    let count = plural.try_into().unwrap_or(u64::MAX);
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
@@ -80,7 +80,7 @@ pub(crate) fn store_request(request: &mvcc::Request) -> String {
 }
 
 /// A request abbreviated for a log cell.
-pub(crate) fn cell(request: &mvcc::Request) -> String {
+pub(crate) fn log_cell(request: &mvcc::Request) -> String {
     let text = if let mvcc::Request::Put(put) = request {
         key_value(&put.key, &put.value).replacen(" = ", "=", 1)
     } else if let mvcc::Request::LeaseGrant { ttl, .. } = request {
@@ -112,7 +112,7 @@ fn range(range: &RangeResponse) -> String {
     match &range.kvs[..] {
         [] => "no key".to_owned(),
         [KeyValue { key, value, .. }] => key_value(key, value),
-        kvs => count(kvs.len(), "key"),
+        kvs => plural(kvs.len(), "key"),
     }
 }
 
@@ -133,8 +133,8 @@ pub(crate) fn response(response: &Response) -> String {
         Response::LeaseKeepAlive(0) | Response::LeaseTimeToLive(None) => "lease expired".to_owned(),
         Response::LeaseKeepAlive(ttl) => format!("TTL {ttl} s"),
         Response::LeaseTimeToLive(Some(lease)) => format!("{} s remaining", lease.remaining),
-        Response::LeaseLeases(leases) => count(leases.len(), "lease"),
-        Response::Members(members) => count(members.members().count(), "member"),
+        Response::LeaseLeases(leases) => plural(leases.len(), "lease"),
+        Response::Members(members) => plural(members.members().count(), "member"),
         Response::Status(status) => format!("Raft index {}", status.commit.0),
         Response::Store(LeaseCheckpoint(_)) | Response::MoveLeader => "OK".to_owned(),
     }
@@ -142,11 +142,11 @@ pub(crate) fn response(response: &Response) -> String {
 
 /// An error message without the Go package prefix.
 pub(crate) fn error(error: mvcc::Error) -> &'static str {
-    error.text().trim_start_matches("etcdserver: ").trim_start_matches("mvcc: ")
+    error.message().trim_start_matches("etcdserver: ").trim_start_matches("mvcc: ")
 }
 
-pub(crate) fn failure(failure: Failure) -> &'static str {
-    match failure {
+pub(crate) fn call_error(call_error: Failure) -> &'static str {
+    match call_error {
         Failure::Etcd(it) => error(it),
         Failure::DeadlineExceeded => "deadline exceeded",
         Failure::Unavailable => "connection lost",
@@ -154,7 +154,7 @@ pub(crate) fn failure(failure: Failure) -> &'static str {
 }
 
 /// An error to show beside a node, in at most 20 characters.
-pub(crate) fn brief(it: Failure) -> &'static str {
+pub(crate) fn short_call_error(it: Failure) -> &'static str {
     use mvcc::Error::{Compacted, FutureRevision, LeaseNotFound, Timeout, TimeoutLeaderFailure};
     match it {
         Failure::Etcd(Compacted) => "revision compacted",
@@ -162,27 +162,27 @@ pub(crate) fn brief(it: Failure) -> &'static str {
         Failure::Etcd(LeaseNotFound) => "lease not found",
         Failure::Etcd(Timeout | TimeoutLeaderFailure) => "request timed out",
         Failure::Etcd(_) | Failure::DeadlineExceeded | Failure::Unavailable => {
-            Some(failure(it)).filter(|text| text.len() <= 20).unwrap_or("request refused")
+            Some(call_error(it)).filter(|text| text.len() <= 20).unwrap_or("request refused")
         }
     }
 }
 
 /// The trace code and the node label of an end reason.
-pub(crate) const fn ending(ending: Ending) -> (&'static str, &'static str) {
-    match ending {
-        Ending::Released => ("released", "released"),
-        Ending::SessionExpired => ("session_expired", "session expired"),
-        Ending::KeyLost => ("key_lost", "key was deleted"),
-        Ending::Fenced => ("fenced", "write rejected"),
-        Ending::WriteTimedOut => ("write_timed_out", "write timed out"),
-        Ending::ReportFailed => ("report_failed", "stepped down"),
-        Ending::Refused(_) => ("refused", "request refused"),
+pub(crate) const fn end_reason(end_reason: EndReason) -> (&'static str, &'static str) {
+    match end_reason {
+        EndReason::Released => ("released", "released"),
+        EndReason::SessionExpired => ("session_expired", "session expired"),
+        EndReason::KeyLost => ("key_lost", "key was deleted"),
+        EndReason::Fenced => ("fenced", "write rejected"),
+        EndReason::WriteTimedOut => ("write_timed_out", "write timed out"),
+        EndReason::ReportFailed => ("report_failed", "stepped down"),
+        EndReason::Refused(_) => ("refused", "request refused"),
     }
 }
 
 /// `PUT color = blue`, `DELETE color` or `3 events`.
 pub(crate) fn events(events: &[Event]) -> String {
-    let [Event { kind, kv, .. }] = events else { return count(events.len(), "event") };
+    let [Event { kind, kv, .. }] = events else { return plural(events.len(), "event") };
     match kind {
         EventKind::Put => format!("PUT {}", key_value(&kv.key, &kv.value)),
         EventKind::Delete => format!("DELETE {}", text(&kv.key)),
@@ -194,7 +194,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_range_is_a_key_a_prefix_or_an_interval() {
+    fn formats_key_ranges() {
         let between = KeyRange { key: "a".into(), end: "c".into() };
         let ranges =
             [KeyRange::key("a"), KeyRange::prefix("a/"), KeyRange::all(), KeyRange::from_key("a")];

@@ -19,7 +19,7 @@ use synod_etcd_model::Etcd;
 use verify::{Named, Plan, Run, Subject};
 
 /// A run with settings such as `servers=5 pre-vote=off`, a fast network and fast disks.
-fn saved(settings: &str) -> SavedRun {
+fn saved_run(settings: &str) -> SavedRun {
     let mut run = SavedRun::new("etcd");
     run.network.delay = Delay::Uniform { min_us: 100, max_us: 500 };
     run.fsync = Delay::Uniform { min_us: 1_000, max_us: 2_000 };
@@ -35,21 +35,21 @@ fn world(run: &SavedRun) -> World<Cluster> {
     World::new(config, Setup { network: run.network, fsync: run.fsync, seed: run.seed })
 }
 
-struct Test {
+struct TestCluster {
     run: Run<Cluster>,
-    plan: Plan<Cluster>,
+    script: Plan<Cluster>,
     now: Micros,
     outputs: Vec<ClientOutput>,
 }
 
-impl Test {
+impl TestCluster {
     /// A cluster that `s1` leads.
     fn new(settings: &str) -> Self {
-        let saved = saved(settings);
-        let world = world(&saved);
-        let plan = Plan::read(&saved, world.config()).expect("nothing is planned");
-        let run = Run::new(world, &plan);
-        let mut test = Self { run, plan, now: Micros(0), outputs: Vec::new() };
+        let saved_run = saved_run(settings);
+        let world = world(&saved_run);
+        let script = Plan::read(&saved_run, world.config()).expect("nothing is planned");
+        let run = Run::new(world, &script);
+        let mut test = Self { run, script, now: Micros(0), outputs: Vec::new() };
         test.wait(110).act("timeout s1 election").wait(200);
         test
     }
@@ -65,7 +65,7 @@ impl Test {
     fn wait(&mut self, ms: u64) -> &mut Self {
         self.now.0 += ms * 1_000;
         let mut events = Vec::new();
-        while self.run.step(&self.plan, self.now, &mut events).is_some() {
+        while self.run.step(&self.script, self.now, &mut events).is_some() {
             self.record(&events);
         }
         self
@@ -76,7 +76,7 @@ impl Test {
         for action in actions.split("; ") {
             let choice = Cluster::choice(self.run.world(), action).expect(action);
             let (step, mut events) = (Step { at: self.now, choice }, Vec::new());
-            self.run.force(&self.plan, step, &mut events).expect(action);
+            self.run.force(&self.script, step, &mut events).expect(action);
             self.record(&events);
             self.wait(20);
         }
@@ -104,7 +104,7 @@ impl Test {
     }
 
     /// The responses that all watches have received.
-    fn watched(&self) -> impl Iterator<Item = &WatchResponse> {
+    fn watch_responses(&self) -> impl Iterator<Item = &WatchResponse> {
         self.outputs.iter().filter_map(|output| {
             if let ClientOutput::Watched { response, .. } = output { Some(response) } else { None }
         })

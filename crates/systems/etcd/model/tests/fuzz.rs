@@ -6,7 +6,7 @@ use run_format::link;
 use synod_etcd_model::ENTRY;
 
 #[test]
-fn fuzz_runs_violate_nothing_unexpectedly_and_reach_every_goal() {
+fn fuzzing_finds_no_unexpected_violation() {
     let fuzzer = ENTRY.fuzz.unwrap();
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in 0..test_tier::pick(200, 20_000) {
@@ -20,12 +20,15 @@ fn fuzz_runs_violate_nothing_unexpectedly_and_reach_every_goal() {
 }
 
 #[test]
-fn a_fuzz_run_replays_from_its_link() {
+fn fuzz_run_replays_from_link() {
     for seed in 0..5 {
         let outcome = (ENTRY.fuzz.unwrap().play)(seed, None);
-        let mut lab = (ENTRY.open)(&link::decode(&link::encode(&outcome.run)).unwrap()).unwrap();
-        while lab.travel(Travel::AfterStep(outcome.steps), u32::MAX).stop == Stop::Violation {}
-        let digest = lab.frame(Window::default()).position.digest;
+        let mut simulation =
+            (ENTRY.open)(&link::decode(&link::encode(&outcome.run)).unwrap()).unwrap();
+        while simulation.travel(Travel::AfterStep(outcome.steps), u32::MAX).stop == Stop::Violation
+        {
+        }
+        let digest = simulation.frame(Window::default()).position.digest;
         assert_eq!(digest, format!("{:016x}", outcome.digest.value()), "seed {seed}");
     }
 }

@@ -9,9 +9,9 @@ use synod_etcd_model::ENTRY;
 /// Long enough for a recipe to commit several log entries.
 const SETTLE_MS: u64 = 50;
 
-pub(crate) struct Lab(pub(crate) Box<dyn Simulation>);
+pub(crate) struct Harness(pub(crate) Box<dyn Simulation>);
 
-impl Lab {
+impl Harness {
     /// A cluster with a leader, 1 ms of latency, and settings such as `spare=1 clients=4`.
     pub(crate) fn new(settings: &str) -> Self {
         let mut run = SavedRun::new("etcd");
@@ -19,9 +19,9 @@ impl Lab {
         let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
         run.config =
             pairs.map(|(key, value)| Setting { key: key.into(), value: value.into() }).collect();
-        let mut lab = Self::open(&run);
-        lab.wait(3_000);
-        lab
+        let mut cluster = Self::open(&run);
+        cluster.wait(3_000);
+        cluster
     }
 
     pub(crate) fn open(run: &SavedRun) -> Self {
@@ -36,9 +36,9 @@ impl Lab {
 
     /// Applies semicolon-separated actions, and waits [`SETTLE_MS`] after each.
     pub(crate) fn act(&mut self, actions: &str) -> &mut Self {
-        actions.split("; ").fold(self, |lab, action| {
-            lab.0.intervene(action).unwrap_or_else(|why| panic!("{action}: {}", why.0));
-            lab.wait(SETTLE_MS)
+        actions.split("; ").fold(self, |cluster, action| {
+            cluster.0.intervene(action).unwrap_or_else(|error| panic!("{action}: {}", error.0));
+            cluster.wait(SETTLE_MS)
         })
     }
 
@@ -73,7 +73,7 @@ impl Lab {
     }
 
     /// How many lines of the event log begin with this text.
-    pub(crate) fn logged(&mut self, text: &str) -> usize {
+    pub(crate) fn count_logged(&mut self, text: &str) -> usize {
         let lines = self.0.story(10_000).lines.into_iter();
         lines.filter(|line| format!("{} {}", line.who, line.text).starts_with(text)).count()
     }

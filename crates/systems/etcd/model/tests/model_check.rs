@@ -4,17 +4,17 @@ use lab::search::End;
 use synod_etcd_model::ENTRY;
 
 #[test]
-fn a_model_check_finds_a_violation_only_with_a_bug() {
+fn model_check_finds_only_injected_bugs() {
     let checker = ENTRY.search.unwrap();
-    let searched = ENTRY.flaws.iter().filter(|flaw| flaw.searched);
-    for flaw in searched.map(|flaw| Some(flaw.name)).chain([None]) {
-        let (run, bounds) = (checker.usual)(flaw);
-        let mut search = (checker.begin)(&run, &bounds).unwrap();
-        let is_complete = search.advance(u64::MAX).end == Some(End::Complete);
+    let detectable = ENTRY.flaws.iter().filter(|bug| bug.searched);
+    for bug in detectable.map(|bug| Some(bug.name)).chain([None]) {
+        let (run, bounds) = (checker.usual)(bug);
+        let mut check = (checker.begin)(&run, &bounds).unwrap();
+        let is_complete = check.advance(u64::MAX).end == Some(End::Complete);
         assert_eq!(
-            (search.found().is_some(), is_complete),
-            (flaw.is_some(), flaw.is_none()),
-            "{flaw:?}"
+            (check.found().is_some(), is_complete),
+            (bug.is_some(), bug.is_none()),
+            "{bug:?}"
         );
     }
 }

@@ -3,14 +3,14 @@
 use serde_json::Value;
 use synod_etcd_model::ENTRY;
 
-use crate::harness::Lab;
+use crate::harness::Harness;
 
 const ETCDCTL: &str = include_str!("recordings/etcdctl-3.4.23.jsonl");
 const EDGE_CASES: &str = include_str!("recordings/etcdctl-3.4.23-edge-cases.jsonl");
 const ELECTION: &str = include_str!("recordings/etcd-3.4.23-election.jsonl");
 
 #[test]
-fn every_step_of_etcdctl_matches_except_the_lost_delete() {
+fn etcdctl_output_matches_recordings() {
     for (text, bugs) in [(ETCDCTL, 1), (EDGE_CASES, 0)] {
         let replayed = ENTRY.replay.unwrap()(text).unwrap();
         assert_eq!(replayed.differences, []);
@@ -20,7 +20,7 @@ fn every_step_of_etcdctl_matches_except_the_lost_delete() {
 }
 
 #[test]
-fn only_the_exact_output_of_the_upstream_bug_is_excused() {
+fn upstream_bug_must_match_exactly() {
     let case: Vec<_> = ETCDCTL.lines().filter(|line| line.contains("bug-watch")).collect();
     let altered = case.join("\n").replace(r#""out": "PUT\na\n2\n""#, r#""out": "PUT\na\n3\n""#);
     let replayed = ENTRY.replay.unwrap()(&altered).unwrap();
@@ -28,9 +28,9 @@ fn only_the_exact_output_of_the_upstream_bug_is_excused() {
 }
 
 #[test]
-fn a_case_of_an_hour_is_refused() {
-    let bad = ENTRY.replay.unwrap()(r#"{"sleep_ms": 3600000}"#).unwrap_err();
-    assert!(bad.why.contains("less than an hour"), "{bad}");
+fn rejects_hour_long_recording() {
+    let error = ENTRY.replay.unwrap()(r#"{"sleep_ms": 3600000}"#).unwrap_err();
+    assert!(error.why.contains("less than an hour"), "{error}");
 }
 
 /// The create revision of the first key of a response, relative to `base`, and the count.
@@ -41,10 +41,10 @@ fn leader(response: &Value, base: u64) -> (u64, u64) {
 
 /// The recorded requests are those of the election recipe, so three clients run the recipe.
 #[test]
-fn an_election_goes_as_recorded() {
+fn election_matches_recording() {
     let steps: Vec<Value> = ELECTION.lines().map(|it| serde_json::from_str(it).unwrap()).collect();
     let base = steps[0]["result"]["rev"].as_u64().unwrap() - 1;
-    let mut lab = Lab::new("clients=4");
+    let mut cluster = Harness::new("clients=4");
     let mut leases = Vec::new();
     let mut compared = 0;
     for step in &steps {
@@ -52,13 +52,15 @@ fn an_election_goes_as_recorded() {
         let query = match op.split(' ').collect::<Vec<_>>()[..] {
             ["txn"] => {
                 let value = &step["op"]["txn"]["success"][0]["request_put"]["value"];
-                lab.act(&format!("c{} elect el {value}", leases.len() + 2));
-                let newest = lab.cli("get el/ --prefix --sort-by CREATE --order DESCEND --limit 1");
+                cluster.act(&format!("c{} elect el {value}", leases.len() + 2));
+                let newest =
+                    cluster.cli("get el/ --prefix --sort-by CREATE --order DESCEND --limit 1");
                 leases.push(newest.lines().next().unwrap().replace("el/", ""));
                 "el/ --prefix".to_owned()
             }
             ["revoke", id, ..] => {
-                lab.cli(&format!("lease revoke {}", leases[id.parse::<usize>().unwrap() - 101]));
+                cluster
+                    .cli(&format!("lease revoke {}", leases[id.parse::<usize>().unwrap() - 101]));
                 "el/ --prefix".to_owned()
             }
             ["range", "el/66"] => format!("el/{}", leases[1]),
@@ -67,12 +69,13 @@ fn an_election_goes_as_recorded() {
             }
             ["range", ..] => {
                 let waits = format!("c3 waits for the deletion of el/{}", leases[0]);
-                assert_eq!(lab.logged(&waits), 1, "{step}");
+                assert_eq!(cluster.count_logged(&waits), 1, "{step}");
                 continue;
             }
             _ => continue,
         };
-        let read: Value = serde_json::from_str(&lab.cli(&format!("get {query} -w json"))).unwrap();
+        let read: Value =
+            serde_json::from_str(&cluster.cli(&format!("get {query} -w json"))).unwrap();
         assert_eq!(read["header"]["revision"], recorded["rev"].as_u64().unwrap() - base, "{step}");
         if recorded["kvs"].is_array() {
             assert_eq!(leader(&read, 0), leader(recorded, base), "{step}");
@@ -80,20 +83,21 @@ fn an_election_goes_as_recorded() {
         compared += 1;
     }
     assert_eq!(compared, 9);
-    assert_eq!(lab.output("c4"), format!("el/{}\nn103", leases[2]));
-    assert_eq!(lab.output("c3"), "Error: elect: session expired");
+    assert_eq!(cluster.output("c4"), format!("el/{}\nn103", leases[2]));
+    assert_eq!(cluster.output("c3"), "Error: elect: session expired");
 }
 
 /// Measured on three real members: a lease of 10 s with 4 s left had 10 s after a failover.
 #[test]
-fn a_leader_change_extends_a_lease_as_measured() {
-    let mut lab = Lab::new("");
-    let lease = lab.grant(10);
-    let remaining = |lab: &mut Lab| lab.cli(&format!("lease timetolive {lease}"));
-    assert!(remaining(lab.wait(5_500)).ends_with("remaining(4s)"));
-    let (old, other) = lab.leader_and_follower();
-    lab.act(&format!("c1 connect s{other}; crash s{old}"));
-    let has_leader = |lab: &mut Lab| lab.wait(100).cli("endpoint status").contains("true, false");
-    assert!((0..20).any(|_| has_leader(&mut lab)));
-    assert!(remaining(&mut lab).ends_with("remaining(10s)"));
+fn failover_extends_lease_like_etcd() {
+    let mut cluster = Harness::new("");
+    let lease = cluster.grant(10);
+    let remaining = |cluster: &mut Harness| cluster.cli(&format!("lease timetolive {lease}"));
+    assert!(remaining(cluster.wait(5_500)).ends_with("remaining(4s)"));
+    let (old, other) = cluster.leader_and_follower();
+    cluster.act(&format!("c1 connect s{other}; crash s{old}"));
+    let has_leader =
+        |cluster: &mut Harness| cluster.wait(100).cli("endpoint status").contains("true, false");
+    assert!((0..20).any(|_| has_leader(&mut cluster)));
+    assert!(remaining(&mut cluster).ends_with("remaining(10s)"));
 }

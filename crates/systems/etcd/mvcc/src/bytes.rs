@@ -53,10 +53,10 @@ impl From<Bytes> for Vec<u8> {
 impl fmt::Display for Bytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for chunk in self.utf8_chunks() {
-            for letter in chunk.valid().chars() {
-                match letter.is_ascii_control() {
-                    true => write!(f, "\\x{:02x}", u32::from(letter))?,
-                    false => write!(f, "{letter}")?,
+            for character in chunk.valid().chars() {
+                match character.is_ascii_control() {
+                    true => write!(f, "\\x{:02x}", u32::from(character))?,
+                    false => write!(f, "{character}")?,
                 }
             }
             chunk.invalid().iter().try_for_each(|byte| write!(f, "\\x{byte:02x}"))?;

@@ -29,7 +29,7 @@ impl Canonical for Lease {
 
 impl Canonical for Error {
     fn canonical(&self, digest: &mut Digest) {
-        digest.text(self.text());
+        digest.text(self.message());
     }
 }
 

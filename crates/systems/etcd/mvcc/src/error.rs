@@ -59,7 +59,7 @@ pub enum Error {
 
 impl Error {
     /// The error message that a client receives.
-    pub fn text(self) -> &'static str {
+    pub fn message(self) -> &'static str {
         match self {
             Self::EmptyKey => "etcdserver: key is not provided",
             Self::KeyNotFound => "etcdserver: key not found",
@@ -98,7 +98,7 @@ impl Error {
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.text())
+        f.write_str(self.message())
     }
 }
 

@@ -29,7 +29,7 @@ impl Store {
     }
 
     /// Checks that `revision` is readable. 0 means the current revision.
-    pub(crate) fn require_revision(&self, revision: Revision) -> Result<(), Error> {
+    pub(crate) fn check_revision(&self, revision: Revision) -> Result<(), Error> {
         if revision > self.revision {
             Err(Error::FutureRevision)
         } else if revision != 0 && revision < self.compacted() {
@@ -41,14 +41,14 @@ impl Store {
 
     /// The keys in a range at `revision`, in order. 0 means the current revision.
     pub fn keys_at(&self, keys: &KeyRange, revision: Revision) -> Result<Vec<KeyValue>, Error> {
-        self.require_revision(revision)?;
+        self.check_revision(revision)?;
         if revision == 0 {
             return Ok(self.keys_in(keys).cloned().collect());
         }
         let mut state: BTreeMap<_, _> = self.keys_in(keys).map(|kv| (&kv.key, kv)).collect();
         for event in self.events(keys, revision + 1)?.rev() {
             match &event.prev_kv {
-                Some(before) => state.insert(&before.key, before),
+                Some(previous) => state.insert(&previous.key, previous),
                 None => state.remove(&event.kv.key),
             };
         }
@@ -60,24 +60,25 @@ impl Store {
         if Some(revision) <= self.compacted {
             return Err(Error::Compacted);
         }
-        self.require_revision(revision)?;
-        let last: Vec<Event> = self.surviving(self.events_at(revision));
+        self.check_revision(revision)?;
+        let last: Vec<Event> = self.retained_events(self.events_at(revision));
         for old in self.compacted()..=revision {
-            self.history.unset(&old);
+            self.history.remove(&old);
         }
         if !last.is_empty() {
-            self.history.set(revision, last);
+            self.history.insert(revision, last);
         }
         self.compacted = Some(revision);
         Ok(self.revision)
     }
 
     /// The events retained at the compacted revision: the last one per key, without `prev_kv`.
-    fn surviving(&self, events: &[Event]) -> Vec<Event> {
-        let last: BTreeMap<_, _> = events.iter().zip(0..).map(|(e, at)| (&e.kv.key, at)).collect();
+    fn retained_events(&self, events: &[Event]) -> Vec<Event> {
+        let last: BTreeMap<_, _> =
+            events.iter().zip(0..).map(|(e, index)| (&e.kv.key, index)).collect();
         let keeps_tombstone = self.rules.compaction_keeps_tombstone;
         (events.iter().zip(0_usize..))
-            .filter(|(event, at)| last.get(&event.kv.key) == Some(at))
+            .filter(|(event, index)| last.get(&event.kv.key) == Some(index))
             .filter(|(event, _)| event.kind == EventKind::Put || keeps_tombstone)
             .map(|(event, _)| Event { prev_kv: None, ..event.clone() })
             .collect()

@@ -7,6 +7,7 @@
 
 mod bytes;
 mod canonical;
+mod digest_map;
 mod error;
 mod history;
 mod key;
@@ -16,7 +17,6 @@ mod request;
 mod response;
 mod snapshot;
 mod store;
-mod summed;
 mod txn;
 
 pub use bytes::Bytes;

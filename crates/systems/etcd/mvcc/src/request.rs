@@ -246,7 +246,7 @@ impl Txn {
         }
         self.compare.iter().try_for_each(|compare| require_key(&compare.keys.key))?;
         self.ops().try_for_each(Op::validate)?;
-        match writes_a_key_twice(&self.success) || writes_a_key_twice(&self.failure) {
+        match has_duplicate_key(&self.success) || has_duplicate_key(&self.failure) {
             true => Err(Error::DuplicateKey),
             false => Ok(()),
         }
@@ -254,7 +254,7 @@ impl Txn {
 }
 
 /// Deletes may overlap each other. As in etcd, an open-ended delete overlaps no put.
-fn writes_a_key_twice(ops: &[Op]) -> bool {
+fn has_duplicate_key(ops: &[Op]) -> bool {
     ops.iter().enumerate().any(|(index, op)| {
         let Op::Put(put) = op else { return false };
         ops.iter().enumerate().any(|(other_index, other)| match other {
@@ -289,19 +289,19 @@ impl Request {
 
     /// Whether the request is served without a log entry: a range, or a transaction of ranges.
     pub fn is_read_only(&self) -> bool {
-        self.only_reads(|_| true)
+        self.has_only_ranges(|_| true)
     }
 
     /// Whether the request is read-only and needs no confirmation by the leader.
     pub fn is_serializable(&self) -> bool {
-        self.only_reads(|range| range.serializable)
+        self.has_only_ranges(|range| range.serializable)
     }
 
-    fn only_reads(&self, accept: fn(&Range) -> bool) -> bool {
+    fn has_only_ranges(&self, predicate: fn(&Range) -> bool) -> bool {
         if let Self::Txn(txn) = self {
-            return txn.ops().all(|op| matches!(op, Op::Range(range) if accept(range)));
+            return txn.ops().all(|op| matches!(op, Op::Range(range) if predicate(range)));
         }
-        matches!(self, Self::Range(range) if accept(range))
+        matches!(self, Self::Range(range) if predicate(range))
     }
 }
 

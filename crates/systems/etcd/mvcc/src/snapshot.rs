@@ -10,7 +10,7 @@ use crate::{KeyValue, LeaseId, Revision, Store};
 
 /// Everything that is encoded before the history.
 #[derive(Serialize)]
-struct Head<'a> {
+struct Header<'a> {
     revision: Revision,
     compacted: Option<Revision>,
     /// The id, the granted TTL and the checkpoint.
@@ -24,7 +24,7 @@ struct Head<'a> {
 #[derive(Debug)]
 pub struct Snapshot {
     store: Store,
-    head: Vec<u8>,
+    header: Vec<u8>,
     /// One chunk per snapshot since the last compaction.
     history: Vector<Vec<u8>>,
     history_size: usize,
@@ -37,23 +37,23 @@ fn append(bytes: Vec<u8>, value: impl Serialize) -> Vec<u8> {
 impl Snapshot {
     /// Takes a snapshot of `store`. `previous` must be an earlier snapshot of the same store.
     pub fn new(store: &Store, previous: Option<&Self>) -> Self {
-        let (mut history, earlier_size, after) = previous
+        let (mut history, previous_size, previous_revision) = previous
             .filter(|it| it.store.compacted == store.compacted)
             .map(|it| (it.history.clone(), it.history_size, it.store.revision))
             .unwrap_or_default();
-        let part = store.history.range(after + 1..).fold(Vec::new(), append);
-        let history_size = earlier_size + part.len();
-        if !part.is_empty() {
-            history.push_back_mut(part);
+        let chunk = store.history.range(previous_revision + 1..).fold(Vec::new(), append);
+        let history_size = previous_size + chunk.len();
+        if !chunk.is_empty() {
+            history.push_back_mut(chunk);
         }
-        let head = Head {
+        let header = Header {
             revision: store.revision,
             compacted: store.compacted,
             leases: store.leases().map(|(id, lease)| (id, lease.ttl, lease.checkpoint)).collect(),
             keys: store.keys().collect(),
             revisions: store.history.size(),
         };
-        Self { store: store.clone(), head: append(Vec::new(), head), history, history_size }
+        Self { store: store.clone(), header: append(Vec::new(), header), history, history_size }
     }
 
     /// The store that was saved.
@@ -63,11 +63,11 @@ impl Snapshot {
 
     /// The length of the encoding, in bytes.
     pub const fn size(&self) -> usize {
-        self.head.len() + self.history_size
+        self.header.len() + self.history_size
     }
 
     /// The encoding, in chunks.
-    pub fn parts(&self) -> impl Iterator<Item = &[u8]> {
-        std::iter::once(&self.head).chain(&self.history).map(Vec::as_slice)
+    pub fn chunks(&self) -> impl Iterator<Item = &[u8]> {
+        std::iter::once(&self.header).chain(&self.history).map(Vec::as_slice)
     }
 }

@@ -6,7 +6,7 @@
 
 use protocol::{Canonical, Digest};
 
-use crate::summed::SummedMap;
+use crate::digest_map::DigestMap;
 use crate::{
     Bytes, DeleteRange, DeleteResponse, Error, Event, EventKind, KeyRange, KeyValue, Lease,
     LeaseId, MAX_LEASE_TTL, Put, PutResponse, Request, Response, Revision,
@@ -34,9 +34,9 @@ pub struct Store {
     pub(crate) rules: Rules,
     pub(crate) revision: Revision,
     pub(crate) compacted: Option<Revision>,
-    pub(crate) keys: SummedMap<Bytes, KeyValue>,
-    pub(crate) history: SummedMap<Revision, Vec<Event>>,
-    pub(crate) leases: SummedMap<LeaseId, Lease>,
+    pub(crate) keys: DigestMap<Bytes, KeyValue>,
+    pub(crate) history: DigestMap<Revision, Vec<Event>>,
+    pub(crate) leases: DigestMap<LeaseId, Lease>,
 }
 
 impl Default for Store {
@@ -55,7 +55,7 @@ impl Canonical for Store {
 impl Store {
     /// An empty store at revision 1.
     pub fn new(rules: Rules) -> Self {
-        let (keys, history, leases) = (SummedMap::new(), SummedMap::new(), SummedMap::new());
+        let (keys, history, leases) = (DigestMap::new(), DigestMap::new(), DigestMap::new());
         Self { rules, revision: 1, compacted: None, keys, history, leases }
     }
 
@@ -104,7 +104,7 @@ impl Store {
             Request::LeaseCheckpoint(remaining) => self.checkpoint(remaining),
         };
         if !events.is_empty() {
-            self.history.set(self.revision, events);
+            self.history.insert(self.revision, events);
         }
         Ok(response)
     }
@@ -116,34 +116,34 @@ impl Store {
     }
 
     /// The revision for the next write of a request. Only its first write increments the revision.
-    fn revision_after(&self, events: &[Event]) -> Revision {
+    fn write_revision(&self, events: &[Event]) -> Revision {
         self.revision + u64::from(events.is_empty())
     }
 
     pub(crate) fn put(&mut self, put: &Put, events: &mut Vec<Event>) -> Result<PutResponse, Error> {
-        self.require_lease(put)?;
-        self.require_kept_key(put)?;
+        self.check_lease(put)?;
+        self.check_key_exists(put)?;
         let old = self.get(&put.key).cloned();
-        let revision = self.revision_after(events);
-        let kept = |wanted: bool| old.as_ref().filter(|_| wanted);
+        let revision = self.write_revision(events);
+        let old_if = |flag: bool| old.as_ref().filter(|_| flag);
         let kv = KeyValue {
             key: put.key.clone(),
             create_revision: old.as_ref().map_or(revision, |old| old.create_revision),
             mod_revision: revision,
             version: old.as_ref().map_or(1, |old| old.version + 1),
-            value: kept(put.ignore_value).map_or(&put.value, |old| &old.value).clone(),
-            lease: kept(put.ignore_lease).map_or(put.lease, |old| old.lease),
+            value: old_if(put.ignore_value).map_or(&put.value, |old| &old.value).clone(),
+            lease: old_if(put.ignore_lease).map_or(put.lease, |old| old.lease),
         };
-        self.change(EventKind::Put, kv, events);
+        self.apply_change(EventKind::Put, kv, events);
         Ok(PutResponse { revision, prev_kv: old.filter(|_| put.prev_kv) })
     }
 
-    pub(crate) fn require_lease(&self, put: &Put) -> Result<(), Error> {
+    pub(crate) fn check_lease(&self, put: &Put) -> Result<(), Error> {
         let missing = put.lease.is_some_and(|id| self.lease(id).is_none());
         if missing { Err(Error::LeaseNotFound) } else { Ok(()) }
     }
 
-    pub(crate) fn require_kept_key(&self, put: &Put) -> Result<(), Error> {
+    pub(crate) fn check_key_exists(&self, put: &Put) -> Result<(), Error> {
         let missing = (put.ignore_value || put.ignore_lease) && self.get(&put.key).is_none();
         if missing { Err(Error::KeyNotFound) } else { Ok(()) }
     }
@@ -161,13 +161,13 @@ impl Store {
     }
 
     fn delete_key(&mut self, key: &Bytes, events: &mut Vec<Event>) {
-        let mod_revision = self.revision_after(events);
+        let mod_revision = self.write_revision(events);
         let tombstone = KeyValue { key: key.clone(), mod_revision, ..KeyValue::default() };
-        self.change(EventKind::Delete, tombstone, events);
+        self.apply_change(EventKind::Delete, tombstone, events);
     }
 
     /// Writes or deletes one key, and appends the event to `events`.
-    fn change(&mut self, kind: EventKind, kv: KeyValue, events: &mut Vec<Event>) {
+    fn apply_change(&mut self, kind: EventKind, kv: KeyValue, events: &mut Vec<Event>) {
         self.revision = kv.mod_revision;
         let old = self.get(&kv.key).cloned();
         let old_lease = old.as_ref().and_then(|old| old.lease);
@@ -176,8 +176,8 @@ impl Store {
             self.attach(&kv);
         }
         match kind {
-            EventKind::Put => self.keys.set(kv.key.clone(), kv.clone()),
-            EventKind::Delete => self.keys.unset(&kv.key),
+            EventKind::Put => self.keys.insert(kv.key.clone(), kv.clone()),
+            EventKind::Delete => self.keys.remove(&kv.key),
         }
         // A transaction can delete a key that it has just written.
         let prev_kv = match old {
@@ -198,7 +198,7 @@ impl Store {
             && let Some(mut lease) = self.lease(id).cloned()
         {
             update(&mut lease);
-            self.leases.set(id, lease);
+            self.leases.insert(id, lease);
         }
     }
 
@@ -209,13 +209,13 @@ impl Store {
         if self.lease(id).is_some() {
             return Err(Error::LeaseExists);
         }
-        self.leases.set(id, Lease::new(ttl, None));
+        self.leases.insert(id, Lease::new(ttl, None));
         Ok(Response::LeaseGrant { revision: self.revision, id, ttl })
     }
 
     fn revoke(&mut self, id: LeaseId, events: &mut Vec<Event>) -> Result<Revision, Error> {
         let lease = self.lease(id).cloned().ok_or(Error::LeaseNotFound)?;
-        self.leases.unset(&id);
+        self.leases.remove(&id);
         lease.keys().for_each(|key| self.delete_key(key, events));
         Ok(self.revision)
     }

@@ -6,11 +6,11 @@ use crate::{
 
 impl Store {
     pub(crate) fn txn(&mut self, txn: &Txn, events: &mut Vec<Event>) -> Result<TxnResponse, Error> {
-        let succeeded = txn.compare.iter().all(|compare| self.holds(compare));
+        let succeeded = txn.compare.iter().all(|compare| self.evaluate(compare));
         let branch = if succeeded { &txn.success } else { &txn.failure };
-        self.check(branch)?;
+        self.check_branch(branch)?;
         let mut next = self.clone();
-        let responses = branch.iter().map(|op| next.run(op, self, events));
+        let responses = branch.iter().map(|op| next.apply_op(op, self, events));
         let responses = responses.collect::<Result<_, _>>()?;
         if !succeeded && events.is_empty() && !self.rules.failed_txn_keeps_revision {
             next.revision += 1;
@@ -20,7 +20,7 @@ impl Store {
     }
 
     /// Evaluates a comparison against the current state.
-    fn holds(&self, compare: &Compare) -> bool {
+    fn evaluate(&self, compare: &Compare) -> bool {
         let mut kvs = self.keys_in(&compare.keys).peekable();
         if kvs.peek().is_some() {
             return kvs.all(|kv| satisfies(kv, compare));
@@ -29,22 +29,22 @@ impl Store {
     }
 
     /// Validates a branch against the state before the transaction: first puts, then reads.
-    fn check(&self, branch: &[Op]) -> Result<(), Error> {
+    fn check_branch(&self, branch: &[Op]) -> Result<(), Error> {
         for op in branch {
             if let Op::Put(put) = op {
-                self.require_kept_key(put)?;
-                self.require_lease(put)?;
+                self.check_key_exists(put)?;
+                self.check_lease(put)?;
             }
         }
         for op in branch {
             if let Op::Range(range) = op {
-                self.require_revision(range.revision)?;
+                self.check_revision(range.revision)?;
             }
         }
         Ok(())
     }
 
-    fn run(
+    fn apply_op(
         &mut self,
         op: &Op,
         before: &Self,

@@ -49,7 +49,7 @@ fn request() -> impl Strategy<Value = Request> {
 }
 
 /// Applies the requests. Returns the store, and its keys at each revision starting from 1.
-fn play(requests: &[Request]) -> (Store, Vec<Vec<KeyValue>>) {
+fn apply_all(requests: &[Request]) -> (Store, Vec<Vec<KeyValue>>) {
     let (mut store, mut states) = (Store::default(), vec![Vec::new()]);
     for request in requests {
         let before = store.clone();
@@ -76,10 +76,10 @@ proptest! {
     })]
 
     #[test]
-    fn every_revision_reads_as_it_was_until_it_is_compacted(
+    fn past_revisions_readable_until_compacted(
         requests in prop::collection::vec(request(), 0..40),
     ) {
-        let (store, states) = play(&requests);
+        let (store, states) = apply_all(&requests);
         for (revision, state) in (1..).zip(states) {
             let expected = if revision < store.compacted() { Err(Error::Compacted) } else { Ok(state) };
             prop_assert_eq!(store.keys_at(&KeyRange::all(), revision), expected);
@@ -87,10 +87,10 @@ proptest! {
     }
 
     #[test]
-    fn a_list_and_the_events_after_it_give_the_current_keys(
+    fn list_then_watch_yields_current_keys(
         requests in prop::collection::vec(request(), 0..40),
     ) {
-        let (store, states) = play(&requests);
+        let (store, states) = apply_all(&requests);
         for (revision, state) in (1..).zip(states).filter(|(at, _)| at + 1 >= store.compacted()) {
             let mut cache: BTreeMap<_, _> = state.iter().map(|kv| (&kv.key, kv)).collect();
             let all = KeyRange::all();
@@ -105,12 +105,12 @@ proptest! {
     }
 
     #[test]
-    fn leases_and_keys_name_each_other(requests in prop::collection::vec(request(), 0..40)) {
-        let (store, _) = play(&requests);
-        let mut named: Vec<_> = store.keys().filter_map(|kv| Some((kv.lease?, &kv.key))).collect();
-        named.sort();
+    fn lease_attachments_match_keys(requests in prop::collection::vec(request(), 0..40)) {
+        let (store, _) = apply_all(&requests);
+        let mut referenced: Vec<_> = store.keys().filter_map(|kv| Some((kv.lease?, &kv.key))).collect();
+        referenced.sort();
         let attached = store.leases().flat_map(|(id, lease)| lease.keys().map(move |key| (id, key)));
-        prop_assert_eq!(attached.collect::<Vec<_>>(), named);
+        prop_assert_eq!(attached.collect::<Vec<_>>(), referenced);
     }
 
     #[test]
@@ -118,12 +118,12 @@ proptest! {
         requests in prop::collection::vec((request(), any::<bool>()), 0..60),
     ) {
         let (mut store, mut previous) = (Store::default(), None);
-        for (request, saves) in requests {
+        for (request, takes_snapshot) in requests {
             let _ = store.apply(&request);
-            if saves {
+            if takes_snapshot {
                 let (next, full) = (Snapshot::new(&store, previous.as_ref()), Snapshot::new(&store, None));
-                prop_assert!(next.parts().flatten().eq(full.parts().flatten()));
-                prop_assert_eq!(next.size(), next.parts().flatten().count());
+                prop_assert!(next.chunks().flatten().eq(full.chunks().flatten()));
+                prop_assert_eq!(next.size(), next.chunks().flatten().count());
                 previous = Some(next);
             }
         }

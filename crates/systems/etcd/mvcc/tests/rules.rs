@@ -8,7 +8,7 @@ use synod_mvcc::{
     minimum_ttl,
 };
 
-fn after(rules: Rules, requests: impl IntoIterator<Item = Request>) -> Store {
+fn store_after(rules: Rules, requests: impl IntoIterator<Item = Request>) -> Store {
     let mut store = Store::new(rules);
     requests.into_iter().for_each(|request| drop(store.apply(&request).unwrap()));
     store
@@ -23,19 +23,19 @@ fn grant(id: u64) -> Request {
 }
 
 #[test]
-fn a_failed_transaction_adds_a_revision_only_without_the_rule() {
+fn failed_txn_keeps_revision() {
     let failed =
         || [Request::Txn(Txn { compare: vec![Compare::created_at("a", 7)], ..Txn::default() })];
-    assert_eq!(after(Rules::default(), failed()).revision(), 1);
+    assert_eq!(store_after(Rules::default(), failed()).revision(), 1);
     let rules = Rules { failed_txn_keeps_revision: false, ..Rules::default() };
-    assert_eq!(after(rules, failed()).revision(), 2);
+    assert_eq!(store_after(rules, failed()).revision(), 2);
 }
 
 #[test]
-fn a_delete_at_the_compacted_revision_is_lost_only_without_the_rule() {
+fn compaction_keeps_tombstone() {
     let events = |rules| {
         let delete = Request::DeleteRange(DeleteRange::new(KeyRange::key("a")));
-        let store = after(rules, [put("a"), delete, Request::Compact(3)]);
+        let store = store_after(rules, [put("a"), delete, Request::Compact(3)]);
         store.events(&KeyRange::all(), 3).unwrap().count()
     };
     assert_eq!(events(Rules::default()), 1);
@@ -43,28 +43,28 @@ fn a_delete_at_the_compacted_revision_is_lost_only_without_the_rule() {
 }
 
 #[test]
-fn a_waiter_finds_its_immediate_predecessor() {
-    let store = after(Rules::default(), ["q/c", "q/a", "q/d", "q/b"].map(put));
+fn last_created_finds_predecessor() {
+    let store = store_after(Rules::default(), ["q/c", "q/a", "q/d", "q/b"].map(put));
     let found = store.range(&Range::last_created(KeyRange::prefix("q/"), 3)).unwrap();
     assert_eq!((&*found.kvs[0].key, found.kvs.len(), found.count), (&b"q/a"[..], 1, 4));
 }
 
 #[test]
-fn a_checkpoint_shortens_what_a_new_leader_counts_down_until_it_is_cleared() {
+fn checkpoint_sets_remaining_ttl() {
     let remaining = |seconds: &[u64]| {
         let checkpoints =
             seconds.iter().map(|it| Request::LeaseCheckpoint(vec![(LeaseId(1), *it)]));
-        let store = after(Rules::default(), [grant(1)].into_iter().chain(checkpoints));
+        let store = store_after(Rules::default(), [grant(1)].into_iter().chain(checkpoints));
         store.lease(LeaseId(1)).unwrap().remaining_ttl()
     };
     assert_eq!([remaining(&[]), remaining(&[20]), remaining(&[20, 0])], [60, 20, 60]);
 }
 
 #[test]
-fn the_digest_depends_on_the_state_and_not_on_the_way_to_it() {
+fn digest_depends_only_on_state() {
     let digest = |requests: Vec<Request>| {
         let mut digest = Digest::default();
-        after(Rules::default(), requests).canonical(&mut digest);
+        store_after(Rules::default(), requests).canonical(&mut digest);
         digest
     };
     let revoke = Request::LeaseRevoke(LeaseId(3));
@@ -76,7 +76,7 @@ fn the_digest_depends_on_the_state_and_not_on_the_way_to_it() {
 }
 
 #[test]
-fn limits_are_those_of_etcd() {
+fn limits_match_etcd() {
     let reads = |count| {
         let success = vec![Op::Range(Range::new(KeyRange::all())); count];
         Request::Txn(Txn { success, ..Txn::default() }).validate()

@@ -11,12 +11,12 @@ impl Config {
     /// The maximum time from a crash until the registry marks or removes the instance, excluding
     /// network latency.
     pub fn detection_bound(&self) -> Micros {
-        let by_lease = match self.backend {
+        let lease_bound = match self.backend {
             Backend::Single | Backend::Available => self.lease().0 + self.eviction_interval.0,
             Backend::Consistent => self.lease().0,
         };
-        let by_check = self.checks.map(|it| it.failures * it.interval.0 + it.timeout.0);
-        Micros(by_check.map_or(by_lease, |by_check| by_check.min(by_lease)))
+        let check_bound = self.checks.map(|it| it.failures * it.interval.0 + it.timeout.0);
+        Micros(check_bound.map_or(lease_bound, |check_bound| check_bound.min(lease_bound)))
     }
 
     /// The maximum time from a change in the registry until every load balancer has it, excluding

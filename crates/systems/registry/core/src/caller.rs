@@ -6,8 +6,8 @@ use std::rc::Rc;
 
 use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, SortedMap, Span};
 
-use crate::config::{Config, Discovery, Flaw, Service};
-use crate::deadlines::Deadlines;
+use crate::config::{Bug, Config, Discovery, Service};
+use crate::deadlines::DeadlineQueue;
 use crate::listing::{Endpoint, Listing};
 use crate::message::Message;
 use crate::node::{Command, Node, Timer};
@@ -17,7 +17,7 @@ mod requests;
 mod resolver;
 
 pub use requests::Attempt;
-pub(crate) use requests::draw;
+pub(crate) use requests::pick_random;
 use resolver::Resolver;
 
 /// An instance list that a caller has received.
@@ -33,11 +33,11 @@ pub struct Cached {
 
 /// An output of a resolver.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Resolved {
+pub(crate) enum ResolverEvent {
     /// This server sent a list of the caller's service.
     List(NodeId, Listing),
     /// A console lookup completed; `None` if it failed.
-    Lookup(Option<Listing>),
+    LookupState(Option<Listing>),
 }
 
 /// A client of a service.
@@ -49,11 +49,11 @@ pub struct Caller {
     discovery: Discovery,
     cached: Option<Cached>,
     /// The load balancer's list. `None` until a list has contained a passing instance.
-    balanced: Option<Cached>,
-    lookup: Option<(Service, Lookup)>,
+    balancer_list: Option<Cached>,
+    lookup: Option<(Service, LookupState)>,
     /// The last number assigned to a request or an attempt.
     serial: u64,
-    attempts: Deadlines<Attempt>,
+    attempts: DeadlineQueue<Attempt>,
     /// The instance that round robin chose last.
     last_choice: Option<NodeId>,
     /// Whether the last request found no instance.
@@ -62,12 +62,12 @@ pub struct Caller {
     failing: NodeSet,
     /// The consecutive failures of each instance since its last ejection.
     failures: SortedMap<NodeId, u64>,
-    ejected: Deadlines<NodeId>,
+    ejected: DeadlineQueue<NodeId>,
 }
 
 /// The state of a console lookup.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Lookup {
+pub enum LookupState {
     /// The registry has not answered yet.
     Pending,
     /// The registry returned this list.
@@ -77,21 +77,21 @@ pub enum Lookup {
 }
 
 impl Caller {
-    pub(crate) fn boot(config: Rc<Config>, id: NodeId, boots: u32) -> Self {
+    pub(crate) fn boot(config: Rc<Config>, id: NodeId, incarnation: u32) -> Self {
         Self {
             id,
-            resolver: Resolver::new(&config, id, boots),
+            resolver: Resolver::new(&config, id, incarnation),
             discovery: config.discovery,
             cached: None,
-            balanced: None,
+            balancer_list: None,
             lookup: None,
-            serial: u64::from(boots) << 32,
-            attempts: Deadlines::new(Timer::RequestTimeout),
+            serial: u64::from(incarnation) << 32,
+            attempts: DeadlineQueue::new(Timer::RequestTimeout),
             last_choice: None,
             lacks_instance: false,
             failing: NodeSet::default(),
             failures: SortedMap::default(),
-            ejected: Deadlines::new(Timer::Ejection),
+            ejected: DeadlineQueue::new(Timer::Ejection),
             config,
         }
     }
@@ -103,20 +103,20 @@ impl Caller {
 
     /// The list that the load balancer uses. It lags only with [`Config::balancer_cache`].
     pub const fn balanced(&self) -> Option<&Cached> {
-        self.balanced.as_ref()
+        self.balancer_list.as_ref()
     }
 
     /// The instances that the load balancer considers healthy, including ejected ones.
     pub fn targets(&self) -> NodeSet {
-        match &self.balanced {
-            Some(list) if self.config.has(Flaw::IgnoreHealth) => list.listing.instances(),
+        match &self.balancer_list {
+            Some(list) if self.config.has_bug(Bug::IgnoreHealth) => list.listing.instances(),
             Some(list) => list.listing.passing(),
             None => NodeSet::default(),
         }
     }
 
     /// The last console lookup.
-    pub const fn lookup(&self) -> Option<&(Service, Lookup)> {
+    pub const fn lookup(&self) -> Option<&(Service, LookupState)> {
         self.lookup.as_ref()
     }
 
@@ -148,23 +148,23 @@ impl Caller {
             }
             Input::Command(Command::Request) => self.request(time, out),
             Input::Command(Command::Discover(service)) => {
-                self.lookup = Some((service, Lookup::Pending));
+                self.lookup = Some((service, LookupState::Pending));
                 self.resolver.look_up(now, service, out);
             }
             Input::Message { message: Message::Response(number, status), .. } => {
-                self.answered(time, number, status, out);
+                self.on_response(time, number, status, out);
             }
             Input::Timer(Timer::Request) => {
-                repeat(Timer::Request, self.config.request_interval, out);
+                set_periodic_timer(Timer::Request, self.config.request_interval, out);
                 self.request(time, out);
             }
-            Input::Timer(Timer::RequestTimeout) => self.time_out(time, out),
+            Input::Timer(Timer::RequestTimeout) => self.on_timeout(time, out),
             Input::Timer(Timer::Ejection) => self.readmit(time, out),
             Input::Timer(Timer::BalancerCache) => self.refresh_balancer(out),
             Input::Timer(Timer::Poll) => self.poll(now, out),
             Input::Message { .. } | Input::Timer(_) | Input::Closed { .. } => {
-                for resolved in self.resolver.step(now, input, self.discovery, out) {
-                    self.resolved(time, resolved, out);
+                for on_resolver_event in self.resolver.step(now, input, self.discovery, out) {
+                    self.on_resolver_event(time, on_resolver_event, out);
                 }
             }
             Input::Command(_) | Input::Synced(_) => {}
@@ -174,54 +174,60 @@ impl Caller {
     /// Polls the registry, at a shorter interval until the first instance is found.
     fn poll(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let Config { poll_interval, registry_timeout, .. } = *self.config;
-        let is_known = self.balanced.is_some();
-        let interval = if is_known { poll_interval } else { poll_interval.min(registry_timeout) };
+        let has_instances = self.balancer_list.is_some();
+        let interval =
+            if has_instances { poll_interval } else { poll_interval.min(registry_timeout) };
         out.set_timer(Timer::Poll, Span::exactly(interval));
         self.resolver.refresh(now, out);
     }
 
-    fn resolved(&mut self, now: Micros, resolved: Resolved, out: &mut impl Effects<Node>) {
-        match resolved {
-            Resolved::List(from, listing) => {
-                self.adopt(Cached { listing, from, received: now }, out);
+    fn on_resolver_event(
+        &mut self,
+        now: Micros,
+        on_resolver_event: ResolverEvent,
+        out: &mut impl Effects<Node>,
+    ) {
+        match on_resolver_event {
+            ResolverEvent::List(from, listing) => {
+                self.update_cache(Cached { listing, from, received: now }, out);
             }
-            Resolved::Lookup(listing) => {
+            ResolverEvent::LookupState(listing) => {
                 let Some((service, lookup)) = &mut self.lookup else { return };
                 if let Some(listing) = &listing {
                     out.note(CallerNote::LookedUp(*service, listing.passing()).into());
                 }
-                *lookup = listing.map_or(Lookup::Failed, Lookup::Found);
+                *lookup = listing.map_or(LookupState::Failed, LookupState::Found);
             }
         }
     }
 
     /// Replaces the cached list, even with an empty or older one.
-    fn adopt(&mut self, mut list: Cached, out: &mut impl Effects<Node>) {
+    fn update_cache(&mut self, mut list: Cached, out: &mut impl Effects<Node>) {
         let (from, index) = (list.from, list.listing.index);
         if let Some(old) = &self.cached {
-            if self.config.has(Flaw::MergeLists) {
+            if self.config.has_bug(Bug::MergeLists) {
                 list.listing.endpoints = merge(&old.listing, &list.listing);
             }
             if index < old.listing.index && self.config.shares_index(old.from, from) {
-                out.note(CallerNote::IndexWentBack { from: old.listing.index, to: index }.into());
+                out.note(CallerNote::IndexRegressed { from: old.listing.index, to: index }.into());
             }
         }
         let (before, after) = (passing(self.cached.as_ref()), list.listing.passing());
         let (added, removed) = (after.without(before), before.without(after));
         out.note(CallerNote::Listed { from, index, added, removed, passing: after.count() }.into());
 
-        let is_first = self.balanced.is_none() && !after.is_empty();
+        let is_first = self.balancer_list.is_none() && !after.is_empty();
         if is_first {
-            self.begin(out);
+            self.start_timers(out);
         }
-        if is_first || self.balanced.is_some() && self.config.balancer_cache.is_none() {
-            self.balanced = Some(list.clone());
+        if is_first || self.balancer_list.is_some() && self.config.balancer_cache.is_none() {
+            self.balancer_list = Some(list.clone());
         }
         self.cached = Some(list);
     }
 
     /// Starts the periodic timers, each at a random phase.
-    fn begin(&self, out: &mut impl Effects<Node>) {
+    fn start_timers(&self, out: &mut impl Effects<Node>) {
         let timers = [
             (Timer::Poll, Some(self.config.poll_interval)),
             (Timer::BalancerCache, self.config.balancer_cache),
@@ -235,9 +241,9 @@ impl Caller {
     }
 
     fn refresh_balancer(&mut self, out: &mut impl Effects<Node>) {
-        repeat(Timer::BalancerCache, self.config.balancer_cache, out);
-        let (before, after) = (passing(self.balanced.as_ref()), passing(self.cached.as_ref()));
-        self.balanced.clone_from(&self.cached);
+        set_periodic_timer(Timer::BalancerCache, self.config.balancer_cache, out);
+        let (before, after) = (passing(self.balancer_list.as_ref()), passing(self.cached.as_ref()));
+        self.balancer_list.clone_from(&self.cached);
         if before != after {
             let (added, removed) = (after.without(before), before.without(after));
             out.note(CallerNote::BalancerRefreshed { added, removed }.into());
@@ -249,13 +255,13 @@ fn passing(list: Option<&Cached>) -> NodeSet {
     list.map(|list| list.listing.passing()).unwrap_or_default()
 }
 
-fn repeat(timer: Timer, interval: Option<Micros>, out: &mut impl Effects<Node>) {
+fn set_periodic_timer(timer: Timer, interval: Option<Micros>, out: &mut impl Effects<Node>) {
     if let Some(interval) = interval {
         out.set_timer(timer, Span::exactly(interval));
     }
 }
 
-/// The union of both lists, preferring new entries: see [`Flaw::MergeLists`].
+/// The union of both lists, preferring new entries: see [`Bug::MergeLists`].
 fn merge(old: &Listing, new: &Listing) -> Rc<[Endpoint]> {
     let both = old.endpoints.iter().chain(new.endpoints.iter());
     let latest: SortedMap<_, _> = both.map(|it| (it.registration.instance, it)).collect();

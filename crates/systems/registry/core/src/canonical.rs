@@ -54,20 +54,24 @@ impl Canonical for Timer {
 impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Update(operation, of) => digest.variant(0, &(*operation as u64, of)),
-            Self::Updated(operation, of, outcome) => {
-                digest.variant(1, &(*operation as u64, of, *outcome as u64));
+            Self::Update(operation, registration) => {
+                digest.variant(0, &(*operation as u64, registration))
             }
-            Self::Replicate(operation, of) => digest.variant(2, &(*operation as u64, of)),
+            Self::UpdateReply(operation, registration, outcome) => {
+                digest.variant(1, &(*operation as u64, registration, *outcome as u64));
+            }
+            Self::Replicate(operation, registration) => {
+                digest.variant(2, &(*operation as u64, registration))
+            }
             Self::Sync => digest.word(3),
-            Self::Synced(all) => digest.variant(4, all),
+            Self::SyncReply(registrations) => digest.variant(4, registrations),
             Self::Discover { query, service, index } => {
                 digest.variant(5, &(query, u64::from(service.0), index));
             }
             Self::Instances(query, listing) => digest.variant(6, &(query, listing)),
             Self::NotReady(query) => digest.variant(7, query),
             Self::Check(round) => digest.variant(8, round),
-            Self::Checked(round, status) => digest.variant(9, &(round, *status as u64)),
+            Self::CheckReply(round, status) => digest.variant(9, &(round, *status as u64)),
             Self::Request(number, service) => {
                 digest.variant(10, number);
                 digest.text(service);
@@ -87,7 +91,7 @@ impl Canonical for Command {
                 digest.text(metadata);
             }
             Self::Stop => digest.word(2),
-            Self::Behave(behaviour) => digest.variant(3, &(*behaviour as u64)),
+            Self::SetBehaviour(behaviour) => digest.variant(3, &(*behaviour as u64)),
             Self::Heartbeat => digest.word(4),
             Self::Request => digest.word(5),
             Self::Discover(service) => digest.variant(6, &u64::from(service.0)),

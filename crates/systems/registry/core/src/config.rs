@@ -37,7 +37,7 @@ pub enum Balancing {
 
 /// Active health checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Checks {
+pub struct HealthChecks {
     /// The time between two checks of an instance.
     pub interval: Micros,
     /// How long the registry waits for a reply. It is shorter than the interval.
@@ -59,7 +59,7 @@ pub struct Ejection {
 
 /// An injected bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Flaw {
+pub enum Bug {
     /// A heartbeat for an unknown instance registers it, even after a deregistration.
     HeartbeatResurrects,
     /// Watchers are not notified when an instance recovers.
@@ -125,7 +125,7 @@ pub struct Config {
     /// [`Backend::Single`]: how long an instance stays critical before removal. `None` keeps it.
     pub deregister_after: Option<Micros>,
     /// [`Backend::Single`]: active health checks.
-    pub checks: Option<Checks>,
+    pub checks: Option<HealthChecks>,
     /// Whether a restarted server rejects reads until it has caught up: from a leader, from a peer,
     /// or else by waiting one TTL for instances to register again.
     pub read_guard: bool,
@@ -166,7 +166,7 @@ pub struct Config {
     pub ejection: Option<Ejection>,
 
     /// The injected bug.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 impl Config {
@@ -182,7 +182,7 @@ impl Config {
 
     /// The callers.
     pub fn caller_ids(&self) -> NodeSet {
-        (0..self.callers).map(|nth| NodeId(self.first_caller() + nth)).collect()
+        (0..self.callers).map(|index| NodeId(self.first_caller() + index)).collect()
     }
 
     /// Whether this node is a spare instance, which is initially stopped.
@@ -198,7 +198,7 @@ impl Config {
     /// The service that an instance provides, or that a caller uses.
     pub fn service_of(&self, node: NodeId) -> Service {
         let count = u8::try_from(self.services.len()).expect("there are few services");
-        Service(self.position(node) % count)
+        Service(self.index_in_group(node) % count)
     }
 
     /// The name of a service.
@@ -207,13 +207,13 @@ impl Config {
     }
 
     /// The server that an instance or a caller tries first.
-    pub const fn home(&self, node: NodeId) -> NodeId {
-        NodeId(self.position(node) % self.servers)
+    pub const fn preferred_server(&self, node: NodeId) -> NodeId {
+        NodeId(self.index_in_group(node) % self.servers)
     }
 
     /// The address of an instance.
     pub fn address(&self, instance: NodeId) -> String {
-        format!("10.0.0.{}:8080", self.position(instance) + 1)
+        format!("10.0.0.{}:8080", self.index_in_group(instance) + 1)
     }
 
     /// How long a server keeps a lease without a heartbeat. etcd grants whole seconds, and at least
@@ -249,8 +249,8 @@ impl Config {
         one == other || self.backend == Backend::Consistent
     }
 
-    pub(crate) fn has(&self, flaw: Flaw) -> bool {
-        self.flaw == Some(flaw)
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
+        self.bug == Some(bug)
     }
 
     const fn first_caller(&self) -> u8 {
@@ -258,7 +258,7 @@ impl Config {
     }
 
     /// The zero-based index of an instance or a caller within its group.
-    pub(crate) const fn position(&self, node: NodeId) -> u8 {
+    pub(crate) const fn index_in_group(&self, node: NodeId) -> u8 {
         node.0 - if node.0 < self.first_caller() { self.servers } else { self.first_caller() }
     }
 }

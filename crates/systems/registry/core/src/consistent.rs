@@ -33,7 +33,7 @@ pub fn etcd_config(members: u8, election_timeout: Micros, poll_interval: Micros)
 }
 
 /// Converts an input for a nested process; `None` if the input is not addressed to it.
-fn narrow<Q: Process<Message = etcd::Message>>(
+fn nested_input<Q: Process<Message = etcd::Message>>(
     input: Input<Node>,
     timer: impl FnOnce(Timer) -> Option<Q::Timer>,
 ) -> Option<Input<Q>> {
@@ -97,7 +97,14 @@ impl Connection {
             ..ClientConfig::new(config.server_ids())
         };
 
-        Self { client: Client::boot(Rc::new(settings), node, config.home(node), generation) }
+        Self {
+            client: Client::boot(
+                Rc::new(settings),
+                node,
+                config.preferred_server(node),
+                generation,
+            ),
+        }
     }
 
     /// Sends a command. A command never completes a call synchronously, so there is no output.
@@ -114,7 +121,7 @@ impl Connection {
         out: &mut impl Effects<Node>,
     ) -> Vec<ClientOutput> {
         let timer = |timer| if let Timer::Client(it) = timer { Some(it) } else { None };
-        let Some(input) = narrow(input, timer) else { return Vec::new() };
+        let Some(input) = nested_input(input, timer) else { return Vec::new() };
         let (notes, outputs) = step_nested(&mut self.client, now, input, Timer::Client, out);
         for note in notes {
             if let ClientNote::FailedOver { from, .. } = note {

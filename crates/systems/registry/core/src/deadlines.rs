@@ -6,12 +6,12 @@ use crate::node::{Node, Timer};
 
 /// Items in the order of their deadlines. The timer is always set for the first.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Deadlines<T> {
+pub(crate) struct DeadlineQueue<T> {
     timer: Timer,
     items: Vec<(Micros, T)>,
 }
 
-impl<T> Deadlines<T> {
+impl<T> DeadlineQueue<T> {
     pub(crate) const fn new(timer: Timer) -> Self {
         Self { timer, items: Vec::new() }
     }
@@ -29,9 +29,9 @@ impl<T> Deadlines<T> {
         out: &mut impl Effects<Node>,
     ) {
         let due = Micros(now.0 + delay.0);
-        let position = self.items.partition_point(|(other, _)| *other <= due);
-        self.items.insert(position, (due, item));
-        if position == 0 {
+        let index = self.items.partition_point(|(other, _)| *other <= due);
+        self.items.insert(index, (due, item));
+        if index == 0 {
             self.arm(now, out);
         }
     }
@@ -43,9 +43,9 @@ impl<T> Deadlines<T> {
         matches: impl Fn(&T) -> bool,
         out: &mut impl Effects<Node>,
     ) -> Option<T> {
-        let position = self.iter().position(matches)?;
-        let (_, item) = self.items.remove(position);
-        if position == 0 {
+        let index = self.iter().position(matches)?;
+        let (_, item) = self.items.remove(index);
+        if index == 0 {
             self.arm(now, out);
         }
         Some(item)

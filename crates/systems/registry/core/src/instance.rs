@@ -6,7 +6,7 @@ use etcd::ClientTimer;
 use protocol::{Effects, Input, Micros, NodeId, Now, Span};
 
 use crate::config::Config;
-use crate::deadlines::Deadlines;
+use crate::deadlines::DeadlineQueue;
 use crate::listing::{Incarnation, Registration};
 use crate::message::{Message, Status};
 use crate::node::{Command, Node, Timer};
@@ -52,16 +52,16 @@ pub struct Instance {
     /// `None` while the instance is stopped.
     registrar: Option<Registrar>,
     /// Whether the heartbeat timer has fired since the process started.
-    has_begun_heartbeats: bool,
-    slow_responses: Deadlines<(NodeId, Message)>,
+    has_sent_heartbeat: bool,
+    slow_responses: DeadlineQueue<(NodeId, Message)>,
     requests: u64,
 }
 
 impl Instance {
-    pub(crate) fn boot(config: Rc<Config>, id: NodeId, boots: u32) -> Self {
+    pub(crate) fn boot(config: Rc<Config>, id: NodeId, boot_count: u32) -> Self {
         let registration = Registration {
             instance: id,
-            incarnation: Incarnation { boot: boots + 1, start: 0 },
+            incarnation: Incarnation { boot: boot_count + 1, start: 0 },
             service: config.service_of(id),
             address: config.address(id),
             metadata: Rc::clone(&config.metadata),
@@ -71,8 +71,8 @@ impl Instance {
             phase: Phase::Stopped,
             behaviour: Behaviour::Healthy,
             registrar: None,
-            has_begun_heartbeats: false,
-            slow_responses: Deadlines::new(Timer::Respond),
+            has_sent_heartbeat: false,
+            slow_responses: DeadlineQueue::new(Timer::Respond),
             requests: 0,
             config,
         }
@@ -100,7 +100,7 @@ impl Instance {
 
     /// The registry server currently in use.
     pub fn server(&self) -> NodeId {
-        let home = self.config.home(self.registration.instance);
+        let home = self.config.preferred_server(self.registration.instance);
         self.registrar.as_ref().map_or(home, Registrar::server)
     }
 
@@ -123,7 +123,7 @@ impl Instance {
                 self.serve(now, from, |status| Message::Response(number, status), out);
             }
             Input::Message { from, message: Message::Check(number) } => {
-                self.serve(now, from, |status| Message::Checked(number, status), out);
+                self.serve(now, from, |status| Message::CheckReply(number, status), out);
             }
             Input::Timer(Timer::Respond) => {
                 if let Some((to, response)) = self.slow_responses.expire(now.monotonic, out) {
@@ -152,9 +152,9 @@ impl Instance {
             }
             Command::Stop if is_active => self.drain(now, out),
             Command::Heartbeat if is_active => self.heartbeat(now, out),
-            Command::Behave(behaviour) => {
+            Command::SetBehaviour(behaviour) => {
                 self.behaviour = behaviour;
-                out.note(InstanceNote::Behaves(behaviour).into());
+                out.note(InstanceNote::BehaviourChanged(behaviour).into());
             }
             Command::Start(_)
             | Command::Stop
@@ -174,7 +174,7 @@ impl Instance {
             registration.metadata = metadata;
         }
         out.note(InstanceNote::Started(registration.incarnation).into());
-        (self.behaviour, self.has_begun_heartbeats) = (Behaviour::Healthy, false);
+        (self.behaviour, self.has_sent_heartbeat) = (Behaviour::Healthy, false);
         self.registrar = Some(Registrar::new(&self.config, &self.registration));
 
         let Config { startup, register_delay, checks, .. } = *self.config;
@@ -193,8 +193,8 @@ impl Instance {
     /// The first interval is jittered, so that instances that start together do not synchronise.
     fn heartbeat(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let max = self.config.heartbeat;
-        let min = if self.has_begun_heartbeats { max } else { Micros(max.0 / 2) };
-        self.has_begun_heartbeats = true;
+        let min = if self.has_sent_heartbeat { max } else { Micros(max.0 / 2) };
+        self.has_sent_heartbeat = true;
         out.set_timer(Timer::Heartbeat, Span { min, max });
         if let Some(registrar) = &mut self.registrar {
             registrar.renew(now, out);

@@ -47,13 +47,13 @@ pub enum Message {
     /// Instance to server: a registration, heartbeat or deregistration.
     Update(Operation, Rc<Registration>),
     /// Server to instance: the result of an update.
-    Updated(Operation, Rc<Registration>, Outcome),
+    UpdateReply(Operation, Rc<Registration>, Outcome),
     /// Peer to peer: an update that the sender accepted. It has no reply.
     Replicate(Operation, Rc<Registration>),
     /// Peer to peer: a restarted peer requests a copy of the registry.
     Sync,
     /// Peer to peer: the copy of the registry.
-    Synced(Vec<Rc<Registration>>),
+    SyncReply(Vec<Rc<Registration>>),
     /// Caller to server: a query for the instances of a service.
     Discover {
         /// Identifies the reply.
@@ -70,7 +70,7 @@ pub enum Message {
     /// Server to instance: the health check with this number.
     Check(u64),
     /// Instance to server: the result of that health check.
-    Checked(u64, Status),
+    CheckReply(u64, Status),
     /// Caller to instance: the attempt with this number, to the service with this name.
     Request(u64, Rc<str>),
     /// Instance to caller: the response to that attempt.

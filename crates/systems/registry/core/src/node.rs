@@ -79,7 +79,7 @@ pub enum Command {
     /// Starting or serving instance: deregister, drain and stop.
     Stop,
     /// Instance: change how it responds to requests and health checks. Heartbeats continue.
-    Behave(Behaviour),
+    SetBehaviour(Behaviour),
     /// Starting or serving instance: send a heartbeat now.
     Heartbeat,
     /// Caller: send one request.
@@ -114,16 +114,16 @@ pub type Disk = etcd::Disk;
 
 impl Node {
     /// Boots a node from its disk; `boot_count` is the number of earlier boots.
-    pub fn boot(config: &Rc<Config>, id: NodeId, disk: &Disk, boots: u32) -> Self {
+    pub fn boot(config: &Rc<Config>, id: NodeId, disk: &Disk, boot_count: u32) -> Self {
         let config = Rc::clone(config);
         if config.server_ids().contains(id) && config.backend == Backend::Consistent {
-            Self::Member(Box::new(Member::boot(config, id, disk, boots)))
+            Self::Member(Box::new(Member::boot(config, id, disk, boot_count)))
         } else if config.server_ids().contains(id) {
-            Self::Server(Box::new(Server::boot(config, id, boots)))
+            Self::Server(Box::new(Server::boot(config, id, boot_count)))
         } else if config.instance_ids().contains(id) {
-            Self::Instance(Box::new(Instance::boot(config, id, boots)))
+            Self::Instance(Box::new(Instance::boot(config, id, boot_count)))
         } else {
-            Self::Caller(Box::new(Caller::boot(config, id, boots)))
+            Self::Caller(Box::new(Caller::boot(config, id, boot_count)))
         }
     }
 

@@ -48,7 +48,7 @@ pub enum Removal {
 
 /// Why an attempt failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Failure {
+pub enum AttemptError {
     /// The instance did not respond in time.
     Timeout,
     /// The instance responded with this status.
@@ -125,7 +125,7 @@ pub enum InstanceNote {
     /// The process stopped.
     Stopped,
     /// The instance changed how it responds to requests.
-    Behaves(Behaviour),
+    BehaviourChanged(Behaviour),
 }
 
 /// A note of a caller.
@@ -145,7 +145,7 @@ pub enum CallerNote {
         passing: u64,
     },
     /// The index of the new list is lower than that of the previous one.
-    IndexWentBack {
+    IndexRegressed {
         /// The earlier index.
         from: u64,
         /// The new index.
@@ -182,7 +182,7 @@ pub enum CallerNote {
         /// The instance.
         at: NodeId,
         /// The reason.
-        why: Failure,
+        reason: AttemptError,
         /// The instance that it tries next. None: the request has failed.
         next: Option<NodeId>,
         /// Whether this is the first failure at this instance since its last success.

@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, SortedMap, Span};
 
-use crate::config::{Backend, Config, Flaw, Service};
-use crate::deadlines::Deadlines;
+use crate::config::{Backend, Bug, Config, Service};
+use crate::deadlines::DeadlineQueue;
 use crate::listing::{Endpoint, Health, Incarnation, Listing, Registration, Row};
 use crate::message::{Message, Operation, Outcome};
 use crate::node::{Command, Node, Timer};
@@ -20,9 +20,9 @@ mod expiry;
 mod queries;
 
 use checks::CheckState;
-use expiry::Preservation;
 pub use expiry::Renewals;
-use queries::Watch;
+use expiry::SelfPreservation;
+use queries::Query;
 
 /// A registered instance.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -57,25 +57,25 @@ pub struct Server {
     changes: SortedMap<Service, u64>,
     /// The response cache. A service enters it when it is first read, as in Eureka.
     cache: SortedMap<Service, Listing>,
-    watches: Deadlines<Watch>,
-    preservation: Preservation,
+    watches: DeadlineQueue<Query>,
+    preservation: SelfPreservation,
     /// The number of the latest round of health checks.
     check_round: u64,
 }
 
 impl Server {
-    pub(crate) fn boot(config: Rc<Config>, id: NodeId, boots: u32) -> Self {
+    pub(crate) fn boot(config: Rc<Config>, id: NodeId, boot_count: u32) -> Self {
         Self {
             id,
-            has_restarted: boots > 0,
-            is_ready: boots == 0 || !config.read_guard,
+            has_restarted: boot_count > 0,
+            is_ready: boot_count == 0 || !config.read_guard,
             entries: SortedMap::default(),
             retired: SortedMap::default(),
             changes: SortedMap::default(),
             cache: SortedMap::default(),
-            watches: Deadlines::new(Timer::WatchWait),
-            preservation: Preservation::new(&config),
-            check_round: u64::from(boots) << 32,
+            watches: DeadlineQueue::new(Timer::WatchWait),
+            preservation: SelfPreservation::new(&config),
+            check_round: u64::from(boot_count) << 32,
             config,
         }
     }
@@ -145,25 +145,26 @@ impl Server {
                         out.send(peer, Message::Replicate(operation, Rc::clone(&registration)));
                     }
                 }
-                out.send(from, Message::Updated(operation, registration, outcome));
+                out.send(from, Message::UpdateReply(operation, registration, outcome));
             }
             Message::Replicate(operation, registration) => {
                 self.update(now, operation, &registration, Some(from), out);
             }
             Message::Sync if self.is_ready => {
-                let all = self.entries.values().map(|entry| Rc::clone(&entry.registration));
-                out.send(from, Message::Synced(all.collect()));
+                let registrations =
+                    self.entries.values().map(|entry| Rc::clone(&entry.registration));
+                out.send(from, Message::SyncReply(registrations.collect()));
             }
-            Message::Synced(all) => self.copy(now, from, &all, out),
+            Message::SyncReply(registrations) => self.sync_from(now, from, &registrations, out),
             Message::Discover { query, service, index } => {
-                self.discover(now, Watch { caller: from, query, service, index }, out);
+                self.discover(now, Query { caller: from, query, service, index }, out);
             }
-            Message::Checked(round, status) if round == self.check_round => {
+            Message::CheckReply(round, status) if round == self.check_round => {
                 self.record_check(now, from, Some(status), out);
             }
             Message::Sync
-            | Message::Checked(..)
-            | Message::Updated(..)
+            | Message::CheckReply(..)
+            | Message::UpdateReply(..)
             | Message::Instances(..)
             | Message::NotReady(_)
             | Message::Check(_)
@@ -184,13 +185,13 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) -> Outcome {
         let Registration { instance, incarnation, .. } = **registration;
-        let listed = self.entries.get(instance).map(|entry| entry.registration.incarnation);
+        let registered = self.entries.get(instance).map(|entry| entry.registration.incarnation);
         let is_heartbeat = operation == Operation::Heartbeat;
         let resurrects =
-            is_heartbeat && listed.is_none() && self.config.has(Flaw::HeartbeatResurrects);
+            is_heartbeat && registered.is_none() && self.config.has_bug(Bug::HeartbeatResurrects);
         let outcome = if self.is_retired(registration) && !resurrects {
             Outcome::Outdated
-        } else if is_heartbeat && listed != Some(incarnation) && via.is_none() && !resurrects {
+        } else if is_heartbeat && registered != Some(incarnation) && via.is_none() && !resurrects {
             Outcome::Unknown
         } else {
             Outcome::Accepted
@@ -202,7 +203,7 @@ impl Server {
             self.remove(instance, Removal::Deregistered, out);
         } else {
             self.preservation.count += u64::from(is_heartbeat);
-            if listed == Some(incarnation) {
+            if registered == Some(incarnation) {
                 self.renew(now, instance, out);
             } else {
                 self.insert(now, registration, via, out);
@@ -252,10 +253,10 @@ impl Server {
         self.update_health(now, instance, Cause::Ttl, out);
     }
 
-    fn remove(&mut self, instance: NodeId, why: Removal, out: &mut impl Effects<Node>) {
+    fn remove(&mut self, instance: NodeId, reason: Removal, out: &mut impl Effects<Node>) {
         let Some(Entry { registration, .. }) = self.entries.remove(instance) else { return };
         *self.changes.entry(registration.service) += 1;
-        out.note(ServerNote::Removed(instance, registration.incarnation, why).into());
+        out.note(ServerNote::Removed(instance, registration.incarnation, reason).into());
     }
 
     /// An instance is passing while its lease is valid and its health check passes.
@@ -272,22 +273,22 @@ impl Server {
             return;
         }
         entry.critical_since = (!is_passing).then_some(now.monotonic);
-        if !(is_passing && self.config.has(Flaw::SilentRecovery)) {
+        if !(is_passing && self.config.has_bug(Bug::SilentRecovery)) {
             *self.changes.entry(entry.registration.service) += 1;
         }
         out.note(ServerNote::HealthChanged(instance, entry.endpoint().health, cause).into());
     }
 
     /// Adds the instances of a peer that this server lacks, each with a fresh lease.
-    fn copy(
+    fn sync_from(
         &mut self,
         now: Now,
         peer: NodeId,
-        all: &[Rc<Registration>],
+        registrations: &[Rc<Registration>],
         out: &mut impl Effects<Node>,
     ) {
         let mut copied = 0;
-        for registration in all {
+        for registration in registrations {
             if !self.entries.contains(registration.instance) && !self.is_retired(registration) {
                 self.insert(now, registration, Some(peer), out);
                 copied += 1;

@@ -9,7 +9,7 @@ use crate::invariants::{
 
 const SINGLE: (&str, &str) = ("backend", "single");
 
-pub(crate) const FLAWS: &[Flaw] = &[
+pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "heartbeat-resurrects",
         label: "Register on any heartbeat",
@@ -115,17 +115,17 @@ pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("no-reregistration", &["forgotten"]),
 ];
 
-pub(crate) fn kind(flaw: &Flaw) -> registry::Flaw {
-    match flaw.name {
-        "heartbeat-resurrects" => registry::Flaw::HeartbeatResurrects,
-        "silent-recovery" => registry::Flaw::SilentRecovery,
-        "wall-clock-expiry" => registry::Flaw::WallClockExpiry,
-        "no-self-preservation" => registry::Flaw::NoSelfPreservation,
-        "initially-passing" => registry::Flaw::InitiallyPassing,
-        "ignore-health" => registry::Flaw::IgnoreHealth,
-        "late-reply" => registry::Flaw::LateReply,
-        "merge-lists" => registry::Flaw::MergeLists,
-        "no-reregistration" => registry::Flaw::NoReregistration,
+pub(crate) fn to_core(bug: &Flaw) -> registry::Bug {
+    match bug.name {
+        "heartbeat-resurrects" => registry::Bug::HeartbeatResurrects,
+        "silent-recovery" => registry::Bug::SilentRecovery,
+        "wall-clock-expiry" => registry::Bug::WallClockExpiry,
+        "no-self-preservation" => registry::Bug::NoSelfPreservation,
+        "initially-passing" => registry::Bug::InitiallyPassing,
+        "ignore-health" => registry::Bug::IgnoreHealth,
+        "late-reply" => registry::Bug::LateReply,
+        "merge-lists" => registry::Bug::MergeLists,
+        "no-reregistration" => registry::Bug::NoReregistration,
         other => unreachable!("{other} is not in the table"),
     }
 }

@@ -12,13 +12,13 @@ use crate::system::Registry;
 
 type Examples = &'static [(&'static str, &'static str)];
 
-const OF_CALLER: Examples = &[
+const CALLER_COMMANDS: Examples = &[
     ("discover", "Asks the registry for the instances of its service, or of the one you name"),
     ("watch", "Watches its service instead of polling, and prints each change"),
     ("request", "Sends one request through the load balancer"),
 ];
 
-const OF_INSTANCE: Examples = &[
+const INSTANCE_COMMANDS: Examples = &[
     ("register version=2", "Starts a stopped instance, which registers with this metadata"),
     ("deregister", "Deregisters, keeps serving for the drain time, and stops"),
     ("heartbeat", "Sends a heartbeat now"),
@@ -28,7 +28,7 @@ const OF_INSTANCE: Examples = &[
     ("recover", "Answers normally again"),
 ];
 
-const OF_PEER: Examples = &[
+const PEER_COMMANDS: Examples = &[
     ("evict i1", "Removes an instance from this node; a live one registers again"),
     ("self-preservation off", "Lets this peer evict however few heartbeats arrive"),
     ("self-preservation on", "Stops evictions while too few heartbeats arrive"),
@@ -38,8 +38,8 @@ const SYNTAX: Syntax = Syntax {
     is_data: |before, _, _| takes_metadata(before),
     rewrite: |_, line| {
         let (verb, argument) = line.text.split_once(' ').unwrap_or_default();
-        let within = |quote| argument.trim().strip_prefix(quote)?.strip_suffix(quote);
-        let name = within('"').or_else(|| within('\'')).filter(|_| !takes_metadata(verb));
+        let unquote = |quote| argument.trim().strip_prefix(quote)?.strip_suffix(quote);
+        let name = unquote('"').or_else(|| unquote('\'')).filter(|_| !takes_metadata(verb));
         Ok(name.map_or_else(|| line.text.to_owned(), |name| format!("{verb} {name}")))
     },
     ..Syntax::PLAIN
@@ -54,17 +54,17 @@ fn takes_metadata(command: &str) -> bool {
 /// The commands of a node. The members of an etcd cluster have none.
 fn examples(config: &registry::Config, node: NodeId) -> Examples {
     match config.backend {
-        _ if config.caller_ids().contains(node) => OF_CALLER,
-        _ if config.instance_ids().contains(node) => OF_INSTANCE,
-        Backend::Single => &OF_PEER[..1],
-        Backend::Available => OF_PEER,
+        _ if config.caller_ids().contains(node) => CALLER_COMMANDS,
+        _ if config.instance_ids().contains(node) => INSTANCE_COMMANDS,
+        Backend::Single => &PEER_COMMANDS[..1],
+        Backend::Available => PEER_COMMANDS,
         Backend::Consistent => &[],
     }
 }
 
 impl CommandLine for Registry {
     fn examples(&self) -> Examples {
-        OF_CALLER
+        CALLER_COMMANDS
     }
 
     fn examples_of(&self, config: &Config, node: NodeId) -> Examples {
@@ -147,7 +147,7 @@ impl CommandLine for Registry {
             Command::Request => "sends a request",
             Command::Watch => "switches from polling to a watch",
             Command::Heartbeat => "sends a heartbeat",
-            Command::Behave(_)
+            Command::SetBehaviour(_)
             | Command::Discover(_)
             | Command::Evict(_)
             | Command::SelfPreservation(_) => return None,
@@ -161,8 +161,8 @@ impl CommandLine for Registry {
         node: NodeId,
         command: &kit::Message,
     ) -> Option<String> {
-        let why = refusal(world, node, command.get())?;
-        Some(format!("{} {why}", world.name(node)))
+        let reason = refusal(world, node, command.get())?;
+        Some(format!("{} {reason}", world.name(node)))
     }
 }
 
@@ -172,7 +172,7 @@ fn command(
     verb: &str,
     argument: &str,
 ) -> Result<Command, ActionError> {
-    let never = |why: String| ActionError::Never(why);
+    let invalid = |reason: String| ActionError::Never(reason);
     let registry = nodes::config(config);
     Ok(match (verb, argument) {
         ("register", "") => Command::Start(None),
@@ -180,42 +180,44 @@ fn command(
             Command::Start(Some(metadata.into()))
         }
         ("register", _) => {
-            return Err(never(format!("Enter metadata of at most {METADATA_MAX} characters")));
+            return Err(invalid(format!("Enter metadata of at most {METADATA_MAX} characters")));
         }
         ("discover", "") => Command::Discover(registry.service_of(node)),
         ("discover", name) => {
             let service = registry.service_ids().find(|it| **registry.service_name(*it) == *name);
             let all = registry.services.join(", ");
-            let unknown = || never(format!("Unknown service “{name}” (choose from {all})"));
+            let unknown = || invalid(format!("Unknown service “{name}” (choose from {all})"));
             Command::Discover(service.ok_or_else(unknown)?)
         }
         ("evict", name) => {
             let named = config.roster.node(&name.to_ascii_lowercase());
             let instance = named.filter(|it| registry.instance_ids().contains(*it));
             Command::Evict(
-                instance.ok_or_else(|| never("Enter an instance, as in evict i1".into()))?,
+                instance.ok_or_else(|| invalid("Enter an instance, as in evict i1".into()))?,
             )
         }
         ("self-preservation", state) => match state.to_ascii_lowercase().as_str() {
             "on" => Command::SelfPreservation(true),
             "off" => Command::SelfPreservation(false),
-            _ => return Err(never("Enter self-preservation on, or self-preservation off".into())),
+            _ => {
+                return Err(invalid("Enter self-preservation on, or self-preservation off".into()));
+            }
         },
         ("deregister", "") => Command::Stop,
         ("heartbeat", "") => Command::Heartbeat,
-        ("fail", "") => Command::Behave(Behaviour::Failing),
-        ("hang", "") => Command::Behave(Behaviour::Hanging),
-        ("slow", "") => Command::Behave(Behaviour::Slow),
-        ("recover", "") => Command::Behave(Behaviour::Healthy),
+        ("fail", "") => Command::SetBehaviour(Behaviour::Failing),
+        ("hang", "") => Command::SetBehaviour(Behaviour::Hanging),
+        ("slow", "") => Command::SetBehaviour(Behaviour::Slow),
+        ("recover", "") => Command::SetBehaviour(Behaviour::Healthy),
         ("request", "") => Command::Request,
         ("watch", "") => Command::Watch,
-        _ => return Err(never(format!("{verb} takes no arguments"))),
+        _ => return Err(invalid(format!("{verb} takes no arguments"))),
     })
 }
 
 /// Formats a command as a user would type it.
 pub(crate) fn line(config: &Config, command: &Command) -> String {
-    let word = match command {
+    let text = match command {
         Command::Start(Some(metadata)) => return format!("register {metadata}"),
         Command::Discover(it) => {
             return format!("discover {}", nodes::config(config).service_name(*it));
@@ -224,16 +226,16 @@ pub(crate) fn line(config: &Config, command: &Command) -> String {
         Command::Start(None) => "register",
         Command::Stop => "deregister",
         Command::Heartbeat => "heartbeat",
-        Command::Behave(Behaviour::Failing) => "fail",
-        Command::Behave(Behaviour::Hanging) => "hang",
-        Command::Behave(Behaviour::Slow) => "slow",
-        Command::Behave(Behaviour::Healthy) => "recover",
+        Command::SetBehaviour(Behaviour::Failing) => "fail",
+        Command::SetBehaviour(Behaviour::Hanging) => "hang",
+        Command::SetBehaviour(Behaviour::Slow) => "slow",
+        Command::SetBehaviour(Behaviour::Healthy) => "recover",
         Command::Request => "request",
         Command::Watch => "watch",
         Command::SelfPreservation(true) => "self-preservation on",
         Command::SelfPreservation(false) => "self-preservation off",
     };
-    word.to_owned()
+    text.to_owned()
 }
 
 /// Why the command would have no effect now, phrased to follow the node's name.
@@ -243,7 +245,7 @@ fn refusal(world: &World<Cluster>, node: NodeId, command: &Command) -> Option<&'
         Command::Start(_) => {
             (instance()?.phase() != Phase::Stopped).then_some("is already running")
         }
-        Command::Stop | Command::Heartbeat | Command::Behave(_)
+        Command::Stop | Command::Heartbeat | Command::SetBehaviour(_)
             if instance()?.phase() == Phase::Stopped =>
         {
             Some("is stopped")
@@ -251,8 +253,8 @@ fn refusal(world: &World<Cluster>, node: NodeId, command: &Command) -> Option<&'
         Command::Stop | Command::Heartbeat => {
             (instance()?.phase() == Phase::Draining).then_some("is draining")
         }
-        Command::Behave(wanted) => {
-            (instance()?.behaviour() == *wanted).then_some("already answers in this way")
+        Command::SetBehaviour(requested) => {
+            (instance()?.behaviour() == *requested).then_some("already answers in this way")
         }
         Command::Watch => {
             (world.caller(node)?.discovery() == Discovery::Watch).then_some("is already watching")
@@ -262,8 +264,8 @@ fn refusal(world: &World<Cluster>, node: NodeId, command: &Command) -> Option<&'
             let is_listed = rows.iter().any(|row| row.endpoint.registration.instance == *id);
             (!is_listed).then_some("does not list this instance")
         }
-        Command::SelfPreservation(wanted) => (world.server(node)?.has_self_preservation()
-            == *wanted)
+        Command::SelfPreservation(requested) => (world.server(node)?.has_self_preservation()
+            == *requested)
             .then_some("already has this setting"),
         Command::Request | Command::Discover(_) => None,
     }

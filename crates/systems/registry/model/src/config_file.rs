@@ -3,11 +3,11 @@
 use lab::config_file::{ConfigFile, Recognised};
 
 pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
-    let names_eureka = |line: &[&str]| {
+    let is_eureka_key = |line: &[&str]| {
         let key = line.first().map(|key| key.to_lowercase());
         key.is_some_and(|key| key.split(['.', '_']).next() == Some("eureka"))
     };
-    if file.containers(&["eureka", "eureka-server"]) == 0 && !file.lines().any(names_eureka) {
+    if file.containers(&["eureka", "eureka-server"]) == 0 && !file.lines().any(is_eureka_key) {
         return None;
     }
     let threshold = file.value("renewal-percent-threshold").and_then(|it| it.parse::<f64>().ok());

@@ -5,28 +5,28 @@ use std::rc::Rc;
 use lab::ConsoleOutput;
 use lab::kit::{self, Cluster};
 use protocol::{NodeId, SortedMap};
-use registry::{CallerNote, Command, Endpoint, InstanceNote, Listing, Lookup, Note, Output};
+use registry::{CallerNote, Command, Endpoint, InstanceNote, Listing, LookupState, Note, Output};
 use scene::ConsolePanel;
 use sim::{Event, World};
 
 use crate::commands;
-use crate::messages::{failure, health};
+use crate::messages::{attempt_error, health};
 use crate::nodes::Nodes;
 
 /// The maximum number of commands in a transcript, and of lines in the output of a watch.
-const KEPT: usize = 8;
+const SCROLLBACK: usize = 8;
 
 /// The consoles of all nodes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Consoles {
     /// The last commands of each node. Checkpoints share them.
-    exchanges: SortedMap<NodeId, Rc<Vec<Exchange>>>,
+    entries: SortedMap<NodeId, Rc<Vec<TranscriptEntry>>>,
     /// The output of the latest step.
     latest: Vec<ConsoleOutput>,
 }
 
 #[derive(Clone, Debug)]
-struct Exchange {
+struct TranscriptEntry {
     command: Command,
     /// The number of the request that the command started.
     request: Option<u64>,
@@ -35,38 +35,34 @@ struct Exchange {
 
 impl Consoles {
     /// Updates the transcripts with the events of a step.
-    pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
         self.latest.clear();
         for event in events {
             if let Event::Stopped(node) = event {
-                self.exchanges.remove(*node);
+                self.entries.remove(*node);
             }
         }
         for (node, note) in kit::notes(events) {
             let Note::Command(command) = note else { continue };
-            let begun = kit::outputs(events).find_map(|(_, output)| {
+            let request = kit::outputs(events).find_map(|(_, output)| {
                 if let Output::Requested(number) = *output { Some(number) } else { None }
             });
-            let exchanges = Rc::make_mut(self.exchanges.entry(node));
-            exchanges.drain(..exchanges.len().saturating_sub(KEPT - 1));
-            exchanges.push(Exchange {
-                command: command.clone(),
-                request: begun,
-                output: Vec::new(),
-            });
+            let entries = Rc::make_mut(self.entries.entry(node));
+            entries.drain(..entries.len().saturating_sub(SCROLLBACK - 1));
+            entries.push(TranscriptEntry { command: command.clone(), request, output: Vec::new() });
         }
-        let nodes: Vec<NodeId> = self.exchanges.iter().map(|(node, _)| node).collect();
+        let nodes: Vec<NodeId> = self.entries.iter().map(|(node, _)| node).collect();
         for node in nodes {
-            let exchanges = self.exchanges.entry(node);
-            for index in 0..exchanges.len() {
-                if let Some(line) = exchanges[index].next_line(world, node, events) {
+            let entries = self.entries.entry(node);
+            for index in 0..entries.len() {
+                if let Some(line) = entries[index].next_line(world, node, events) {
                     self.latest.push(ConsoleOutput {
                         node: world.name(node),
-                        command: commands::line(world.config(), &exchanges[index].command),
+                        command: commands::line(world.config(), &entries[index].command),
                         output: line.clone(),
                     });
-                    let output = &mut Rc::make_mut(exchanges)[index].output;
-                    output.drain(..output.len().saturating_sub(KEPT - 1));
+                    let output = &mut Rc::make_mut(entries)[index].output;
+                    output.drain(..output.len().saturating_sub(SCROLLBACK - 1));
                     output.push(line);
                 }
             }
@@ -80,7 +76,7 @@ impl Consoles {
 
     /// The transcript of a node.
     pub(crate) fn panel(&self, world: &World<Cluster>, node: NodeId) -> ConsolePanel {
-        let exchange = |it: &Exchange| {
+        let entry = |it: &TranscriptEntry| {
             let output = (!it.output.is_empty()).then(|| it.output.join("\n"));
             (commands::line(world.config(), &it.command), output)
         };
@@ -88,17 +84,17 @@ impl Consoles {
             actor: node.0,
             prompt: format!("{}>", world.name(node)),
             exchanges: self
-                .exchanges
+                .entries
                 .get(node)
                 .into_iter()
                 .flat_map(|it| it.iter())
-                .map(exchange)
+                .map(entry)
                 .collect(),
         }
     }
 }
 
-impl Exchange {
+impl TranscriptEntry {
     /// The line that this step adds to the output. Only a watch prints more than once.
     fn next_line(
         &self,
@@ -106,35 +102,40 @@ impl Exchange {
         node: NodeId,
         events: &[Event<kit::Node>],
     ) -> Option<String> {
-        let mut notes = kit::notes::<Note>(events).filter(|(of, _)| *of == node).map(|(_, it)| it);
+        let mut notes =
+            kit::notes::<Note>(events).filter(|(source, _)| *source == node).map(|(_, it)| it);
         let server = || world.instance(node).map(|instance| world.name(instance.server()));
         match self.command {
             Command::Watch if self.output.is_empty() => Some("Watching for changes".to_owned()),
-            Command::Watch => notes.find_map(|note| change(world, note)),
+            Command::Watch => notes.find_map(|note| watch_output(world, note)),
             _ if !self.output.is_empty() => None,
-            Command::Start(_) | Command::Stop => notes.find_map(|note| registration(world, note)),
+            Command::Start(_) | Command::Stop => {
+                notes.find_map(|note| registration_output(world, note))
+            }
             Command::Heartbeat => Some(format!("Sent to {}", server()?)),
             Command::Discover(service) => match world.caller(node)?.lookup()? {
-                (asked, _) if *asked != service => Some("Cancelled by a later lookup".to_owned()),
-                (_, Lookup::Pending) => None,
-                (_, Lookup::Failed) => Some("Error: the registry is unavailable".to_owned()),
-                (_, Lookup::Found(listing)) => Some(table(world, listing)),
+                (requested, _) if *requested != service => {
+                    Some("Cancelled by a later lookup".to_owned())
+                }
+                (_, LookupState::Pending) => None,
+                (_, LookupState::Failed) => Some("Error: the registry is unavailable".to_owned()),
+                (_, LookupState::Found(listing)) => Some(table(world, listing)),
             },
             Command::Request => {
-                let ends =
-                    [Output::Succeeded, Output::Failed].map(|end| (node, self.request.map(end)));
+                let completions = [Output::Succeeded, Output::Failed]
+                    .map(|completion| (node, self.request.map(completion)));
                 kit::outputs::<Output>(events)
-                    .find(|(of, it)| ends.contains(&(*of, Some((*it).clone()))))?;
-                notes.find_map(|note| response(world, note))
+                    .find(|(source, it)| completions.contains(&(*source, Some((*it).clone()))))?;
+                notes.find_map(|note| response_output(world, note))
             }
-            Command::Behave(_) | Command::Evict(_) | Command::SelfPreservation(_) => {
+            Command::SetBehaviour(_) | Command::Evict(_) | Command::SelfPreservation(_) => {
                 Some("OK".to_owned())
             }
         }
     }
 }
 
-fn registration(world: &World<Cluster>, note: &Note) -> Option<String> {
+fn registration_output(world: &World<Cluster>, note: &Note) -> Option<String> {
     let Note::Instance(note) = note else { return None };
     if let InstanceNote::RegistryTimeout(server) = note {
         return Some(format!("No reply from {}; it will retry", world.name(*server)));
@@ -147,11 +148,11 @@ fn registration(world: &World<Cluster>, note: &Note) -> Option<String> {
     outputs.iter().find(|(known, _)| known == note).map(|(_, text)| (*text).to_owned())
 }
 
-fn response(world: &World<Cluster>, note: &Note) -> Option<String> {
+fn response_output(world: &World<Cluster>, note: &Note) -> Option<String> {
     if let Note::Caller(CallerNote::Succeeded { at, .. }) = note {
         Some(format!("{}: 200 OK", world.name(*at)))
-    } else if let Note::Caller(CallerNote::Failed { at, why, .. }) = note {
-        Some(format!("{}: {}", world.name(*at), failure(*why)))
+    } else if let Note::Caller(CallerNote::Failed { at, reason, .. }) = note {
+        Some(format!("{}: {}", world.name(*at), attempt_error(*reason)))
     } else {
         let is_empty = matches!(note, Note::Caller(CallerNote::NoInstance { .. }));
         is_empty.then(|| "Error: no passing instance".to_owned())
@@ -159,7 +160,7 @@ fn response(world: &World<Cluster>, note: &Note) -> Option<String> {
 }
 
 /// `index 7: +i4 -i3`.
-fn change(world: &World<Cluster>, note: &Note) -> Option<String> {
+fn watch_output(world: &World<Cluster>, note: &Note) -> Option<String> {
     let Note::Caller(CallerNote::Listed { index, added, removed, .. }) = note else { return None };
     let signed = added.iter().map(|id| ('+', id)).chain(removed.iter().map(|id| ('-', id)));
     let changes: Vec<String> =

@@ -22,7 +22,7 @@ pub(crate) const fn phase(phase: Phase) -> &'static str {
     }
 }
 
-pub(crate) fn of_node(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
+pub(crate) fn inspect(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
     let service = || world.registry().service_name(world.registry().service_of(id));
     let (subtitle, memory) = match world.node(id) {
         None if world.registry().backend == Backend::Consistent
@@ -31,14 +31,16 @@ pub(crate) fn of_node(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGr
             return raft_view::facts::<Registry>(world, id);
         }
         None => return ("Down: its memory is lost".to_owned(), Vec::new()),
-        Some(Node::Server(server)) => ("Registry server".to_owned(), of_server(world, server)),
+        Some(Node::Server(server)) => ("Registry server".to_owned(), server_fields(world, server)),
         Some(Node::Member(_)) => {
             let (subtitle, mut groups) = raft_view::facts::<Registry>(world, id);
             groups.extend(Some(registrations(world, id)).filter(|group| !group.facts.is_empty()));
             return (subtitle, groups);
         }
-        Some(Node::Instance(it)) => (format!("Instance of {}", service()), of_instance(world, it)),
-        Some(Node::Caller(it)) => (format!("Caller of {}", service()), of_caller(world, it)),
+        Some(Node::Instance(it)) => {
+            (format!("Instance of {}", service()), instance_fields(world, it))
+        }
+        Some(Node::Caller(it)) => (format!("Caller of {}", service()), caller_fields(world, it)),
     };
     let groups = [facts("In memory", memory), registrations(world, id)];
     (subtitle, groups.into_iter().filter(|group| !group.facts.is_empty()).collect())
@@ -49,8 +51,8 @@ fn names(world: &World<Cluster>, nodes: NodeSet) -> String {
 }
 
 #[expect(clippy::fn_params_excessive_bools, reason = "it writes a boolean")]
-fn yes_or_no(is_so: bool) -> String {
-    if is_so { "yes" } else { "no" }.to_owned()
+fn yes_or_no(value: bool) -> String {
+    if value { "yes" } else { "no" }.to_owned()
 }
 
 /// The table of a registry node, with one field per instance.
@@ -66,7 +68,7 @@ fn registrations(world: &World<Cluster>, id: NodeId) -> FactGroup {
     FactGroup { title: "Registrations".to_owned(), facts }
 }
 
-fn of_server(world: &World<Cluster>, server: &Server) -> Fields {
+fn server_fields(world: &World<Cluster>, server: &Server) -> Fields {
     let config = world.registry();
     let mut fields = vec![
         ("Answers queries", yes_or_no(server.is_ready())),
@@ -90,7 +92,7 @@ fn of_server(world: &World<Cluster>, server: &Server) -> Fields {
     fields
 }
 
-fn of_instance(world: &World<Cluster>, instance: &Instance) -> Fields {
+fn instance_fields(world: &World<Cluster>, instance: &Instance) -> Fields {
     let registration = instance.registration();
     let metadata = Some(&*registration.metadata).filter(|it| !it.is_empty());
     vec![
@@ -105,7 +107,7 @@ fn of_instance(world: &World<Cluster>, instance: &Instance) -> Fields {
     ]
 }
 
-fn of_caller(world: &World<Cluster>, caller: &Caller) -> Fields {
+fn caller_fields(world: &World<Cluster>, caller: &Caller) -> Fields {
     let mut fields = vec![("Registry node", world.name(caller.server()))];
     if let Some(list) = caller.cached() {
         fields.extend([

@@ -183,8 +183,8 @@ impl Fuzzing for Registry {
     }
 
     /// The liveness check: every caller receives a new list, and without faults the lists converge.
-    fn works(&self, work: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
-        let served = work.change::<NodeSet>();
+    fn works(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) -> bool {
+        let served = memo.change::<NodeSet>();
         for (caller, note) in kit::notes(events) {
             if matches!(note, Note::Caller(CallerNote::Listed { .. })) {
                 served.insert(caller);
@@ -194,10 +194,10 @@ impl Fuzzing for Registry {
     }
 
     /// Heartbeats can sustain a leader whose reads take longer than the callers' timeout.
-    fn diagnose(&self, _: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
-        let mut members = core.iter().filter_map(|id| world.member(id));
+    fn diagnose(&self, _: &Memo, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+        let mut members = majority.iter().filter_map(|id| world.member(id));
         let is_slow =
-            members.any(|it| it.etcd().raft().leader().is_some_and(|id| !core.contains(id)));
+            members.any(|it| it.etcd().raft().leader().is_some_and(|id| !majority.contains(id)));
         let expected = if is_slow { Expected::WhileDisturbed } else { Expected::Never };
         Diagnosis { stall: usize::from(is_slow), expected }
     }
@@ -213,7 +213,7 @@ fn has_converged(world: &World<Cluster>) -> bool {
     let config = world.registry();
     let is_preserving =
         config.server_ids().iter().filter_map(|id| world.server(id)).any(Server::is_preserving);
-    let is_right = |caller: NodeId, id: NodeId| {
+    let is_accurate = |caller: NodeId, id: NodeId| {
         let is_used = world.caller(caller).is_some_and(|it| it.targets().contains(id));
         match world.instance(id).map(|it| (it.phase(), it.behaviour())) {
             Some((Phase::Serving, Behaviour::Healthy)) => is_used,
@@ -223,7 +223,7 @@ fn has_converged(world: &World<Cluster>) -> bool {
         }
     };
     config.caller_ids().iter().all(|caller| {
-        let own = |id: &NodeId| config.service_of(*id) == config.service_of(caller);
-        config.instance_ids().iter().filter(own).all(|id| is_right(caller, id))
+        let is_same_service = |id: &NodeId| config.service_of(*id) == config.service_of(caller);
+        config.instance_ids().iter().filter(is_same_service).all(|id| is_accurate(caller, id))
     })
 }

@@ -32,10 +32,10 @@ pub(crate) struct History {
 
 impl History {
     /// Updates the history with the events of a step.
-    pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
         let now = world.now();
-        self.outages.take_in(world, events);
-        self.staleness.take_in(world, events);
+        self.outages.observe(world, events);
+        self.staleness.observe(world, events);
         for event in events {
             if let Event::Output { node, output } = event {
                 self.record(now, *node, output.get());
@@ -43,7 +43,7 @@ impl History {
                 self.pending.retain(|(caller, _), _| caller != node);
             }
         }
-        self.consoles.take_in(world, events);
+        self.consoles.observe(world, events);
     }
 
     /// A request counts in the second in which it started, so that timeouts do not shift failures.
@@ -54,8 +54,8 @@ impl History {
         } else if let Output::Succeeded(request) | Output::Failed(request) = output {
             let failed = u32::from(matches!(output, Output::Failed(_)));
             let outcome = Outcomes { succeeded: 1 - failed, failed };
-            let began = self.pending.remove(&(caller, *request)).unwrap_or(second);
-            *self.seconds.entry(began).or_default() += outcome;
+            let start_second = self.pending.remove(&(caller, *request)).unwrap_or(second);
+            *self.seconds.entry(start_second).or_default() += outcome;
             self.total += outcome;
         }
         while let Some(oldest) = self.seconds.first_entry()

@@ -4,16 +4,17 @@
 mod bugs;
 mod commands;
 mod config_file;
-mod consensus;
 mod console;
-mod depict;
+mod etcd_backend;
 mod facts;
 mod fuzz;
+mod ground_truth;
 mod history;
 mod invariants;
 mod messages;
 mod metrics;
 mod model_check;
+mod node_view;
 mod nodes;
 mod notes;
 mod outages;
@@ -22,7 +23,6 @@ mod settings;
 mod staleness;
 mod status;
 mod system;
-mod truth;
 mod waits;
 
 pub use scenarios::{ENTRY, SCENARIOS, first};

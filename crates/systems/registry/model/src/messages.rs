@@ -4,13 +4,13 @@ use lab::kit::Data;
 use lab::{MessageView, data};
 use protocol::{NodeId, NodeSet};
 use registry::{
-    Backend, Config, Failure, Health, Message, Operation, Outcome, Registration, Status,
+    AttemptError, Backend, Config, Health, Message, Operation, Outcome, Registration, Status,
 };
 use scene::PacketKind::{Granted, Refused, Request};
 use scene::Tone;
 use scene::measure::clip;
 
-use crate::consensus;
+use crate::etcd_backend;
 
 /// The maximum length of the text drawn on a message, in characters.
 const TAG_MAX: usize = 24;
@@ -66,27 +66,27 @@ pub(crate) const fn status(status: Status) -> &'static str {
     }
 }
 
-pub(crate) const fn failure(failure: Failure) -> &'static str {
-    match failure {
-        Failure::Timeout => "timeout",
-        Failure::Status(it) => status(it),
+pub(crate) const fn attempt_error(attempt_error: AttemptError) -> &'static str {
+    match attempt_error {
+        AttemptError::Timeout => "timeout",
+        AttemptError::Status(it) => status(it),
     }
 }
 
 pub(crate) fn kind(message: &Message) -> &'static str {
     match message {
         Message::Update(it, _) => operation(*it),
-        Message::Updated(..) => "update-reply",
+        Message::UpdateReply(..) => "update-reply",
         Message::Replicate(..) => "replicate",
         Message::Sync => "sync",
-        Message::Synced(_) => "sync-reply",
+        Message::SyncReply(_) => "sync-reply",
         Message::Discover { .. } => "discover",
         Message::Instances(..) | Message::NotReady(_) => "discover-reply",
         Message::Check(_) => "check",
-        Message::Checked(..) => "check-reply",
+        Message::CheckReply(..) => "check-reply",
         Message::Request(..) => "request",
         Message::Response(..) => "response",
-        Message::Etcd(it) => consensus::kind(it),
+        Message::Etcd(it) => etcd_backend::kind(it),
     }
 }
 
@@ -112,30 +112,30 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
 /// Requests to a service are green; the registry's own traffic is plain, and faint if routine.
 pub(crate) fn view(message: &Message) -> MessageView {
     let (label, kind) = match message {
-        Message::Etcd(it) => return consensus::view(it),
+        Message::Etcd(it) => return etcd_backend::view(it),
         Message::Update(Operation::Register, it) => (format!("Register {}", it.address), Request),
         Message::Update(Operation::Heartbeat, _) => ("Heartbeat".to_owned(), Request),
         Message::Update(Operation::Deregister, _) => ("Deregister".to_owned(), Request),
-        Message::Updated(.., Outcome::Accepted) => ("OK".to_owned(), Granted),
-        Message::Updated(.., Outcome::Unknown) => ("404 not registered".to_owned(), Refused),
-        Message::Updated(.., Outcome::Outdated) => ("409 outdated".to_owned(), Refused),
+        Message::UpdateReply(.., Outcome::Accepted) => ("OK".to_owned(), Granted),
+        Message::UpdateReply(.., Outcome::Unknown) => ("404 not registered".to_owned(), Refused),
+        Message::UpdateReply(.., Outcome::Outdated) => ("409 outdated".to_owned(), Refused),
         Message::Replicate(it, _) => (format!("Replicate {}", operation(*it)), Request),
         Message::Sync => ("Copy registry".to_owned(), Request),
-        Message::Synced(all) => (counted(all.len(), "instance"), Granted),
+        Message::SyncReply(registrations) => (plural(registrations.len(), "instance"), Granted),
         Message::Discover { index: None, .. } => ("Discover".to_owned(), Request),
         Message::Discover { index: Some(index), .. } => (format!("Watch, index {index}"), Request),
         Message::Instances(_, it) => (format!("List: {} passing", it.passing().count()), Granted),
         Message::NotReady(_) => ("503 not ready".to_owned(), Refused),
         Message::Check(_) => ("GET /health".to_owned(), Request),
         Message::Request(_, service) => (format!("GET /{service}"), Request),
-        Message::Checked(_, it) | Message::Response(_, it) => {
+        Message::CheckReply(_, it) | Message::Response(_, it) => {
             (status(*it).to_owned(), if *it == Status::Ok { Granted } else { Refused })
         }
     };
     let is_routine = matches!(
         message,
         Message::Replicate(Operation::Heartbeat, _)
-            | Message::Updated(Operation::Heartbeat, _, Outcome::Accepted)
+            | Message::UpdateReply(Operation::Heartbeat, _, Outcome::Accepted)
             | Message::Update(Operation::Heartbeat, _)
     );
     let tone = match kind {
@@ -158,7 +158,7 @@ pub(crate) fn tag(label: &str) -> String {
     clip(label.to_owned(), TAG_MAX)
 }
 
-pub(crate) fn counted(count: usize, noun: &str) -> String {
+pub(crate) fn plural(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
@@ -173,17 +173,17 @@ fn registration(it: &Registration) -> Data {
 
 pub(crate) fn data(from: NodeId, message: &Message) -> Data {
     match message {
-        Message::Etcd(it) => consensus::data(from, it),
+        Message::Etcd(it) => etcd_backend::data(from, it),
         Message::Update(_, it) => registration(it),
-        Message::Updated(what, _, how) => {
-            data! { operation: operation(*what), outcome: outcome(*how) }
+        Message::UpdateReply(op, _, result) => {
+            data! { operation: operation(*op), outcome: outcome(*result) }
         }
-        Message::Replicate(what, it) => {
-            [data! { operation: operation(*what) }, registration(it)].concat()
+        Message::Replicate(op, it) => {
+            [data! { operation: operation(*op) }, registration(it)].concat()
         }
         Message::Sync => Data::new(),
-        Message::Synced(all) => {
-            data! { instances: all.iter().map(|it| it.instance).collect::<NodeSet>() }
+        Message::SyncReply(registrations) => {
+            data! { instances: registrations.iter().map(|it| it.instance).collect::<NodeSet>() }
         }
         Message::Discover { query, service, index } => {
             data! { query: *query, service_number: u32::from(service.0) + 1, index: *index }
@@ -196,7 +196,7 @@ pub(crate) fn data(from: NodeId, message: &Message) -> Data {
         },
         Message::NotReady(query) => data! { query: *query, status: "503 not ready" },
         Message::Check(round) => data! { round: *round },
-        Message::Checked(round, it) => data! { round: *round, status: status(*it) },
+        Message::CheckReply(round, it) => data! { round: *round, status: status(*it) },
         Message::Request(attempt, service) => data! { attempt: *attempt, service: &**service },
         Message::Response(attempt, it) => data! { attempt: *attempt, status: status(*it) },
     }

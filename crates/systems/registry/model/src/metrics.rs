@@ -5,10 +5,10 @@ use lab::kit::{self, Cluster};
 use registry::{CallerNote, Config, Note, Output};
 use sim::{Event, World};
 
+use crate::ground_truth;
 use crate::history::History;
 use crate::nodes::Nodes;
 use crate::settings::INSTANCES_MAX;
-use crate::truth;
 
 /// The counters of every run, followed by a load counter for each given instance.
 macro_rules! counters {
@@ -53,7 +53,7 @@ pub(crate) const ALL: &[Counter] =
     counters!("i1" "i2" "i3" "i4" "i5" "i6" "i7" "i8" "i9" "i10" "i11" "i12");
 
 /// The counters of a run with this configuration.
-pub(crate) fn of(config: &Config) -> &'static [Counter] {
+pub(crate) fn counters(config: &Config) -> &'static [Counter] {
     &ALL[..ALL.len() - usize::from(INSTANCES_MAX - config.instances - config.spares)]
 }
 
@@ -70,7 +70,7 @@ pub(crate) fn count(
     for (_, note) in kit::notes(events) {
         if let Note::Caller(CallerNote::Sent { to, retry }) = *note {
             *retries += u64::from(0 < retry);
-            *to_dead += u64::from(truth::is_dead(world, to));
+            *to_dead += u64::from(ground_truth::is_dead(world, to));
             loads[usize::from(to.0 - config.servers)] += 1;
         }
     }

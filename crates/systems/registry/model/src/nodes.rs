@@ -48,12 +48,12 @@ pub(crate) trait Nodes {
     }
 
     /// The age of a timestamp from this node's clock, in microseconds.
-    fn age_us(&self, id: NodeId, then: Micros) -> u64 {
-        self.clock(id).0.saturating_sub(then.0)
+    fn age_us(&self, id: NodeId, timestamp: Micros) -> u64 {
+        self.clock(id).0.saturating_sub(timestamp.0)
     }
 
     /// When this timer of a node was set.
-    fn armed(&self, id: NodeId, timer: Timer) -> Option<Micros> {
+    fn timer_set_at(&self, id: NodeId, timer: Timer) -> Option<Micros> {
         let mut timers = self.machine(id).timers.iter();
         timers.find(|it| it.timer.get::<Registry>() == timer).map(|it| it.armed)
     }

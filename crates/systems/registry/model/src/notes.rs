@@ -6,17 +6,17 @@ use protocol::NodeSet;
 use registry::{Behaviour, CallerNote, Cause, InstanceNote, Note, Removal, ServerNote};
 
 use crate::commands;
-use crate::messages::{failure, health, operation, outcome, status};
+use crate::messages::{attempt_error, health, operation, outcome, status};
 use crate::nodes;
 use crate::system::Registry;
 
 pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     let registry = nodes::config(config);
     let (code, fields) = match note {
-        Note::Server(note) => of_server(registry, *note),
+        Note::Server(note) => server_note(registry, *note),
         Note::Raft(note) => return raft_view::note::<Registry>(config, note),
-        Note::Instance(note) => of_instance(*note),
-        Note::Caller(note) => of_caller(registry, *note),
+        Note::Instance(note) => instance_note(*note),
+        Note::Caller(note) => caller_note(registry, *note),
         Note::Command(command) => ("command", data! { command: commands::line(config, command) }),
     };
     let more = data! {
@@ -42,7 +42,7 @@ fn nonempty(nodes: NodeSet) -> Datum {
     if nodes.is_empty() { Datum::Absent } else { nodes.into() }
 }
 
-fn of_server(config: &registry::Config, note: ServerNote) -> (&'static str, Data) {
+fn server_note(config: &registry::Config, note: ServerNote) -> (&'static str, Data) {
     match note {
         ServerNote::Registered { instance, incarnation, health: initial, via } => {
             let service = &**config.service_name(config.service_of(instance));
@@ -55,9 +55,9 @@ fn of_server(config: &registry::Config, note: ServerNote) -> (&'static str, Data
         ServerNote::LeaseExpired(instance) => ("lease-expired", data! { instance: instance }),
         ServerNote::LeasesExtended(leases) => ("leases-extended", data! { leases: leases }),
         ServerNote::Renewed(instance) => ("renewed", data! { instance: instance }),
-        ServerNote::Rejected(instance, what, why) => (
+        ServerNote::Rejected(instance, op, reason) => (
             "rejected",
-            data! { instance: instance, operation: operation(what), why: outcome(why) },
+            data! { instance: instance, operation: operation(op), why: outcome(reason) },
         ),
         ServerNote::Checked(instance, it) => {
             ("checked", data! { instance: instance, status: it.map(status) })
@@ -66,14 +66,14 @@ fn of_server(config: &registry::Config, note: ServerNote) -> (&'static str, Data
             let cause = if cause == Cause::Ttl { "ttl" } else { "check" };
             ("health", data! { instance: instance, health: health(it), cause: cause })
         }
-        ServerNote::Removed(instance, _, why) => {
-            let why = match why {
+        ServerNote::Removed(instance, _, reason) => {
+            let reason = match reason {
                 Removal::Deregistered => "deregistered",
                 Removal::Expired => "expired",
                 Removal::Critical => "critical",
                 Removal::Operator => "operator",
             };
-            ("removed", data! { instance: instance, why: why })
+            ("removed", data! { instance: instance, why: reason })
         }
         ServerNote::Preserved(instances, it) => (
             "preserved",
@@ -95,7 +95,7 @@ fn of_server(config: &registry::Config, note: ServerNote) -> (&'static str, Data
     }
 }
 
-fn of_instance(note: InstanceNote) -> (&'static str, Data) {
+fn instance_note(note: InstanceNote) -> (&'static str, Data) {
     match note {
         InstanceNote::Started(it) => ("instance-started", data! { incarnation: it.to_string() }),
         InstanceNote::Ready => ("ready", Data::new()),
@@ -105,18 +105,20 @@ fn of_instance(note: InstanceNote) -> (&'static str, Data) {
         InstanceNote::Draining(time) => ("draining", data! { duration_us: time.0 }),
         InstanceNote::Deregistered => ("deregistered", Data::new()),
         InstanceNote::Stopped => ("stopped", Data::new()),
-        InstanceNote::Behaves(it) => ("behaves", data! { behaviour: behaviour(it) }),
+        InstanceNote::BehaviourChanged(it) => ("behaves", data! { behaviour: behaviour(it) }),
     }
 }
 
-fn of_caller(config: &registry::Config, note: CallerNote) -> (&'static str, Data) {
+fn caller_note(config: &registry::Config, note: CallerNote) -> (&'static str, Data) {
     let changes = |added, removed| data! { added: nonempty(added), removed: nonempty(removed) };
     match note {
         CallerNote::Listed { from, index, added, removed, passing } => {
             let list = data! { server: from, index: index, passing: passing };
             ("listed", [list, changes(added, removed)].concat())
         }
-        CallerNote::IndexWentBack { from, to } => ("index-went-back", data! { from: from, to: to }),
+        CallerNote::IndexRegressed { from, to } => {
+            ("index-went-back", data! { from: from, to: to })
+        }
         CallerNote::BalancerRefreshed { added, removed } => ("balanced", changes(added, removed)),
         CallerNote::RegistryUnavailable(server) => {
             ("registry-unavailable", data! { server: server })
@@ -127,9 +129,10 @@ fn of_caller(config: &registry::Config, note: CallerNote) -> (&'static str, Data
         ),
         CallerNote::Sent { to, retry } => ("sent", data! { instance: to, retry: retry }),
         CallerNote::Succeeded { at, retry } => ("succeeded", data! { instance: at, retry: retry }),
-        CallerNote::Failed { at, why, next, is_first } => {
-            ("failed", data! { instance: at, why: failure(why), next: next, first: is_first })
-        }
+        CallerNote::Failed { at, reason, next, is_first } => (
+            "failed",
+            data! { instance: at, why: attempt_error(reason), next: next, first: is_first },
+        ),
         CallerNote::NoInstance { is_first } => ("no-instance", data! { first: is_first }),
         CallerNote::Ejected(instance) => ("ejected", data! { instance: instance }),
         CallerNote::Readmitted(instance) => ("readmitted", data! { instance: instance }),

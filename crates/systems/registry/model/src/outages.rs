@@ -6,8 +6,8 @@ use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use registry::{CallerNote, Health, Note, Removal, ServerNote};
 use sim::{Event, World};
 
+use crate::ground_truth;
 use crate::nodes::Nodes;
-use crate::truth;
 
 /// The instance outages, tracked separately for each caller and registry node.
 #[derive(Clone, Debug, Default)]
@@ -15,7 +15,7 @@ pub(crate) struct Outages {
     /// The ongoing outages, by instance and affected node.
     current: SortedMap<(NodeId, NodeId), Outage>,
     /// The instances that cannot serve any request.
-    defective: NodeSet,
+    faulty: NodeSet,
     has_network_fault: bool,
     /// The latest detection time, in microseconds.
     pub(crate) detection_us: u64,
@@ -31,7 +31,7 @@ struct Outage {
 
 impl Outages {
     /// Updates the outages with the events of a step.
-    pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
         self.update(world);
         for (node, note) in kit::notes(events) {
             self.measure(world.now(), node, note);
@@ -41,18 +41,20 @@ impl Outages {
     fn update(&mut self, world: &World<Cluster>) {
         let (config, faults) = (world.registry(), world.active_faults());
         let instances = config.instance_ids();
-        let defective: NodeSet =
-            instances.iter().filter(|id| truth::defect(world, *id).is_some()).collect();
+        let faulty: NodeSet = instances
+            .iter()
+            .filter(|id| ground_truth::instance_fault(world, *id).is_some())
+            .collect();
         let has_network_fault = faults.is_broken()
             || !(faults.losses.is_empty() && faults.slow.is_empty() && faults.delays.is_empty())
             || world.setup().network.loss_permille == sim::Fault::LOSS_PERMILLE_MAX;
-        if defective == self.defective && !has_network_fault && !self.has_network_fault {
+        if faulty == self.faulty && !has_network_fault && !self.has_network_fault {
             return;
         }
-        (self.defective, self.has_network_fault) = (defective, has_network_fault);
+        (self.faulty, self.has_network_fault) = (faulty, has_network_fault);
         let nodes = config.server_ids().union(config.caller_ids());
         for (id, node) in instances.iter().flat_map(|id| nodes.iter().map(move |node| (id, node))) {
-            if !defective.contains(id) && !truth::is_cut_off(world, node, id) {
+            if !faulty.contains(id) && !ground_truth::is_unreachable(world, node, id) {
                 self.current.remove((id, node));
             } else if !self.current.contains((id, node)) {
                 self.current.insert((id, node), Outage { since: world.now(), is_detected: false });

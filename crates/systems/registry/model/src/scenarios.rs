@@ -6,7 +6,7 @@ use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
 use run_format::{SavedRun, Setting};
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
 use crate::system::{Registry, SPEC};
 
@@ -17,7 +17,7 @@ pub const ENTRY: SystemEntry = SystemEntry {
     open: lab::open::<Registry>,
     first,
     scenarios: SCENARIOS,
-    flaws: FLAWS,
+    flaws: BUGS,
     sentences: SPEC.sentences,
     has_tree: false,
     has_leader: false,

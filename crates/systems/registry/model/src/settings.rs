@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use lab::kit::{NodeGroup, Roster, Settings, Zone};
 use protocol::Micros;
-use registry::{Backend, Balancing, Checks, Config, Discovery, Ejection};
+use registry::{Backend, Balancing, Config, Discovery, Ejection, HealthChecks};
 pub(crate) use table::SETTINGS;
 
 use crate::bugs;
@@ -27,16 +27,16 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
     };
     let (has_peers, servers) =
         (backend == Backend::Available, if backend == Backend::Single { 1 } else { 3 });
-    let small = |number| u8::try_from(number).expect("its limit is lower");
+    let to_u8 = |number| u8::try_from(number).expect("its limit is lower");
     let optional = |key| settings.us(key).map(Micros);
     let duration = |key| optional(key).unwrap_or(Micros(0));
-    let servers = settings.count("servers").map_or(servers, small);
+    let servers = settings.count("servers").map_or(servers, to_u8);
     let config = Config {
         backend,
         servers,
-        instances: small(settings.number("instances")),
-        spares: small(settings.number("spares")),
-        callers: small(settings.number("callers")),
+        instances: to_u8(settings.number("instances")),
+        spares: to_u8(settings.number("spares")),
+        callers: to_u8(settings.number("callers")),
         services: settings.text("services").split(',').map(|name| Rc::from(name.trim())).collect(),
         metadata: Some(settings.text("metadata")).filter(|it| *it != "none").unwrap_or("").into(),
         heartbeat: duration("heartbeat"),
@@ -48,7 +48,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         ttl: duration("ttl"),
         eviction_interval: duration("eviction-interval"),
         deregister_after: optional("deregister-after"),
-        checks: optional("check-interval").map(|interval| Checks {
+        checks: optional("check-interval").map(|interval| HealthChecks {
             interval,
             timeout: duration("check-timeout"),
             failures: settings.number("check-failures"),
@@ -84,20 +84,20 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         ejection: settings
             .count("eject-after")
             .map(|failures| Ejection { failures, duration: duration("ejection-time") }),
-        flaw: settings.flaw().map(bugs::kind),
+        bug: settings.flaw().map(bugs::to_core),
     };
-    let conflict = conflict_of_nodes(&config).or_else(|| conflict_of_backend(&config));
-    conflict.map_or(Ok(config), |(key, why)| Err(format!("Setting “{key}”: {why}")))
+    let conflict = node_conflict(&config).or_else(|| backend_conflict(&config));
+    conflict.map_or(Ok(config), |(key, reason)| Err(format!("Setting “{key}”: {reason}")))
 }
 
-fn conflict_of_nodes(config: &Config) -> Option<(&'static str, String)> {
+fn node_conflict(config: &Config) -> Option<(&'static str, String)> {
     let (names, instances) = (&config.services, config.instances + config.spares);
-    let is_bad = |(index, name): (usize, &Rc<str>)| {
+    let is_invalid = |(index, name): (usize, &Rc<str>)| {
         !(1..=NAME_MAX).contains(&name.chars().count()) || names[..index].contains(name)
     };
     Some(if INSTANCES_MAX < instances {
         ("spares", format!("enter at most {INSTANCES_MAX} instances and spares together"))
-    } else if SERVICES_MAX < names.len() || names.iter().enumerate().any(is_bad) {
+    } else if SERVICES_MAX < names.len() || names.iter().enumerate().any(is_invalid) {
         let names = format!("1 to {SERVICES_MAX} different names of 1 to {NAME_MAX} characters");
         ("services", format!("enter {names}, separated by commas"))
     } else if usize::from(instances) < names.len() {
@@ -109,8 +109,8 @@ fn conflict_of_nodes(config: &Config) -> Option<(&'static str, String)> {
     })
 }
 
-fn conflict_of_backend(config: &Config) -> Option<(&'static str, String)> {
-    let (key, why) = match config.backend {
+fn backend_conflict(config: &Config) -> Option<(&'static str, String)> {
+    let (key, reason) = match config.backend {
         Backend::Single if 1 < config.servers => {
             ("servers", "for more than one registry node, set backend to consistent or available")
         }
@@ -131,7 +131,7 @@ fn conflict_of_backend(config: &Config) -> Option<(&'static str, String)> {
         }
         Backend::Single | Backend::Consistent | Backend::Available => return None,
     };
-    Some((key, why.to_owned()))
+    Some((key, reason.to_owned()))
 }
 
 /// The node groups, in ID order. The registry is drawn between the callers and the instances.

@@ -8,8 +8,8 @@ use protocol::{Micros, NodeId, NodeSet, SortedMap};
 use registry::{CallerNote, Health, Listing, Note, Phase, ServerNote};
 use sim::{Event, World};
 
+use crate::ground_truth;
 use crate::nodes::Nodes;
-use crate::truth;
 
 /// The load balancer entries that lag behind the registry.
 #[derive(Clone, Debug, Default)]
@@ -20,7 +20,7 @@ pub(crate) struct Staleness {
 
 impl Staleness {
     /// Updates the stale entries with the events of a step.
-    pub(crate) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<kit::Node>]) {
         let has_stopped = events.iter().any(|event| matches!(event, Event::Stopped(_)));
         if !has_stopped && !kit::notes(events).any(|(_, note)| changes_list(note)) {
             return;
@@ -28,7 +28,7 @@ impl Staleness {
         let mut since = SortedMap::default();
         for caller in world.registry().caller_ids().iter() {
             let Some(list) = world.caller(caller).and_then(|it| it.balanced()) else { continue };
-            for key in missed(world, &list.listing).iter().map(|id| (caller, id)) {
+            for key in missed_changes(world, &list.listing).iter().map(|id| (caller, id)) {
                 since.insert(key, self.since.get(key).copied().unwrap_or(world.now()));
             }
         }
@@ -55,10 +55,10 @@ const fn changes_list(note: &Note) -> bool {
 
 /// The instances that are wrong in `listing` but correct on some registry node. An etcd member
 /// counts only if its revision is ahead of the list.
-fn missed(world: &World<Cluster>, listing: &Listing) -> NodeSet {
+fn missed_changes(world: &World<Cluster>, listing: &Listing) -> NodeSet {
     let config = world.registry();
     let is_wrong = |id: &NodeId| {
-        let serves = truth::defect(world, *id).is_none()
+        let serves = ground_truth::instance_fault(world, *id).is_none()
             && world.instance(*id).is_some_and(|it| it.phase() == Phase::Serving);
         config.service_of(*id) == listing.service && serves != listing.passing().contains(*id)
     };

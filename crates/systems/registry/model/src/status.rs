@@ -38,7 +38,7 @@ pub(crate) const SCRIPT_FACTS: &[&str] = &[
     "calls i1",
 ];
 
-pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Status {
+pub(crate) fn status(world: &World<Cluster>, id: NodeId) -> Status {
     if Registry::servers(world.config()).contains(id) {
         return raft_view::status::<Registry>(world, id);
     }
@@ -50,8 +50,8 @@ pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Status {
 }
 
 fn in_phase(world: &World<Cluster>, wanted: Phase) -> Option<NodeId> {
-    let is_it = |id: &NodeId| world.instance(*id).is_some_and(|it| it.phase() == wanted);
-    world.registry().instance_ids().iter().find(is_it)
+    let matches = |id: &NodeId| world.instance(*id).is_some_and(|it| it.phase() == wanted);
+    world.registry().instance_ids().iter().find(matches)
 }
 
 /// The first instance that can be started.
@@ -62,16 +62,18 @@ pub(crate) fn spare(world: &World<Cluster>) -> Option<NodeId> {
 pub(crate) fn script_facts(world: &World<Cluster>, id: NodeId) -> Fields {
     match world.node(id) {
         None => Fields::new(),
-        Some(Node::Server(server)) => [of_table(world, id), of_server(world, server)].concat(),
+        Some(Node::Server(server)) => {
+            [table_fields(world, id), server_fields(world, server)].concat()
+        }
         Some(Node::Member(it)) => [
-            of_table(world, id),
+            table_fields(world, id),
             flags([("ready", it.is_ready()), ("leads", it.etcd().raft().leads())]),
         ]
         .concat(),
         Some(Node::Instance(it)) => {
             flags([(phase(it.phase()), true), ("registered", it.is_registered())])
         }
-        Some(Node::Caller(caller)) => of_caller(world, caller),
+        Some(Node::Caller(caller)) => caller_fields(world, caller),
     }
 }
 
@@ -80,28 +82,31 @@ fn flags<const N: usize>(all: [(&'static str, bool); N]) -> Fields {
 }
 
 /// One field for each instance in each set.
-fn each<const N: usize>(world: &World<Cluster>, sets: [(&'static str, NodeSet); N]) -> Fields {
+fn instance_fields<const N: usize>(
+    world: &World<Cluster>,
+    sets: [(&'static str, NodeSet); N],
+) -> Fields {
     let facts = |(key, set): (_, NodeSet)| set.iter().map(move |id| (key, world.name(id)));
     sets.into_iter().flat_map(facts).collect()
 }
 
-fn of_table(world: &World<Cluster>, id: NodeId) -> Fields {
+fn table_fields(world: &World<Cluster>, id: NodeId) -> Fields {
     let rows = world.rows(id);
     let [passing, critical] = [Health::Passing, Health::Critical].map(|wanted| {
         let rows = rows.iter().filter(|row| row.endpoint.health == wanted);
         (health(wanted), rows.map(|row| row.endpoint.registration.instance).collect::<NodeSet>())
     });
     let absent = world.registry().instance_ids().without(passing.1).without(critical.1);
-    each(world, [passing, critical, ("lacks", absent)])
+    instance_fields(world, [passing, critical, ("lacks", absent)])
 }
 
-fn of_server(world: &World<Cluster>, server: &Server) -> Fields {
+fn server_fields(world: &World<Cluster>, server: &Server) -> Fields {
     let served = world.registry().service_ids().flat_map(|it| server.served(it).passing().iter());
     let state = flags([("ready", server.is_ready()), ("preserves", server.is_preserving())]);
-    [each(world, [("serves", served.collect())]), state].concat()
+    [instance_fields(world, [("serves", served.collect())]), state].concat()
 }
 
-fn of_caller(world: &World<Cluster>, caller: &Caller) -> Fields {
+fn caller_fields(world: &World<Cluster>, caller: &Caller) -> Fields {
     let listed = caller.cached().map(|list| list.listing.passing()).unwrap_or_default();
     let sets = [
         ("lists", listed),
@@ -110,5 +115,5 @@ fn of_caller(world: &World<Cluster>, caller: &Caller) -> Fields {
         ("ejects", caller.ejected()),
         ("calls", caller.attempts().map(|attempt| attempt.to).collect()),
     ];
-    each(world, sets)
+    instance_fields(world, sets)
 }

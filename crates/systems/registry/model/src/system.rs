@@ -21,7 +21,9 @@ use verify::{Monitor, Named};
 
 use crate::history::History;
 use crate::nodes::{self, Nodes};
-use crate::{bugs, depict, facts, invariants, messages, metrics, notes, settings, status, waits};
+use crate::{
+    bugs, facts, invariants, messages, metrics, node_view, notes, settings, status, waits,
+};
 
 /// Instances that register, a registry that tracks them, and callers that look them up.
 #[derive(Clone, Debug, Default)]
@@ -146,7 +148,7 @@ impl Description for Registry {
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
-        status::of(world, node)
+        status::status(world, node)
     }
 
     fn kind(&self, message: &kit::Message) -> &'static str {
@@ -184,17 +186,17 @@ impl Description for Registry {
     }
 
     fn counters(&self, config: &Config) -> &'static [Counter] {
-        metrics::of(nodes::config(config))
+        metrics::counters(nodes::config(config))
     }
 
     fn count(
         &self,
         world: &World<Cluster>,
-        seen: &Seen,
+        observed: &Seen,
         events: &[Event<kit::Node>],
         totals: &mut [u64],
     ) {
-        metrics::count(world, seen.own.get().unwrap_or(&History::default()), events, totals);
+        metrics::count(world, observed.own.get().unwrap_or(&History::default()), events, totals);
     }
 
     fn leader(&self, config: &Config) -> Option<&dyn LeaderElection> {
@@ -259,30 +261,30 @@ impl Presentation for Registry {
         notes::mark(note.get())
     }
 
-    fn watch(&self, own: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
-        own.change::<History>().take_in(world, events);
+    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+        memo.change::<History>().observe(world, events);
     }
 
     fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
-        depict::node_view(world, node)
+        node_view::node_view(world, node)
     }
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        facts::of_node(world, node)
+        facts::inspect(world, node)
     }
 
     fn console_output(
         &self,
         _: &World<Cluster>,
-        seen: &Seen,
+        observed: &Seen,
         _: &[Event<kit::Node>],
     ) -> Vec<lab::ConsoleOutput> {
-        seen.own.get::<History>().map(|it| it.consoles.latest_output()).unwrap_or_default()
+        observed.own.get::<History>().map(|it| it.consoles.latest_output()).unwrap_or_default()
     }
 
-    fn panels(&self, world: &World<Cluster>, seen: &Seen, _: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, observed: &Seen, _: Window) -> Vec<Panel> {
         let empty = History::default();
-        let history = seen.own.get().unwrap_or(&empty);
+        let history = observed.own.get().unwrap_or(&empty);
         let consoles =
             world.hosts().map(|(id, _)| Panel::Console(history.consoles.panel(world, id)));
         let panels =
@@ -291,7 +293,7 @@ impl Presentation for Registry {
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
-        waits::of(world, node)
+        waits::wait(world, node)
     }
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
@@ -299,7 +301,7 @@ impl Presentation for Registry {
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {
-        depict::narrate(world)
+        node_view::narrate(world)
     }
 
     /// Selects the last non-spare instance.

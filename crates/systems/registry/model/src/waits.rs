@@ -17,10 +17,10 @@ const REGISTER: Exchange =
 const SYNC: Exchange =
     Exchange { request: ("sync request", &["sync"]), reply: ("table", &["sync-reply"]) };
 
-pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
+pub(crate) fn wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
     let name = world.name(id);
     match world.node(id)? {
-        Node::Caller(caller) => of_caller(world, id, caller),
+        Node::Caller(caller) => caller_wait(world, id, caller),
         Node::Instance(it) => (it.phase() == Phase::Serving && !it.is_registered()).then(|| {
             Wait::on(world, format!("Why is {name} not registered?"), it.server(), REGISTER)
         }),
@@ -48,7 +48,7 @@ pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
     }
 }
 
-fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> Option<Wait> {
+fn caller_wait(world: &World<Cluster>, id: NodeId, caller: &Caller) -> Option<Wait> {
     if let Some(attempt) = caller.attempts().next() {
         let wait = Wait::reply(world, id, attempt.to, CALL);
         return Some(Wait { depends_on: NodeSet::default(), ..wait });

@@ -8,94 +8,102 @@ const EUREKA: &str = "backend=available heartbeat=30s ttl=90s eviction-interval=
     poll-interval=30s request-interval=5s";
 
 #[test]
-fn a_silent_instance_is_critical_before_it_is_removed() {
-    let mut it = Deployment::new("");
-    assert_eq!(it.act("crash i2").wait(2_000).table("r1"), "i1 i2 i3");
-    assert_eq!(it.wait(2_100).table("r1"), "i1 i2! i3");
-    assert_eq!(it.wait(6_000).table("r1"), "i1 i3");
+fn crashed_instance_critical_before_removal() {
+    let mut cluster = Deployment::new("");
+    assert_eq!(cluster.act("crash i2").wait(2_000).table("r1"), "i1 i2 i3");
+    assert_eq!(cluster.wait(2_100).table("r1"), "i1 i2! i3");
+    assert_eq!(cluster.wait(6_000).table("r1"), "i1 i3");
 }
 
 #[test]
-fn health_checks_flip_only_at_their_thresholds() {
-    let mut it = Deployment::new(
+fn health_checks_respect_thresholds() {
+    let mut cluster = Deployment::new(
         "check-interval=1s check-timeout=500ms check-failures=3 check-successes=2 spares=1",
     );
     assert_eq!(
-        it.wait(100).act("i1 fail; i2 hang; i4 register").wait(1_000).table("r1"),
+        cluster.wait(100).act("i1 fail; i2 hang; i4 register").wait(1_000).table("r1"),
         "i1 i2 i3 i4!"
     );
-    assert_eq!(it.wait(1_000).table("r1"), "i1 i2 i3 i4");
-    assert_eq!(it.wait(1_000).table("r1"), "i1! i2 i3 i4");
-    assert_eq!(it.wait(500).table("r1"), "i1! i2! i3 i4");
-    assert_eq!(it.act("i1 recover").wait(1_000).table("r1"), "i1! i2! i3 i4");
-    assert_eq!(it.wait(1_000).table("r1"), "i1 i2! i3 i4");
+    assert_eq!(cluster.wait(1_000).table("r1"), "i1 i2 i3 i4");
+    assert_eq!(cluster.wait(1_000).table("r1"), "i1! i2 i3 i4");
+    assert_eq!(cluster.wait(500).table("r1"), "i1! i2! i3 i4");
+    assert_eq!(cluster.act("i1 recover").wait(1_000).table("r1"), "i1! i2! i3 i4");
+    assert_eq!(cluster.wait(1_000).table("r1"), "i1 i2! i3 i4");
 }
 
 #[test]
-fn in_a_minority_only_the_available_backend_accepts_a_registration() {
+fn only_available_backend_registers_in_minority() {
     for (backend, targets) in [("consistent", "i1 i2 i3"), ("available", "i1 i2 i3 i4")] {
-        let mut it = Deployment::new(&format!("backend={backend} spares=1 response-cache=1s"));
-        it.act("partition r1 c1 i4; i4 register").wait(10_000);
-        assert_eq!([it.targets("c1"), it.targets("c2")], [targets, "i1 i2 i3"], "{backend}");
-        it.act("heal all").wait(10_000);
-        assert_eq!([it.targets("c1"), it.targets("c2")], ["i1 i2 i3 i4"; 2], "{backend}");
+        let mut cluster = Deployment::new(&format!("backend={backend} spares=1 response-cache=1s"));
+        cluster.act("partition r1 c1 i4; i4 register").wait(10_000);
+        assert_eq!(
+            [cluster.targets("c1"), cluster.targets("c2")],
+            [targets, "i1 i2 i3"],
+            "{backend}"
+        );
+        cluster.act("heal all").wait(10_000);
+        assert_eq!([cluster.targets("c1"), cluster.targets("c2")], ["i1 i2 i3 i4"; 2], "{backend}");
     }
 }
 
 #[test]
-fn a_restarted_peer_copies_the_registry() {
-    let mut it = Deployment::new(EUREKA);
-    assert_eq!(it.act("crash r2; restart r2").wait(100).table("r2"), "i1 i2 i3");
-    assert!(it.has_noted(ServerNote::Ready));
+fn restarted_peer_copies_registry() {
+    let mut cluster = Deployment::new(EUREKA);
+    assert_eq!(cluster.act("crash r2; restart r2").wait(100).table("r2"), "i1 i2 i3");
+    assert!(cluster.has_note(ServerNote::Ready));
 }
 
 #[test]
-fn self_preservation_keeps_killed_instances_until_it_is_switched_off() {
-    let mut it = Deployment::new(&format!("{EUREKA} servers=1 instances=10"));
+fn self_preservation_keeps_crashed_instances() {
+    let mut cluster = Deployment::new(&format!("{EUREKA} servers=1 instances=10"));
     assert_eq!(
-        it.wait(120_000).act("crash i1; crash i2").wait(600_000).node("r1").rows().len(),
+        cluster.wait(120_000).act("crash i1; crash i2").wait(600_000).node("r1").rows().len(),
         10
     );
-    assert_eq!(it.verdicts(), ["Completeness: r1 suspended eviction for self-preservation."]);
-    assert_eq!(it.act("r1 self-preservation off").wait(60_000).node("r1").rows().len(), 8);
+    assert_eq!(
+        cluster.violations(),
+        ["Completeness: r1 suspended eviction for self-preservation."]
+    );
+    assert_eq!(cluster.act("r1 self-preservation off").wait(60_000).node("r1").rows().len(), 8);
 
-    let mut it = Deployment::new(&format!("{EUREKA} servers=1 instances=10 drain=65s"));
-    assert_eq!(it.wait(120_000).act("i1 deregister; i2 deregister").wait(600_000).failed, 0);
-    assert_eq!(it.verdicts(), [""; 0]);
+    let mut cluster = Deployment::new(&format!("{EUREKA} servers=1 instances=10 drain=65s"));
+    assert_eq!(cluster.wait(120_000).act("i1 deregister; i2 deregister").wait(600_000).failed, 0);
+    assert_eq!(cluster.violations(), [""; 0]);
 }
 
 #[test]
-fn faster_heartbeats_defeat_self_preservation_unless_the_server_knows_their_interval() {
+fn fast_heartbeats_defeat_self_preservation() {
     for (expected, is_preserved) in [("30s", false), ("10s", true)] {
-        let mut it = Deployment::new(&format!(
+        let mut cluster = Deployment::new(&format!(
             "{EUREKA} servers=1 instances=4 heartbeat=10s expected-heartbeat={expected}"
         ));
-        it.wait(120_000).act("cut r1 i1; cut r1 i2").wait(300_000);
-        assert_eq!(it.table("r1") == "i1 i2 i3 i4", is_preserved, "{expected}");
+        cluster.wait(120_000).act("cut r1 i1; cut r1 i2").wait(300_000);
+        assert_eq!(cluster.table("r1") == "i1 i2 i3 i4", is_preserved, "{expected}");
     }
 }
 
 #[test]
-fn a_new_instance_waits_for_up_to_four_intervals() {
+fn eureka_discovery_takes_four_intervals() {
     let waits = (0..30).map(|seed| {
         let settings = format!("{EUREKA} instances=1 spares=1 callers=1 register-delay=30s balancer-cache=30s request-interval=1s");
-        let mut it = Deployment::seeded(&settings, seed);
-        let started = it.wait(100_000 + seed * 1_000).now;
-        (it.act("i2 register").wait(123_000).requests_to("i2")[0].0 - started.0) / 1_000_000
+        let mut cluster = Deployment::seeded(&settings, seed);
+        let started = cluster.wait(100_000 + seed * 1_000).now;
+        (cluster.act("i2 register").wait(123_000).requests_to("i2")[0].0 - started.0) / 1_000_000
     });
     assert!((100..123).contains(&waits.max().unwrap()));
 }
 
 #[test]
-fn a_restarted_server_empties_the_lists_unless_it_refuses_reads() {
+fn read_guard_prevents_empty_lists() {
     for backend in ["consistent stale-reads=on", "available response-cache=off", "single"] {
         for (guard, targets) in [("off", ""), ("on", "i1 i2 i3")] {
-            let mut it = Deployment::new(&format!("backend={backend} read-guard={guard} ttl=30s"));
-            it.act("partition r1 c1; crash r1; restart r1").wait(20_000);
-            assert_eq!(it.targets("c1"), targets, "{backend}");
-            let refusal = Note::Server(ServerNote::ReadRefused(it.id("c1")));
-            assert_eq!(it.has_noted(refusal), guard == "on", "{backend}");
-            assert_eq!(it.act("heal all").wait(20_000).targets("c1"), "i1 i2 i3", "{backend}");
+            let mut cluster =
+                Deployment::new(&format!("backend={backend} read-guard={guard} ttl=30s"));
+            cluster.act("partition r1 c1; crash r1; restart r1").wait(20_000);
+            assert_eq!(cluster.targets("c1"), targets, "{backend}");
+            let refusal = Note::Server(ServerNote::ReadRefused(cluster.id("c1")));
+            assert_eq!(cluster.has_note(refusal), guard == "on", "{backend}");
+            assert_eq!(cluster.act("heal all").wait(20_000).targets("c1"), "i1 i2 i3", "{backend}");
         }
     }
 }

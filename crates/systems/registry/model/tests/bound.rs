@@ -9,13 +9,13 @@ fn check(settings: &str) {
     let settings = format!("instances=2 callers=2 request-interval=200ms {settings}");
     let bound = Deployment::seeded(&settings, 0).config().failure_window(LATENCY).0;
     let window = |seed| {
-        let mut it = Deployment::seeded(&settings, seed);
-        let crashed = it.wait(Rng::new(seed).between(4_000, 9_000)).now;
-        let requests = it.act("crash i1").wait(bound / 1_000 + 1_500).requests_to("i1");
+        let mut cluster = Deployment::seeded(&settings, seed);
+        let crashed = cluster.wait(Rng::new(seed).between(4_000, 9_000)).now;
+        let requests = cluster.act("crash i1").wait(bound / 1_000 + 1_500).requests_to("i1");
         // Each caller may have had a request in flight.
         let failures = requests.len()..=requests.len() + 2;
         assert!(
-            failures.contains(&it.failed) && it.verdicts().is_empty(),
+            failures.contains(&cluster.failed) && cluster.violations().is_empty(),
             "seed {seed}: {settings}"
         );
         requests.last().map_or(0, |last| last.0 - crashed.0)
@@ -26,21 +26,21 @@ fn check(settings: &str) {
 }
 
 #[test]
-fn on_the_single_server() {
+fn single_server_meets_failure_bound() {
     check("discovery=poll");
     check("discovery=watch");
     check("discovery=watch ttl=30s check-interval=1s check-timeout=500ms");
 }
 
 #[test]
-fn on_etcd() {
+fn etcd_meets_failure_bound() {
     check("backend=consistent discovery=poll");
     check("backend=consistent discovery=poll stale-reads=on");
     check("backend=consistent discovery=watch");
 }
 
 #[test]
-fn on_peers() {
+fn eureka_meets_failure_bound() {
     let peers = "backend=available self-preservation=off response-cache=700ms";
     check(peers);
     check(&format!("{peers} doubled-lease=on balancer-cache=1300ms"));

@@ -9,7 +9,7 @@ fn load(it: &Deployment) -> [usize; 3] {
 }
 
 #[test]
-fn round_robin_is_even_and_random_nearly_so() {
+fn balancing_spreads_load_evenly() {
     let run = |balancing| {
         let mut it =
             Deployment::new(&format!("balancing={balancing} callers=1 request-interval=100ms"));
@@ -21,7 +21,7 @@ fn round_robin_is_even_and_random_nearly_so() {
 }
 
 #[test]
-fn two_choices_send_little_to_a_slow_instance() {
+fn two_choices_avoids_slow_instance() {
     let mut it =
         Deployment::new("balancing=two-choices callers=1 request-interval=50ms request-timeout=2s");
     let [slow, fast, _] = load(it.act("i1 slow").wait(30_000));
@@ -30,26 +30,26 @@ fn two_choices_send_little_to_a_slow_instance() {
 }
 
 #[test]
-fn a_retry_goes_to_another_instance() {
+fn retry_uses_another_instance() {
     for balancing in ["round-robin", "random", "two-choices"] {
         let mut it = Deployment::new(&format!("balancing={balancing} retries=2"));
         assert_eq!(it.act("i1 fail; i2 hang").wait(20_000).failed, 0, "{balancing}");
-        assert!(it.has_noted(CallerNote::Succeeded { at: it.id("i3"), retry: 2 }), "{balancing}");
+        assert!(it.has_note(CallerNote::Succeeded { at: it.id("i3"), retry: 2 }), "{balancing}");
         assert!(it.act("i3 fail").wait(2_000).failed > 0, "{balancing}");
     }
 }
 
 #[test]
-fn ejection_avoids_an_instance_that_the_registry_takes_for_healthy() {
+fn ejection_avoids_gray_failure() {
     let mut it = Deployment::new("callers=1 eject-after=3 ejection-time=20s");
     assert_eq!(it.act("i1 fail").wait(20_000).failed, 3);
     assert_eq!(it.table("r1"), "i1 i2 i3");
     it.act("i1 recover").wait(10_000);
-    assert!(it.has_noted(CallerNote::Readmitted(it.id("i1"))) && !it.requests_to("i1").is_empty());
+    assert!(it.has_note(CallerNote::Readmitted(it.id("i1"))) && !it.requests_to("i1").is_empty());
 }
 
 #[test]
-fn a_caller_that_has_ejected_every_instance_still_sends_requests() {
+fn ignores_ejections_when_all_ejected() {
     let mut it = Deployment::new("instances=1 callers=1 eject-after=1");
     assert_eq!(
         it.act("i1 fail").wait(2_000).act("i1 recover").wait(2_000).requests_to("i1").len(),
@@ -58,7 +58,7 @@ fn a_caller_that_has_ejected_every_instance_still_sends_requests() {
 }
 
 #[test]
-fn caches_outlast_an_outage_of_the_whole_registry() {
+fn caches_survive_registry_outage() {
     for backend in BACKENDS {
         for discovery in ["poll", "watch"] {
             let mut it = Deployment::new(&format!("{backend} discovery={discovery}"));
@@ -78,7 +78,7 @@ fn caches_outlast_an_outage_of_the_whole_registry() {
 }
 
 #[test]
-fn a_watch_reports_failure_and_recovery_at_once() {
+fn watch_reports_health_changes_immediately() {
     for backend in ["single", "consistent"] {
         let mut it =
             Deployment::new(&format!("backend={backend} discovery=watch poll-interval=60s"));

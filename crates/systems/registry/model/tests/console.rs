@@ -3,13 +3,13 @@
 use run_format::{Setting, normalize};
 use synod_registry_model::ENTRY;
 
-use crate::deployment::{BACKENDS, saved};
-use crate::viewer::Viewer;
+use crate::deployment::{BACKENDS, saved_run};
+use crate::simulation::TestSimulation;
 
 #[test]
-fn an_instance_is_registered_discovered_watched_and_deregistered_on_every_backend() {
+fn console_covers_instance_life_cycle() {
     for backend in BACKENDS {
-        let mut run = Viewer::new(&format!("{backend} instances=1 spares=1"));
+        let mut run = TestSimulation::new(&format!("{backend} instances=1 spares=1"));
         run.act("c2 watch", 3_000);
         assert_eq!(run.act("i2 register zone=B v=2", 0).output("i2"), None, "{backend}");
         assert_eq!(run.act("i1 heartbeat", 2_000).output("i2").as_deref(), Some("Registered"));
@@ -26,8 +26,8 @@ fn an_instance_is_registered_discovered_watched_and_deregistered_on_every_backen
 }
 
 #[test]
-fn failures_are_printed() {
-    let mut run = Viewer::new("instances=1");
+fn console_prints_failures() {
+    let mut run = TestSimulation::new("instances=1");
     assert_eq!(
         run.act("i1 hang", 0).act("c1 request", 500).output("c1").as_deref(),
         Some("i1: timeout")
@@ -37,8 +37,8 @@ fn failures_are_printed() {
 }
 
 #[test]
-fn a_bad_command_says_what_to_enter_and_changes_nothing() {
-    let mut run = Viewer::new("spares=1");
+fn invalid_command_leaves_run_unchanged() {
+    let mut run = TestSimulation::new("spares=1");
     let digest = run.0.position().digest;
     for (command, error) in [
         ("c1 hang", "Unknown command for c1 (choose from discover, watch, request)"),
@@ -51,14 +51,14 @@ fn a_bad_command_says_what_to_enter_and_changes_nothing() {
         ("r1 evict i4", "r1 does not list this instance"),
         ("r1 self-preservation off", "(choose from evict)"),
     ] {
-        let refused = run.0.intervene(command).expect_err(command).0;
-        assert!(refused.contains(error), "{command}: {refused}");
+        let message = run.0.intervene(command).expect_err(command).0;
+        assert!(message.contains(error), "{command}: {message}");
     }
     assert_eq!(run.0.position().digest, digest);
 }
 
 #[test]
-fn impossible_settings_name_the_setting_to_change() {
+fn rejects_conflicting_settings() {
     for (settings, key) in [
         ("instances=10 spares=3", "spares"),
         ("services=a,a", "services"),
@@ -73,19 +73,19 @@ fn impossible_settings_name_the_setting_to_change() {
         ("stale-reads=on", "stale-reads"),
         ("doubled-lease=on", "doubled-lease"),
     ] {
-        let error = (ENTRY.open)(&saved(settings, 1)).err().expect(settings).words;
+        let error = (ENTRY.open)(&saved_run(settings, 1)).err().expect(settings).words;
         assert!(error.contains(&format!("Setting “{key}”: ")), "{settings}: {error}");
     }
 }
 
 #[test]
-fn service_names_and_metadata_stay_text_on_every_backend() {
+fn escapes_service_names_and_metadata() {
     for backend in BACKENDS {
-        let mut saved = saved(&format!("{backend} instances=2"), 1);
+        let mut saved = saved_run(&format!("{backend} instances=2"), 1);
         for (key, value) in [("services", "<a>/{ttl}B, <a>"), ("metadata", "\"&\" leader")] {
             saved.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
         }
-        let mut run = Viewer::at(&normalize::run(&saved), 10_000_000);
+        let mut run = TestSimulation::at(&normalize::run(&saved), 10_000_000);
         let found = run.act("c1 discover <a>", 500).output("c1").expect(backend);
         assert!(
             found.starts_with("i2 10.0.0.2:8080 passing \"&\" leader\nindex"),

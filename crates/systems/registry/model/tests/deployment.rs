@@ -20,12 +20,12 @@ pub(crate) const BACKENDS: [&str; 3] = [
 ];
 
 /// Short default timers, which a test's settings override.
-const USUAL: &str = "heartbeat=1s ttl=3s eviction-interval=1s deregister-after=5s poll-interval=2s \
+const DEFAULTS: &str = "heartbeat=1s ttl=3s eviction-interval=1s deregister-after=5s poll-interval=2s \
     drain=4s request-interval=500ms request-timeout=400ms";
 
 pub(crate) struct Deployment {
     run: Run<Cluster>,
-    plan: Plan<Cluster>,
+    script: Plan<Cluster>,
     pub(crate) now: Micros,
     /// The notes since the last action, with their times and nodes.
     pub(crate) notes: Vec<(Micros, NodeId, Note)>,
@@ -34,12 +34,12 @@ pub(crate) struct Deployment {
 }
 
 /// A run with settings such as `ttl=1s retries=1`.
-pub(crate) fn saved(settings: &str, seed: u64) -> SavedRun {
+pub(crate) fn saved_run(settings: &str, seed: u64) -> SavedRun {
     let mut run = SavedRun::new("registry");
     run.seed = seed;
     run.network.delay = Delay::Uniform { min_us: 1_000, max_us: LATENCY.0 };
     run.fsync = run.network.delay;
-    for setting in USUAL.split_whitespace().chain(settings.split_whitespace()) {
+    for setting in DEFAULTS.split_whitespace().chain(settings.split_whitespace()) {
         let (key, value) = setting.split_once('=').expect("key=value");
         run.config.retain(|earlier| earlier.key != key);
         run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
@@ -50,17 +50,18 @@ pub(crate) fn saved(settings: &str, seed: u64) -> SavedRun {
 impl Deployment {
     /// A deployment that has run for 10 s.
     pub(crate) fn new(settings: &str) -> Self {
-        let mut it = Self::seeded(settings, 1);
-        it.wait(10_000);
-        it
+        let mut item = Self::seeded(settings, 1);
+        item.wait(10_000);
+        item
     }
 
     pub(crate) fn seeded(settings: &str, seed: u64) -> Self {
-        let saved = saved(settings, seed);
-        let config = Cluster::read(Registry::WHICH, &saved).expect("the settings are valid");
-        let plan = Plan::read(&saved, &config).expect("nothing is planned");
-        let world = World::new(config, Setup { network: saved.network, fsync: saved.fsync, seed });
-        Self { run: Run::new(world, &plan), plan, now: Micros(0), notes: Vec::new(), failed: 0 }
+        let saved_run = saved_run(settings, seed);
+        let config = Cluster::read(Registry::WHICH, &saved_run).expect("the settings are valid");
+        let script = Plan::read(&saved_run, &config).expect("nothing is planned");
+        let world =
+            World::new(config, Setup { network: saved_run.network, fsync: saved_run.fsync, seed });
+        Self { run: Run::new(world, &script), script, now: Micros(0), notes: Vec::new(), failed: 0 }
     }
 
     pub(crate) const fn world(&self) -> &World<Cluster> {
@@ -74,7 +75,7 @@ impl Deployment {
     pub(crate) fn wait(&mut self, ms: u64) -> &mut Self {
         self.now.0 += ms * 1_000;
         let mut events = Vec::new();
-        while self.run.step(&self.plan, self.now, &mut events).is_some() {
+        while self.run.step(&self.script, self.now, &mut events).is_some() {
             self.record(&events);
         }
         self
@@ -86,7 +87,7 @@ impl Deployment {
         let mut events = Vec::new();
         for action in actions.split("; ") {
             let choice = Cluster::choice(self.world(), action).expect(action);
-            self.run.force(&self.plan, Step { at: self.now, choice }, &mut events).expect(action);
+            self.run.force(&self.script, Step { at: self.now, choice }, &mut events).expect(action);
             self.record(&events);
         }
         self
@@ -96,7 +97,7 @@ impl Deployment {
         let now = self.world().now();
         self.notes.extend(kit::notes::<Note>(events).map(|(node, note)| (now, node, note.clone())));
         self.failed +=
-            kit::outputs(events).filter(|(_, it)| matches!(it, Output::Failed(_))).count();
+            kit::outputs(events).filter(|(_, item)| matches!(item, Output::Failed(_))).count();
     }
 
     pub(crate) fn id(&self, name: &str) -> NodeId {
@@ -113,8 +114,8 @@ impl Deployment {
 
     /// The instances that a caller uses: `i1 i2`.
     pub(crate) fn targets(&self, caller: &str) -> String {
-        let Node::Caller(it) = self.node(caller) else { panic!("{caller} is no caller") };
-        self.names(it.targets())
+        let Node::Caller(item) = self.node(caller) else { panic!("{caller} is no caller") };
+        self.names(item.targets())
     }
 
     /// The table of a server, with a mark after each critical instance: `i1 i2!`.
@@ -129,12 +130,12 @@ impl Deployment {
     /// The times of the requests sent to an instance since the last action.
     pub(crate) fn requests_to(&self, instance: &str) -> Vec<Micros> {
         let id = self.id(instance);
-        let is_it =
+        let is_request =
             |note: &Note| matches!(note, Note::Caller(CallerNote::Sent { to, .. }) if *to == id);
-        self.notes.iter().filter(|(.., note)| is_it(note)).map(|(at, ..)| *at).collect()
+        self.notes.iter().filter(|(.., note)| is_request(note)).map(|(at, ..)| *at).collect()
     }
 
-    pub(crate) fn has_noted(&self, wanted: impl Into<Note>) -> bool {
+    pub(crate) fn has_note(&self, wanted: impl Into<Note>) -> bool {
         let wanted = wanted.into();
         self.notes.iter().any(|(.., note)| *note == wanted)
     }
@@ -145,10 +146,14 @@ impl Deployment {
     }
 
     /// Each violated invariant, with the broken assumption that explains it.
-    pub(crate) fn verdicts(&self) -> Vec<String> {
-        let verdict = |it: &verify::Violation| {
-            format!("{}: {}", it.invariant.name, it.broken_assumption.as_deref().unwrap_or("bug"))
+    pub(crate) fn violations(&self) -> Vec<String> {
+        let describe = |item: &verify::Violation| {
+            format!(
+                "{}: {}",
+                item.invariant.name,
+                item.broken_assumption.as_deref().unwrap_or("bug")
+            )
         };
-        self.run.violations().iter().map(verdict).collect()
+        self.run.violations().iter().map(describe).collect()
     }
 }

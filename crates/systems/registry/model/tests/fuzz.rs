@@ -4,7 +4,7 @@ use lab::fuzz::Report;
 use synod_registry_model::ENTRY;
 
 #[test]
-fn fuzz_runs_violate_nothing_unexpectedly_and_reach_every_goal() {
+fn fuzzing_finds_no_unexpected_violation() {
     let fuzzer = ENTRY.fuzz.unwrap();
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     let outcomes = (0..test_tier::pick(300, 20_000)).map(|seed| (fuzzer.play)(seed, None));

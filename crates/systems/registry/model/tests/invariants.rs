@@ -3,43 +3,44 @@
 use crate::deployment::{BACKENDS, Deployment};
 
 /// The violations after a script, whose steps are actions and the milliseconds to wait after them.
-fn verdicts(settings: &str, script: &[(&str, u64)]) -> Vec<String> {
+fn violations(settings: &str, script: &[(&str, u64)]) -> Vec<String> {
     let mut it = Deployment::new(settings);
     for (actions, ms) in script {
         it.act(actions).wait(*ms);
     }
-    it.verdicts()
+    it.violations()
 }
 
 /// Asserts that the script violates `invariant` with the bug, and nothing unexpected without it.
-fn finds(flaw: &str, invariant: &str, settings: &str, script: &[(&str, u64)]) {
-    let with = verdicts(&format!("{settings} flaw={flaw}"), script);
-    assert!(with.contains(&format!("{invariant}: bug")), "{flaw}, {settings}: {with:?}");
-    let without = verdicts(settings, script);
+fn assert_detects(bug: &str, invariant: &str, settings: &str, script: &[(&str, u64)]) {
+    let with = violations(&format!("{settings} flaw={bug}"), script);
+    assert!(with.contains(&format!("{invariant}: bug")), "{bug}, {settings}: {with:?}");
+    let without = violations(settings, script);
     assert!(!without.iter().any(|it| it.ends_with(": bug")), "{settings}: {without:?}");
 }
 
 #[test]
-fn a_run_lists_only_the_invariants_that_it_puts_to_the_test() {
-    let further = |settings| Deployment::seeded(settings, 0).invariants()[5..].to_vec();
-    assert_eq!(further(""), ["Monotonic Reads", "Healthy Routing"]);
-    assert_eq!(further("backend=available"), ["Bounded Eviction"]);
+fn checks_only_applicable_invariants() {
+    let optional = |settings| Deployment::seeded(settings, 0).invariants()[5..].to_vec();
+    assert_eq!(optional(""), ["Monotonic Reads", "Healthy Routing"]);
+    assert_eq!(optional("backend=available"), ["Bounded Eviction"]);
     assert_eq!(
-        further("backend=available self-preservation=off discovery=watch"),
+        optional("backend=available self-preservation=off discovery=watch"),
         ["Reliable Watch"]
     );
     assert_eq!(
-        further("backend=consistent discovery=watch")[..2],
+        optional("backend=consistent discovery=watch")[..2],
         ["Monotonic Reads", "Election Safety"]
     );
 }
 
 #[test]
-fn completeness_and_consistent_view() {
+fn detects_incomplete_and_inconsistent_lists() {
     for backend in BACKENDS {
-        finds("merge-lists", "Completeness", backend, &[("i1 deregister", 30_000)]);
-        finds("merge-lists", "Consistent View", backend, &[("i1 deregister", 5_000)]);
-        let cut_off = verdicts(backend, &[("isolate c1; crash i1", 30_000), ("heal all", 60_000)]);
+        assert_detects("merge-lists", "Completeness", backend, &[("i1 deregister", 30_000)]);
+        assert_detects("merge-lists", "Consistent View", backend, &[("i1 deregister", 5_000)]);
+        let cut_off =
+            violations(backend, &[("isolate c1; crash i1", 30_000), ("heal all", 60_000)]);
         assert!(
             matches!(&cut_off[..], [it] if it.starts_with("Completeness: ") && it.contains("c1 could not reach r")),
             "{cut_off:?}"
@@ -48,8 +49,8 @@ fn completeness_and_consistent_view() {
 }
 
 #[test]
-fn a_healed_fault_stops_excusing_a_stale_list() {
-    finds(
+fn healed_fault_does_not_mask_bug() {
+    assert_detects(
         "merge-lists",
         "Completeness",
         "",
@@ -58,65 +59,71 @@ fn a_healed_fault_stops_excusing_a_stale_list() {
 }
 
 #[test]
-fn a_message_that_is_still_in_flight_excuses_a_stale_list() {
+fn delayed_message_explains_stale_list() {
     let clogged =
-        verdicts("discovery=watch poll-interval=60s", &[("clog r1 c1; crash i1", 10_000)]);
+        violations("discovery=watch poll-interval=60s", &[("clog r1 c1; crash i1", 10_000)]);
     assert_eq!(clogged, ["Completeness: A message from r1 to c1 was delayed."]);
 }
 
 #[test]
-fn accuracy() {
-    finds("wall-clock-expiry", "Accuracy", "", &[("jump r1 1min; timeout r1 eviction", 1_000)]);
+fn detects_false_eviction() {
+    assert_detects(
+        "wall-clock-expiry",
+        "Accuracy",
+        "",
+        &[("jump r1 1min; timeout r1 eviction", 1_000)],
+    );
     for backend in BACKENDS {
-        let paused = verdicts(backend, &[("pause i1", 6_000)]);
+        let paused = violations(backend, &[("pause i1", 6_000)]);
         assert!(
             matches!(&paused[..], [it] if it.starts_with("Accuracy: r") && it.contains("no heartbeat from i1 for")),
             "{paused:?}"
         );
     }
-    let drifting = verdicts("ttl=1050ms eviction-interval=10ms", &[("drift r1 100000", 3_000)]);
+    let drifting = violations("ttl=1050ms eviction-interval=10ms", &[("drift r1 100000", 3_000)]);
     assert_eq!(drifting, ["Accuracy: The clock of r1 ran fast."]);
 }
 
 #[test]
-fn no_resurrection() {
+fn detects_resurrected_instance() {
     let late_heartbeat =
         [("delay i1 r1 constant 1s; i1 heartbeat; delay i1 r1 normal; i1 deregister", 2_000)];
-    finds("heartbeat-resurrects", "No Resurrection", "", &late_heartbeat);
-    let forgetful = [("cut r1 r2; i1 deregister", 100), ("heal all; crash r1; restart r1", 100)];
+    assert_detects("heartbeat-resurrects", "No Resurrection", "", &late_heartbeat);
+    let lost_deregistration =
+        [("cut r1 r2; i1 deregister", 100), ("heal all; crash r1; restart r1", 100)];
     let expected = ["No Resurrection: r1 restarted and forgot the deregistration."];
-    assert_eq!(verdicts("backend=available servers=2", &forgetful), expected);
+    assert_eq!(violations("backend=available servers=2", &lost_deregistration), expected);
 }
 
 #[test]
-fn monotonic_reads() {
+fn detects_non_monotonic_reads() {
     let late_reply = [
         ("timeout c1 poll", 0),
         ("delay c1 r1 constant 5s", 10),
         ("delay c1 r1 normal; i1 deregister", 6_000),
     ];
-    finds("late-reply", "Monotonic Reads", "", &late_reply);
+    assert_detects("late-reply", "Monotonic Reads", "", &late_reply);
     let restart = [("partition r1 c1; crash r1; restart r1", 15_000)];
     assert_eq!(
-        verdicts("read-guard=off", &restart),
+        violations("read-guard=off", &restart),
         ["Monotonic Reads: r1 restarted with an empty registry."]
     );
-    let stale = verdicts("backend=consistent stale-reads=on read-guard=off", &restart);
+    let stale = violations("backend=consistent stale-reads=on read-guard=off", &restart);
     assert_eq!(stale, ["Monotonic Reads: r1 answered a stale read from its own state."]);
 }
 
 #[test]
-fn the_invariants_without_assumptions() {
-    finds(
+fn unconditional_invariants_detect_bugs() {
+    assert_detects(
         "silent-recovery",
         "Reliable Watch",
         "discovery=watch",
         &[("pause i1", 5_000), ("resume i1", 1_000)],
     );
-    finds("ignore-health", "Healthy Routing", "", &[("crash i1", 8_000)]);
-    finds("initially-passing", "Initial Health", "check-interval=2s", &[]);
+    assert_detects("ignore-health", "Healthy Routing", "", &[("crash i1", 8_000)]);
+    assert_detects("initially-passing", "Initial Health", "check-interval=2s", &[]);
     for servers in ["cut r1 i1", "isolate r1"] {
-        finds(
+        assert_detects(
             "no-self-preservation",
             "Bounded Eviction",
             "backend=available servers=1",
@@ -126,9 +133,9 @@ fn the_invariants_without_assumptions() {
 }
 
 #[test]
-fn the_invariants_of_raft_watch_the_members() {
+fn etcd_backend_checks_raft_invariants() {
     let script = [("wipe r1; wipe r2; isolate r3", 100), ("return r1; return r2", 10_000)];
-    let found = verdicts("backend=consistent", &script);
+    let found = violations("backend=consistent", &script);
     assert!(
         found.iter().any(|it| it.starts_with("Log Matching: Raft does not tolerate")),
         "{found:?}"

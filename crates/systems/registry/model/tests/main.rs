@@ -11,4 +11,4 @@ mod instances;
 mod invariants;
 mod metrics;
 mod picture;
-mod viewer;
+mod simulation;

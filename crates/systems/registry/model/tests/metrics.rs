@@ -3,14 +3,14 @@
 use lab::Leadership;
 use run_format::file;
 
-use crate::viewer::Viewer;
+use crate::simulation::TestSimulation;
 
 const SECOND: u64 = 1_000_000;
 
 /// Runs for 20 s, injects the faults, and runs for `seconds` more.
-fn played(config: &str, faults: &[&str], seconds: u64) -> Viewer {
+fn run_with_faults(config: &str, faults: &[&str], seconds: u64) -> TestSimulation {
     let saved = file::read(&format!("lab = 'registry'\nconfig = {{ {config} }}")).expect(config);
-    let mut run = Viewer::at(&saved, 20 * SECOND);
+    let mut run = TestSimulation::at(&saved, 20 * SECOND);
     for fault in faults {
         run.act(fault, 0);
     }
@@ -18,24 +18,24 @@ fn played(config: &str, faults: &[&str], seconds: u64) -> Viewer {
     run
 }
 
-fn seconds(run: &mut Viewer, metric: &str) -> u64 {
+fn seconds(run: &mut TestSimulation, metric: &str) -> u64 {
     run.metric(metric).expect(metric) / SECOND
 }
 
-fn leadership(run: &mut Viewer) -> Leadership {
+fn leadership(run: &mut TestSimulation) -> Leadership {
     run.frame().metrics.leader.expect("etcd has a leader")
 }
 
 #[test]
-fn failure_window_respects_links() {
+fn failure_window_counts_link_faults() {
     let losses =
         ["lose request 1000 to i2", "lose response 1000 from i2", "delay c1 i2 constant 2s"];
     for fault in ["cut c1 i2", "cut c1 > i2", "cut i2 > c1", "clog c1 i2"].into_iter().chain(losses)
     {
-        let mut run = played("discovery = 'watch'", &["cut c1 r1", fault], 100);
+        let mut run = run_with_faults("discovery = 'watch'", &["cut c1 r1", fault], 100);
         assert_eq!(seconds(&mut run, "failure_window"), 99, "{fault}");
     }
-    let mut run = played("discovery = 'watch'", &["cut c1 r1"], 100);
+    let mut run = run_with_faults("discovery = 'watch'", &["cut c1 r1"], 100);
     assert_eq!(run.metric("failure_window"), Some(0));
 }
 
@@ -44,7 +44,7 @@ fn isolation_counts_like_a_crash() {
     for backend in ["single", "consistent", "available"] {
         let config = format!("backend = '{backend}', self-preservation = 'off'");
         let [crashed, isolated] = ["crash i2", "isolate i2"].map(|fault| {
-            let mut run = played(&config, &[fault], 150);
+            let mut run = run_with_faults(&config, &[fault], 150);
             ["detection_time", "failure_window"].map(|metric| seconds(&mut run, metric))
         });
         assert!(crashed == isolated && 20 <= crashed[0], "{backend}: {crashed:?}, {isolated:?}");
@@ -52,8 +52,9 @@ fn isolation_counts_like_a_crash() {
 }
 
 #[test]
-fn etcd_outage_is_downtime_and_alert() {
-    let mut run = played("backend = 'consistent'", &["crash r1", "crash r2", "crash r3"], 80);
+fn etcd_outage_raises_downtime_alert() {
+    let mut run =
+        run_with_faults("backend = 'consistent'", &["crash r1", "crash r2", "crash r3"], 80);
     run.act("restart r1", 0).act("restart r2", 0).act("restart r3", 100_000);
     let downtime_us = leadership(&mut run).downtime_us;
     assert!((81 * SECOND..83 * SECOND).contains(&downtime_us), "{downtime_us}");
@@ -65,7 +66,10 @@ fn etcd_outage_is_downtime_and_alert() {
 #[test]
 fn only_etcd_has_leader_metrics() {
     for backend in ["single", "available"] {
-        assert_eq!(played(&format!("backend = '{backend}'"), &[], 1).frame().metrics.leader, None);
+        assert_eq!(
+            run_with_faults(&format!("backend = '{backend}'"), &[], 1).frame().metrics.leader,
+            None
+        );
     }
 }
 
@@ -73,24 +77,24 @@ fn only_etcd_has_leader_metrics() {
 fn cache_age_counts_missed_changes() {
     let config = "backend = 'consistent', spares = 2, callers = 3, discovery = 'watch', \
                   poll-interval = '1s'";
-    let mut hung = played(config, &["fsync r2 constant 60s"], 1);
+    let mut hung = run_with_faults(config, &["fsync r2 constant 60s"], 1);
     // The first write blocks the leader r2, and the second comes after it is deposed.
     hung.act("i4 register", 4_000).act("i5 register", 50_000);
     assert!((40..50).contains(&seconds(&mut hung, "cache_age")), "{:?}", hung.metric("cache_age"));
     assert_eq!(leadership(&mut hung).changes, 1);
     assert!(seconds(hung.act("fsync r2 normal", 40_000), "cache_age") <= 1);
 
-    let mut healthy = played(config, &[], 1);
+    let mut healthy = run_with_faults(config, &[], 1);
     assert!(
         seconds(healthy.act("i4 register", 4_000).act("i5 register", 50_000), "cache_age") <= 1
     );
 }
 
 #[test]
-fn cache_age_counts_a_cut_off_peer() {
+fn cache_age_counts_partitioned_peer() {
     let config = "backend = 'available', spares = 1, poll-interval = '1s', response-cache = 'off'";
-    let mut run = played(config, &["partition r2 c2 i2"], 1);
+    let mut run = run_with_faults(config, &["partition r2 c2 i2"], 1);
     assert_eq!(seconds(run.act("i4 register", 20_500), "cache_age"), 20);
-    let mut whole = played(config, &[], 1);
-    assert!(seconds(whole.act("i4 register", 20_500), "cache_age") <= 1);
+    let mut connected = run_with_faults(config, &[], 1);
+    assert!(seconds(connected.act("i4 register", 20_500), "cache_age") <= 1);
 }

@@ -3,12 +3,12 @@
 use lab::{AtPausePoints, Pace};
 
 use crate::deployment::BACKENDS;
-use crate::viewer::Viewer;
+use crate::simulation::TestSimulation;
 
 #[test]
-fn each_view_of_a_crashed_instance_is_stale_until_it_is_updated() {
+fn crashed_instance_shown_as_stale() {
     for backend in BACKENDS {
-        let mut run = Viewer::new(backend);
+        let mut run = TestSimulation::new(backend);
         assert!(
             !run.line("r1").contains("stale") && run.line("c1").contains("sends to i1 / i2 / i3")
         );
@@ -23,16 +23,16 @@ fn each_view_of_a_crashed_instance_is_stale_until_it_is_updated() {
 }
 
 #[test]
-fn an_unreachable_instance_is_stale_only_for_the_caller_that_is_cut_off() {
-    let mut run = Viewer::new("");
+fn only_partitioned_caller_shown_as_stale() {
+    let mut run = TestSimulation::new("");
     run.act("cut c1 i2", 100);
     let stale = ["c1", "c2", "r1"].map(|name| run.line(name).contains("stale"));
     assert_eq!(stale, [true, false, false]);
 }
 
 #[test]
-fn the_chart_and_the_metrics_measure_a_crash() {
-    let mut run = Viewer::scenario("stale-cache");
+fn chart_and_metrics_measure_crash() {
+    let mut run = TestSimulation::scenario("stale-cache");
     let (chart, requests) = (run.chart(), run.frame().metrics.requests);
     let failed: u32 = chart.bars.iter().map(|bar| bar.failed).sum();
     assert_eq!((chart.total.succeeded, failed), (requests.answered, requests.unknown));
@@ -47,8 +47,9 @@ fn the_chart_and_the_metrics_measure_a_crash() {
 }
 
 #[test]
-fn the_chart_widens_its_bars_and_then_scrolls() {
-    let mut run = Viewer::new("callers=1 instances=1 request-interval=1s heartbeat=30s ttl=90s");
+fn chart_widens_bars_then_scrolls() {
+    let mut run =
+        TestSimulation::new("callers=1 instances=1 request-interval=1s heartbeat=30s ttl=90s");
     for (second, from_s, interval_s) in [(99, 0, 1), (150, 0, 2), (399, 0, 4), (1_001, 604, 4)] {
         let chart = run.seek(second * 1_000_000 + 500_000).chart();
         assert_eq!((chart.from_s, chart.interval_s), (from_s, interval_s), "{second}");
@@ -57,7 +58,7 @@ fn the_chart_widens_its_bars_and_then_scrolls() {
 }
 
 #[test]
-fn no_request_fails_where_a_scenario_says_so() {
+fn lossless_scenarios_fail_no_requests() {
     for slug in [
         "register-and-discover",
         "retry-elsewhere",
@@ -65,19 +66,19 @@ fn no_request_fails_where_a_scenario_says_so() {
         "registry-outage",
         "refuse-until-caught-up",
     ] {
-        let total = Viewer::scenario(slug).chart().total;
+        let total = TestSimulation::scenario(slug).chart().total;
         assert!(total.failed == 0 && 300 < total.succeeded, "{slug}: {total:?}");
     }
 }
 
 #[test]
-fn automatic_pacing_skips_the_wait_for_a_ttl() {
-    let mut run = Viewer::scenario("stale-cache");
-    let lab = run.seek(27_000_000).0.as_mut();
-    let (mut pace, mut now_ms) = (Pace::new(lab, 0.0, Pace::STEPS_AHEAD), 0.0);
-    while lab.position().at_us < 49_000_000 {
+fn auto_pace_skips_ttl_wait() {
+    let mut run = TestSimulation::scenario("stale-cache");
+    let simulation = run.seek(27_000_000).0.as_mut();
+    let (mut pace, mut now_ms) = (Pace::new(simulation, 0.0, Pace::STEPS_AHEAD), 0.0);
+    while simulation.position().at_us < 49_000_000 {
         now_ms += 16.0;
-        pace.advance(lab, None, (now_ms, 16.0), AtPausePoints::GoOn, &mut || true);
+        pace.advance(simulation, None, (now_ms, 16.0), AtPausePoints::GoOn, &mut || true);
     }
     assert!(now_ms < 7_000.0, "22 simulated seconds take {now_ms} ms");
 }

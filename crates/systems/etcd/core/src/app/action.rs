@@ -5,7 +5,7 @@ use std::rc::Rc;
 use mvcc::Bytes;
 use protocol::{Canonical, Digest, NodeId};
 
-use super::{App, Line, Phase};
+use super::{App, ConsoleLine, ContenderPhase};
 
 /// A command for a client node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -33,7 +33,7 @@ pub enum Action {
     /// Stops the newest running command, like Ctrl-C.
     Interrupt,
     /// Runs `etcdctl`.
-    Console(Rc<Line>),
+    Console(Rc<ConsoleLine>),
     /// Runs an action after the earlier commands have their replies, like a line of a shell script.
     Queued(Rc<Self>),
 }
@@ -60,33 +60,37 @@ impl Canonical for Action {
 
 impl App {
     /// Why `action` is not possible now, phrased to follow the client's name in an error message.
-    pub fn refusal(&self, action: &Action) -> Option<&'static str> {
+    pub fn rejection_reason(&self, action: &Action) -> Option<&'static str> {
         let phase = self.contender.as_ref().map(super::Contender::phase);
-        let when = |condition: bool, why| condition.then_some(why);
+        let when = |condition: bool, reason| condition.then_some(reason);
         match action {
             Action::Acquire | Action::Campaign => phase.map(|phase| match phase {
-                Phase::Releasing => "is still releasing its key",
-                Phase::Holding | Phase::Writing { .. } => {
+                ContenderPhase::Releasing => "is still releasing its key",
+                ContenderPhase::Holding | ContenderPhase::Writing { .. } => {
                     "is already the holder. Enter release first"
                 }
-                Phase::Granting
-                | Phase::Enqueuing
-                | Phase::Searching
-                | Phase::Waiting(_)
-                | Phase::Checking => "is already waiting for its turn. Enter release first",
+                ContenderPhase::Granting
+                | ContenderPhase::Enqueuing
+                | ContenderPhase::FindingPredecessor
+                | ContenderPhase::Waiting(_)
+                | ContenderPhase::Checking => {
+                    "is already waiting for its turn. Enter release first"
+                }
             }),
             Action::Write if self.config.storage.is_none() => {
                 Some("has no storage node to write to")
             }
-            Action::Write if matches!(phase, Some(Phase::Writing { .. })) => {
+            Action::Write if matches!(phase, Some(ContenderPhase::Writing { .. })) => {
                 Some("is waiting for the storage node")
             }
-            Action::Write | Action::Proclaim(_) => {
-                when(!phase.is_some_and(Phase::holds), "neither holds a lock nor leads an election")
-            }
-            Action::Release => {
-                when(phase.is_none_or(|it| *it == Phase::Releasing), "has nothing to release")
-            }
+            Action::Write | Action::Proclaim(_) => when(
+                !phase.is_some_and(ContenderPhase::holds),
+                "neither holds a lock nor leads an election",
+            ),
+            Action::Release => when(
+                phase.is_none_or(|it| *it == ContenderPhase::Releasing),
+                "has nothing to release",
+            ),
             Action::Observe => {
                 when(self.observer.is_some(), "is already observing. Enter interrupt first")
             }
@@ -95,7 +99,7 @@ impl App {
             }
             Action::Deregister => when(self.registration.is_none(), "is not registered"),
             Action::Discover(_) | Action::Connect(_) => None,
-            Action::Queued(action) => self.queue_refusal(action),
+            Action::Queued(action) => self.queue_rejection_reason(action),
             Action::Interrupt => {
                 let is_watching = self.observer.is_some() || self.discovery.is_some();
                 when(
@@ -103,9 +107,13 @@ impl App {
                     "has no running command",
                 )
             }
-            Action::Console(line) => (self.console.refusal(line, &self.client))
-                .or_else(|| line.contest().and_then(|_| self.refusal(&Action::Acquire)))
-                .or_else(|| line.observed().and_then(|_| self.refusal(&Action::Observe))),
+            Action::Console(line) => (self.console.rejection_reason(line, &self.client))
+                .or_else(|| {
+                    line.acquire_request().and_then(|_| self.rejection_reason(&Action::Acquire))
+                })
+                .or_else(|| {
+                    line.observed_election().and_then(|_| self.rejection_reason(&Action::Observe))
+                }),
         }
     }
 }

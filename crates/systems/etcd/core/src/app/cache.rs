@@ -15,7 +15,7 @@ use crate::client::{CallId, ClientCommand, ClientOutput};
 use crate::node::Node;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Subject {
+pub(super) enum CacheKind {
     Directory,
     Election,
 }
@@ -23,8 +23,8 @@ pub(super) enum Subject {
 /// A client's copy of a range of keys.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cache {
-    subject: Subject,
-    owner: Bytes,
+    kind: CacheKind,
+    client_name: Bytes,
     keys: KeyRange,
     entries: RedBlackTreeMap<Bytes, KeyValue>,
     revision: Option<Revision>,
@@ -56,17 +56,17 @@ impl Cache {
     /// The keys whose value is the client's name. They model the pods assigned to a Kubernetes
     /// node.
     pub fn pods(&self) -> impl Iterator<Item = &Bytes> {
-        self.entries().filter(|kv| kv.value == self.owner).map(|kv| &kv.key)
+        self.entries().filter(|kv| kv.value == self.client_name).map(|kv| &kv.key)
     }
 
     pub(super) fn start(
-        subject: Subject,
+        kind: CacheKind,
         keys: KeyRange,
         cx: &mut Context<'_, impl Effects<Node>>,
     ) -> Self {
-        let (owner, entries) = (cx.name(), RedBlackTreeMap::new());
+        let (client_name, entries) = (cx.name(), RedBlackTreeMap::new());
         let mut cache =
-            Self { subject, owner, keys, entries, revision: None, list: None, watch: None };
+            Self { kind, client_name, keys, entries, revision: None, list: None, watch: None };
         cache.list(cx);
         cache
     }
@@ -76,7 +76,7 @@ impl Cache {
     }
 
     fn is_serializable(&self, cx: &Context<'_, impl Effects<Node>>) -> bool {
-        self.subject == Subject::Directory && cx.app().serializable_list
+        self.kind == CacheKind::Directory && cx.app().serializable_list
     }
 
     fn list(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
@@ -85,8 +85,12 @@ impl Cache {
         (self.list, self.watch) = (Some(cx.call(Request::Range(range))), None);
     }
 
-    pub(super) fn take(&mut self, output: &ClientOutput, cx: &mut Context<'_, impl Effects<Node>>) {
-        match (output.ends(&mut self.list), output.news_of(self.watch)) {
+    pub(super) fn on_output(
+        &mut self,
+        output: &ClientOutput,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) {
+        match (output.take_result(&mut self.list), output.watch_response(self.watch)) {
             (Some(Ok(Response::Range(range))), _) => {
                 self.update(cx, |cache, cx| cache.replace(range, cx));
                 self.watch = Some(cx.watch(self.keys.clone(), range.revision + 1));
@@ -96,7 +100,7 @@ impl Cache {
                     self.update(cx, |cache, cx| revision.iter().for_each(|it| cache.apply(it, cx)));
                 }
             }
-            (Some(Err(failure)), _) if failure.refusal().is_some() => {}
+            (Some(Err(failure)), _) if failure.permanent_error().is_some() => {}
             (Some(_), _) | (_, Some(WatchResponse::Compacted(_))) => self.list(cx),
             (None, _) => {}
         }
@@ -109,13 +113,13 @@ impl Cache {
         change: impl FnOnce(&mut Self, &mut Context<'_, E>),
     ) {
         let leader =
-            |cache: &Self| (cache.subject == Subject::Election).then(|| cache.oldest().cloned());
+            |cache: &Self| (cache.kind == CacheKind::Election).then(|| cache.oldest().cloned());
         let before = leader(self);
         change(self, cx);
         if let (Some(after), Some(revision)) = (leader(self), self.revision)
             && before.as_ref() != Some(&after)
         {
-            cx.note(AppNote::Observed(after.clone()));
+            cx.note(AppNote::LeaderObserved(after.clone()));
             after.into_iter().for_each(|kv| cx.signal(Signal::Leader(revision, kv)));
         }
     }
@@ -124,8 +128,8 @@ impl Cache {
         let RangeResponse { revision, count, ref kvs, .. } = *range;
         self.revision = Some(revision);
         cx.note(AppNote::Listed { count, revision, is_serializable: self.is_serializable(cx) });
-        let is_gone = |key: &&Bytes| kvs.binary_search_by(|kv| kv.key.cmp(key)).is_err();
-        self.entries.clone().keys().filter(is_gone).for_each(|key| self.set(key, None, cx));
+        let is_deleted = |key: &&Bytes| kvs.binary_search_by(|kv| kv.key.cmp(key)).is_err();
+        self.entries.clone().keys().filter(is_deleted).for_each(|key| self.set(key, None, cx));
         kvs.iter().for_each(|kv| self.set(&kv.key, Some(kv), cx));
     }
 
@@ -146,12 +150,12 @@ impl Cache {
             None => drop(self.entries.remove_mut(key)),
         }
         let (key, after) = (key.clone(), new.map(|kv| kv.value.clone()));
-        if self.subject == Subject::Directory && before != after {
+        if self.kind == CacheKind::Directory && before != after {
             cx.note(match after {
-                Some(value) if value == self.owner => AppNote::Started { key },
-                _ if before.as_ref() == Some(&self.owner) => AppNote::Stopped { key },
+                Some(value) if value == self.client_name => AppNote::PodStarted { key },
+                _ if before.as_ref() == Some(&self.client_name) => AppNote::PodStopped { key },
                 Some(value) => AppNote::Discovered { key, value },
-                None => AppNote::Forgotten { key },
+                None => AppNote::Removed { key },
             });
         }
     }

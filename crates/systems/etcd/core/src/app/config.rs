@@ -47,14 +47,14 @@ pub struct AppConfig {
     /// The recipe that each client starts automatically. Commands can start any recipe.
     pub recipe: Option<Recipe>,
     /// The minimum delay before a client starts that recipe. The maximum is twice as long.
-    pub think: Micros,
+    pub start_delay: Micros,
     /// The algorithm for locks and elections.
     pub form: Form,
     /// The TTL of sessions, in seconds.
     pub ttl: u64,
     /// How long a holder works before it writes to storage and releases. `None` waits for a
     /// command.
-    pub work: Option<Micros>,
+    pub work_time: Option<Micros>,
     /// How often a holder rewrites its key as a health report. It steps down if that fails.
     pub report_interval: Option<Micros>,
     /// Whether discovery lists with a serializable read.
@@ -76,10 +76,10 @@ impl Default for AppConfig {
     fn default() -> Self {
         Self {
             recipe: None,
-            think: Micros::from_millis(1_000),
+            start_delay: Micros::from_millis(1_000),
             form: Form::Queue,
             ttl: 10,
-            work: None,
+            work_time: None,
             report_interval: None,
             serializable_list: false,
             require_leader: true,

@@ -1,8 +1,8 @@
 //! The `etcdctl` console of a client. Commands run concurrently, as if in separate terminals.
 
-mod exchange;
+mod job;
 mod line;
-mod poll;
+mod probe;
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -11,8 +11,8 @@ use etcdctl::Command;
 use mvcc::{KeyValue, Revision};
 use protocol::Effects;
 
-pub use exchange::Exchange;
-pub use line::Line;
+pub use job::ConsoleJob;
+pub use line::ConsoleLine;
 
 use super::Milestone;
 use super::context::Context;
@@ -25,69 +25,75 @@ use crate::node::Node;
 const SCROLLBACK: usize = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Console(VecDeque<Exchange>);
+pub(super) struct Console(VecDeque<ConsoleJob>);
 
 impl Console {
-    pub(super) fn exchanges(&self) -> impl DoubleEndedIterator<Item = &Exchange> {
+    pub(super) fn jobs(&self) -> impl DoubleEndedIterator<Item = &ConsoleJob> {
         self.0.iter()
     }
 
     pub(super) fn is_running(&self) -> bool {
-        self.0.iter().any(Exchange::is_running)
+        self.0.iter().any(ConsoleJob::is_running)
     }
 
-    fn running(&mut self) -> impl DoubleEndedIterator<Item = &mut Exchange> {
-        self.0.iter_mut().filter(|exchange| exchange.is_running())
+    fn running(&mut self) -> impl DoubleEndedIterator<Item = &mut ConsoleJob> {
+        self.0.iter_mut().filter(|job| job.is_running())
     }
 
-    pub(super) fn refusal(&self, line: &Line, client: &Client) -> Option<&'static str> {
-        if self.0.iter().filter(|exchange| exchange.is_running()).count() == SCROLLBACK {
+    pub(super) fn rejection_reason(
+        &self,
+        line: &ConsoleLine,
+        client: &Client,
+    ) -> Option<&'static str> {
+        if self.0.iter().filter(|job| job.is_running()).count() == SCROLLBACK {
             return Some("has too many running commands. Wait, or enter interrupt");
         }
         let Command::LeaseKeepAlive { id, once: false } = line.command() else { return None };
         client.leases().any(|lease| lease == *id).then_some("already keeps this lease alive")
     }
 
-    pub(super) fn run(&mut self, line: &Rc<Line>, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(super) fn run(&mut self, line: &Rc<ConsoleLine>, cx: &mut Context<'_, impl Effects<Node>>) {
         if self.0.len() == SCROLLBACK
-            && let Some(oldest) = self.0.iter().position(|exchange| !exchange.is_running())
+            && let Some(oldest) = self.0.iter().position(|job| !job.is_running())
         {
             self.0.remove(oldest);
         }
-        self.0.push_back(Exchange::start(line, cx));
+        self.0.push_back(ConsoleJob::start(line, cx));
     }
 
     /// Stops the newest running command, and returns it.
     pub(super) fn interrupt(
         &mut self,
         cx: &mut Context<'_, impl Effects<Node>>,
-    ) -> Option<Rc<Line>> {
-        let exchange = self.running().next_back()?;
-        exchange.stop(cx);
-        Some(Rc::clone(exchange.line()))
+    ) -> Option<Rc<ConsoleLine>> {
+        let job = self.running().next_back()?;
+        job.stop(cx);
+        Some(Rc::clone(job.line()))
     }
 
-    pub(super) fn take(
+    pub(super) fn on_output(
         &mut self,
         output: &ClientOutput,
         client: &Client,
         cx: &mut Context<'_, impl Effects<Node>>,
     ) {
-        self.running().for_each(|exchange| exchange.take(output, client, cx));
+        self.running().for_each(|job| job.on_output(output, client, cx));
     }
 
     /// Fails an `etcdctl watch` that the member cancels. The client itself would resume the watch.
-    pub(super) fn take_message(
+    pub(super) fn on_message(
         &mut self,
         message: &Message,
         client: &Client,
         cx: &mut Context<'_, impl Effects<Node>>,
     ) {
-        if let Message::Watched(serial, response @ WatchResponse::Cancelled(_)) = message
-            && let Some(watch) =
-                client.watches().iter().find(|it| it.stream.is_some_and(|(_, own)| own == *serial))
+        if let Message::WatchReply(serial, response @ WatchResponse::Cancelled(_)) = message
+            && let Some(watch) = client
+                .watches()
+                .iter()
+                .find(|it| it.stream.is_some_and(|(_, stream)| stream == *serial))
         {
-            self.take(
+            self.on_output(
                 &ClientOutput::Watched { id: watch.id, response: response.clone() },
                 client,
                 cx,
@@ -95,13 +101,13 @@ impl Console {
         }
     }
 
-    pub(super) fn take_milestone(
+    pub(super) fn on_contender_event(
         &mut self,
-        milestone: &Milestone,
+        event: &Milestone,
         cx: &mut Context<'_, impl Effects<Node>>,
     ) {
-        let contending = self.running().filter(|exchange| exchange.line().contest().is_some());
-        contending.for_each(|exchange| exchange.take_milestone(milestone, cx));
+        let contending = self.running().filter(|job| job.line().acquire_request().is_some());
+        contending.for_each(|job| job.on_contender_event(event, cx));
     }
 
     pub(super) fn show_leader(
@@ -110,8 +116,8 @@ impl Console {
         leader: KeyValue,
         cx: &mut Context<'_, impl Effects<Node>>,
     ) {
-        if let Some(exchange) = self.running().find(|it| it.line().observed().is_some()) {
-            exchange.show_leader(revision, leader, cx);
+        if let Some(job) = self.running().find(|it| it.line().observed_election().is_some()) {
+            job.show_leader(revision, leader, cx);
         }
     }
 }

@@ -12,16 +12,16 @@ use mvcc::{
 use protocol::Effects;
 
 use super::context::Context;
-use super::session::{Change, Session};
-use super::{AppNote, Ending, Form, Milestone};
+use super::session::{Session, SessionEvent};
+use super::{AppNote, EndReason, Form, Milestone};
 use crate::api::{Failure, WatchResponse};
 use crate::client::{CallId, ClientCommand, ClientOutput};
-use crate::config::Flaw;
+use crate::config::Bug;
 use crate::node::Node;
 
 /// The concurrency primitive that a contender uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Purpose {
+pub enum Primitive {
     /// A lock.
     Lock,
     /// A leader election.
@@ -30,9 +30,9 @@ pub enum Purpose {
 
 /// A request to acquire a lock or to campaign in an election.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Contest {
+pub struct AcquireRequest {
     /// Lock or election.
-    pub purpose: Purpose,
+    pub primitive: Primitive,
     /// The name of the lock or election.
     pub name: Bytes,
     /// The value of the contender's key.
@@ -43,13 +43,13 @@ pub struct Contest {
 
 /// The state of a contender.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub enum ContenderPhase {
     /// Requesting a session lease.
     Granting,
     /// Creating its key.
     Enqueuing,
     /// Looking up the key that precedes its own.
-    Searching,
+    FindingPredecessor,
     /// Waiting for the deletion of this key.
     Waiting(Bytes),
     /// Checking that its own key still exists, now that no older key is left.
@@ -59,13 +59,13 @@ pub enum Phase {
     /// Still the holder, and waiting for the storage node's reply.
     Writing {
         /// Whether to release after the write.
-        is_last: bool,
+        then_release: bool,
     },
     /// Deleting its key.
     Releasing,
 }
 
-impl Phase {
+impl ContenderPhase {
     /// Whether the contender believes that it is the holder.
     pub const fn holds(&self) -> bool {
         matches!(self, Self::Holding | Self::Writing { .. })
@@ -75,8 +75,8 @@ impl Phase {
 /// A client that waits for, or holds, a lock or the leadership.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Contender {
-    contest: Contest,
-    phase: Phase,
+    request: AcquireRequest,
+    phase: ContenderPhase,
     session: Session,
     /// Empty until the session is open.
     key: Bytes,
@@ -87,12 +87,12 @@ pub struct Contender {
 
 impl Contender {
     /// The lock or election that it contends for.
-    pub const fn contest(&self) -> &Contest {
-        &self.contest
+    pub const fn contest(&self) -> &AcquireRequest {
+        &self.request
     }
 
     /// The current phase.
-    pub const fn phase(&self) -> &Phase {
+    pub const fn phase(&self) -> &ContenderPhase {
         &self.phase
     }
 
@@ -111,13 +111,13 @@ impl Contender {
         self.revision
     }
 
-    pub(super) fn start(contest: Contest, cx: &mut Context<'_, impl Effects<Node>>) -> Self {
-        cx.note(AppNote::Contending { purpose: contest.purpose, name: contest.name.clone() });
-        cx.milestone(Milestone::Requested);
-        let (session, key) = (Session::open(contest.ttl, cx), Bytes::default());
+    pub(super) fn start(request: AcquireRequest, cx: &mut Context<'_, impl Effects<Node>>) -> Self {
+        cx.note(AppNote::Contending { primitive: request.primitive, name: request.name.clone() });
+        cx.emit(Milestone::Requested);
+        let (session, key) = (Session::open(request.ttl, cx), Bytes::default());
         Self {
-            contest,
-            phase: Phase::Granting,
+            request,
+            phase: ContenderPhase::Granting,
             session,
             key,
             revision: None,
@@ -127,51 +127,65 @@ impl Contender {
     }
 
     pub(super) fn is_finished(&self) -> bool {
-        self.phase == Phase::Releasing && self.call.is_none()
+        self.phase == ContenderPhase::Releasing && self.call.is_none()
     }
 
-    pub(super) fn take(&mut self, output: &ClientOutput, cx: &mut Context<'_, impl Effects<Node>>) {
-        match self.session.take(output, cx) {
-            Some(Change::Opened(lease)) => {
-                self.key = cx.app().form.key(&self.contest.name, lease);
+    pub(super) fn on_output(
+        &mut self,
+        output: &ClientOutput,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) {
+        match self.session.on_output(output, cx) {
+            Some(SessionEvent::Opened(lease)) => {
+                self.key = cx.app().form.key(&self.request.name, lease);
                 self.enqueue(cx);
             }
-            Some(Change::Refused(error)) => self.end(Ending::Refused(error), cx),
-            Some(Change::Lost) if self.phase.holds() => self.end(Ending::SessionExpired, cx),
+            Some(SessionEvent::Refused(error)) => self.end(EndReason::Refused(error), cx),
+            Some(SessionEvent::Lost) if self.phase.holds() => {
+                self.end(EndReason::SessionExpired, cx)
+            }
             // As in etcd, a waiter keeps waiting, and detects the loss when its turn comes.
-            Some(Change::Lost) | None => {}
+            Some(SessionEvent::Lost) | None => {}
         }
-        if let Some(result) = output.ends(&mut self.call) {
-            self.take_result(result, cx);
-        } else if let Some(news) = output.news_of(self.watch) {
-            self.take_news(news, cx);
+        if let Some(result) = output.take_result(&mut self.call) {
+            self.on_result(result, cx);
+        } else if let Some(response) = output.watch_response(self.watch) {
+            self.on_watch_response(response, cx);
         }
     }
 
-    fn take_result(
+    fn on_result(
         &mut self,
         result: Result<&Response, Failure>,
         cx: &mut Context<'_, impl Effects<Node>>,
     ) {
-        match (&self.phase, result, result.err().and_then(Failure::refusal)) {
-            (Phase::Releasing, ..) => self.session.close(cx),
-            (Phase::Holding | Phase::Writing { .. }, ..) => self.take_proclaimed(result, cx),
-            (_, _, Some(mvcc::Error::LeaseNotFound)) => self.end(Ending::SessionExpired, cx),
-            (_, _, Some(error)) => self.end(Ending::Refused(error), cx),
-            (Phase::Enqueuing, Ok(Response::Txn(txn)), _) => self.take_enqueued(txn, cx),
-            (Phase::Searching, Ok(Response::Range(ahead)), _) => self.take_search(ahead, cx),
-            (Phase::Checking, Ok(Response::Range(own)), _) => match own.kvs.first() {
-                Some(kv) if Some(kv.create_revision) == self.revision => self.acquire_if_alive(cx),
-                Some(_) | None => self.end(Ending::KeyLost, cx),
-            },
-            _ => self.try_again(cx),
+        match (&self.phase, result, result.err().and_then(Failure::permanent_error)) {
+            (ContenderPhase::Releasing, ..) => self.session.close(cx),
+            (ContenderPhase::Holding | ContenderPhase::Writing { .. }, ..) => {
+                self.on_proclaimed(result, cx)
+            }
+            (_, _, Some(mvcc::Error::LeaseNotFound)) => self.end(EndReason::SessionExpired, cx),
+            (_, _, Some(error)) => self.end(EndReason::Refused(error), cx),
+            (ContenderPhase::Enqueuing, Ok(Response::Txn(txn)), _) => self.on_enqueued(txn, cx),
+            (ContenderPhase::FindingPredecessor, Ok(Response::Range(predecessor)), _) => {
+                self.on_predecessor(predecessor, cx)
+            }
+            (ContenderPhase::Checking, Ok(Response::Range(own_key)), _) => {
+                match own_key.kvs.first() {
+                    Some(kv) if Some(kv.create_revision) == self.revision => {
+                        self.acquire_if_alive(cx)
+                    }
+                    Some(_) | None => self.end(EndReason::KeyLost, cx),
+                }
+            }
+            _ => self.retry(cx),
         }
     }
 
     /// Retries the current step. All steps before acquisition are idempotent.
-    fn try_again(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn retry(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         match self.revision {
-            Some(revision) => self.search(revision, cx),
+            Some(revision) => self.find_predecessor(revision, cx),
             None => self.enqueue(cx),
         }
     }
@@ -179,25 +193,25 @@ impl Contender {
     /// Creates the key unless it exists, and reads the holder in the same transaction.
     fn enqueue(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         let put =
-            Put { lease: self.lease(), ..Put::new(self.key.clone(), self.contest.value.clone()) };
-        let own = Op::Range(Range::new(KeyRange::key(self.key.clone())));
-        let (mut success, mut failure) = (vec![Op::Put(put)], vec![own]);
+            Put { lease: self.lease(), ..Put::new(self.key.clone(), self.request.value.clone()) };
+        let own_key = Op::Range(Range::new(KeyRange::key(self.key.clone())));
+        let (mut success, mut failure) = (vec![Op::Put(put)], vec![own_key]);
         if cx.app().form == Form::Queue {
-            let holder = Op::Range(Range::first_created(Form::Queue.keys(&self.contest.name)));
+            let holder = Op::Range(Range::first_created(Form::Queue.keys(&self.request.name)));
             success.push(holder.clone());
             failure.push(holder);
         }
         let compare = vec![Compare::created_at(self.key.clone(), 0)];
-        self.phase = Phase::Enqueuing;
+        self.phase = ContenderPhase::Enqueuing;
         self.call = Some(cx.call(Request::Txn(Txn { compare, success, failure })));
     }
 
-    fn take_enqueued(&mut self, txn: &TxnResponse, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn on_enqueued(&mut self, txn: &TxnResponse, cx: &mut Context<'_, impl Effects<Node>>) {
         let revision = match first_key(txn, 0) {
             None => txn.revision,
             // An earlier attempt took effect, though its reply was lost.
-            Some(own) if own.lease == self.lease() || cx.app().form == Form::Queue => {
-                own.create_revision
+            Some(own_key) if own_key.lease == self.lease() || cx.app().form == Form::Queue => {
+                own_key.create_revision
             }
             Some(other) => return self.wait_for(other.key.clone(), txn.revision, cx),
         };
@@ -206,50 +220,64 @@ impl Contender {
             return self.acquire_if_alive(cx);
         }
         cx.note(AppNote::Enqueued { key: self.key.clone(), revision });
-        self.search(revision, cx);
+        self.find_predecessor(revision, cx);
     }
 
     /// Finds the immediate predecessor. Watching only that key wakes one waiter per deletion.
-    fn search(&mut self, own: Revision, cx: &mut Context<'_, impl Effects<Node>>) {
-        let mut ahead = Range::last_created(Form::Queue.keys(&self.contest.name), own - 1);
-        if cx.has(Flaw::Herd) {
-            ahead.sort_order = Some(mvcc::SortOrder::Ascend);
+    fn find_predecessor(&mut self, own_key: Revision, cx: &mut Context<'_, impl Effects<Node>>) {
+        let mut predecessor =
+            Range::last_created(Form::Queue.keys(&self.request.name), own_key - 1);
+        if cx.has_bug(Bug::Herd) {
+            predecessor.sort_order = Some(mvcc::SortOrder::Ascend);
         }
-        self.phase = Phase::Searching;
-        self.call = Some(cx.call(Request::Range(ahead)));
+        self.phase = ContenderPhase::FindingPredecessor;
+        self.call = Some(cx.call(Request::Range(predecessor)));
     }
 
-    fn take_search(&mut self, ahead: &RangeResponse, cx: &mut Context<'_, impl Effects<Node>>) {
-        if let Some(kv) = ahead.kvs.first() {
-            self.wait_for(kv.key.clone(), ahead.revision, cx);
-        } else if cx.has(Flaw::NoRecheck) {
+    fn on_predecessor(
+        &mut self,
+        predecessor: &RangeResponse,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) {
+        if let Some(kv) = predecessor.kvs.first() {
+            self.wait_for(kv.key.clone(), predecessor.revision, cx);
+        } else if cx.has_bug(Bug::NoRecheck) {
             self.acquire(cx);
         } else {
             cx.note(AppNote::Checking { key: self.key.clone() });
-            self.phase = Phase::Checking;
+            self.phase = ContenderPhase::Checking;
             self.call = Some(cx.call(Request::Range(Range::new(KeyRange::key(self.key.clone())))));
         }
     }
 
     /// Waits for the deletion of a key that existed at `revision`. Watching from the next revision
     /// cannot miss the deletion.
-    fn wait_for(&mut self, key: Bytes, seen: Revision, cx: &mut Context<'_, impl Effects<Node>>) {
-        let start = if cx.has(Flaw::WatchFromNow) { 0 } else { seen + 1 };
+    fn wait_for(
+        &mut self,
+        key: Bytes,
+        revision: Revision,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) {
+        let start = if cx.has_bug(Bug::WatchFromNow) { 0 } else { revision + 1 };
         cx.note(AppNote::Waiting { key: key.clone(), start });
         self.watch = Some(cx.watch(KeyRange::key(key.clone()), start));
-        self.phase = Phase::Waiting(key);
+        self.phase = ContenderPhase::Waiting(key);
     }
 
-    fn take_news(&mut self, news: &WatchResponse, cx: &mut Context<'_, impl Effects<Node>>) {
-        if let WatchResponse::Events(events) = news
+    fn on_watch_response(
+        &mut self,
+        response: &WatchResponse,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) {
+        if let WatchResponse::Events(events) = response
             && let Some(delete) = events.iter().find(|event| event.kind == EventKind::Delete)
         {
             cx.note(AppNote::Woken { key: delete.kv.key.clone(), revision: delete.revision() });
-        } else if !matches!(news, WatchResponse::Compacted(_)) {
+        } else if !matches!(response, WatchResponse::Compacted(_)) {
             return;
         }
         self.stop_watching(cx);
-        self.try_again(cx);
+        self.retry(cx);
     }
 
     fn stop_watching(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
@@ -260,14 +288,14 @@ impl Contender {
 
     fn acquire_if_alive(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         match self.session.is_lost() {
-            true => self.end(Ending::SessionExpired, cx),
+            true => self.end(EndReason::SessionExpired, cx),
             false => self.acquire(cx),
         }
     }
 }
 
 /// The first key returned by the operation at `index`.
-fn first_key(txn: &TxnResponse, place: usize) -> Option<&KeyValue> {
-    let OpResponse::Range(range) = txn.responses.get(place)? else { return None };
+fn first_key(txn: &TxnResponse, index: usize) -> Option<&KeyValue> {
+    let OpResponse::Range(range) = txn.responses.get(index)? else { return None };
     range.kvs.first()
 }

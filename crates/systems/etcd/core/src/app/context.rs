@@ -8,13 +8,13 @@ use protocol::{Effects, Micros, NodeId, Span};
 use super::{AppConfig, AppNote, AppTimer, Milestone};
 use crate::api::{Failure, Request, Response, Watch, WatchResponse};
 use crate::client::{CallId, ClientCommand, ClientOutput};
-use crate::config::{Config, Flaw};
+use crate::config::{Bug, Config};
 use crate::node::{Node, Note, Output, Timer};
 
 /// An internal message between parts of the application, handled within the same step.
 pub(super) enum Signal {
     Command(ClientCommand),
-    Milestone(Milestone),
+    Contender(Milestone),
     /// The election observer found a new leader or value at this revision.
     Leader(Revision, KeyValue),
 }
@@ -24,7 +24,7 @@ pub(super) struct Context<'a, E> {
     pub(super) id: NodeId,
     pub(super) now: Micros,
     pub(super) out: &'a mut E,
-    calls: u64,
+    last_call_id: u64,
     signals: VecDeque<Signal>,
 }
 
@@ -33,27 +33,27 @@ impl<'a, E: Effects<Node>> Context<'a, E> {
         config: &'a Config,
         id: NodeId,
         now: Micros,
-        calls: u64,
+        last_call_id: u64,
         out: &'a mut E,
     ) -> Self {
-        Self { config, id, now, out, calls, signals: VecDeque::new() }
+        Self { config, id, now, out, last_call_id, signals: VecDeque::new() }
     }
 
     pub(super) const fn app(&self) -> &'a AppConfig {
         &self.config.app
     }
 
-    pub(super) fn has(&self, flaw: Flaw) -> bool {
-        self.config.client.has(flaw)
+    pub(super) fn has_bug(&self, bug: Bug) -> bool {
+        self.config.client.has_bug(bug)
     }
 
     /// The client's name: `c1`.
     pub(super) fn name(&self) -> Bytes {
-        format!("c{}", self.config.client_place(self.id) + 1).into()
+        format!("c{}", self.config.client_index(self.id) + 1).into()
     }
 
-    pub(super) const fn calls(&self) -> u64 {
-        self.calls
+    pub(super) const fn last_call_id(&self) -> u64 {
+        self.last_call_id
     }
 
     pub(super) fn next_signal(&mut self) -> Option<Signal> {
@@ -68,9 +68,9 @@ impl<'a, E: Effects<Node>> Context<'a, E> {
         self.signal(Signal::Command(command));
     }
 
-    pub(super) fn milestone(&mut self, milestone: Milestone) {
-        self.out.output(Output::Contender(milestone.clone()));
-        self.signal(Signal::Milestone(milestone));
+    pub(super) fn emit(&mut self, emit: Milestone) {
+        self.out.output(Output::Contender(emit.clone()));
+        self.signal(Signal::Contender(emit));
     }
 
     pub(super) fn note(&mut self, note: AppNote) {
@@ -108,14 +108,14 @@ impl<'a, E: Effects<Node>> Context<'a, E> {
     }
 
     const fn next_id(&mut self) -> CallId {
-        self.calls += 1;
-        CallId(self.calls)
+        self.last_call_id += 1;
+        CallId(self.last_call_id)
     }
 }
 
 impl ClientOutput {
     /// If this output completes the call in `awaited`, clears it and returns the store's result.
-    pub(super) fn ends(
+    pub(super) fn take_result(
         &self,
         awaited: &mut Option<CallId>,
     ) -> Option<Result<&mvcc::Response, Failure>> {
@@ -129,7 +129,7 @@ impl ClientOutput {
     }
 
     /// The watch response, if this output belongs to `watch`.
-    pub(super) fn news_of(&self, watch: Option<CallId>) -> Option<&WatchResponse> {
+    pub(super) fn watch_response(&self, watch: Option<CallId>) -> Option<&WatchResponse> {
         let Self::Watched { id, response } = self else { return None };
         (Some(*id) == watch).then_some(response)
     }
@@ -137,7 +137,7 @@ impl ClientOutput {
 
 impl Failure {
     /// The error, if it is permanent, so that retrying cannot help.
-    pub(super) const fn refusal(self) -> Option<mvcc::Error> {
+    pub(super) const fn permanent_error(self) -> Option<mvcc::Error> {
         use mvcc::Error::{EmptyKey, LeaseNotFound, LeaseTtlTooLarge};
         match self {
             Self::Etcd(error @ (EmptyKey | LeaseNotFound | LeaseTtlTooLarge)) => Some(error),

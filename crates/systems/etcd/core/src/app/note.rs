@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use etcdctl::Printed;
+use etcdctl::CommandOutput;
 use mvcc::{Bytes, KeyValue, LeaseId, Revision};
 use protocol::{Canonical, Digest};
 
-use super::{Line, Purpose};
+use super::{ConsoleLine, Primitive};
 
 /// Why an attempt to acquire or hold a lock or the leadership ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Ending {
+pub enum EndReason {
     /// The client released the lock, resigned, or stopped waiting.
     Released,
     /// The session lease was revoked, or no renewal succeeded for a whole TTL.
@@ -40,7 +40,7 @@ pub enum Milestone {
         revision: Revision,
     },
     /// The attempt ended, whether or not the client was the holder.
-    Ended(Ending),
+    Ended(EndReason),
 }
 
 impl Canonical for Milestone {
@@ -48,13 +48,13 @@ impl Canonical for Milestone {
         match self {
             Self::Requested => digest.word(0),
             Self::Acquired { key, revision } => digest.variant(1, &(key, revision)),
-            Self::Ended(Ending::Released) => digest.word(2),
-            Self::Ended(Ending::SessionExpired) => digest.word(3),
-            Self::Ended(Ending::KeyLost) => digest.word(4),
-            Self::Ended(Ending::Fenced) => digest.word(5),
-            Self::Ended(Ending::WriteTimedOut) => digest.word(6),
-            Self::Ended(Ending::ReportFailed) => digest.word(7),
-            Self::Ended(Ending::Refused(error)) => digest.variant(8, error),
+            Self::Ended(EndReason::Released) => digest.word(2),
+            Self::Ended(EndReason::SessionExpired) => digest.word(3),
+            Self::Ended(EndReason::KeyLost) => digest.word(4),
+            Self::Ended(EndReason::Fenced) => digest.word(5),
+            Self::Ended(EndReason::WriteTimedOut) => digest.word(6),
+            Self::Ended(EndReason::ReportFailed) => digest.word(7),
+            Self::Ended(EndReason::Refused(error)) => digest.variant(8, error),
         }
     }
 }
@@ -64,7 +64,7 @@ impl Canonical for Milestone {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AppNote {
     /// The client started to contend for the named lock or election.
-    Contending { purpose: Purpose, name: Bytes },
+    Contending { primitive: Primitive, name: Bytes },
     /// A session lease was granted with this TTL in seconds, and is being kept alive.
     SessionOpened { lease: LeaseId, ttl: u64 },
     /// The contender created its key at this revision, and has a predecessor.
@@ -77,15 +77,15 @@ pub enum AppNote {
     /// The contender has no predecessor left, and checks that its own key still exists.
     Checking { key: Bytes },
     /// The contender became the holder, with the key created at this revision.
-    Acquired { purpose: Purpose, key: Bytes, revision: Revision },
+    Acquired { primitive: Primitive, key: Bytes, revision: Revision },
     /// The holder wrote this value to its key, with or without its lease.
     Proclaimed { key: Bytes, value: Bytes, is_leased: bool },
     /// The holder sent a write with this fencing token to the storage node.
     Writing { fence: Revision },
     /// The attempt to acquire or hold ended.
-    Ended { purpose: Purpose, ending: Ending, was_holder: bool },
+    Ended { primitive: Primitive, reason: EndReason, was_holder: bool },
     /// The observer saw a new leader or value; `None` if there is no leader.
-    Observed(Option<KeyValue>),
+    LeaderObserved(Option<KeyValue>),
     /// The client's key was written to the service directory.
     Registered { key: Bytes, lease: LeaseId },
     /// The client deregisters by revoking its lease.
@@ -95,11 +95,11 @@ pub enum AppNote {
     /// A key was added to the cache, or its value changed.
     Discovered { key: Bytes, value: Bytes },
     /// A key was removed from the cache.
-    Forgotten { key: Bytes },
+    Removed { key: Bytes },
     /// The client started this pod, because the cached key assigns the pod to it.
-    Started { key: Bytes },
+    PodStarted { key: Bytes },
     /// The client stopped this pod.
-    Stopped { key: Bytes },
+    PodStopped { key: Bytes },
     /// A console command printed this output.
-    Printed { line: Rc<Line>, output: Printed },
+    Printed { line: Rc<ConsoleLine>, output: CommandOutput },
 }

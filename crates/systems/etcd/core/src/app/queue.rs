@@ -3,15 +3,17 @@
 use protocol::Effects;
 
 use super::context::{Context, Signal};
-use super::{Action, App, Exchange};
+use super::{Action, App, ConsoleJob};
 use crate::node::Node;
 
 const QUEUE_MAX: usize = 32;
 
 impl App {
-    pub(super) fn queue_refusal(&self, action: &Action) -> Option<&'static str> {
+    pub(super) fn queue_rejection_reason(&self, action: &Action) -> Option<&'static str> {
         let is_full = self.queue.len() == QUEUE_MAX;
-        is_full.then_some("cannot queue more than 32 commands").or_else(|| self.refusal(action))
+        is_full
+            .then_some("cannot queue more than 32 commands")
+            .or_else(|| self.rejection_reason(action))
     }
 
     /// Runs queued commands that are ready, until one produces a signal.
@@ -21,11 +23,12 @@ impl App {
     ) -> Option<Signal> {
         loop {
             let next = self.queue.front()?;
-            if self.console().any(Exchange::awaits_reply) || self.refusal(next).is_some() {
+            if self.console().any(ConsoleJob::awaits_reply) || self.rejection_reason(next).is_some()
+            {
                 return None;
             }
             let action = Action::clone(&*self.queue.pop_front()?);
-            self.act(action, cx);
+            self.execute(action, cx);
             if let Some(signal) = cx.next_signal() {
                 return Some(signal);
             }

@@ -5,7 +5,7 @@ use protocol::Effects;
 
 use super::AppNote;
 use super::context::Context;
-use super::session::{Change, Session};
+use super::session::{Session, SessionEvent};
 use crate::client::{CallId, ClientOutput};
 use crate::node::Node;
 
@@ -42,18 +42,23 @@ impl Registration {
         self.session.close(cx);
     }
 
-    pub(super) fn take(&mut self, output: &ClientOutput, cx: &mut Context<'_, impl Effects<Node>>) {
-        match self.session.take(output, cx) {
-            Some(Change::Opened(lease)) => self.write(lease, cx),
-            Some(Change::Lost) => self.start_again(cx),
-            Some(Change::Refused(_)) | None => {}
+    pub(super) fn on_output(
+        &mut self,
+        output: &ClientOutput,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) {
+        match self.session.on_output(output, cx) {
+            Some(SessionEvent::Opened(lease)) => self.write(lease, cx),
+            Some(SessionEvent::Lost) => self.reregister(cx),
+            Some(SessionEvent::Refused(_)) | None => {}
         }
-        let (Some(result), Some(lease)) = (output.ends(&mut self.put), self.session.lease()) else {
+        let (Some(result), Some(lease)) = (output.take_result(&mut self.put), self.session.lease())
+        else {
             return;
         };
         match result {
             Ok(_) => cx.note(AppNote::Registered { key: self.key.clone(), lease }),
-            Err(failure) if failure.refusal().is_some() => self.start_again(cx),
+            Err(failure) if failure.permanent_error().is_some() => self.reregister(cx),
             Err(_) => self.write(lease, cx),
         }
     }
@@ -64,7 +69,7 @@ impl Registration {
     }
 
     /// The old lease is left to expire. If the key still exists, the new put takes it over.
-    fn start_again(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn reregister(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
         *self = Self::start(self.key.clone(), self.value.clone(), cx);
     }
 }

@@ -17,7 +17,7 @@ pub(super) struct Session {
     is_lost: bool,
 }
 
-pub(super) enum Change {
+pub(super) enum SessionEvent {
     Opened(LeaseId),
     Refused(mvcc::Error),
     Lost,
@@ -37,23 +37,25 @@ impl Session {
         self.is_lost
     }
 
-    pub(super) fn take(
+    pub(super) fn on_output(
         &mut self,
         output: &ClientOutput,
         cx: &mut Context<'_, impl Effects<Node>>,
-    ) -> Option<Change> {
+    ) -> Option<SessionEvent> {
         if self.lease.is_some_and(|lease| *output == ClientOutput::LeaseLost(lease)) {
             self.is_lost = true;
-            return Some(Change::Lost);
+            return Some(SessionEvent::Lost);
         }
-        match output.ends(&mut self.grant)? {
+        match output.take_result(&mut self.grant)? {
             Ok(&mvcc::Response::LeaseGrant { id: lease, ttl, .. }) => {
                 self.lease = Some(lease);
                 cx.note(AppNote::SessionOpened { lease, ttl });
                 cx.command(ClientCommand::KeepAlive { lease, ttl });
-                Some(Change::Opened(lease))
+                Some(SessionEvent::Opened(lease))
             }
-            Err(failure) if failure.refusal().is_some() => failure.refusal().map(Change::Refused),
+            Err(failure) if failure.permanent_error().is_some() => {
+                failure.permanent_error().map(SessionEvent::Refused)
+            }
             // A lease whose grant was not confirmed has no keys, and expires by itself.
             Ok(_) | Err(_) => {
                 *self = Self::open(self.ttl, cx);

@@ -10,7 +10,7 @@ use crate::api::{Failure, Reply, Request};
 use crate::message::{Message, Serial};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct OpenCall {
+pub(super) struct PendingCall {
     call: Call,
     /// Whether the application chose the member. Such a call is never retried.
     is_pinned: bool,
@@ -22,7 +22,7 @@ pub(super) struct OpenCall {
     retry_at: Option<Micros>,
 }
 
-impl OpenCall {
+impl PendingCall {
     fn send(&mut self, member: NodeId, out: &mut impl Effects<Client>) {
         self.member = Some(member);
         out.note(ClientNote::Sent { call: self.call.clone(), member, is_retry: self.is_retry });
@@ -31,20 +31,20 @@ impl OpenCall {
     }
 
     fn may_retry(&self, failure: Failure) -> bool {
-        let was_refused = matches!(failure, Failure::Etcd(error) if is_refusal(error));
-        !self.is_pinned && (was_refused || self.call.request.is_repeatable())
+        let was_rejected = matches!(failure, Failure::Etcd(error) if is_rejection(error));
+        !self.is_pinned && (was_rejected || self.call.request.is_idempotent())
     }
 }
 
 /// Whether the member rejected the request without effect, so another member may serve it.
-const fn is_refusal(error: Error) -> bool {
+const fn is_rejection(error: Error) -> bool {
     matches!(error, Error::NoLeader | Error::NotLeader | Error::NotSupportedForLearner)
 }
 
 impl Client {
     /// The pending calls, oldest first, each with the member of its current attempt.
     pub fn calls(&self) -> impl Iterator<Item = (&Call, Option<NodeId>)> {
-        self.calls.iter().map(|open| (&open.call, open.member))
+        self.calls.iter().map(|pending| (&pending.call, pending.member))
     }
 
     pub(super) fn call(
@@ -57,7 +57,7 @@ impl Client {
     ) {
         let call = Call { id, serial: self.next_serial(), request: Rc::new(request) };
         out.output(ClientOutput::Invoked(call.clone()));
-        let mut open = OpenCall {
+        let mut pending = PendingCall {
             call,
             is_pinned: to.is_some(),
             is_retry: false,
@@ -66,25 +66,26 @@ impl Client {
             retry_at: None,
         };
         if let Some(member) = to {
-            open.send(member, out);
+            pending.send(member, out);
         }
-        self.calls.push(open);
+        self.calls.push(pending);
     }
 
     pub(super) fn has_unsent_call(&self) -> bool {
-        self.calls.iter().any(|open| open.member.is_none())
+        self.calls.iter().any(|pending| pending.member.is_none())
     }
 
     pub(super) fn send_calls(&mut self, now: Micros, to: NodeId, out: &mut impl Effects<Self>) {
         // Retry early enough for every lease to survive one lost attempt.
         let limit = self.renewal_intervals().fold(self.config.failover_after, Micros::min);
-        for open in self.calls.iter_mut().filter(|open| open.member.is_none()) {
-            open.retry_at = open.call.request.is_repeatable().then_some(Micros(now.0 + limit.0));
-            open.send(to, out);
+        for pending in self.calls.iter_mut().filter(|pending| pending.member.is_none()) {
+            pending.retry_at =
+                pending.call.request.is_idempotent().then_some(Micros(now.0 + limit.0));
+            pending.send(to, out);
         }
     }
 
-    pub(super) fn take_reply(
+    pub(super) fn on_reply(
         &mut self,
         now: Micros,
         from: NodeId,
@@ -92,87 +93,94 @@ impl Client {
         result: Result<Rc<Reply>, Error>,
         out: &mut impl Effects<Self>,
     ) {
-        let is_awaited = |open: &OpenCall| open.call.serial == serial && open.member == Some(from);
-        let Some(place) = self.calls.iter().position(is_awaited) else { return };
+        let is_awaited =
+            |pending: &PendingCall| pending.call.serial == serial && pending.member == Some(from);
+        let Some(index) = self.calls.iter().position(is_awaited) else { return };
         match result.map_err(Failure::Etcd) {
             Err(failure @ Failure::Etcd(error))
-                if is_refusal(error)
+                if is_rejection(error)
                     || failure.is_indeterminate()
                     || error == Error::LeaderChanged =>
             {
-                self.fail_attempt(now, place, failure, out);
+                self.fail_attempt(now, index, failure, out);
             }
             result => {
-                self.connection.succeeded();
-                self.complete(now, place, result, out);
+                self.connection.reset_backoff();
+                self.complete(now, index, result, out);
             }
         }
     }
 
     /// Handles a broken connection.
-    pub(super) fn lose_calls(&mut self, now: Micros, peer: NodeId, out: &mut impl Effects<Self>) {
-        while let Some(place) = self.calls.iter().position(|open| open.member == Some(peer)) {
-            self.fail_attempt(now, place, Failure::Unavailable, out);
+    pub(super) fn fail_calls_to(
+        &mut self,
+        now: Micros,
+        peer: NodeId,
+        out: &mut impl Effects<Self>,
+    ) {
+        while let Some(index) = self.calls.iter().position(|pending| pending.member == Some(peer)) {
+            self.fail_attempt(now, index, Failure::Unavailable, out);
         }
     }
 
     pub(super) fn set_call_timer(&mut self, now: Micros, out: &mut impl Effects<Self>) {
-        let deadlines = self.calls.iter().flat_map(|open| [Some(open.deadline), open.retry_at]);
+        let deadlines =
+            self.calls.iter().flat_map(|pending| [Some(pending.deadline), pending.retry_at]);
         self.timeout.set(ClientTimer::Call, now, deadlines.flatten(), out);
     }
 
     pub(super) fn time_out_calls(&mut self, now: Micros, out: &mut impl Effects<Self>) {
-        let due = self.timeout.ring(now);
-        while let Some(place) = self.calls.iter().position(|open| open.deadline <= due) {
-            self.leave_member(place, Failure::DeadlineExceeded, out);
-            self.complete(now, place, Err(Failure::DeadlineExceeded), out);
+        let due = self.timeout.fire(now);
+        while let Some(index) = self.calls.iter().position(|pending| pending.deadline <= due) {
+            self.fail_over_call(index, Failure::DeadlineExceeded, out);
+            self.complete(now, index, Err(Failure::DeadlineExceeded), out);
         }
-        let is_late = |open: &OpenCall| open.retry_at.is_some_and(|at| at <= due);
-        while let Some(place) = self.calls.iter().position(is_late) {
-            self.fail_attempt(now, place, Failure::DeadlineExceeded, out);
+        let is_late = |pending: &PendingCall| pending.retry_at.is_some_and(|at| at <= due);
+        while let Some(index) = self.calls.iter().position(is_late) {
+            self.fail_attempt(now, index, Failure::DeadlineExceeded, out);
         }
     }
 
-    fn leave_member(&mut self, place: usize, why: Failure, out: &mut impl Effects<Self>) {
-        if let OpenCall { member: Some(member), is_pinned: false, .. } = self.calls[place] {
-            self.fail_over(member, why, out);
+    fn fail_over_call(&mut self, index: usize, reason: Failure, out: &mut impl Effects<Self>) {
+        if let PendingCall { member: Some(member), is_pinned: false, .. } = self.calls[index] {
+            self.fail_over(member, reason, out);
         }
     }
 
     fn fail_attempt(
         &mut self,
         now: Micros,
-        place: usize,
-        why: Failure,
+        index: usize,
+        reason: Failure,
         out: &mut impl Effects<Self>,
     ) {
-        if why != Failure::Etcd(Error::LeaderChanged) {
-            self.leave_member(place, why, out);
+        if reason != Failure::Etcd(Error::LeaderChanged) {
+            self.fail_over_call(index, reason, out);
         }
-        let open = &mut self.calls[place];
-        if open.may_retry(why) {
-            (open.member, open.retry_at, open.is_retry) = (None, None, true);
+        let pending = &mut self.calls[index];
+        if pending.may_retry(reason) {
+            (pending.member, pending.retry_at, pending.is_retry) = (None, None, true);
         } else {
-            self.complete(now, place, Err(why), out);
+            self.complete(now, index, Err(reason), out);
         }
     }
 
     fn complete(
         &mut self,
         now: Micros,
-        place: usize,
+        index: usize,
         result: Result<Rc<Reply>, Failure>,
         out: &mut impl Effects<Self>,
     ) {
-        let call = self.calls.remove(place).call;
+        let call = self.calls.remove(index).call;
         out.note(ClientNote::Completed { call: call.clone(), result: result.clone() });
         let (id, request, reply) = (call.id, Rc::clone(&call.request), result.clone().ok());
         out.output(ClientOutput::Completed { call, result });
         if id == CallId::WORKLOAD {
-            self.memory.learn(&request, reply.as_deref());
+            self.workload.record(&request, reply.as_deref());
             self.think(out);
         } else if let (CallId::KEEP_ALIVE, Request::LeaseKeepAlive(lease)) = (id, &*request) {
-            self.take_renewal(now, *lease, reply.as_deref(), out);
+            self.on_renewal(now, *lease, reply.as_deref(), out);
         }
     }
 }

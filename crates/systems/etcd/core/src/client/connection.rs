@@ -15,13 +15,13 @@ const DOUBLINGS_MAX: u8 = 5;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Connection {
     endpoint: NodeId,
-    state: State,
+    state: ConnectionState,
     /// The failovers since the last success, up to [`DOUBLINGS_MAX`].
     failures: u8,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum State {
+enum ConnectionState {
     Idle,
     Connecting,
     Ready,
@@ -29,11 +29,11 @@ enum State {
 }
 
 impl Connection {
-    pub(super) const fn to(endpoint: NodeId) -> Self {
-        Self { endpoint, state: State::Idle, failures: 0 }
+    pub(super) const fn new(endpoint: NodeId) -> Self {
+        Self { endpoint, state: ConnectionState::Idle, failures: 0 }
     }
 
-    pub(super) const fn succeeded(&mut self) {
+    pub(super) const fn reset_backoff(&mut self) {
         self.failures = 0;
     }
 }
@@ -46,51 +46,58 @@ impl Client {
 
     /// Whether that member has accepted the connection.
     pub fn is_connected(&self) -> bool {
-        self.connection.state == State::Ready
+        self.connection.state == ConnectionState::Ready
     }
 
     /// The endpoint, if it is connected. Dials if the connection is idle.
     pub(super) fn ready_endpoint(&mut self, out: &mut impl Effects<Self>) -> Option<NodeId> {
-        if self.connection.state == State::Idle {
+        if self.connection.state == ConnectionState::Idle {
             self.dial(out);
         }
         self.is_connected().then_some(self.endpoint())
     }
 
     pub(super) fn dial(&mut self, out: &mut impl Effects<Self>) {
-        self.connection.state = State::Connecting;
+        self.connection.state = ConnectionState::Connecting;
         out.send_at_once(self.endpoint(), Message::Connect);
         out.set_timer(ClientTimer::Connect, Span::exactly(self.config.failover_after));
     }
 
-    pub(super) fn connected(&mut self, member: NodeId, out: &mut impl Effects<Self>) {
-        if member == self.endpoint() && self.connection.state == State::Connecting {
-            self.connection.state = State::Ready;
+    pub(super) fn on_connected(&mut self, member: NodeId, out: &mut impl Effects<Self>) {
+        if member == self.endpoint() && self.connection.state == ConnectionState::Connecting {
+            self.connection.state = ConnectionState::Ready;
             out.cancel_timer(ClientTimer::Connect);
         }
     }
 
-    pub(super) fn connect_timer(&mut self, out: &mut impl Effects<Self>) {
+    pub(super) fn on_connect_timer(&mut self, out: &mut impl Effects<Self>) {
         match self.connection.state {
-            State::Connecting => self.fail_over(self.endpoint(), Failure::DeadlineExceeded, out),
-            State::Backoff => self.connection.state = State::Idle,
-            State::Idle | State::Ready => {}
+            ConnectionState::Connecting => {
+                self.fail_over(self.endpoint(), Failure::DeadlineExceeded, out)
+            }
+            ConnectionState::Backoff => self.connection.state = ConnectionState::Idle,
+            ConnectionState::Idle | ConnectionState::Ready => {}
         }
     }
 
     /// Fails over to the next endpoint, unless the client has already left `from`.
-    pub(super) fn fail_over(&mut self, from: NodeId, why: Failure, out: &mut impl Effects<Self>) {
+    pub(super) fn fail_over(
+        &mut self,
+        from: NodeId,
+        reason: Failure,
+        out: &mut impl Effects<Self>,
+    ) {
         let Connection { endpoint, state, failures } = self.connection;
-        if from != endpoint || matches!(state, State::Idle | State::Backoff) {
+        if from != endpoint || matches!(state, ConnectionState::Idle | ConnectionState::Backoff) {
             return;
         }
         let endpoints = &self.config.endpoints;
         let mut later = endpoints.iter().skip_while(|endpoint| **endpoint != from);
         let to = *later.nth(1).unwrap_or(&endpoints[0]);
-        out.note(ClientNote::FailedOver { from, to, why });
+        out.note(ClientNote::FailedOver { from, to, reason });
         let backoff = Micros((self.config.failover_after.0 / 64) << failures);
         out.set_timer(ClientTimer::Connect, Span::exactly(backoff));
         let failures = DOUBLINGS_MAX.min(failures + 1);
-        self.connection = Connection { endpoint: to, state: State::Backoff, failures };
+        self.connection = Connection { endpoint: to, state: ConnectionState::Backoff, failures };
     }
 }

@@ -5,7 +5,7 @@ use protocol::{Effects, NodeId};
 
 use super::{CallId, Client, ClientNote, ClientOutput};
 use crate::api::{Failure, Watch, WatchResponse};
-use crate::config::Flaw;
+use crate::config::Bug;
 use crate::message::{Message, Serial};
 
 /// A watch of a client.
@@ -55,17 +55,17 @@ impl Client {
     }
 
     pub(super) fn bind_watches(&mut self, member: NodeId, out: &mut impl Effects<Self>) {
-        while let Some(place) = self.watches.iter().position(|open| open.stream.is_none()) {
-            self.bind(place, member, out);
+        while let Some(index) = self.watches.iter().position(|open| open.stream.is_none()) {
+            self.bind(index, member, out);
         }
     }
 
-    fn bind(&mut self, place: usize, member: NodeId, out: &mut impl Effects<Self>) {
+    fn bind(&mut self, index: usize, member: NodeId, out: &mut impl Effects<Self>) {
         let serial = self.next_serial();
-        let open = &mut self.watches[place];
+        let open = &mut self.watches[index];
         open.stream = Some((member, serial));
         let (mut watch, is_resumed) = (open.watch.clone(), open.is_created);
-        if is_resumed && self.config.has(Flaw::ResumeFromNow) {
+        if is_resumed && self.config.has_bug(Bug::ResumeFromNow) {
             watch.start = 0;
         }
         let (keys, start) = (watch.keys.clone(), watch.start);
@@ -74,26 +74,26 @@ impl Client {
     }
 
     /// Handles a broken connection.
-    pub(super) fn lose_watches(&mut self, peer: NodeId) {
+    pub(super) fn unbind_watches(&mut self, peer: NodeId) {
         for open in &mut self.watches {
             open.stream.take_if(|(member, _)| *member == peer);
         }
     }
 
-    pub(super) fn take_watched(
+    pub(super) fn on_watch_response(
         &mut self,
         serial: Serial,
         response: WatchResponse,
         out: &mut impl Effects<Self>,
     ) {
         let is_current = |open: &OpenWatch| open.stream.is_some_and(|(_, it)| it == serial);
-        let Some(place) = self.watches.iter().position(is_current) else { return };
-        let open = &mut self.watches[place];
+        let Some(index) = self.watches.iter().position(is_current) else { return };
+        let open = &mut self.watches[index];
         let id = open.id;
         out.note(ClientNote::Watched { keys: open.watch.keys.clone(), response: response.clone() });
         match &response {
             WatchResponse::Created(revision) => {
-                self.connection.succeeded();
+                self.connection.reset_backoff();
                 if std::mem::replace(&mut open.is_created, true) {
                     return;
                 }
@@ -105,7 +105,7 @@ impl Client {
                 open.watch.start = events.last().map_or(open.watch.start, |it| it.revision() + 1);
             }
             WatchResponse::Progress(revision) => open.watch.start = revision + 1,
-            WatchResponse::Compacted(_) => drop(self.watches.remove(place)),
+            WatchResponse::Compacted(_) => drop(self.watches.remove(index)),
             WatchResponse::Cancelled(error) => {
                 if let Some((member, _)) = open.stream.take() {
                     self.fail_over(member, Failure::Etcd(*error), out);

@@ -31,33 +31,33 @@ pub enum Mix {
     /// Puts, gets, deletes and compare-and-swap transactions on single keys.
     KeyValue,
     /// Also ranges, past revisions, leases, compactions and a watch.
-    Everything,
+    Mixed,
 }
 
 /// The state that the workload keeps from earlier replies.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Memory {
+pub(super) struct WorkloadState {
     revision: Revision,
     lease: Option<LeaseId>,
     /// The last put without a lease.
-    written: Option<Put>,
+    last_put: Option<Put>,
 }
 
-impl Memory {
-    pub(super) fn learn(&mut self, request: &Request, reply: Option<&Reply>) {
+impl WorkloadState {
+    pub(super) fn record(&mut self, request: &Request, reply: Option<&Reply>) {
         let Some(Reply { header, response }) = reply else { return };
         self.revision = header.revision;
         if let Response::Store(mvcc::Response::LeaseGrant { id, .. }) = response {
             self.lease = Some(*id);
         } else if let Request::Store(mvcc::Request::Put(put @ Put { lease: None, .. })) = request {
-            self.written = Some(put.clone());
+            self.last_put = Some(put.clone());
         }
     }
 
     /// One of six requests on a single key.
-    fn plain(&self, kind: u64, put: Put) -> mvcc::Request {
+    fn single_key_request(&self, kind: u64, put: Put) -> mvcc::Request {
         let keys = KeyRange::key(put.key.clone());
-        match (kind, &self.written) {
+        match (kind, &self.last_put) {
             (0 | 1, _) | (2, None) => mvcc::Request::Put(put),
             (2, Some(Put { key, value, .. })) => {
                 let (keys, target) = (KeyRange::key(key.clone()), Target::Value(value.clone()));
@@ -72,13 +72,13 @@ impl Memory {
         }
     }
 
-    /// One of the eight additional requests of [`Mix::Everything`].
-    fn other(&self, kind: u64, put: Put, past: Revision) -> Request {
+    /// One of the eight additional requests of [`Mix::Mixed`].
+    fn mixed_request(&self, kind: u64, put: Put, past_revision: Revision) -> Request {
         let all = Range::new(KeyRange::prefix("app/"));
         Request::Store(match (kind, self.lease) {
-            (0, _) => mvcc::Request::Range(Range { revision: past, ..all }),
+            (0, _) => mvcc::Request::Range(Range { revision: past_revision, ..all }),
             (1, _) => mvcc::Request::Range(Range { serializable: true, ..all }),
-            (2, _) => mvcc::Request::Compact(past),
+            (2, _) => mvcc::Request::Compact(past_revision),
             (3, _) => mvcc::Request::DeleteRange(DeleteRange::new(KeyRange::prefix("app/ttl/"))),
             (4 | 5, Some(lease)) => mvcc::Request::Put(put.with_lease(lease)),
             (6, Some(lease)) => return Request::LeaseKeepAlive(lease),
@@ -95,7 +95,7 @@ impl Client {
         }
     }
 
-    pub(super) fn work(&mut self, now: Micros, out: &mut impl Effects<Self>) {
+    pub(super) fn send_workload_request(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         let Some(Workload { mix, .. }) = self.config.workload else { return };
         let mut random = Digest::default();
         (self.id, self.serial, now).canonical(&mut random);
@@ -106,23 +106,25 @@ impl Client {
         let kind = below(match mix {
             Mix::Writes => 1,
             Mix::KeyValue => 6,
-            Mix::Everything => 15,
+            Mix::Mixed => 15,
         });
-        let (place, past) = (below(6), self.memory.revision.saturating_sub(below(4)));
+        let (key_index, past_revision) =
+            (below(6), self.workload.revision.saturating_sub(below(4)));
         // Values are unique within one incarnation of a client.
         let value = Bytes::from(format!("{}.{}", self.id.0, self.serial.number + 1));
         let put = |keys: &[&str]| {
-            let key = (0..).zip(keys).find(|(nth, _)| *nth == place % keys.len() as u64);
+            let key = (0..).zip(keys).find(|(nth, _)| *nth == key_index % keys.len() as u64);
             Put::new(*key.expect("there are some").1, value.clone())
         };
         let request = match kind {
-            0..6 => self.memory.plain(kind, put(&KEYS)).into(),
-            6..14 => self.memory.other(kind - 6, put(&LEASED_KEYS), past),
+            0..6 => self.workload.single_key_request(kind, put(&KEYS)).into(),
+            6..14 => self.workload.mixed_request(kind - 6, put(&LEASED_KEYS), past_revision),
             _ => {
                 let (prev_kv, require_leader, progress_notify) =
                     (below(2) == 0, below(2) == 0, below(2) == 0);
-                let keys = KeyRange::prefix(if place < 4 { "app/" } else { "app/ttl/" });
-                let watch = Watch { keys, start: past, prev_kv, require_leader, progress_notify };
+                let keys = KeyRange::prefix(if key_index < 4 { "app/" } else { "app/ttl/" });
+                let watch =
+                    Watch { keys, start: past_revision, prev_kv, require_leader, progress_notify };
                 self.watch(CallId::WORKLOAD, watch, None, out);
                 return self.think(out);
             }

@@ -5,7 +5,7 @@ use protocol::{Effects, Micros, NodeId};
 use raft::{Append, BadChange, Change, ChangeRefusal, Configuration, Position};
 
 use super::Member;
-use super::requests::{Progress, Stage};
+use super::requests::{RequestState, ServeResult};
 use crate::api::{MemberStatus, Request, Response};
 use crate::message::Message;
 
@@ -26,20 +26,22 @@ impl Member {
         now: Micros,
         request: &Request,
         out: &mut impl Effects<Self>,
-    ) -> Progress {
+    ) -> ServeResult {
         // A leader that is not yet primary may not have applied all leases and members.
         if !self.is_primary() {
-            return Progress::Waits(Stage::Queued);
+            return ServeResult::Pending(RequestState::Queued);
         }
         match *request {
             Request::LeaseKeepAlive(lease) => self.renew(now, lease, out),
             Request::LeaseTimeToLive(lease) => {
-                Progress::Done(Ok(Response::LeaseTimeToLive(self.time_to_live(now, lease))))
+                ServeResult::Done(Ok(Response::LeaseTimeToLive(self.time_to_live(now, lease))))
             }
-            Request::MemberAdd(node) => self.change(Change::Add(node), out),
-            Request::MemberAddLearner(node) => self.change(Change::AddLearner(node), out),
-            Request::MemberPromote(node) => self.change(Change::Promote(node), out),
-            Request::MemberRemove(node) => self.change(Change::Remove(node), out),
+            Request::MemberAdd(node) => self.change_membership(Change::Add(node), out),
+            Request::MemberAddLearner(node) => {
+                self.change_membership(Change::AddLearner(node), out)
+            }
+            Request::MemberPromote(node) => self.change_membership(Change::Promote(node), out),
+            Request::MemberRemove(node) => self.change_membership(Change::Remove(node), out),
             Request::MoveLeader(target) => self.move_leader(target, out),
             Request::Store(_) | Request::LeaseLeases | Request::MemberList | Request::Status => {
                 unreachable!("any member serves these")
@@ -47,27 +49,31 @@ impl Member {
         }
     }
 
-    fn move_leader(&mut self, target: NodeId, out: &mut impl Effects<Self>) -> Progress {
+    fn move_leader(&mut self, target: NodeId, out: &mut impl Effects<Self>) -> ServeResult {
         if !self.raft().configuration().is_voter(target) {
-            Progress::Done(Err(Error::BadLeaderTransferee))
+            ServeResult::Done(Err(Error::BadLeaderTransferee))
         } else if target == self.id() {
-            Progress::Done(Ok(Response::MoveLeader))
+            ServeResult::Done(Ok(Response::MoveLeader))
         } else {
             self.driver.call(out, |raft, out| raft.transfer(target, out));
-            Progress::Waits(Stage::Transferring(target))
+            ServeResult::Pending(RequestState::Transferring(target))
         }
     }
 
-    fn change(&mut self, change: Change, out: &mut impl Effects<Self>) -> Progress {
+    fn change_membership(
+        &mut self,
+        change_membership: Change,
+        out: &mut impl Effects<Self>,
+    ) -> ServeResult {
         let (latest, _) = self.raft().membership().latest();
         if self.applied() < latest || !self.can_append() {
-            return Progress::Waits(Stage::Queued);
+            return ServeResult::Pending(RequestState::Queued);
         }
-        if let Some(error) = self.objection(change) {
-            return Progress::Done(Err(error));
+        if let Some(error) = self.check_add(change_membership) {
+            return ServeResult::Done(Err(error));
         }
-        let error = match self.driver.call(out, |raft, out| raft.change(change, out)) {
-            Ok(at) => return Progress::Waits(Stage::Changing(at)),
+        let error = match self.driver.call(out, |raft, out| raft.change(change_membership, out)) {
+            Ok(at) => return ServeResult::Pending(RequestState::Changing(at)),
             Err(ChangeRefusal::LearnerBehind) => Error::LearnerNotReady,
             Err(ChangeRefusal::Bad(BadChange::NoMember)) => Error::MemberNotFound,
             Err(ChangeRefusal::Bad(BadChange::NoVoters)) => Error::NotEnoughStartedMembers,
@@ -80,11 +86,11 @@ impl Member {
                 | ChangeRefusal::Bad(BadChange::Joint),
             ) => Error::Unhealthy,
         };
-        Progress::Done(Err(error))
+        ServeResult::Done(Err(error))
     }
 
     /// The error for a change that adds an invalid member.
-    fn objection(&self, change: Change) -> Option<Error> {
+    fn check_add(&self, change: Change) -> Option<Error> {
         let (Change::Add(node) | Change::AddLearner(node)) = change else { return None };
         let configuration = self.raft().configuration();
         if !self.config.ids().contains(node) {
@@ -99,7 +105,7 @@ impl Member {
 
     /// Sends the commit of the entry at `at` to the members that it removes. Raft no longer
     /// replicates to them, so they would otherwise keep accepting clients.
-    pub(super) fn dismiss_removed(&self, at: Position, out: &mut impl Effects<Self>) {
+    pub(super) fn notify_removed(&self, at: Position, out: &mut impl Effects<Self>) {
         let raft = self.raft();
         let members = |index| raft.membership().as_of(index).members();
         let removed = members(at.index.previous()).without(members(at.index));
@@ -117,7 +123,8 @@ impl Member {
         configuration: Configuration,
         out: &mut impl Effects<Self>,
     ) {
-        if let Some(pending) = self.pending.iter().find(|it| it.stage == Stage::Changing(at)) {
+        if let Some(pending) = self.pending.iter().find(|it| it.state == RequestState::Changing(at))
+        {
             self.finish(pending.caller, Ok(Response::Members(configuration)), out);
         }
     }

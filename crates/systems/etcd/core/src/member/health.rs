@@ -15,34 +15,34 @@ use crate::api::Request;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Peers {
     started: Micros,
-    heard: SortedMap<NodeId, Micros>,
+    last_contact: SortedMap<NodeId, Micros>,
     /// When each peer was last seen disconnected. Every failed send to the peer updates this.
-    broken: SortedMap<NodeId, Micros>,
+    last_disconnect: SortedMap<NodeId, Micros>,
     /// Since when this member has been leader or leaderless, and so expects messages from all
     /// peers.
-    listening: Option<Micros>,
+    monitoring_since: Option<Micros>,
 }
 
 impl Peers {
     pub(super) fn start(&mut self, now: Micros) {
-        (self.started, self.listening) = (now, Some(now));
+        (self.started, self.monitoring_since) = (now, Some(now));
     }
 
-    pub(super) fn follow(&mut self, leader: Option<NodeId>, now: Micros) {
-        self.listening = leader.is_none().then(|| self.listening.unwrap_or(now));
+    pub(super) fn set_leader(&mut self, leader: Option<NodeId>, now: Micros) {
+        self.monitoring_since = leader.is_none().then(|| self.monitoring_since.unwrap_or(now));
     }
 
     pub(super) fn disconnect(&mut self, peer: NodeId, now: Micros) {
-        self.broken.insert(peer, now);
+        self.last_disconnect.insert(peer, now);
     }
 }
 
 impl Member {
-    pub(super) fn hear(&mut self, peer: NodeId, now: Micros) {
-        if self.is_silent(peer, now) {
+    pub(super) fn record_contact(&mut self, peer: NodeId, now: Micros) {
+        if self.has_timed_out(peer, now) {
             self.peers.disconnect(peer, now);
         }
-        self.peers.heard.insert(peer, now);
+        self.peers.last_contact.insert(peer, now);
     }
 
     /// Starts the connection time of each member that this entry adds.
@@ -55,28 +55,32 @@ impl Member {
 
     /// The limit includes the election timeout, because slow Raft timers can exceed the health
     /// interval.
-    fn is_silent(&self, peer: NodeId, now: Micros) -> bool {
+    fn has_timed_out(&self, peer: NodeId, now: Micros) -> bool {
         let limit = self.config.health_interval.max(self.config.raft.election.max);
-        let heard = self.peers.heard.get(peer).copied().unwrap_or_default();
-        self.peers.listening.is_some_and(|since| since.max(heard).0 + limit.0 <= now.0)
+        let last_contact = self.peers.last_contact.get(peer).copied().unwrap_or_default();
+        self.peers
+            .monitoring_since
+            .is_some_and(|since| since.max(last_contact).0 + limit.0 <= now.0)
     }
 
     fn is_connected(&self, peer: NodeId, now: Micros) -> bool {
-        let Peers { heard, broken, .. } = &self.peers;
-        heard.contains(peer) && broken.get(peer) <= heard.get(peer) && !self.is_silent(peer, now)
+        let Peers { last_contact, last_disconnect, .. } = &self.peers;
+        last_contact.contains(peer)
+            && last_disconnect.get(peer) <= last_contact.get(peer)
+            && !self.has_timed_out(peer, now)
     }
 
     fn is_stable(&self, peer: NodeId, now: Micros) -> bool {
-        let since = self.peers.broken.get(peer).unwrap_or(&self.peers.started);
-        since.0 + self.config.health_interval.0 <= now.0 && !self.is_silent(peer, now)
+        let since = self.peers.last_disconnect.get(peer).unwrap_or(&self.peers.started);
+        since.0 + self.config.health_interval.0 <= now.0 && !self.has_timed_out(peer, now)
     }
 
     /// Adding needs all voters healthy. Removing a connected voter needs a healthy quorum of the
     /// rest.
     pub(super) fn check_health(&self, request: &Request, now: Micros) -> Option<Error> {
         let voters = self.raft().configuration().voters();
-        let counts = |node: &NodeId| *node == self.id() || self.is_stable(*node, now);
-        let stable = || voters.iter().filter(counts).count() as u64;
+        let is_healthy = |node: &NodeId| *node == self.id() || self.is_stable(*node, now);
+        let stable = || voters.iter().filter(is_healthy).count() as u64;
         let is_unhealthy = if let Request::MemberRemove(node) = *request {
             voters.contains(node)
                 && (node == self.id() || self.is_connected(node, now))

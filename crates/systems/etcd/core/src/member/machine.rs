@@ -4,7 +4,7 @@ use kv_server::StateMachine;
 use mvcc::{Error, LeaseId, Request, Response, Rules, Snapshot, Store};
 use raft::{Encoded, Index, State};
 
-use crate::config::Flaw;
+use crate::config::Bug;
 use crate::message::Op;
 
 /// The replicated state of a member.
@@ -14,10 +14,10 @@ pub struct Machine {
 }
 
 impl Machine {
-    pub(crate) fn new(flaw: Option<Flaw>) -> Self {
+    pub(crate) fn new(bug: Option<Bug>) -> Self {
         let rules = Rules {
-            failed_txn_keeps_revision: flaw != Some(Flaw::FailedTxnAddsRevision),
-            compaction_keeps_tombstone: flaw != Some(Flaw::TombstoneCompacted),
+            failed_txn_keeps_revision: bug != Some(Bug::FailedTxnAddsRevision),
+            compaction_keeps_tombstone: bug != Some(Bug::TombstoneCompacted),
         };
         Self { store: Store::new(rules) }
     }
@@ -34,31 +34,31 @@ impl StateMachine for Machine {
 
     /// A grant without a lease ID uses the index of its entry, which is unique and short.
     fn apply(&mut self, index: Index, op: &Op) -> Self::Result {
-        if let Request::LeaseGrant { id: crate::Request::ANY_LEASE, ttl } = op.request {
+        if let Request::LeaseGrant { id: crate::Request::AUTO_LEASE_ID, ttl } = op.request {
             return self.store.apply(&Request::LeaseGrant { id: LeaseId(index.0), ttl });
         }
         self.store.apply(&op.request)
     }
 
     fn save(&self, previous: Option<&State>) -> State {
-        let previous = previous.map(|state| &state.get::<Saved>().0);
-        State::new(Saved(Snapshot::new(&self.store, previous)))
+        let previous = previous.map(|state| &state.get::<EncodedSnapshot>().0);
+        State::new(EncodedSnapshot(Snapshot::new(&self.store, previous)))
     }
 
     fn restore(&mut self, state: &State) {
-        self.store = state.get::<Saved>().0.store().clone();
+        self.store = state.get::<EncodedSnapshot>().0.store().clone();
     }
 }
 
 #[derive(Debug)]
-struct Saved(Snapshot);
+struct EncodedSnapshot(Snapshot);
 
-impl Encoded for Saved {
+impl Encoded for EncodedSnapshot {
     fn size(&self) -> usize {
         self.0.size()
     }
 
     fn parts(&self) -> Box<dyn Iterator<Item = &[u8]> + '_> {
-        Box::new(self.0.parts())
+        Box::new(self.0.chunks())
     }
 }

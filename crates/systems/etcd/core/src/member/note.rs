@@ -27,7 +27,7 @@ pub enum MemberNote {
     /// A request is queued until the member has a leader.
     AwaitsLeader { client: NodeId, request: Rc<Request> },
     /// An entry was applied to the store.
-    Applied { index: Index, op: Op, result: Result<mvcc::Response, Error>, leads: bool },
+    Applied { index: Index, op: Op, result: Result<mvcc::Response, Error>, is_leader: bool },
     /// The member replied to a client, with its store at this revision.
     Replied {
         client: NodeId,

@@ -9,16 +9,16 @@ use raft::{Position, ReadId, Term};
 
 use super::{Member, MemberNote, MemberTimer};
 use crate::api::{Header, Reply, Request, Response};
-use crate::config::Flaw;
+use crate::config::Bug;
 use crate::message::{Caller, Message, Origin, Proposal};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Pending {
+pub(super) struct PendingRequest {
     pub(super) caller: Caller,
     /// The follower that forwarded it.
     via: Option<NodeId>,
     request: Rc<Request>,
-    pub(super) stage: Stage,
+    pub(super) state: RequestState,
     /// The member's term when the request arrived.
     term: Term,
     deadline: Micros,
@@ -26,7 +26,7 @@ pub(super) struct Pending {
 
 /// What a pending request is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Stage {
+pub(super) enum RequestState {
     /// Waiting for this member to join the cluster, after which it is validated again.
     Joining,
     /// Not yet served. It is retried after every input.
@@ -44,9 +44,9 @@ pub(super) enum Stage {
 }
 
 /// The outcome of an attempt to serve a request.
-pub(super) enum Progress {
+pub(super) enum ServeResult {
     Done(Result<Response, Error>),
-    Waits(Stage),
+    Pending(RequestState),
 }
 
 /// Packs a caller into a read ID. This assumes that a client restarts fewer than 2²⁴ times.
@@ -62,7 +62,7 @@ impl Member {
     }
 
     /// The error for clients if this node is a learner or not a member.
-    pub(super) fn unavailable(&self) -> Option<Error> {
+    pub(super) fn unavailable_error(&self) -> Option<Error> {
         let configuration = self.raft().configuration();
         if configuration.learners().contains(self.id()) {
             Some(Error::NotSupportedForLearner)
@@ -79,55 +79,56 @@ impl Member {
         request: Rc<Request>,
         out: &mut impl Effects<Self>,
     ) {
-        let refusal = self.refusal(&request, now.monotonic);
+        let rejection = self.rejection(&request, now.monotonic);
         let is_local = !self.is_joining() && self.serve_locally(&request).is_some();
-        if refusal.is_none() && !is_local && via.is_none() && self.raft().leader().is_none() {
+        if rejection.is_none() && !is_local && via.is_none() && self.raft().leader().is_none() {
             let (client, request) = (caller.client, Rc::clone(&request));
             out.note(MemberNote::AwaitsLeader { client, request });
         }
         // A retry replaces the earlier attempt.
         self.take_pending(caller);
         let deadline = Micros(now.monotonic.0 + self.config.request_timeout().0);
-        let (stage, term) = (Stage::Queued, self.raft().term());
-        self.pending.push(Pending { caller, via, request, stage, term, deadline });
-        if let Some(error) = refusal {
+        let (state, term) = (RequestState::Queued, self.raft().term());
+        self.pending.push(PendingRequest { caller, via, request, state, term, deadline });
+        if let Some(error) = rejection {
             self.finish(caller, Err(error), out);
         }
     }
 
-    fn refusal(&self, request: &Request, now: Micros) -> Option<Error> {
+    fn rejection(&self, request: &Request, now: Micros) -> Option<Error> {
         let Request::Store(request) = request else {
             let unhealthy = self.check_health(request, now).filter(|_| !self.is_joining());
-            return self.unavailable().filter(|_| *request != Request::Status).or(unhealthy);
+            return self.unavailable_error().filter(|_| *request != Request::Status).or(unhealthy);
         };
         let learner_serves =
             |error: &Error| *error == Error::NotSupportedForLearner && request.is_serializable();
-        self.unavailable().filter(|error| !learner_serves(error)).or(request.validate().err())
+        self.unavailable_error().filter(|error| !learner_serves(error)).or(request.validate().err())
     }
 
     /// Validates and queues the requests that were waiting for the member to join.
     pub(super) fn admit_requests(&mut self, now: Micros, out: &mut impl Effects<Self>) {
-        while let Some(place) = self.pending.iter().position(|it| it.stage == Stage::Joining) {
-            self.pending[place].stage = Stage::Queued;
-            if let Some(error) = self.refusal(&self.pending[place].request, now) {
-                self.finish(self.pending[place].caller, Err(error), out);
+        while let Some(index) = self.pending.iter().position(|it| it.state == RequestState::Joining)
+        {
+            self.pending[index].state = RequestState::Queued;
+            if let Some(error) = self.rejection(&self.pending[index].request, now) {
+                self.finish(self.pending[index].caller, Err(error), out);
             }
         }
     }
 
     pub(super) fn advance_requests(&mut self, now: Now, out: &mut impl Effects<Self>) {
-        let mut place = 0;
-        while let Some(pending) = self.pending.get(place) {
-            if pending.stage != Stage::Queued {
-                place += 1;
+        let mut index = 0;
+        while let Some(pending) = self.pending.get(index) {
+            if pending.state != RequestState::Queued {
+                index += 1;
                 continue;
             }
             let pending = pending.clone();
             match self.serve(now, &pending, out) {
-                Progress::Done(result) => self.finish(pending.caller, result, out),
-                Progress::Waits(stage) => {
-                    self.pending[place].stage = stage;
-                    place += 1;
+                ServeResult::Done(result) => self.finish(pending.caller, result, out),
+                ServeResult::Pending(state) => {
+                    self.pending[index].state = state;
+                    index += 1;
                 }
             }
         }
@@ -137,7 +138,7 @@ impl Member {
     fn serve_locally(&self, request: &Request) -> Option<Result<Response, Error>> {
         Some(Ok(match request {
             Request::Store(request) => {
-                let skips_leader = request.is_read_only() && self.config.has(Flaw::LocalRead);
+                let skips_leader = request.is_read_only() && self.config.has_bug(Bug::LocalRead);
                 let is_local = request.is_serializable() || skips_leader;
                 return is_local.then(|| self.store().read(request).map(Response::Store));
             }
@@ -159,28 +160,33 @@ impl Member {
         }))
     }
 
-    fn serve(&mut self, now: Now, pending: &Pending, out: &mut impl Effects<Self>) -> Progress {
-        let Pending { caller, via, ref request, .. } = *pending;
+    fn serve(
+        &mut self,
+        now: Now,
+        pending: &PendingRequest,
+        out: &mut impl Effects<Self>,
+    ) -> ServeResult {
+        let PendingRequest { caller, via, ref request, .. } = *pending;
         if self.is_joining() {
-            return Progress::Waits(Stage::Joining);
+            return ServeResult::Pending(RequestState::Joining);
         }
         if let Some(result) = self.serve_locally(request) {
-            return Progress::Done(result);
+            return ServeResult::Done(result);
         }
         if self.is_blocked() || self.raft().leader().is_none() {
-            return Progress::Waits(Stage::Queued);
+            return ServeResult::Pending(RequestState::Queued);
         }
         if let Request::Store(request) = &**request {
-            return Progress::Waits(self.replicate(now, caller, request, out));
+            return ServeResult::Pending(self.replicate(now, caller, request, out));
         }
-        match self.other_leader() {
+        match self.remote_leader() {
             None => self.serve_as_leader(now.monotonic, request, out),
-            Some(_) if via.is_some() => Progress::Done(Err(Error::NoLeader)),
+            Some(_) if via.is_some() => ServeResult::Done(Err(Error::NoLeader)),
             Some(leader) => {
                 let (client, forwarded) = (caller.client, Rc::clone(request));
                 out.note(MemberNote::ForwardedRequest { client, request: forwarded, leader });
                 out.send_at_once(leader, Message::Forward(caller, Rc::clone(request)));
-                Progress::Waits(Stage::Forwarded)
+                ServeResult::Pending(RequestState::Forwarded)
             }
         }
     }
@@ -192,17 +198,17 @@ impl Member {
         caller: Caller,
         request: &mvcc::Request,
         out: &mut impl Effects<Self>,
-    ) -> Stage {
+    ) -> RequestState {
         if request.is_read_only() {
             self.driver.read(now, read_id(caller), caller, out);
-            return Stage::Reading;
+            return RequestState::Reading;
         }
         let mut request = request.clone();
         if let mvcc::Request::LeaseGrant { ttl, .. } = &mut request {
             *ttl = self.config.minimum_ttl().max(*ttl);
         }
         let op = Rc::new(Proposal { origin: Origin::Client(caller), request });
-        if self.submit(&op, out) { Stage::Proposed } else { Stage::Queued }
+        if self.submit(&op, out) { RequestState::Proposed } else { RequestState::Queued }
     }
 
     pub(super) fn serve_read(&mut self, caller: Caller, out: &mut impl Effects<Self>) {
@@ -213,7 +219,7 @@ impl Member {
     }
 
     /// Handles a new leader. Proposals sent to the old leader are not retried, as they may commit.
-    pub(super) fn redirect_requests(
+    pub(super) fn on_leader_change(
         &mut self,
         leader: Option<NodeId>,
         out: &mut impl Effects<Self>,
@@ -221,20 +227,20 @@ impl Member {
         let Some(leader) = leader else { return };
         let mut done = Vec::new();
         for pending in &mut self.pending {
-            match pending.stage {
-                Stage::Reading => done.push((pending.caller, Err(Error::LeaderChanged))),
-                Stage::Transferring(target) if target == leader => {
+            match pending.state {
+                RequestState::Reading => done.push((pending.caller, Err(Error::LeaderChanged))),
+                RequestState::Transferring(target) if target == leader => {
                     done.push((pending.caller, Ok(Response::MoveLeader)));
                 }
-                Stage::Forwarded if pending.request.is_repeatable() => {
-                    pending.stage = Stage::Queued;
+                RequestState::Forwarded if pending.request.is_idempotent() => {
+                    pending.state = RequestState::Queued;
                 }
-                Stage::Joining
-                | Stage::Queued
-                | Stage::Proposed
-                | Stage::Forwarded
-                | Stage::Changing(_)
-                | Stage::Transferring(_) => {}
+                RequestState::Joining
+                | RequestState::Queued
+                | RequestState::Proposed
+                | RequestState::Forwarded
+                | RequestState::Changing(_)
+                | RequestState::Transferring(_) => {}
             }
         }
         done.into_iter().for_each(|(caller, result)| self.finish(caller, result, out));
@@ -246,7 +252,7 @@ impl Member {
     }
 
     pub(super) fn time_out_requests(&mut self, now: Micros, out: &mut impl Effects<Self>) {
-        let due = self.timeout.ring(now);
+        let due = self.timeout.fire(now);
         while let Some(oldest) = self.pending.first().filter(|pending| pending.deadline <= due) {
             let saw_election = oldest.term < self.raft().term() && self.raft().leader().is_some();
             let error = if saw_election { Error::TimeoutLeaderFailure } else { Error::Timeout };
@@ -255,17 +261,18 @@ impl Member {
     }
 
     /// Drops the requests that arrived over a connection that has closed.
-    pub(super) fn abandon_requests(&mut self, peer: NodeId) {
-        let came_from = |pending: &&Pending| pending.via.unwrap_or(pending.caller.client) == peer;
-        while let Some(caller) = self.pending.iter().find(came_from).map(|it| it.caller) {
+    pub(super) fn drop_requests_from(&mut self, peer: NodeId) {
+        let is_from_peer =
+            |pending: &&PendingRequest| pending.via.unwrap_or(pending.caller.client) == peer;
+        while let Some(caller) = self.pending.iter().find(is_from_peer).map(|it| it.caller) {
             self.take_pending(caller);
         }
     }
 
-    fn take_pending(&mut self, caller: Caller) -> Option<Pending> {
-        let place = self.pending.iter().position(|pending| pending.caller == caller)?;
+    fn take_pending(&mut self, caller: Caller) -> Option<PendingRequest> {
+        let index = self.pending.iter().position(|pending| pending.caller == caller)?;
         self.driver.cancel_read(read_id(caller));
-        Some(self.pending.remove(place))
+        Some(self.pending.remove(index))
     }
 
     /// Replies to a request if it is pending on this member. A reply reports only committed state,
@@ -276,9 +283,9 @@ impl Member {
         result: Result<Response, Error>,
         out: &mut impl Effects<Self>,
     ) {
-        let Some(Pending { via, request, .. }) = self.take_pending(caller) else { return };
+        let Some(PendingRequest { via, request, .. }) = self.take_pending(caller) else { return };
         if let Some(follower) = via {
-            return out.send_at_once(follower, Message::Forwarded(caller, result.map(Rc::new)));
+            return out.send_at_once(follower, Message::ForwardReply(caller, result.map(Rc::new)));
         }
         let (client, revision) = (caller.client, self.store().revision());
         out.note(MemberNote::Replied { client, request, result: result.clone(), revision });

@@ -19,7 +19,7 @@ const BACKLOG_MAX: usize = 64;
 pub(super) struct Wal {
     synced: WriteId,
     /// The oldest unsynced write, and when it started.
-    writing: Option<(WriteId, Micros)>,
+    in_flight: Option<(WriteId, Micros)>,
     /// The queued messages; `Some` while Raft is blocked.
     backlog: Option<Vec<(NodeId, Message)>>,
 }
@@ -29,9 +29,9 @@ impl Wal {
         self.backlog.is_some()
     }
 
-    pub(super) fn view(&self, hasher: &mut impl Hasher) {
-        let Self { synced: _, writing, backlog } = self;
-        (writing.map(|(_, since)| since), backlog).hash(hasher);
+    pub(super) fn hash_state(&self, hasher: &mut impl Hasher) {
+        let Self { synced: _, in_flight, backlog } = self;
+        (in_flight.map(|(_, since)| since), backlog).hash(hasher);
     }
 
     pub(super) fn defer(&mut self, from: NodeId, message: Message) {
@@ -40,15 +40,15 @@ impl Wal {
         }
     }
 
-    pub(super) fn wrote(&mut self, last: WriteId, now: Micros) {
+    pub(super) fn on_write(&mut self, last: WriteId, now: Micros) {
         if self.synced < last {
-            self.writing.get_or_insert((last, now));
+            self.in_flight.get_or_insert((last, now));
         }
     }
 
     pub(super) fn synced(&mut self, write: WriteId) {
         self.synced = write;
-        self.writing.take_if(|(awaited, _)| *awaited <= write);
+        self.in_flight.take_if(|(awaited, _)| *awaited <= write);
     }
 }
 
@@ -60,7 +60,8 @@ impl Member {
 
     pub(super) fn block_if_stalled(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         let tick = self.config.raft.heartbeat;
-        if !self.is_blocked() && self.wal.writing.is_some_and(|(_, since)| since.0 + tick.0 < now.0)
+        if !self.is_blocked()
+            && self.wal.in_flight.is_some_and(|(_, since)| since.0 + tick.0 < now.0)
         {
             self.wal.backlog = Some(Vec::new());
             out.note(MemberNote::Blocked);
@@ -69,7 +70,7 @@ impl Member {
 
     pub(super) fn synced(&mut self, now: Now, write: WriteId, out: &mut impl Effects<Self>) {
         self.wal.synced(write);
-        let backlog = if self.wal.writing.is_none() { self.wal.backlog.take() } else { None };
+        let backlog = if self.wal.in_flight.is_none() { self.wal.backlog.take() } else { None };
         if backlog.is_some() {
             out.note(MemberNote::Unblocked);
         }

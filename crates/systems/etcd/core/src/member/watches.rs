@@ -22,7 +22,7 @@ impl Watcher {
     fn send(&self, response: WatchResponse, out: &mut impl Effects<Member>) {
         let (Caller { client, serial }, keys) = (self.caller, self.watch.keys.clone());
         out.note(MemberNote::Notified { client, keys, response: response.clone() });
-        out.send_at_once(client, Message::Watched(serial, response));
+        out.send_at_once(client, Message::WatchReply(serial, response));
     }
 
     /// Sends the outstanding events. Returns false if they are compacted, which ends the stream.
@@ -34,11 +34,11 @@ impl Watcher {
             self.send(WatchResponse::Compacted(store.compacted()), out);
             return false;
         };
-        let as_asked = |event: &Event| Event {
+        let filter_prev_kv = |event: &Event| Event {
             prev_kv: event.prev_kv.clone().filter(|_| self.watch.prev_kv),
             ..event.clone()
         };
-        let events: Vec<Event> = events.map(as_asked).collect();
+        let events: Vec<Event> = events.map(filter_prev_kv).collect();
         if !events.is_empty() {
             self.send(WatchResponse::Events(events), out);
         }
@@ -66,12 +66,15 @@ impl Member {
         let next = if watch.start == 0 { revision + 1 } else { watch.start };
         let lacks_leader = watch.require_leader && self.raft().leader().is_none();
         let mut watcher = Watcher { caller, watch, next };
-        if let Some(error) = self.unavailable().or(lacks_leader.then_some(Error::NoLeader)) {
+        if let Some(error) = self.unavailable_error().or(lacks_leader.then_some(Error::NoLeader)) {
             return watcher.send(WatchResponse::Cancelled(error), out);
         }
         let (client, keys) = (caller.client, watcher.watch.keys.clone());
         out.note(MemberNote::WatchOpened { client, keys, start: next });
-        out.send_at_once(client, Message::Watched(caller.serial, WatchResponse::Created(revision)));
+        out.send_at_once(
+            client,
+            Message::WatchReply(caller.serial, WatchResponse::Created(revision)),
+        );
         if watcher.watch.progress_notify && !self.has_watch(|watch| watch.progress_notify) {
             out.set_timer(MemberTimer::Progress, Span::exactly(self.config.progress_interval));
         }
@@ -125,8 +128,8 @@ impl Member {
     }
 
     /// Cancels all streams if this member is no longer a voter.
-    pub(super) fn cancel_unserved_watches(&mut self, out: &mut impl Effects<Self>) {
-        let Some(error) = self.unavailable() else { return };
+    pub(super) fn cancel_watches_if_unavailable(&mut self, out: &mut impl Effects<Self>) {
+        let Some(error) = self.unavailable_error() else { return };
         self.watchers.drain(..).for_each(|it| it.send(WatchResponse::Cancelled(error), out));
     }
 }

@@ -2,14 +2,14 @@
 
 use mvcc::Bytes;
 
-use super::table::Spec;
+use super::table::CommandSpec;
 use super::{unsupported, usage};
 use crate::{ParseError, go};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum FlagKind {
     /// True if present. It takes a value only after `=`.
-    Switch,
+    Bool,
     Number,
     Text,
     /// A flag of the real program that is not simulated.
@@ -19,21 +19,21 @@ pub(super) enum Kind {
 pub(super) struct Flag {
     pub(super) name: &'static str,
     pub(super) short: Option<char>,
-    pub(super) kind: Kind,
+    pub(super) kind: FlagKind,
 }
 
 impl Flag {
-    pub(super) fn is_spelled(&self, word: &str) -> bool {
-        word.strip_prefix("--") == Some(self.name)
-            || self.short.is_some_and(|short| word == format!("-{short}"))
+    pub(super) fn matches(&self, arg: &str) -> bool {
+        arg.strip_prefix("--") == Some(self.name)
+            || self.short.is_some_and(|short| arg == format!("-{short}"))
     }
 
     pub(super) fn require_support(&self) -> Result<(), ParseError> {
         match self.kind {
-            Kind::Unsupported => {
+            FlagKind::Unsupported => {
                 unsupported(format!("The flag --{} is not simulated. Remove it", self.name))
             }
-            Kind::Switch | Kind::Number | Kind::Text => Ok(()),
+            FlagKind::Bool | FlagKind::Number | FlagKind::Text => Ok(()),
         }
     }
 }
@@ -41,7 +41,7 @@ impl Flag {
 /// The parsed arguments after the command name.
 #[derive(Default)]
 pub(super) struct Arguments {
-    pub(super) words: Vec<Bytes>,
+    pub(super) operands: Vec<Bytes>,
     /// Whether `--` ended the flags.
     pub(super) has_separator: bool,
     /// The flags, in order, with values that are valid for their kind.
@@ -49,33 +49,37 @@ pub(super) struct Arguments {
 }
 
 impl Arguments {
-    pub(super) fn parse(spec: &Spec, global: &[Flag], words: &[Bytes]) -> Result<Self, ParseError> {
+    pub(super) fn parse(
+        spec: &CommandSpec,
+        global: &[Flag],
+        argv: &[Bytes],
+    ) -> Result<Self, ParseError> {
         let known: Vec<&Flag> = spec.flags.iter().chain(global).collect();
         let mut args = Self::default();
-        let mut words = words.iter();
-        while let Some(word) = words.next() {
-            let text = String::from_utf8_lossy(word);
-            let mut next = || words.next().map(|word| String::from_utf8_lossy(word).into_owned());
+        let mut argv = argv.iter();
+        while let Some(arg) = argv.next() {
+            let text = String::from_utf8_lossy(arg);
+            let mut next = || argv.next().map(|arg| String::from_utf8_lossy(arg).into_owned());
             if args.has_separator || text.len() < 2 || !text.starts_with('-') {
-                args.words.push(word.clone());
+                args.operands.push(arg.clone());
             } else if text == "--" {
                 args.has_separator = true;
             } else if let Some(flag) = text.strip_prefix("--") {
-                args.long(&known, flag, next)?;
+                args.parse_long(&known, flag, next)?;
             } else {
-                args.shorts(&known, &text[1..], &mut next)?;
+                args.parse_short(&known, &text[1..], &mut next)?;
             }
         }
-        if args.is_on("help") {
-            let flags = known.iter().filter(|flag| flag.kind != Kind::Unsupported);
+        if args.is_set("help") {
+            let flags = known.iter().filter(|flag| flag.kind != FlagKind::Unsupported);
             let flags: Vec<_> = flags.map(|flag| format!("--{}", flag.name)).collect();
-            let Spec { path, operands, .. } = spec;
+            let CommandSpec { path, operands, .. } = spec;
             return unsupported(format!("Usage: {path}{operands}. Flags: {}", flags.join(" ")));
         }
         Ok(args)
     }
 
-    fn long(
+    fn parse_long(
         &mut self,
         known: &[&Flag],
         text: &str,
@@ -89,7 +93,7 @@ impl Arguments {
             return usage(format!("unknown flag: --{name}"));
         };
         flag.require_support()?;
-        let value = value.or((flag.kind == Kind::Switch).then_some("true"));
+        let value = value.or((flag.kind == FlagKind::Bool).then_some("true"));
         match value.map(str::to_owned).or_else(next) {
             Some(value) => self.set(flag, value),
             None => usage(format!("flag needs an argument: --{name}")),
@@ -97,7 +101,7 @@ impl Arguments {
     }
 
     /// Parses short flags. Booleans may share one dash, and a value may directly follow its letter.
-    fn shorts(
+    fn parse_short(
         &mut self,
         known: &[&Flag],
         letters: &str,
@@ -114,9 +118,9 @@ impl Arguments {
         let rest = rest.as_str();
         let value = match rest.strip_prefix('=').filter(|value| !value.is_empty()) {
             Some(value) => Some(value.to_owned()),
-            None if flag.kind == Kind::Switch => {
+            None if flag.kind == FlagKind::Bool => {
                 self.set(flag, "true".to_owned())?;
-                return self.shorts(known, rest, next);
+                return self.parse_short(known, rest, next);
             }
             None if rest.is_empty() => next(),
             None => Some(rest.to_owned()),
@@ -129,9 +133,9 @@ impl Arguments {
 
     fn set(&mut self, flag: &Flag, value: String) -> Result<(), ParseError> {
         let error = match flag.kind {
-            Kind::Switch => go::parse_bool(&value).err(),
-            Kind::Number => go::parse_literal(&value).err(),
-            Kind::Text | Kind::Unsupported => None,
+            FlagKind::Bool => go::parse_bool(&value).err(),
+            FlagKind::Number => go::parse_literal(&value).err(),
+            FlagKind::Text | FlagKind::Unsupported => None,
         };
         if let Some(error) = error {
             let short = flag.short.map(|short| format!("-{short}, ")).unwrap_or_default();
@@ -158,15 +162,15 @@ impl Arguments {
         go::parse_literal(self.text(name)?).ok()
     }
 
-    pub(super) fn is_on(&self, name: &'static str) -> bool {
+    pub(super) fn is_set(&self, name: &'static str) -> bool {
         self.text(name).is_some_and(|value| go::parse_bool(value) == Ok(true))
     }
 
     /// The only operand, or a usage error with the message `error`.
-    pub(super) fn only(&self, otherwise: &str) -> Result<String, ParseError> {
-        match &self.words[..] {
-            [word] => Ok(String::from_utf8_lossy(word).into_owned()),
-            _ => usage(otherwise),
+    pub(super) fn single_operand(&self, error: &str) -> Result<String, ParseError> {
+        match &self.operands[..] {
+            [arg] => Ok(String::from_utf8_lossy(arg).into_owned()),
+            _ => usage(error),
         }
     }
 }

@@ -3,12 +3,12 @@
 use mvcc::{Bytes, DeleteRange, KeyRange, LeaseId, Op, Put, Range, SortOrder, SortTarget};
 
 use super::flags::Arguments;
-use super::{at_least_0, usage};
+use super::{clamp_to_zero, usage};
 use crate::{ParseError, go};
 
 pub(super) fn put(args: &Arguments) -> Result<Op, ParseError> {
-    let ignore_value = args.is_on("ignore-value");
-    let (key, value) = match (&args.words[..], ignore_value) {
+    let ignore_value = args.is_set("ignore-value");
+    let (key, value) = match (&args.operands[..], ignore_value) {
         ([key], true) => (key.clone(), Bytes::default()),
         ([_, _, ..], true) => {
             return usage("put command needs only 1 argument when 'ignore-value' is set");
@@ -17,22 +17,22 @@ pub(super) fn put(args: &Arguments) -> Result<Op, ParseError> {
         _ => return usage("put command needs 1 argument and input from stdin or 2 arguments"),
     };
     let lease = go::parse_int(args.text("lease").unwrap_or("0"), 16)
-        .or_else(|why| usage(format!("bad lease ID ({why}), expecting ID in Hex")))?;
+        .or_else(|error| usage(format!("bad lease ID ({error}), expecting ID in Hex")))?;
     Ok(Op::Put(Put {
         key,
         value,
         lease: (lease != 0).then_some(LeaseId(lease.cast_unsigned())),
-        prev_kv: args.is_on("prev-kv"),
+        prev_kv: args.is_set("prev-kv"),
         ignore_value,
-        ignore_lease: args.is_on("ignore-lease"),
+        ignore_lease: args.is_set("ignore-lease"),
     }))
 }
 
 pub(super) fn get(args: &Arguments) -> Result<Op, ParseError> {
-    if args.words.is_empty() {
-        return needs_key("get");
+    if args.operands.is_empty() {
+        return missing_key("get");
     }
-    require_one_extent(args)?;
+    check_range_flags(args)?;
     let serializable = match args.text("consistency").unwrap_or("l") {
         "l" => false,
         "s" => true,
@@ -56,40 +56,40 @@ pub(super) fn get(args: &Arguments) -> Result<Op, ParseError> {
         _ => return usage(format!("bad sort target {target}")),
     };
     Ok(Op::Range(Range {
-        limit: args.number("limit").map_or(0, at_least_0),
-        revision: args.number("rev").map_or(0, at_least_0),
+        limit: args.number("limit").map_or(0, clamp_to_zero),
+        revision: args.number("rev").map_or(0, clamp_to_zero),
         sort_target,
         sort_order,
         serializable,
-        keys_only: args.is_on("keys-only"),
+        keys_only: args.is_set("keys-only"),
         ..Range::new(keys)
     }))
 }
 
 pub(super) fn del(args: &Arguments) -> Result<Op, ParseError> {
-    if !(1..=2).contains(&args.words.len()) {
-        return needs_key("del");
+    if !(1..=2).contains(&args.operands.len()) {
+        return missing_key("del");
     }
-    require_one_extent(args)?;
-    Ok(Op::DeleteRange(DeleteRange { keys: keys(args)?, prev_kv: args.is_on("prev-kv") }))
+    check_range_flags(args)?;
+    Ok(Op::DeleteRange(DeleteRange { keys: keys(args)?, prev_kv: args.is_set("prev-kv") }))
 }
 
-fn needs_key(command: &str) -> Result<Op, ParseError> {
+fn missing_key(command: &str) -> Result<Op, ParseError> {
     usage(format!(
         "{command} command needs one argument as key and an optional argument as range_end"
     ))
 }
 
-fn require_one_extent(args: &Arguments) -> Result<(), ParseError> {
-    match args.is_on("prefix") && args.is_on("from-key") {
+fn check_range_flags(args: &Arguments) -> Result<(), ParseError> {
+    match args.is_set("prefix") && args.is_set("from-key") {
         true => usage("`--prefix` and `--from-key` cannot be set at the same time, choose one"),
         false => Ok(()),
     }
 }
 
 fn keys(args: &Arguments) -> Result<KeyRange, ParseError> {
-    let key = args.words.first().cloned().unwrap_or_default();
-    match (args.words.get(1), args.is_on("prefix"), args.is_on("from-key")) {
+    let key = args.operands.first().cloned().unwrap_or_default();
+    match (args.operands.get(1), args.is_set("prefix"), args.is_set("from-key")) {
         (Some(end), false, false) => Ok(KeyRange { key, end: end.clone() }),
         (Some(_), ..) => usage(
             "too many arguments, only accept one argument when `--prefix` or `--from-key` is set",

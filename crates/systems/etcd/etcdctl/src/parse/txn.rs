@@ -16,33 +16,33 @@ pub(super) const KEYWORDS: [&str; 4] = ["if", "then", "else", "and"];
 
 /// The unquoted keywords in `text`, as byte offsets and indices into [`KEYWORDS`].
 pub(super) fn keywords(text: &str) -> impl Iterator<Item = (usize, usize)> {
-    let is_gap = |c: char| c.is_whitespace() || c == ';';
-    shell::unquoted(text).filter_map(move |(at, _)| {
-        text[..at].chars().next_back().is_none_or(is_gap).then_some(())?;
-        let word = text[at..].split(is_gap).next()?;
-        Some((at, KEYWORDS.iter().position(|keyword| *keyword == word)?))
+    let is_separator = |c: char| c.is_whitespace() || c == ';';
+    shell::unquoted(text).filter_map(move |(index, _)| {
+        text[..index].chars().next_back().is_none_or(is_separator).then_some(())?;
+        let token = text[index..].split(is_separator).next()?;
+        Some((index, KEYWORDS.iter().position(|keyword| *keyword == token)?))
     })
 }
 
 /// Turns the one-line form into standard input.
 pub(super) fn from_one_line(text: &str) -> Result<String, ParseError> {
-    let mut parts = [String::new(), String::new(), String::new()];
-    let mut found = keywords(text).peekable();
+    let mut sections = [String::new(), String::new(), String::new()];
+    let mut matches = keywords(text).peekable();
     let mut part = None;
-    while let Some((at, keyword)) = found.next() {
+    while let Some((index, keyword)) = matches.next() {
         let current = match (KEYWORDS[keyword], part) {
             ("and", Some(0)) => 0,
             ("if" | "then" | "else", _) if part < Some(keyword) => keyword,
-            (word, _) => {
+            (token, _) => {
                 return unsupported(format!(
-                    "Unexpected {word}. Enter txn if COMPARE and … then REQUEST; … else REQUEST; …"
+                    "Unexpected {token}. Enter txn if COMPARE and … then REQUEST; … else REQUEST; …"
                 ));
             }
         };
         part = Some(current);
-        let end = found.peek().map_or(text.len(), |(next, _)| *next);
-        let items = &text[at + KEYWORDS[keyword].len()..end];
-        let ends = shell::unquoted(items).filter(|(_, c)| *c == ';').map(|(at, _)| at);
+        let end = matches.peek().map_or(text.len(), |(next, _)| *next);
+        let items = &text[index + KEYWORDS[keyword].len()..end];
+        let ends = shell::unquoted(items).filter(|(_, c)| *c == ';').map(|(index, _)| index);
         let mut start = 0;
         for end in ends.chain([items.len()]) {
             let item = items[start..end].trim();
@@ -51,18 +51,18 @@ pub(super) fn from_one_line(text: &str) -> Result<String, ParseError> {
                     "Separate the requests of txn with ;, or begin a new command with etcdctl",
                 );
             }
-            parts[current].extend([item, if item.is_empty() { "" } else { "\n" }]);
+            sections[current].extend([item, if item.is_empty() { "" } else { "\n" }]);
             start = end + 1;
         }
     }
-    Ok(parts.join("\n") + "\n")
+    Ok(sections.join("\n") + "\n")
 }
 
 /// Turns pasted lines into standard input. They may include prompts and omit trailing empty lines.
 pub(super) fn from_pasted<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let mut input: Vec<&str> = Vec::new();
     for line in lines.map(str::trim) {
-        let Some(part) = part_of_prompt(line) else {
+        let Some(part) = prompt_section(line) else {
             input.push(line);
             continue;
         };
@@ -78,7 +78,7 @@ pub(super) fn from_pasted<'a>(lines: impl Iterator<Item = &'a str>) -> String {
 }
 
 /// The index of the section that a prompt starts. The text in parentheses varies by version.
-fn part_of_prompt(line: &str) -> Option<usize> {
+fn prompt_section(line: &str) -> Option<usize> {
     let name = |prompt: &str| prompt.strip_suffix(':')?.split(" (").next().map(str::to_owned);
     TXN_PROMPTS.iter().position(|prompt| name(prompt) == name(line))
 }
@@ -97,7 +97,7 @@ pub(super) fn read(stdin: &str, line: &mut String) -> Result<Txn, ParseError> {
 }
 
 /// Rejects input that `etcdctl` would silently ignore: text after a comparison or the last section.
-pub(super) fn refuse_unread(stdin: &str) -> Result<(), ParseError> {
+pub(super) fn reject_ignored_input(stdin: &str) -> Result<(), ParseError> {
     let mut lines = stdin.lines().map(str::trim);
     let mut compares = lines.by_ref().take_while(|line| !line.is_empty());
     if let Some(extra) = compares.find_map(after_comparison) {
@@ -151,9 +151,9 @@ fn compare(line: &str) -> Result<(Compare, String), ParseError> {
     };
     let (key, rest) = go::unquote(rest.trim_start()).unwrap_or_default();
     let rest = rest.strip_prefix(") ").unwrap_or_default().trim_start();
-    let (sign, rest) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
+    let (operator, rest) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
     let text =
-        |operand: &[u8]| format!("{field}({}) {sign} {}", go::quote(&key), go::quote(operand));
+        |operand: &[u8]| format!("{field}({}) {operator} {}", go::quote(&key), go::quote(operand));
     let Some((operand, _)) = go::unquote(rest.trim_start()) else {
         return usage(format!("malformed comparison: {line}; got {}", text(&[])));
     };
@@ -169,19 +169,19 @@ fn compare(line: &str) -> Result<(Compare, String), ParseError> {
         "lease" => Target::Lease(number(16)?),
         _ => return usage(format!("malformed comparison: {line} (unknown target {field})")),
     };
-    let relation = match sign {
+    let relation = match operator {
         "=" => Relation::Equal,
         "!=" => Relation::NotEqual,
         "<" => Relation::Less,
         ">" => Relation::Greater,
-        _ => return unsupported(format!("etcd has no comparison {sign}. Use =, !=, < or >")),
+        _ => return unsupported(format!("etcd has no comparison {operator}. Use =, !=, < or >")),
     };
     Ok((Compare { keys: KeyRange::key(key.as_slice()), relation, target }, text(&operand)))
 }
 
 fn request(line: &str) -> Result<(Op, String), ParseError> {
-    let words = words(line)?;
-    let [name, rest @ ..] = &words[..] else { return invalid("compare request", line) };
+    let tokens = tokenize(line)?;
+    let [name, rest @ ..] = &tokens[..] else { return invalid("compare request", line) };
     if rest.is_empty() {
         return invalid("compare request", line);
     }
@@ -196,34 +196,34 @@ fn request(line: &str) -> Result<(Op, String), ParseError> {
     let Some(Ok(args)) = spec.map(|spec| Arguments::parse(spec, &[], rest)) else {
         return invalid("request", line);
     };
-    Ok((parse(&args)?, words.iter().map(quote).collect::<Vec<_>>().join(" ")))
+    Ok((parse(&args)?, tokens.iter().map(quote).collect::<Vec<_>>().join(" ")))
 }
 
-fn invalid<T>(what: &str, line: &str) -> Result<T, ParseError> {
-    usage(format!("invalid txn {what}: {line}"))
+fn invalid<T>(kind: &str, line: &str) -> Result<T, ParseError> {
+    usage(format!("invalid txn {kind}: {line}"))
 }
 
 /// Splits a request at spaces. A double-quoted token uses Go's escapes, so it may be binary.
-fn words(line: &str) -> Result<Vec<Bytes>, ParseError> {
-    let (mut words, mut rest) = (Vec::new(), line);
+fn tokenize(line: &str) -> Result<Vec<Bytes>, ParseError> {
+    let (mut tokens, mut rest) = (Vec::new(), line);
     while !rest.is_empty() {
-        let plain = |(word, after): (&str, _)| (word.as_bytes().to_vec(), after);
-        let word = match rest.strip_prefix('\'') {
+        let plain = |(token, after): (&str, _)| (token.as_bytes().to_vec(), after);
+        let token = match rest.strip_prefix('\'') {
             Some(quoted) => quoted.split_once('\'').map(plain),
             None if rest.starts_with('"') => go::unquote(rest),
             None => Some(plain(rest.split_once([' ', '\t']).unwrap_or((rest, "")))),
         };
-        let Some((word, after)) = word else {
+        let Some((token, after)) = token else {
             return unsupported(format!("Check the quotes and escapes in {line}"));
         };
-        words.push(word.into());
+        tokens.push(token.into());
         rest = after.trim_start_matches([' ', '\t']);
     }
-    Ok(words)
+    Ok(tokens)
 }
 
 /// Quotes a token of a request for the one-line form.
-fn quote(word: &Bytes) -> String {
-    let text = word.to_string();
-    if shell::quote(&text) == text { text } else { go::quote(&**word) }
+fn quote(token: &Bytes) -> String {
+    let text = token.to_string();
+    if shell::quote(&text) == text { text } else { go::quote(&**token) }
 }

@@ -3,12 +3,12 @@
 use data_encoding::HEXLOWER;
 use mvcc::{Event, EventKind, KeyValue, LeaseId, Response};
 
-use super::{Printed, table};
-use crate::{Command, Header, Health, Invocation, Member, Reply, Style, TimeToLive, go};
+use super::{CommandOutput, table};
+use crate::{Command, Header, Health, Invocation, Member, OutputStyle, Reply, TimeToLive, go};
 
-pub(super) fn print(invocation: &Invocation, header: Header, reply: &Reply) -> Printed {
+pub(super) fn print(invocation: &Invocation, header: Header, reply: &Reply) -> CommandOutput {
     let Invocation { command, style, .. } = invocation;
-    Printed::lines(match reply {
+    CommandOutput::lines(match reply {
         Reply::Store(response) => store(command, *style, response),
         Reply::Events(events) => events.iter().flat_map(|it| event(*style, it)).collect(),
         Reply::Compacted(_) => Vec::new(),
@@ -23,13 +23,15 @@ pub(super) fn print(invocation: &Invocation, header: Header, reply: &Reply) -> P
             (Command::MemberPromote(id), _) => vec![membership(*id, "promoted in", header)],
             (_, all) => all.iter().map(|member| table::member(member).join(", ")).collect(),
         },
-        Reply::MemberAdded(id, members) => added(*id, members, header),
+        Reply::MemberAdded(id, members) => member_added(*id, members, header),
         Reply::LeaderMoved(to) => {
             vec![format!("Leadership transferred from {:x} to {to:x}", header.member_id)]
         }
         Reply::Status(all) => all.iter().map(|status| table::status(status).join(", ")).collect(),
         Reply::Health(all) => {
-            return all.iter().fold(Printed::default(), |lines, it| lines.then(&health(it)));
+            return all
+                .iter()
+                .fold(CommandOutput::default(), |lines, it| lines.concat(&health(it)));
         }
     })
 }
@@ -42,7 +44,7 @@ pub(super) fn lease(id: LeaseId) -> String {
     }
 }
 
-fn store(command: &Command, style: Style, response: &Response) -> Vec<String> {
+fn store(command: &Command, style: OutputStyle, response: &Response) -> Vec<String> {
     let with_pairs = |first: Option<String>, kvs: &[KeyValue]| {
         first.into_iter().chain(kvs.iter().flat_map(|kv| pair(style, kv))).collect()
     };
@@ -67,7 +69,7 @@ fn store(command: &Command, style: Style, response: &Response) -> Vec<String> {
     }
 }
 
-fn pair(style: Style, kv: &KeyValue) -> impl Iterator<Item = String> {
+fn pair(style: OutputStyle, kv: &KeyValue) -> impl Iterator<Item = String> {
     let text = move |bytes: &[u8]| match style.hex {
         true => bytes.iter().map(|byte| "\\x".to_owned() + &HEXLOWER.encode(&[*byte])).collect(),
         false => String::from_utf8_lossy(bytes).into_owned(),
@@ -82,7 +84,7 @@ pub(super) fn event_type(event: &Event) -> &'static str {
     }
 }
 
-fn event(style: Style, event: &Event) -> impl Iterator<Item = String> {
+fn event(style: OutputStyle, event: &Event) -> impl Iterator<Item = String> {
     let pairs = event.prev_kv.iter().chain([&event.kv]).flat_map(move |kv| pair(style, kv));
     [event_type(event).to_owned()].into_iter().chain(pairs)
 }
@@ -105,7 +107,7 @@ fn membership(id: u64, change: &str, header: Header) -> String {
 }
 
 /// The confirmation of `member add`, followed by the environment variables for the new member.
-fn added(id: u64, members: &[Member], header: Header) -> Vec<String> {
+fn member_added(id: u64, members: &[Member], header: Header) -> Vec<String> {
     let mut lines = vec![membership(id, "added to", header)];
     if let Some(new) = members.iter().find(|member| member.id == id) {
         let peers: Vec<_> =
@@ -121,9 +123,9 @@ fn added(id: u64, members: &[Member], header: Header) -> Vec<String> {
     lines
 }
 
-fn health(Health { endpoint, took_us, error }: &Health) -> Printed {
+fn health(Health { endpoint, took_us, error }: &Health) -> CommandOutput {
     let took = go::duration(*took_us);
-    Printed::warning(match error {
+    CommandOutput::warning(match error {
         None => format!("{endpoint} is healthy: successfully committed proposal: took = {took}"),
         Some(error) => format!("{endpoint} is unhealthy: failed to commit proposal: {error}"),
     })

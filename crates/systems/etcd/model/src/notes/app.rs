@@ -1,22 +1,22 @@
 //! The codes and fields of recipe and console notes.
 
-use etcd::{AppNote, Purpose};
+use etcd::{AppNote, Primitive};
 use lab::data;
 use lab::kit::NoteData;
 
 use crate::words::{self, text};
 
-const fn goal(purpose: Purpose) -> &'static str {
-    match purpose {
-        Purpose::Lock => "lock",
-        Purpose::Election => "election",
+const fn primitive_name(primitive: Primitive) -> &'static str {
+    match primitive {
+        Primitive::Lock => "lock",
+        Primitive::Election => "election",
     }
 }
 
 pub(super) fn data(note: &AppNote) -> NoteData {
     let (code, fields) = match note {
-        AppNote::Contending { purpose, name } => {
-            ("contending", data! { purpose: goal(*purpose), name: text(name) })
+        AppNote::Contending { primitive, name } => {
+            ("contending", data! { purpose: primitive_name(*primitive), name: text(name) })
         }
         AppNote::SessionOpened { lease, ttl } => {
             ("session_opened", data! { lease: lease.to_string(), ttl: *ttl })
@@ -29,18 +29,22 @@ pub(super) fn data(note: &AppNote) -> NoteData {
             ("woken", data! { key: text(key), revision: *revision })
         }
         AppNote::Checking { key } => ("checking", data! { key: text(key) }),
-        AppNote::Acquired { purpose, key, revision } => {
-            ("acquired", data! { purpose: goal(*purpose), key: text(key), revision: *revision })
-        }
+        AppNote::Acquired { primitive, key, revision } => (
+            "acquired",
+            data! { purpose: primitive_name(*primitive), key: text(key), revision: *revision },
+        ),
         AppNote::Proclaimed { key, value, is_leased } => {
             ("proclaimed", data! { key: text(key), value: text(value), leased: *is_leased })
         }
         AppNote::Writing { fence } => ("writing", data! { token: *fence }),
-        AppNote::Ended { purpose, ending, was_holder } => {
-            let ending = words::ending(*ending).0;
-            ("ended", data! { purpose: goal(*purpose), ending: ending, holder: *was_holder })
+        AppNote::Ended { primitive, reason, was_holder } => {
+            let reason = words::end_reason(*reason).0;
+            (
+                "ended",
+                data! { purpose: primitive_name(*primitive), ending: reason, holder: *was_holder },
+            )
         }
-        AppNote::Observed(leader) => {
+        AppNote::LeaderObserved(leader) => {
             ("observed", data! { leader: leader.as_ref().map(|kv| text(&kv.value)) })
         }
         AppNote::Registered { key, lease } => {
@@ -53,9 +57,9 @@ pub(super) fn data(note: &AppNote) -> NoteData {
         AppNote::Discovered { key, value } => {
             ("discovered", data! { key: text(key), value: text(value) })
         }
-        AppNote::Forgotten { key } => ("forgotten", data! { key: text(key) }),
-        AppNote::Started { key } => ("pod_started", data! { key: text(key) }),
-        AppNote::Stopped { key } => ("pod_stopped", data! { key: text(key) }),
+        AppNote::Removed { key } => ("forgotten", data! { key: text(key) }),
+        AppNote::PodStarted { key } => ("pod_started", data! { key: text(key) }),
+        AppNote::PodStopped { key } => ("pod_stopped", data! { key: text(key) }),
         AppNote::Printed { line, .. } => ("printed", data! { command: line.to_string() }),
     };
     NoteData::new(code, fields)

@@ -4,7 +4,7 @@ use etcd::{Call, CallId, ClientNote};
 use lab::data;
 use lab::kit::{Config, Data, NoteData};
 
-use super::of_stream;
+use super::watch_note;
 use crate::words;
 
 pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
@@ -23,18 +23,21 @@ pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
             ("completed", with_call(call, data! { response: response, revision: revision }))
         }
         ClientNote::Completed { call, result: Err(failure) } => {
-            let unknown = failure.is_indeterminate() && !call.request.is_repeatable();
-            ("failed", with_call(call, data! { error: words::failure(*failure), unknown: unknown }))
+            let unknown = failure.is_indeterminate() && !call.request.is_idempotent();
+            (
+                "failed",
+                with_call(call, data! { error: words::call_error(*failure), unknown: unknown }),
+            )
         }
-        ClientNote::FailedOver { from, to, why } => {
-            ("failed_over", data! { from: *from, to: *to, why: words::failure(*why) })
+        ClientNote::FailedOver { from, to, reason } => {
+            ("failed_over", data! { from: *from, to: *to, why: words::call_error(*reason) })
         }
         ClientNote::Watching { keys, start, member, is_resumed } => (
             "watch_requested",
             data! { keys: words::keys(keys), start: *start, member: *member, resumed: *is_resumed },
         ),
         ClientNote::Watched { keys, response } => {
-            return of_stream("watch_received", keys, response);
+            return watch_note("watch_received", keys, response);
         }
         ClientNote::LeaseLost { lease, is_confirmed } => {
             ("lease_lost", data! { lease: lease.to_string(), confirmed: *is_confirmed })

@@ -6,7 +6,7 @@ use lab::{data, spaced};
 use mvcc::{Error, Response};
 use raft_view::HasRaft;
 
-use super::of_stream;
+use super::watch_note;
 use crate::system::Etcd;
 use crate::words;
 
@@ -27,9 +27,11 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
         MemberNote::AwaitsLeader { client, request } => {
             ("awaits_leader", data! { client: *client, request: text(request) })
         }
-        MemberNote::Applied { index, op, result, leads } => {
-            let fields =
-                with_op(op, [data! { index: index.0, leads: *leads }, effect(op, result)].concat());
+        MemberNote::Applied { index, op, result, is_leader } => {
+            let fields = with_op(
+                op,
+                [data! { index: index.0, leads: *is_leader }, result_fields(op, result)].concat(),
+            );
             ("applied", fields)
         }
         MemberNote::Replied { client, request, result, revision } => {
@@ -60,7 +62,7 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
             ("watch_opened", data! { client: *client, keys: words::keys(keys), start: *start })
         }
         MemberNote::Notified { client, keys, response } => {
-            let mut note = of_stream("watch_sent", keys, response);
+            let mut note = watch_note("watch_sent", keys, response);
             note.fields.push(("client", (*client).into()));
             return note;
         }
@@ -75,7 +77,7 @@ fn read_mode(request: &Request) -> Option<&'static str> {
 }
 
 /// The fields that describe the result of applying an entry.
-fn effect(op: &Op, result: &Result<Response, Error>) -> Data {
+fn result_fields(op: &Op, result: &Result<Response, Error>) -> Data {
     let response = match result {
         Ok(response) => response,
         Err(error) => return data! { error: words::error(*error) },
@@ -87,11 +89,11 @@ fn effect(op: &Op, result: &Result<Response, Error>) -> Data {
         (mvcc::Request::LeaseRevoke(lease), _) => data! { revoked: lease.to_string() },
         (mvcc::Request::Compact(revision), _) => data! { compacted: *revision },
         (mvcc::Request::LeaseCheckpoint(leases), _) => {
-            let one = |(lease, left): &(mvcc::LeaseId, u64)| match left {
+            let describe = |(lease, seconds): &(mvcc::LeaseId, u64)| match seconds {
                 0 => format!("the full TTL for lease {lease}"),
-                _ => format!("{left} s for lease {lease}"),
+                _ => format!("{seconds} s for lease {lease}"),
             };
-            data! { remaining: leases.iter().map(one).collect::<Datum>() }
+            data! { remaining: leases.iter().map(describe).collect::<Datum>() }
         }
         _ => Data::new(),
     };

@@ -7,17 +7,17 @@ use protocol::{Digest, NodeId};
 use scene::{Gauge, Tone, TreeChange, TreeNode, TreeShape};
 use sim::World;
 
-use super::outline::{Row, Subject};
+use super::outline::{Row, RowItem};
 use crate::nodes::Nodes;
-use crate::observed::Observed;
+use crate::observations::Observations;
 use crate::words;
 
 /// A TTL can be centuries, but the numbers of a frame must stay exact in JavaScript.
 const GAUGE_US_MAX: u64 = 1 << 52;
 
-pub(super) struct Cards<'a> {
+pub(super) struct CardBuilder<'a> {
     world: &'a World<Cluster>,
-    observed: &'a Observed,
+    observed: &'a Observations,
     store: &'a Store,
     /// The running members whose revision differs from the shown member's.
     others: Vec<(NodeId, &'a Store)>,
@@ -25,10 +25,10 @@ pub(super) struct Cards<'a> {
     lessor: Option<NodeId>,
 }
 
-impl<'a> Cards<'a> {
+impl<'a> CardBuilder<'a> {
     pub(super) fn new(
         world: &'a World<Cluster>,
-        observed: &'a Observed,
+        observed: &'a Observations,
         shown: &'a Member,
     ) -> Self {
         let (store, members) = (shown.store(), shown.raft().configuration().members());
@@ -51,33 +51,33 @@ impl<'a> Cards<'a> {
         self.others.iter().map(|(_, store)| *store)
     }
 
-    pub(super) fn of(&self, row: &Row) -> TreeNode {
-        let (path, card) = match &row.subject {
-            Subject::Key(key) => (key.to_string(), self.key(key, row.deletion.as_ref())),
-            Subject::Prefix(prefix) => {
+    pub(super) fn card(&self, row: &Row) -> TreeNode {
+        let (path, card) = match &row.item {
+            RowItem::Key(key) => (key.to_string(), self.key(key, row.deletion.as_ref())),
+            RowItem::Prefix(prefix) => {
                 (format!("{prefix}*"), self.range(&KeyRange::prefix(prefix.clone())))
             }
-            Subject::Range(keys) => (words::keys(keys), self.range(keys)),
-            Subject::Lease(id) => {
-                let card = not_a_key(format!("lease {id}"), "no keys".to_owned());
-                (card.name.clone(), self.leased(*id, card))
+            RowItem::Range(keys) => (words::keys(keys), self.range(keys)),
+            RowItem::Lease(id) => {
+                let card = placeholder(format!("lease {id}"), "no keys".to_owned());
+                (card.name.clone(), self.with_lease(*id, card))
             }
         };
         let mut id = Digest::default();
         id.text(&path);
-        id.word(u64::from(matches!(row.subject, Subject::Key(_))));
+        id.word(u64::from(matches!(row.item, RowItem::Key(_))));
         TreeNode { id: id.value() >> 12, path, parent: row.parent, ..card }
     }
 
     fn range(&self, keys: &KeyRange) -> TreeNode {
-        not_a_key(words::keys(keys), words::count(self.store.keys_in(keys).count(), "key"))
+        placeholder(words::keys(keys), words::plural(self.store.keys_in(keys).count(), "key"))
     }
 
     fn key(&self, key: &Bytes, deletion: Option<&Event>) -> TreeNode {
         let card = match (self.store.get(key), deletion) {
             (Some(kv), _) => self.present(kv),
             (None, Some(event)) => self.deleted(event),
-            (None, None) => not_a_key(words::text(key), "does not exist".to_owned()),
+            (None, None) => placeholder(words::text(key), "does not exist".to_owned()),
         };
         TreeNode { differs: self.differences(key), ..card }
     }
@@ -108,7 +108,7 @@ impl<'a> Cards<'a> {
             ..TreeNode::default()
         };
         let Some(lease) = kv.lease else { return card };
-        self.leased(
+        self.with_lease(
             lease,
             TreeNode { shape: TreeShape::Dashed, words: format!("lease {lease}"), ..card },
         )
@@ -129,32 +129,33 @@ impl<'a> Cards<'a> {
     }
 
     /// Adds a lease's remaining TTL and its owning client to a card.
-    fn leased(&self, id: LeaseId, mut card: TreeNode) -> TreeNode {
+    fn with_lease(&self, id: LeaseId, mut card: TreeNode) -> TreeNode {
         let ttl = self.store.lease(id).map_or(0, |lease| lease.ttl);
         card.facts.extend([fact("lease", &id), fact("granted TTL", &format!("{ttl} s"))]);
         let Some(lessor) = self.lessor else {
             card.words.push_str(" · no leader counts it down");
             return TreeNode { owner: self.owner(id), ..card };
         };
-        let left = self.world.lease_left(lessor, id).map_or(0, |left| left.0);
+        let remaining_us =
+            self.world.lease_remaining(lessor, id).map_or(0, |remaining_us| remaining_us.0);
         let gauge = Gauge {
             label: "expires in",
             full_us: (ttl * 1_000_000).min(GAUGE_US_MAX),
-            due_us: self.world.now().0 + left.min(GAUGE_US_MAX),
+            due_us: self.world.now().0 + remaining_us.min(GAUGE_US_MAX),
             tone: Tone::Plain,
         };
         TreeNode { gauge: Some(gauge), owner: self.owner(id), ..card }
     }
 
     fn owner(&self, lease: LeaseId) -> Option<u32> {
-        Some(self.world.etcd().client_place(self.observed.grantee(lease)?).into())
+        Some(self.world.etcd().client_index(self.observed.grantee(lease)?).into())
     }
 
     /// Describes the members that have this key at another revision, or not at all.
     fn differences(&self, key: &Bytes) -> String {
         let revision = |store: &Store| store.get(key).map(|kv| kv.mod_revision);
         let others = self.others.iter().filter(|(_, it)| revision(it) != revision(self.store));
-        let words = others.map(|(id, other)| {
+        let detail = others.map(|(id, other)| {
             let name = self.world.name(*id);
             match revision(other) {
                 Some(revision) => format!("rev {revision} on {name}"),
@@ -162,12 +163,12 @@ impl<'a> Cards<'a> {
                 None => format!("deleted on {name}"),
             }
         });
-        words.collect::<Vec<_>>().join(" · ")
+        detail.collect::<Vec<_>>().join(" · ")
     }
 }
 
-fn not_a_key(name: String, words: String) -> TreeNode {
-    TreeNode { name, words, shape: TreeShape::Dotted, ..TreeNode::default() }
+fn placeholder(name: String, detail: String) -> TreeNode {
+    TreeNode { name, words: detail, shape: TreeShape::Dotted, ..TreeNode::default() }
 }
 
 fn fact(label: &str, value: &dyn ToString) -> (String, String) {

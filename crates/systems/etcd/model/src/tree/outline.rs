@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use mvcc::{Bytes, Event, EventKind, KeyRange, KeyValue, LeaseId, Revision, Store};
 
-use super::clients::Arrow;
+use super::clients::WatchArrow;
 use crate::words;
 
 /// What a row shows.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Subject {
+pub(super) enum RowItem {
     Prefix(Bytes),
     Key(Bytes),
     /// A watched range that is neither a key nor a prefix.
@@ -18,7 +18,7 @@ pub(super) enum Subject {
     Lease(LeaseId),
 }
 
-impl Subject {
+impl RowItem {
     pub(super) fn watched(keys: &KeyRange) -> Self {
         match words::prefix(keys) {
             Some(prefix) => Self::Prefix(prefix),
@@ -39,7 +39,7 @@ impl Subject {
 }
 
 pub(super) struct Row {
-    pub(super) subject: Subject,
+    pub(super) item: RowItem,
     /// The index of the parent row.
     pub(super) parent: Option<u32>,
     /// The event that deleted this key, if it is still shown.
@@ -50,23 +50,23 @@ pub(super) struct Row {
 pub(super) struct Outline(Vec<Row>);
 
 /// The create revision of an item that does not exist, which sorts it last.
-const NEVER: Revision = Revision::MAX;
+const NOT_CREATED: Revision = Revision::MAX;
 
 /// The items to show, each with its create revision.
 #[derive(Default)]
-struct Subjects(BTreeMap<Subject, Revision>);
+struct RowItems(BTreeMap<RowItem, Revision>);
 
-impl Subjects {
-    fn add(&mut self, subject: Subject, created: Revision) {
-        let known = self.0.entry(subject).or_insert(created);
-        *known = created.min(*known);
+impl RowItems {
+    fn add(&mut self, item: RowItem, created: Revision) {
+        let earliest = self.0.entry(item).or_insert(created);
+        *earliest = created.min(*earliest);
     }
 
     fn add_key(&mut self, key: &Bytes, created: Revision) {
         if let Some(slash) = key[..key.len().saturating_sub(1)].iter().rposition(|it| *it == b'/') {
-            self.add(Subject::Prefix(key[..=slash].into()), created);
+            self.add(RowItem::Prefix(key[..=slash].into()), created);
         }
-        self.0.entry(Subject::Key(key.clone())).or_insert(created);
+        self.0.entry(RowItem::Key(key.clone())).or_insert(created);
     }
 }
 
@@ -76,60 +76,61 @@ impl Outline {
     pub(super) fn new<'a>(
         store: &'a Store,
         others: impl Iterator<Item = &'a Store>,
-        arrows: &[Arrow<'_>],
+        arrows: &[WatchArrow<'_>],
     ) -> Self {
-        let announced = arrows.iter().flat_map(|arrow| arrow.events).map(Event::revision);
-        let revisions = announced.chain([store.revision()]);
+        let in_flight = arrows.iter().flat_map(|arrow| arrow.events).map(Event::revision);
+        let revisions = in_flight.chain([store.revision()]);
         let events = revisions.flat_map(|revision| store.events_at(revision));
         let deletions: Vec<&Event> = events.filter(|it| it.kind == EventKind::Delete).collect();
-        let mut subjects = Subjects::default();
+        let mut items = RowItems::default();
         for KeyValue { key, create_revision, .. } in
             store.keys().chain(others.flat_map(Store::keys))
         {
-            subjects.add_key(key, *create_revision);
+            items.add_key(key, *create_revision);
         }
         for Event { kv, prev_kv, .. } in &deletions {
-            subjects.add_key(&kv.key, prev_kv.as_ref().map_or(NEVER, |it| it.create_revision));
+            items.add_key(&kv.key, prev_kv.as_ref().map_or(NOT_CREATED, |it| it.create_revision));
         }
         for arrow in arrows {
-            match Subject::watched(&arrow.keys) {
-                Subject::Key(key) => subjects.add_key(&key, NEVER),
-                other @ (Subject::Prefix(_) | Subject::Range(_) | Subject::Lease(_)) => {
-                    subjects.add(other, NEVER);
+            match RowItem::watched(&arrow.keys) {
+                RowItem::Key(key) => items.add_key(&key, NOT_CREATED),
+                other @ (RowItem::Prefix(_) | RowItem::Range(_) | RowItem::Lease(_)) => {
+                    items.add(other, NOT_CREATED);
                 }
             }
         }
         for (id, _) in store.leases().filter(|(_, lease)| lease.keys().len() == 0) {
-            subjects.add(Subject::Lease(id), NEVER);
+            items.add(RowItem::Lease(id), NOT_CREATED);
         }
-        let mut outline = Self::nested(&subjects.0);
+        let mut outline = Self::nested(&items.0);
         for row in &mut outline.0 {
-            let Subject::Key(key) = &row.subject else { continue };
+            let RowItem::Key(key) = &row.item else { continue };
             let deletion = deletions.iter().rfind(|event| event.kv.key == *key);
             row.deletion = deletion.filter(|_| store.get(key).is_none()).copied().cloned();
         }
         outline
     }
 
-    fn nested(subjects: &BTreeMap<Subject, Revision>) -> Self {
-        let mut families: BTreeMap<Option<Subject>, Vec<(Revision, &Subject)>> = BTreeMap::new();
-        for (subject, created) in subjects {
-            let parent = subject.prefixes().find(|prefix| subjects.contains_key(prefix));
-            families.entry(parent).or_default().push((*created, subject));
+    fn nested(items: &BTreeMap<RowItem, Revision>) -> Self {
+        let mut children_by_parent: BTreeMap<Option<RowItem>, Vec<(Revision, &RowItem)>> =
+            BTreeMap::new();
+        for (item, created) in items {
+            let parent = item.prefixes().find(|prefix| items.contains_key(prefix));
+            children_by_parent.entry(parent).or_default().push((*created, item));
         }
-        let mut children = |of: Option<Subject>, parent| {
-            let mut family = families.remove(&of).unwrap_or_default();
-            family.sort_unstable();
+        let mut children = |parent_item: Option<RowItem>, parent| {
+            let mut siblings = children_by_parent.remove(&parent_item).unwrap_or_default();
+            siblings.sort_unstable();
             let row =
-                move |(_, it): (_, &Subject)| Row { subject: it.clone(), parent, deletion: None };
-            family.into_iter().rev().map(row)
+                move |(_, it): (_, &RowItem)| Row { item: it.clone(), parent, deletion: None };
+            siblings.into_iter().rev().map(row)
         };
-        let mut ahead: Vec<Row> = children(None, None).collect();
+        let mut stack: Vec<Row> = children(None, None).collect();
         let mut rows = Vec::new();
-        while let Some(row) = ahead.pop() {
-            if let Subject::Prefix(_) = row.subject {
-                let place = u32::try_from(rows.len()).expect("a tree is small");
-                ahead.extend(children(Some(row.subject.clone()), Some(place)));
+        while let Some(row) = stack.pop() {
+            if let RowItem::Prefix(_) = row.item {
+                let index = u32::try_from(rows.len()).expect("a tree is small");
+                stack.extend(children(Some(row.item.clone()), Some(index)));
             }
             rows.push(row);
         }
@@ -140,8 +141,8 @@ impl Outline {
         &self.0
     }
 
-    pub(super) fn place(&self, subject: &Subject) -> Option<u32> {
-        self.0.iter().position(|row| row.subject == *subject)?.try_into().ok()
+    pub(super) fn index(&self, item: &RowItem) -> Option<u32> {
+        self.0.iter().position(|row| row.item == *item)?.try_into().ok()
     }
 }
 
@@ -152,7 +153,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn keys_stand_under_their_longest_prefix_in_the_order_of_their_creation() {
+    fn nests_keys_in_creation_order() {
         let mut store = Store::default();
         for key in ["q/9", "x", "q/a/1", "q/1", "q/5"] {
             store.apply(&Request::Put(Put::new(key, ""))).unwrap();
@@ -161,9 +162,9 @@ mod tests {
         let outline = Outline::new(&store, std::iter::empty(), &[]);
         let rows = outline.rows().iter();
         let rows: Vec<_> =
-            rows.map(|it| (it.subject.clone(), it.parent, it.deletion.is_some())).collect();
+            rows.map(|it| (it.item.clone(), it.parent, it.deletion.is_some())).collect();
         let (prefix, key) =
-            (|it: &str| Subject::Prefix(it.into()), |it: &str| Subject::Key(it.into()));
+            (|it: &str| RowItem::Prefix(it.into()), |it: &str| RowItem::Key(it.into()));
         assert_eq!(
             rows,
             [

@@ -32,7 +32,7 @@ fn act(world: &mut World<Cluster>, at: Micros, action: &str) {
 
 /// The failover times in milliseconds, sorted.
 fn failovers(pre_vote: &str) -> Vec<u64> {
-    let mut world = super::world(&super::saved(&format!("clients=0 pre-vote={pre_vote}")));
+    let mut world = super::world(&super::saved_run(&format!("clients=0 pre-vote={pre_vote}")));
     let (mut rng, mut samples) = (Rng::new(1), Vec::new());
     let elect = |world: &mut _| next_winner(world, Micros(u64::MAX)).expect("two members run");
     let mut leader = elect(&mut world);
@@ -51,7 +51,7 @@ fn failovers(pre_vote: &str) -> Vec<u64> {
 }
 
 /// Checks that median and p90 are within 10%. Returns the share of failovers above 2 s, in ‰.
-fn compare(pre_vote: &str, real_median: u64, real_p90: u64) -> usize {
+fn check_against_etcd(pre_vote: &str, real_median: u64, real_p90: u64) -> usize {
     let samples = failovers(pre_vote);
     let (median, p90) = (samples[SAMPLES / 2], samples[SAMPLES * 9 / 10]);
     assert!(median.abs_diff(real_median) <= real_median / 10, "median {median} ms");
@@ -62,12 +62,12 @@ fn compare(pre_vote: &str, real_median: u64, real_p90: u64) -> usize {
 }
 
 #[test]
-fn with_pre_vote_failover_is_within_a_tenth_of_etcd_and_has_no_tail() {
-    assert!(compare("on", 1_260, 1_641) < 15);
+fn failover_matches_etcd_with_pre_vote() {
+    assert!(check_against_etcd("on", 1_260, 1_641) < 15);
 }
 
 /// The real share is 18 of 200; the bounds are its 95% confidence interval.
 #[test]
-fn without_pre_vote_failover_is_within_a_tenth_of_etcd_and_has_its_tail() {
-    assert!((54..=139).contains(&compare("off", 1_220, 1_736)));
+fn failover_matches_etcd_without_pre_vote() {
+    assert!((54..=139).contains(&check_against_etcd("off", 1_220, 1_736)));
 }

@@ -1,9 +1,9 @@
 //! Under a permanent fault, the step count grows linearly and requests do not accumulate.
 
-use super::Test;
+use super::TestCluster;
 
 #[test]
-fn a_run_ten_times_as_long_has_at_most_twelve_times_the_steps() {
+fn steps_grow_linearly_under_faults() {
     for fault in [
         "crash s2; crash s3",
         "pause s1",
@@ -12,7 +12,8 @@ fn a_run_ten_times_as_long_has_at_most_twelve_times_the_steps() {
         "fsync s1 constant 10s",
         "flap s1 off 3s on 3s",
     ] {
-        let mut test = Test::new("think=1s workload=mixed recipe=lock work=1s storage=fenced");
+        let mut test =
+            TestCluster::new("think=1s workload=mixed recipe=lock work=1s storage=fenced");
         let short = test.act(fault).wait(30_000).run.world().steps();
         let world = test.wait(270_000).run.world();
         assert!(world.steps() <= 12 * short, "{fault}: {short}, {}", world.steps());
@@ -26,7 +27,7 @@ fn snapshots_allocate_linearly() {
     for action in ["c1 put a 1", "flap s3 off 2s on 1s"] {
         let allocated = |ms| {
             let run = || {
-                let mut test = Test::new("snapshot-count=20 think=50ms workload=writes");
+                let mut test = TestCluster::new("snapshot-count=20 think=50ms workload=writes");
                 assert!(400 < test.act(action).wait(ms).member(1).raft().log().start());
             };
             allocation_counter::measure(run).bytes_total

@@ -2,24 +2,24 @@
 
 use etcd::Response;
 
-use super::Test;
+use super::TestCluster;
 
 /// The first entry is the leader's no-op, so the lease has the id 2.
-fn with_lease(settings: &str, ttl: u64) -> Test {
-    let mut test = Test::new(settings);
+fn with_lease(settings: &str, ttl: u64) -> TestCluster {
+    let mut test = TestCluster::new(settings);
     test.act(&format!("c2 lease grant {ttl}; c2 put a 1 --lease=2"));
     test
 }
 
 /// The remaining and the granted TTL, in seconds.
-fn time_to_live(test: &mut Test) -> (u64, u64) {
+fn time_to_live(test: &mut TestCluster) -> (u64, u64) {
     let result = test.act("c3 lease timetolive 2").result();
     let Some(Ok(Response::LeaseTimeToLive(Some(lease)))) = result else { panic!("{result:?}") };
     (lease.remaining, lease.granted)
 }
 
 #[test]
-fn a_short_ttl_is_raised_and_the_keys_go_with_the_lease() {
+fn lease_expires_after_minimum_ttl() {
     let mut test = with_lease("", 1);
     assert_eq!(time_to_live(&mut test), (1, 2));
     assert!(test.wait(1_850).get("c3 get a").is_some());
@@ -27,7 +27,7 @@ fn a_short_ttl_is_raised_and_the_keys_go_with_the_lease() {
 }
 
 #[test]
-fn keep_alives_pass_through_a_follower_and_stay_out_of_the_log() {
+fn keep_alive_is_forwarded_not_logged() {
     let mut test = with_lease("", 2);
     assert!(test.act("c2 lease keep-alive 2").wait(10_000).get("c3 get a").is_some());
     assert_eq!(test.member(1).raft().log().len(), 3);
@@ -35,7 +35,7 @@ fn keep_alives_pass_through_a_follower_and_stay_out_of_the_log() {
 }
 
 #[test]
-fn a_new_leader_restarts_a_lease_at_its_ttl_or_its_checkpoint() {
+fn new_leader_restores_ttl_or_checkpoint() {
     for (settings, seconds) in [("", 10), ("lease-checkpoint-interval=3s", 4)] {
         let mut test = with_lease(settings, 10);
         assert_eq!(time_to_live(test.wait(6_500)), (3, 10));
@@ -44,14 +44,14 @@ fn a_new_leader_restarts_a_lease_at_its_ttl_or_its_checkpoint() {
 }
 
 #[test]
-fn a_renewal_clears_the_checkpoint() {
+fn renewal_clears_checkpoint() {
     let mut test = with_lease("lease-checkpoint-interval=3s", 10);
     test.wait(6_500).act("c2 lease keep-alive --once 2; c1 move-leader 2");
     assert_eq!(time_to_live(&mut test), (10, 10));
 }
 
 #[test]
-fn only_with_the_bug_does_a_deposed_leader_revoke_a_lease() {
+fn deposed_leader_revokes_only_with_bug() {
     for (settings, violations) in
         [("", &[][..]), ("flaw=deposed-revokes", &[("Lease Duration", false)])]
     {

@@ -3,37 +3,37 @@
 use etcd::{Failure, Response};
 use mvcc::Error;
 
-use super::Test;
+use super::TestCluster;
 
 const ADD: &str = "c2 member add s4 --peer-urls=http://s4:2380";
 
-fn error(test: &mut Test, command: &str) -> Error {
+fn error(test: &mut TestCluster, command: &str) -> Error {
     let result = test.act(command).result();
     let Some(Err(Failure::Etcd(error))) = result else { panic!("{command}: {result:?}") };
     error
 }
 
 /// A cluster whose members have been connected for 5 s.
-fn stable(settings: &str) -> Test {
-    let mut test = Test::new(settings);
+fn stable(settings: &str) -> TestCluster {
+    let mut test = TestCluster::new(settings);
     test.wait(5_000);
     test
 }
 
-fn succeeds(test: &mut Test, command: &str) -> bool {
+fn succeeds(test: &mut TestCluster, command: &str) -> bool {
     matches!(test.act(command).result(), Some(Ok(_)))
 }
 
 #[test]
-fn change_refused_after_start() {
-    let mut test = Test::new("spare=1");
+fn rejects_change_soon_after_startup() {
+    let mut test = TestCluster::new("spare=1");
     assert_eq!(error(test.wait(4_400), ADD), Error::Unhealthy);
     assert_eq!(error(&mut test, "c1 member remove 3"), Error::Unhealthy);
     assert!(succeeds(test.wait(400), ADD));
 }
 
 #[test]
-fn add_refused_without_leader() {
+fn rejects_add_without_leader() {
     for fault in ["crash s2; crash s3", "pause s2; pause s3", "cut s1 s2; cut s1 s3"] {
         let mut test = stable("spare=1");
         assert_eq!(test.act(fault).wait(5_000).member(1).raft().leader(), None);
@@ -57,7 +57,7 @@ fn add_waits_five_seconds_after_repair() {
 
 #[test]
 fn health_interval_is_configurable() {
-    assert!(succeeds(&mut Test::new("spare=1 health-interval=100ms"), ADD));
+    assert!(succeeds(&mut TestCluster::new("spare=1 health-interval=100ms"), ADD));
 }
 
 /// Followers exchange no messages, which must not count as a broken connection.
@@ -69,7 +69,7 @@ fn add_accepted_after_leader_change() {
 }
 
 #[test]
-fn a_learner_catches_up_and_is_promoted() {
+fn learner_promoted_after_catching_up() {
     let mut test = stable("spare=2");
     test.act(&format!("c1 put a 1; pause s4; {ADD} --learner"));
     assert_eq!(error(&mut test, "c2 member promote 4"), Error::LearnerNotReady);
@@ -86,7 +86,7 @@ fn a_learner_catches_up_and_is_promoted() {
 }
 
 #[test]
-fn a_change_that_would_endanger_the_quorum_is_refused() {
+fn rejects_change_that_risks_quorum() {
     let mut test = stable("spare=1");
     test.act("crash s3").wait(1_500);
     assert_eq!(error(&mut test, ADD), Error::Unhealthy);
@@ -96,7 +96,7 @@ fn a_change_that_would_endanger_the_quorum_is_refused() {
 }
 
 #[test]
-fn the_clients_of_a_removed_member_move_on() {
+fn clients_of_removed_member_fail_over() {
     let mut test = stable("require-leader=off");
     test.act("c3 discover k; c1 member remove 3; c3 put k 1").wait(100);
     assert!(matches!(test.result(), Some(Ok(_))));
@@ -104,8 +104,8 @@ fn the_clients_of_a_removed_member_move_on() {
 }
 
 #[test]
-fn leadership_moves_only_to_a_voter() {
-    let mut test = Test::new("spare=1");
+fn move_leader_requires_voter() {
+    let mut test = TestCluster::new("spare=1");
     assert_eq!(error(&mut test, "c1 move-leader 4"), Error::BadLeaderTransferee);
     assert_eq!(test.act("c3 move-leader 2").wait(200).result(), Some(Ok(Response::MoveLeader)));
     assert!(test.member(2).raft().leads());

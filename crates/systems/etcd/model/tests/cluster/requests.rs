@@ -3,18 +3,18 @@
 use etcd::Failure;
 use mvcc::Error;
 
-use super::Test;
+use super::TestCluster;
 
 #[test]
-fn a_follower_forwards_a_write_and_replies_before_the_next_heartbeat() {
-    let mut test = Test::new("");
+fn forwarded_write_completes_before_heartbeat() {
+    let mut test = TestCluster::new("");
     assert!(matches!(test.act("c2 put a 1").result(), Some(Ok(_))));
     assert_eq!(test.get("c3 get a").as_deref(), Some("1"));
 }
 
 #[test]
-fn an_isolated_member_serves_only_serializable_reads() {
-    let mut test = Test::new("timeout=20s");
+fn isolated_member_serves_only_serializable_reads() {
+    let mut test = TestCluster::new("timeout=20s");
     test.act("c1 put a 1; partition s3 c3; c1 put a 2");
     assert_eq!(test.get("c3 get a --consistency=s").as_deref(), Some("1"));
     assert_eq!(test.act("c3 get a --endpoints=s3:2379").wait(6_900).result(), None);
@@ -22,21 +22,21 @@ fn an_isolated_member_serves_only_serializable_reads() {
 }
 
 #[test]
-fn a_write_waits_for_an_election() {
-    let mut test = Test::new("");
+fn write_waits_for_election() {
+    let mut test = TestCluster::new("");
     test.act("crash s1; crash s2").wait(2_500).act("c3 put a 1; restart s2");
     assert!(matches!(test.wait(4_000).result(), Some(Ok(_))));
 }
 
 #[test]
-fn a_client_avoids_a_member_that_is_down() {
-    let mut test = Test::new("");
+fn client_skips_crashed_member() {
+    let mut test = TestCluster::new("");
     assert!(matches!(test.act("crash s2; c2 put a 1").wait(100).result(), Some(Ok(_))));
 }
 
 #[test]
-fn a_read_is_retried_elsewhere_but_a_write_is_not() {
-    let mut test = Test::new("");
+fn retries_reads_but_not_writes() {
+    let mut test = TestCluster::new("");
     assert!(matches!(test.act("pause s2; c2 get a").wait(1_100).result(), Some(Ok(_))));
     test.act("resume s2; pause s3; c3 put a 1").wait(5_000);
     assert_eq!(test.result(), Some(Err(Failure::DeadlineExceeded)));
@@ -44,8 +44,8 @@ fn a_read_is_retried_elsewhere_but_a_write_is_not() {
 }
 
 #[test]
-fn a_slow_disk_costs_a_leader_its_office() {
-    let mut test = Test::new("");
+fn slow_disk_deposes_leader() {
+    let mut test = TestCluster::new("");
     test.act("fsync s1 constant 10s; c1 put a 1").wait(4_000);
     assert!(test.member(1).is_blocked() && test.member(1).raft().leads());
     assert!(test.member(2).raft().leads() || test.member(3).raft().leads());
@@ -53,8 +53,8 @@ fn a_slow_disk_costs_a_leader_its_office() {
 }
 
 #[test]
-fn a_lagging_member_receives_the_store_in_a_snapshot() {
-    let mut test = Test::new("snapshot-count=4 think=50ms workload=mixed");
+fn lagging_member_installs_snapshot() {
+    let mut test = TestCluster::new("snapshot-count=4 think=50ms workload=mixed");
     test.act("crash s3").wait(3_000).act("restart s3; crash c1; crash c2; crash c3").wait(8_000);
     assert!(20 < test.member(3).raft().log().start());
     assert_eq!(test.member(3).store(), test.member(1).store());

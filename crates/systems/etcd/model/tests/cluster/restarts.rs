@@ -4,20 +4,20 @@ use etcd::{Failure, Response, WatchResponse};
 use protocol::NodeId;
 use verify::Rng;
 
-use super::Test;
+use super::TestCluster;
 
-fn restarted_alone() -> Test {
-    let mut test = Test::new("");
+fn restarted_alone() -> TestCluster {
+    let mut test = TestCluster::new("");
     test.act("c1 put a 1; crash s1; crash s2; crash s3; restart s1").wait(3_000);
     test
 }
 
-fn is_up(test: &Test, number: u8) -> bool {
+fn is_up(test: &TestCluster, number: u8) -> bool {
     test.run.world().process(NodeId(number - 1)).is_some()
 }
 
 #[test]
-fn lone_member_serves_nothing() {
+fn restart_without_quorum_serves_nothing() {
     for command in ["get a --consistency=s", "member list", "endpoint status", "lease list"] {
         let mut test = restarted_alone();
         test.act(&format!("c1 {command} --endpoints=s1")).wait(5_000);
@@ -26,31 +26,31 @@ fn lone_member_serves_nothing() {
 }
 
 #[test]
-fn clients_wait_for_the_join() {
+fn clients_wait_until_member_joins() {
     let mut test = restarted_alone();
     test.act("c2 watch a --endpoints=s1; c1 get a --consistency=s --endpoints=s1").wait(500);
-    assert_eq!((test.result(), test.watched().count()), (None, 0));
+    assert_eq!((test.result(), test.watch_responses().count()), (None, 0));
     let result = test.act("restart s2").wait(4_000).result();
     let Some(Ok(Response::Store(mvcc::Response::Range(range)))) = result else {
         panic!("{result:?}");
     };
     assert_eq!(range.kvs[0].value.to_string(), "1");
-    assert_eq!(test.watched().collect::<Vec<_>>(), [&WatchResponse::Created(2)]);
+    assert_eq!(test.watch_responses().collect::<Vec<_>>(), [&WatchResponse::Created(2)]);
 }
 
 #[test]
 fn client_avoids_joining_member() {
-    let mut test = Test::new("");
+    let mut test = TestCluster::new("");
     test.act("crash s3; cut s3 s1; cut s3 s2; restart s3; c3 connect s3; c3 put a 1").wait(1_500);
     assert!(matches!(test.result(), Some(Ok(_))));
 }
 
 /// The log is longer than one message, so a member catches up in several steps.
 #[test]
-fn served_revision_never_goes_back() {
+fn served_revision_is_monotonic() {
     for seed in 0..test_tier::pick(4, 100) {
         let mut rng = Rng::new(seed);
-        let mut test = Test::new(&format!(
+        let mut test = TestCluster::new(&format!(
             "think=20ms workload=writes snapshot-count={}",
             rng.one([20, 100_000])
         ));
@@ -67,9 +67,9 @@ fn served_revision_never_goes_back() {
 }
 
 #[test]
-fn member_without_data_exits() {
+fn wiped_member_exits() {
     for fault in ["c1 get a", "cpu s3 10", "fsync s3 constant 300ms"] {
-        let mut test = Test::new("");
+        let mut test = TestCluster::new("");
         test.act(&format!("c1 put a 1; {fault}")).wait(1_000).act("wipe s3; return s3");
         assert!(!is_up(test.wait(1_000), 3), "{fault}");
         assert!(!is_up(test.act("restart s3").wait(1_000), 3), "{fault}");
@@ -79,9 +79,9 @@ fn member_without_data_exits() {
 
 /// A snapshot can arrive before the first heartbeat, and then restores the lost data.
 #[test]
-fn member_without_data_never_stays_behind() {
+fn wiped_member_exits_or_catches_up() {
     for down_ms in (0..1_000).step_by(130) {
-        let mut test = Test::new("snapshot-count=4 think=50ms");
+        let mut test = TestCluster::new("snapshot-count=4 think=50ms");
         let before = test.wait(1_000).member(3).store().revision();
         test.act("wipe s3").wait(down_ms).act("return s3").wait(1_000);
         assert!(!is_up(&test, 3) || before <= test.member(3).store().revision(), "{down_ms}");
@@ -89,15 +89,15 @@ fn member_without_data_never_stays_behind() {
 }
 
 #[test]
-fn member_without_data_catches_up_under_new_leader() {
-    let mut test = Test::new("");
+fn wiped_member_recovers_under_new_leader() {
+    let mut test = TestCluster::new("");
     test.act("c1 put a 1; wipe s3; c1 move-leader 2 --endpoints=s1").wait(500).act("return s3");
     assert_eq!(test.wait(500).get("c1 get a --consistency=s --endpoints=s3").as_deref(), Some("1"));
 }
 
 #[test]
-fn member_without_data_can_be_added_again() {
-    let mut test = Test::new("");
+fn wiped_member_can_be_readded() {
+    let mut test = TestCluster::new("");
     test.act("c1 put a 1").wait(5_000).act("wipe s3; c1 member remove 3");
     test.act("c1 member add s3 --peer-urls=http://s3:2380; return s3").wait(500);
     assert_eq!(test.get("c1 get a --endpoints=s3").as_deref(), Some("1"));

@@ -3,27 +3,27 @@
 use etcd::WatchResponse;
 use mvcc::{Event, Revision};
 
-use super::Test;
+use super::TestCluster;
 
-fn revisions(test: &Test) -> Vec<Revision> {
-    let events = test.watched().filter_map(|response| {
+fn revisions(test: &TestCluster) -> Vec<Revision> {
+    let events = test.watch_responses().filter_map(|response| {
         if let WatchResponse::Events(events) = response { Some(events) } else { None }
     });
     events.flatten().map(Event::revision).collect()
 }
 
 #[test]
-fn a_watch_resumes_on_another_member_without_a_gap() {
-    let mut test = Test::new("");
+fn watch_resumes_without_gap() {
+    let mut test = TestCluster::new("");
     test.act("c3 discover k; c1 put k 1; isolate s3; c1 put k 2; crash s3; c1 put k 3").wait(100);
     assert_eq!(revisions(&test), [2, 3, 4]);
     assert_eq!((test.member(1).watchers().len(), test.violations()), (1, vec![]));
 }
 
 #[test]
-fn a_member_without_a_leader_keeps_a_watch_unless_it_requires_one() {
+fn require_leader_moves_leaderless_watch() {
     for (settings, expected) in [("require-leader=off", &[][..]), ("require-leader=on", &[2])] {
-        let mut test = Test::new(settings);
+        let mut test = TestCluster::new(settings);
         test.act("c3 discover k; cut s3 s1; cut s3 s2; c1 put k 1").wait(3_500);
         assert!(revisions(&test).is_empty());
         assert_eq!(revisions(test.wait(1_600)), expected);
@@ -31,10 +31,10 @@ fn a_member_without_a_leader_keeps_a_watch_unless_it_requires_one() {
 }
 
 #[test]
-fn a_snapshot_past_a_compaction_cancels_a_watch() {
-    let mut test = Test::new("snapshot-count=2");
+fn compacted_snapshot_cancels_watch() {
+    let mut test = TestCluster::new("snapshot-count=2");
     test.act("c3 watch k; cut s3 s1; c1 put k 1; c1 put k 2; c1 put k 3; c1 compaction 4");
     test.act("c1 put k 4; heal s3 s1").wait(300);
-    assert_eq!(test.watched().last(), Some(&WatchResponse::Compacted(4)));
+    assert_eq!(test.watch_responses().last(), Some(&WatchResponse::Compacted(4)));
     assert_eq!((revisions(&test), test.violations()), (vec![], vec![]));
 }

@@ -8,7 +8,7 @@ use super::Caller;
 use crate::config::Balancing;
 use crate::message::{Message, Status};
 use crate::node::{Node, Output};
-use crate::note::{CallerNote, Failure};
+use crate::note::{AttemptError, CallerNote};
 
 /// An attempt of a request that is awaiting its response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -25,7 +25,7 @@ pub struct Attempt {
 
 /// Picks a node pseudo-randomly. Cores have no RNG, so this hashes `salt`, which includes a
 /// timestamp and therefore depends on the run's seed.
-pub(crate) fn draw(nodes: NodeSet, salt: impl Canonical) -> Option<NodeId> {
+pub(crate) fn pick_random(nodes: NodeSet, salt: impl Canonical) -> Option<NodeId> {
     let mut digest = Digest::default();
     salt.canonical(&mut digest);
     let nth = digest.value().checked_rem(nodes.count())?;
@@ -57,7 +57,7 @@ impl Caller {
         }
     }
 
-    pub(super) fn answered(
+    pub(super) fn on_response(
         &mut self,
         now: Micros,
         number: u64,
@@ -73,13 +73,13 @@ impl Caller {
             );
             out.output(Output::Succeeded(attempt.request));
         } else {
-            self.fail(now, attempt, Failure::Status(status), out);
+            self.fail(now, attempt, AttemptError::Status(status), out);
         }
     }
 
-    pub(super) fn time_out(&mut self, now: Micros, out: &mut impl Effects<Node>) {
+    pub(super) fn on_timeout(&mut self, now: Micros, out: &mut impl Effects<Node>) {
         if let Some(attempt) = self.attempts.expire(now, out) {
-            self.fail(now, attempt, Failure::Timeout, out);
+            self.fail(now, attempt, AttemptError::Timeout, out);
         }
     }
 
@@ -96,13 +96,27 @@ impl Caller {
         self.attempts.push(now, self.config.request_timeout, attempt, out);
     }
 
-    fn fail(&mut self, now: Micros, attempt: Attempt, why: Failure, out: &mut impl Effects<Node>) {
-        let Attempt { request, to: at, mut failed, .. } = attempt;
-        failed.insert(at);
+    fn fail(
+        &mut self,
+        now: Micros,
+        attempt: Attempt,
+        reason: AttemptError,
+        out: &mut impl Effects<Node>,
+    ) {
+        let Attempt { request, to: instance, mut failed, .. } = attempt;
+        failed.insert(instance);
         let next =
             if failed.count() <= self.config.retries { self.choose(now, failed) } else { None };
-        out.note(CallerNote::Failed { at, why, next, is_first: self.failing.insert(at) }.into());
-        self.count_failure(now, at, out);
+        out.note(
+            CallerNote::Failed {
+                at: instance,
+                reason,
+                next,
+                is_first: self.failing.insert(instance),
+            }
+            .into(),
+        );
+        self.count_failure(now, instance, out);
         if let Some(to) = next {
             self.serial += 1;
             self.send(now, Attempt { request, number: self.serial, to, failed }, out);
@@ -142,11 +156,11 @@ impl Caller {
                 }
                 Some(choice)
             }
-            Balancing::Random => draw(candidates, salt),
+            Balancing::Random => pick_random(candidates, salt),
             Balancing::TwoChoices => {
-                let first = draw(candidates, salt)?;
+                let first = pick_random(candidates, salt)?;
                 candidates.remove(first);
-                let both = [first].into_iter().chain(draw(candidates, (salt, first)));
+                let both = [first].into_iter().chain(pick_random(candidates, (salt, first)));
                 both.min_by_key(|instance| self.attempts().filter(|it| it.to == *instance).count())
             }
         }

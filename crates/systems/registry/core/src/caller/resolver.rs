@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use protocol::{Effects, Input, NodeId, Now};
 
-use super::Resolved;
+use super::ResolverEvent;
 use crate::config::{Backend, Config, Discovery, Service};
 use crate::node::Node;
 use crate::{consistent, http};
@@ -17,13 +17,13 @@ pub(super) enum Resolver {
 }
 
 impl Resolver {
-    pub(super) fn new(config: &Rc<Config>, caller: NodeId, boots: u32) -> Self {
+    pub(super) fn new(config: &Rc<Config>, caller: NodeId, incarnation: u32) -> Self {
         match config.backend {
             Backend::Single | Backend::Available => {
-                Self::Http(http::Resolver::new(config, caller, boots))
+                Self::Http(http::Resolver::new(config, caller, incarnation))
             }
             Backend::Consistent => {
-                Self::Etcd(Box::new(consistent::Resolver::new(config, caller, boots)))
+                Self::Etcd(Box::new(consistent::Resolver::new(config, caller, incarnation)))
             }
         }
     }
@@ -56,7 +56,7 @@ impl Resolver {
         input: Input<Node>,
         discovery: Discovery,
         out: &mut impl Effects<Node>,
-    ) -> Vec<Resolved> {
+    ) -> Vec<ResolverEvent> {
         match self {
             Self::Http(it) => it.step(input, discovery, out).into_iter().collect(),
             Self::Etcd(it) => it.step(now, input, discovery, out),

@@ -11,7 +11,7 @@ use crate::config::{Config, Service};
 use crate::listing::{Endpoint, Health, Incarnation, Listing, Registration};
 
 /// The keys of a service.
-pub(super) fn of_service(config: &Config, service: Service) -> KeyRange {
+pub(super) fn service_range(config: &Config, service: Service) -> KeyRange {
     KeyRange::prefix(format!("/services/{}/", config.service_name(service)))
 }
 
@@ -22,7 +22,7 @@ pub(super) fn register(
     lease: LeaseId,
 ) -> mvcc::Request {
     let Registration { instance, incarnation, service, address, metadata } = registration;
-    let (name, number) = (config.service_name(*service), config.position(*instance) + 1);
+    let (name, number) = (config.service_name(*service), config.index_in_group(*instance) + 1);
     let key = Bytes::from(format!("/services/{name}/{number}"));
     let value = Bytes::from(format!(
         "{:06}.{:06} {address} {metadata}",

@@ -6,7 +6,7 @@ use etcd::{MemberNote, Origin, Proposal};
 use mvcc::{Error, LeaseId, Range, Response, Revision};
 use protocol::{Effects, Input, NodeId, Now, SortedMap};
 
-use super::{keys, narrow, step_nested};
+use super::{keys, nested_input, step_nested};
 use crate::config::{Config, Service};
 use crate::listing::{Endpoint, Listing, Registration, Row};
 use crate::message::Message;
@@ -25,11 +25,11 @@ pub struct Member {
 }
 
 impl Member {
-    pub(crate) fn boot(config: Rc<Config>, id: NodeId, disk: &Disk, boots: u32) -> Self {
+    pub(crate) fn boot(config: Rc<Config>, id: NodeId, disk: &Disk, incarnation: u32) -> Self {
         Self {
             etcd: etcd::Member::boot(Rc::clone(&config.etcd), id, &disk.raft),
-            has_restarted: boots > 0,
-            is_ready: boots == 0 || !config.read_guard || !config.stale_reads,
+            has_restarted: incarnation > 0,
+            is_ready: incarnation == 0 || !config.read_guard || !config.stale_reads,
             table: SortedMap::default(),
             config,
         }
@@ -47,12 +47,12 @@ impl Member {
 
     /// The instances of a service at a revision; `None` if the store has not reached it.
     pub fn listing_at(&self, service: Service, revision: Revision) -> Option<Listing> {
-        let range = Range { revision, ..Range::new(keys::of_service(&self.config, service)) };
-        let Ok(Response::Range(found)) = self.etcd.store().read(&mvcc::Request::Range(range))
+        let range = Range { revision, ..Range::new(keys::service_range(&self.config, service)) };
+        let Ok(Response::Range(response)) = self.etcd.store().read(&mvcc::Request::Range(range))
         else {
             return None;
         };
-        Some(keys::listing(&self.config, service, revision, &found.kvs))
+        Some(keys::listing(&self.config, service, revision, &response.kvs))
     }
 
     pub(crate) fn rows(&self) -> Vec<Row> {
@@ -65,7 +65,7 @@ impl Member {
 
     pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
         let timer = |timer| if let Timer::Member(it) = timer { Some(it) } else { None };
-        let Some(input) = narrow::<etcd::Member>(input, timer) else { return };
+        let Some(input) = nested_input::<etcd::Member>(input, timer) else { return };
         if self.has_restarted && matches!(input, Input::Start) {
             out.note(ServerNote::Restarted.into());
         }
@@ -118,12 +118,14 @@ impl Member {
         });
         let old = std::mem::replace(&mut self.table, decoded.collect());
         for (instance, (endpoint, _)) in old.iter().filter(|(id, _)| !self.table.contains(*id)) {
-            let why = if has_deregistered(instance, applied) {
+            let reason = if has_deregistered(instance, applied) {
                 Removal::Deregistered
             } else {
                 Removal::Expired
             };
-            out.note(ServerNote::Removed(instance, endpoint.registration.incarnation, why).into());
+            out.note(
+                ServerNote::Removed(instance, endpoint.registration.incarnation, reason).into(),
+            );
         }
         for (_, (endpoint, _)) in self.table.iter().filter(|(id, new)| old.get(*id) != Some(new)) {
             let Registration { instance, incarnation, .. } = *endpoint.registration;

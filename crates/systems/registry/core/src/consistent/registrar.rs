@@ -8,14 +8,14 @@ use mvcc::{Error, LeaseId};
 use protocol::{Effects, Input, NodeId, Now};
 
 use super::{Connection, keys};
-use crate::config::{Config, Flaw};
+use crate::config::{Bug, Config};
 use crate::listing::{Incarnation, Registration};
 use crate::node::Node;
 use crate::note::InstanceNote;
 
 /// The state of the registration. Each state determines the next call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum State {
+enum RegistrationState {
     NoLease,
     Granted(LeaseId),
     Registered(LeaseId),
@@ -29,8 +29,8 @@ pub(crate) struct Registrar {
     config: Rc<Config>,
     registration: Rc<Registration>,
     connection: Connection,
-    state: State,
-    calls: u64,
+    state: RegistrationState,
+    last_call_id: u64,
     /// The call in flight.
     pending: Option<CallId>,
 }
@@ -42,14 +42,14 @@ impl Registrar {
             config: Rc::clone(config),
             registration: Rc::clone(registration),
             connection: Connection::new(config, registration.instance, boot << 16 | start),
-            state: State::NoLease,
-            calls: 0,
+            state: RegistrationState::NoLease,
+            last_call_id: 0,
             pending: None,
         }
     }
 
     pub(crate) const fn is_registered(&self) -> bool {
-        matches!(self.state, State::Registered(_))
+        matches!(self.state, RegistrationState::Registered(_))
     }
 
     pub(crate) const fn server(&self) -> NodeId {
@@ -67,10 +67,12 @@ impl Registrar {
     pub(crate) fn deregister(&mut self, now: Now, out: &mut impl Effects<Node>) {
         self.pending = None;
         self.state = match self.state {
-            State::Granted(lease) | State::Registered(lease) | State::Revoking(lease) => {
-                State::Revoking(lease)
+            RegistrationState::Granted(lease)
+            | RegistrationState::Registered(lease)
+            | RegistrationState::Revoking(lease) => RegistrationState::Revoking(lease),
+            RegistrationState::NoLease | RegistrationState::Deregistered => {
+                RegistrationState::Deregistered
             }
-            State::NoLease | State::Deregistered => State::Deregistered,
         };
         self.call(now, out);
     }
@@ -81,39 +83,44 @@ impl Registrar {
             if let ClientOutput::Completed { call, result } = output
                 && self.pending.take_if(|id| *id == call.id).is_some()
             {
-                self.completed(now, result.as_ref().map(|reply| &reply.response), out);
+                self.on_result(now, result.as_ref().map(|reply| &reply.response), out);
             }
         }
     }
 
     /// Failed calls are retried: a duplicate grant only leaves an unused lease, which expires.
-    fn completed(
+    fn on_result(
         &mut self,
         now: Now,
         result: Result<&Response, &Failure>,
         out: &mut impl Effects<Node>,
     ) {
-        let is_gone = matches!(
+        let is_expired = matches!(
             result,
             Ok(Response::LeaseKeepAlive(0)) | Err(Failure::Etcd(Error::LeaseNotFound))
         );
         match (self.state, result) {
-            (State::Revoking(_), _) if is_gone || result.is_ok() => {
-                self.state = State::Deregistered;
+            (RegistrationState::Revoking(_), _) if is_expired || result.is_ok() => {
+                self.state = RegistrationState::Deregistered;
                 return out.note(InstanceNote::Deregistered.into());
             }
-            (State::Registered(_), _) if is_gone && self.config.has(Flaw::NoReregistration) => {
+            (RegistrationState::Registered(_), _)
+                if is_expired && self.config.has_bug(Bug::NoReregistration) =>
+            {
                 return out.note(InstanceNote::Forgotten.into());
             }
-            _ if is_gone => {
-                self.state = State::NoLease;
+            _ if is_expired => {
+                self.state = RegistrationState::NoLease;
                 out.note(InstanceNote::Forgotten.into());
             }
-            (State::NoLease, Ok(Response::Store(mvcc::Response::LeaseGrant { id, .. }))) => {
-                self.state = State::Granted(*id);
+            (
+                RegistrationState::NoLease,
+                Ok(Response::Store(mvcc::Response::LeaseGrant { id, .. })),
+            ) => {
+                self.state = RegistrationState::Granted(*id);
             }
-            (State::Granted(lease), Ok(_)) => {
-                self.state = State::Registered(lease);
+            (RegistrationState::Granted(lease), Ok(_)) => {
+                self.state = RegistrationState::Registered(lease);
                 return out.note(InstanceNote::Registered.into());
             }
             (_, Ok(_)) => return,
@@ -124,14 +131,16 @@ impl Registrar {
 
     fn call(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let request = match self.state {
-            State::NoLease => Request::grant(self.config.lease().0 / 1_000_000),
-            State::Granted(lease) => keys::register(&self.config, &self.registration, lease).into(),
-            State::Registered(lease) => Request::LeaseKeepAlive(lease),
-            State::Revoking(lease) => mvcc::Request::LeaseRevoke(lease).into(),
-            State::Deregistered => return,
+            RegistrationState::NoLease => Request::grant(self.config.lease().0 / 1_000_000),
+            RegistrationState::Granted(lease) => {
+                keys::register(&self.config, &self.registration, lease).into()
+            }
+            RegistrationState::Registered(lease) => Request::LeaseKeepAlive(lease),
+            RegistrationState::Revoking(lease) => mvcc::Request::LeaseRevoke(lease).into(),
+            RegistrationState::Deregistered => return,
         };
-        self.calls += 1;
-        let id = *self.pending.insert(CallId(self.calls));
+        self.last_call_id += 1;
+        let id = *self.pending.insert(CallId(self.last_call_id));
         self.connection.command(now, ClientCommand::Call { id, request, to: None }, out);
     }
 }

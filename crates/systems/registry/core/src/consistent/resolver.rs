@@ -8,7 +8,7 @@ use mvcc::{EventKind, KeyValue, Range, Revision};
 use protocol::{Effects, Input, Micros, NodeId, Now, Span};
 
 use super::{Connection, keys};
-use crate::caller::Resolved;
+use crate::caller::ResolverEvent;
 use crate::config::{Config, Discovery, Service};
 use crate::node::{Node, Timer};
 use crate::note::CallerNote;
@@ -17,7 +17,7 @@ use crate::note::CallerNote;
 const LIST: CallId = CallId(0);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum State {
+enum ResolverState {
     Idle,
     Reading,
     /// Watching, with the keys as of the last event.
@@ -30,19 +30,19 @@ pub(crate) struct Resolver {
     config: Rc<Config>,
     service: Service,
     connection: Connection,
-    state: State,
+    state: ResolverState,
     /// The last console lookup.
     lookup: (CallId, Service),
 }
 
 impl Resolver {
-    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, boots: u32) -> Self {
+    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, incarnation: u32) -> Self {
         let service = config.service_of(caller);
         Self {
             config: Rc::clone(config),
             service,
-            connection: Connection::new(config, caller, boots),
-            state: State::Idle,
+            connection: Connection::new(config, caller, incarnation),
+            state: ResolverState::Idle,
             lookup: (LIST, service),
         }
     }
@@ -52,7 +52,7 @@ impl Resolver {
     }
 
     pub(crate) fn refresh(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        if self.state == State::Idle {
+        if self.state == ResolverState::Idle {
             self.read_list(now, out);
         }
     }
@@ -68,7 +68,7 @@ impl Resolver {
         input: Input<Node>,
         discovery: Discovery,
         out: &mut impl Effects<Node>,
-    ) -> Vec<Resolved> {
+    ) -> Vec<ResolverEvent> {
         if input == Input::Timer(Timer::RegistryTimeout) {
             // The watch has not even reported progress, so restart it with a fresh read.
             out.note(CallerNote::RegistryUnavailable(self.server()).into());
@@ -81,14 +81,14 @@ impl Resolver {
         let outputs = self.connection.step(now, input, unavailable, out).into_iter();
         let resolve = |output| match output {
             ClientOutput::Completed { call, result } if call.id == LIST => {
-                self.take_list(now, result.as_deref().ok(), discovery, out)
+                self.on_list(now, result.as_deref().ok(), discovery, out)
             }
             ClientOutput::Completed { call, result } if call.id == self.lookup.0 => {
-                let found = result.as_deref().ok().and_then(range);
+                let response = result.as_deref().ok().and_then(range);
                 let listing = |(index, kvs)| keys::listing(&self.config, self.lookup.1, index, kvs);
-                Some(Resolved::Lookup(found.map(listing)))
+                Some(ResolverEvent::LookupState(response.map(listing)))
             }
-            ClientOutput::Watched { response, .. } => self.take_events(from, response, out),
+            ClientOutput::Watched { response, .. } => self.on_watch_response(from, response, out),
             ClientOutput::Completed { .. }
             | ClientOutput::Invoked(_)
             | ClientOutput::Watching { .. }
@@ -97,36 +97,36 @@ impl Resolver {
         outputs.filter_map(resolve).collect()
     }
 
-    fn take_list(
+    fn on_list(
         &mut self,
         now: Now,
         reply: Option<&Reply>,
         discovery: Discovery,
         out: &mut impl Effects<Node>,
-    ) -> Option<Resolved> {
+    ) -> Option<ResolverEvent> {
         let Some((revision, kvs)) = reply.and_then(range) else {
             self.read_list(now, out);
             return None;
         };
-        self.state = State::Idle;
+        self.state = ResolverState::Idle;
         if discovery == Discovery::Watch {
-            self.state = State::Watching(kvs.to_vec());
-            let watch = Watch::new(keys::of_service(&self.config, self.service), revision + 1);
+            self.state = ResolverState::Watching(kvs.to_vec());
+            let watch = Watch::new(keys::service_range(&self.config, self.service), revision + 1);
             let watch = Watch { require_leader: true, progress_notify: true, ..watch };
             self.connection.command(now, ClientCommand::Watch { id: LIST, watch, to: None }, out);
-            self.expect_progress(out);
+            self.reset_watch_timeout(out);
         }
         let listing = keys::listing(&self.config, self.service, revision, kvs);
-        Some(Resolved::List(reply?.header.member, listing))
+        Some(ResolverEvent::List(reply?.header.member, listing))
     }
 
-    fn take_events(
+    fn on_watch_response(
         &mut self,
         from: NodeId,
         response: WatchResponse,
         out: &mut impl Effects<Node>,
-    ) -> Option<Resolved> {
-        let State::Watching(kvs) = &mut self.state else { return None };
+    ) -> Option<ResolverEvent> {
+        let ResolverState::Watching(kvs) = &mut self.state else { return None };
         let revision = match response {
             WatchResponse::Events(events) => {
                 for event in &events {
@@ -137,28 +137,28 @@ impl Resolver {
             }
             WatchResponse::Progress(revision) => revision,
             WatchResponse::Created(_) => {
-                self.expect_progress(out);
+                self.reset_watch_timeout(out);
                 return None;
             }
             WatchResponse::Compacted(_) | WatchResponse::Cancelled(_) => return None,
         };
         let listing = keys::listing(&self.config, self.service, revision, kvs);
-        self.expect_progress(out);
-        Some(Resolved::List(from, listing))
+        self.reset_watch_timeout(out);
+        Some(ResolverEvent::List(from, listing))
     }
 
-    fn expect_progress(&self, out: &mut impl Effects<Node>) {
+    fn reset_watch_timeout(&self, out: &mut impl Effects<Node>) {
         let limit = Micros(self.config.poll_interval.0 + self.config.registry_timeout.0);
         out.set_timer(Timer::RegistryTimeout, Span::exactly(limit));
     }
 
     fn read_list(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        self.state = State::Reading;
+        self.state = ResolverState::Reading;
         self.read(now, (LIST, self.service), out);
     }
 
     fn read(&mut self, now: Now, (id, service): (CallId, Service), out: &mut impl Effects<Node>) {
-        let range = Range::new(keys::of_service(&self.config, service));
+        let range = Range::new(keys::service_range(&self.config, service));
         let request =
             mvcc::Request::Range(Range { serializable: self.config.stale_reads, ..range });
         self.connection.command(
@@ -171,6 +171,6 @@ impl Resolver {
 
 /// The revision and the keys in the reply to a read.
 fn range(reply: &Reply) -> Option<(Revision, &[KeyValue])> {
-    let Response::Store(mvcc::Response::Range(found)) = &reply.response else { return None };
-    Some((found.revision, &found.kvs))
+    let Response::Store(mvcc::Response::Range(response)) = &reply.response else { return None };
+    Some((response.revision, &response.kvs))
 }

@@ -13,8 +13,8 @@ pub(super) struct Endpoints {
 }
 
 impl Endpoints {
-    pub(super) const fn of(config: &Config, node: NodeId) -> Self {
-        Self { current: config.home(node), servers: config.servers, failures: 0 }
+    pub(super) const fn new(config: &Config, node: NodeId) -> Self {
+        Self { current: config.preferred_server(node), servers: config.servers, failures: 0 }
     }
 
     pub(super) const fn succeeded(&mut self) {

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Effects, Input, Micros, NodeId, Span};
 
 use super::endpoints::Endpoints;
-use crate::config::{Config, Flaw};
+use crate::config::{Bug, Config};
 use crate::listing::Registration;
 use crate::message::{Message, Operation, Outcome};
 use crate::node::{Node, Timer};
@@ -18,8 +18,8 @@ pub(crate) struct Registrar {
     endpoints: Endpoints,
     timeout: Micros,
     is_registered: bool,
-    /// False only with [`Flaw::NoReregistration`].
-    registers_again: bool,
+    /// False only with [`Bug::NoReregistration`].
+    reregisters: bool,
     /// The update in flight.
     pending: Option<Operation>,
 }
@@ -28,10 +28,10 @@ impl Registrar {
     pub(crate) fn new(config: &Config, registration: &Rc<Registration>) -> Self {
         Self {
             registration: Rc::clone(registration),
-            endpoints: Endpoints::of(config, registration.instance),
+            endpoints: Endpoints::new(config, registration.instance),
             timeout: config.registry_timeout,
             is_registered: false,
-            registers_again: !config.has(Flaw::NoReregistration),
+            reregisters: !config.has_bug(Bug::NoReregistration),
             pending: None,
         }
     }
@@ -53,13 +53,16 @@ impl Registrar {
     }
 
     pub(crate) fn step(&mut self, input: &Input<Node>, out: &mut impl Effects<Node>) {
-        if let Input::Message { message: Message::Updated(operation, of, outcome), .. } = input
-            && *of == self.registration
+        if let Input::Message {
+            message: Message::UpdateReply(operation, registration, outcome),
+            ..
+        } = input
+            && *registration == self.registration
             && self.pending.take_if(|pending| pending == operation).is_some()
         {
             self.endpoints.succeeded();
             out.cancel_timer(Timer::RegistryTimeout);
-            self.answered(*operation, *outcome, out);
+            self.on_reply(*operation, *outcome, out);
         } else if *input == Input::Timer(Timer::RegistryTimeout)
             && let Some(operation) = self.pending.take()
         {
@@ -70,7 +73,7 @@ impl Registrar {
         }
     }
 
-    fn answered(&mut self, operation: Operation, outcome: Outcome, out: &mut impl Effects<Node>) {
+    fn on_reply(&mut self, operation: Operation, outcome: Outcome, out: &mut impl Effects<Node>) {
         match (operation, outcome) {
             (Operation::Deregister, _) => {
                 self.is_registered = false;
@@ -80,7 +83,7 @@ impl Registrar {
                 self.is_registered = true;
                 out.note(InstanceNote::Registered.into());
             }
-            (_, Outcome::Unknown) if !self.registers_again => {
+            (_, Outcome::Unknown) if !self.reregisters => {
                 out.note(InstanceNote::Forgotten.into());
             }
             (_, Outcome::Unknown) => {

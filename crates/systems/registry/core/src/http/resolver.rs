@@ -5,8 +5,8 @@ use std::rc::Rc;
 use protocol::{Effects, Input, Micros, NodeId, Span};
 
 use super::endpoints::Endpoints;
-use crate::caller::Resolved;
-use crate::config::{Config, Discovery, Flaw, Service};
+use crate::caller::ResolverEvent;
+use crate::config::{Bug, Config, Discovery, Service};
 use crate::listing::Listing;
 use crate::message::Message;
 use crate::node::{Node, Timer};
@@ -28,13 +28,13 @@ pub(crate) struct Resolver {
 }
 
 impl Resolver {
-    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, boots: u32) -> Self {
+    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, incarnation: u32) -> Self {
         Self {
             config: Rc::clone(config),
             service: config.service_of(caller),
 
-            endpoints: Endpoints::of(config, caller),
-            serial: u64::from(boots) << 32,
+            endpoints: Endpoints::new(config, caller),
+            serial: u64::from(incarnation) << 32,
             pending: None,
             lookup: None,
         }
@@ -60,7 +60,7 @@ impl Resolver {
         input: Input<Node>,
         discovery: Discovery,
         out: &mut impl Effects<Node>,
-    ) -> Option<Resolved> {
+    ) -> Option<ResolverEvent> {
         let (query, from, listing) = match input {
             Input::Message { from, message: Message::Instances(query, listing) } => {
                 (query, from, Some(listing))
@@ -77,18 +77,18 @@ impl Resolver {
         };
         if self.lookup.take_if(|it| *it == query).is_some() {
             out.cancel_timer(Timer::LookupTimeout);
-            return Some(Resolved::Lookup(listing));
+            return Some(ResolverEvent::LookupState(listing));
         }
         if self.pending.take_if(|it| *it == query).is_some() {
-            self.continue_after(listing.as_ref(), discovery, out);
-        } else if !self.config.has(Flaw::LateReply) {
+            self.on_query_result(listing.as_ref(), discovery, out);
+        } else if !self.config.has_bug(Bug::LateReply) {
             return None;
         }
-        Some(Resolved::List(from, listing.filter(|it| it.service == self.service)?))
+        Some(ResolverEvent::List(from, listing.filter(|it| it.service == self.service)?))
     }
 
     /// Sends the next query. After a failover it omits the index, which is specific to a server.
-    fn continue_after(
+    fn on_query_result(
         &mut self,
         listing: Option<&Listing>,
         discovery: Discovery,

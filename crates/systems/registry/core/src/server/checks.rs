@@ -3,7 +3,7 @@
 use protocol::{Effects, NodeId, Now, Span};
 
 use super::Server;
-use crate::config::{Config, Flaw};
+use crate::config::{Bug, Config};
 use crate::message::{Message, Status};
 use crate::node::{Node, Timer};
 use crate::note::{Cause, ServerNote};
@@ -20,7 +20,7 @@ pub(super) struct CheckState {
 impl CheckState {
     /// An instance with a check is critical until the check has passed.
     pub(super) fn new(config: &Config) -> Self {
-        let is_passing = config.checks.is_none() || config.has(Flaw::InitiallyPassing);
+        let is_passing = config.checks.is_none() || config.has_bug(Bug::InitiallyPassing);
         Self { is_passing, streak: 0, is_pending: false }
     }
 }

@@ -4,8 +4,8 @@
 use protocol::{Effects, Micros, NodeSet, Now, Span};
 
 use super::{Entry, Server};
-use crate::caller::draw;
-use crate::config::{Config, Flaw};
+use crate::caller::pick_random;
+use crate::config::{Bug, Config};
 use crate::node::{Node, Timer};
 use crate::note::{Cause, Removal, ServerNote};
 
@@ -22,7 +22,7 @@ pub struct Renewals {
 
 /// The state of self-preservation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Preservation {
+pub(super) struct SelfPreservation {
     pub(super) is_enabled: bool,
     /// The heartbeats in the current window.
     pub(super) count: u64,
@@ -30,7 +30,7 @@ pub(super) struct Preservation {
     last_count: Option<u64>,
 }
 
-impl Preservation {
+impl SelfPreservation {
     pub(super) const fn new(config: &Config) -> Self {
         Self { is_enabled: config.self_preservation, count: 0, last_count: None }
     }
@@ -55,7 +55,7 @@ impl Server {
     /// Whether self-preservation would stop a scan from evicting now.
     pub fn is_preserving(&self) -> bool {
         self.preservation.is_enabled
-            && !self.config.has(Flaw::NoSelfPreservation)
+            && !self.config.has_bug(Bug::NoSelfPreservation)
             && !self.entries.is_empty()
             && self.renewals().is_some_and(|it| it.received <= it.threshold)
     }
@@ -69,11 +69,11 @@ impl Server {
         out.set_timer(Timer::Eviction, Span::exactly(self.config.eviction_interval));
         let expired = self.select(|entry| {
             let (monotonic, wall) = entry.renewed;
-            let (then, now) = match self.config.has(Flaw::WallClockExpiry) {
+            let (renewed, now) = match self.config.has_bug(Bug::WallClockExpiry) {
                 false => (monotonic, now.monotonic),
                 true => (wall, now.wall),
             };
-            then.0 + self.config.lease().0 < now.0
+            renewed.0 + self.config.lease().0 < now.0
         });
         if self.is_peer() {
             return self.evict(now, expired, out);
@@ -98,12 +98,14 @@ impl Server {
         if let Some(renewals) = self.renewals().filter(|_| self.is_preserving()) {
             return out.note(ServerNote::Preserved(expired, renewals).into());
         }
-        let limit = match self.config.has(Flaw::NoSelfPreservation) {
+        let limit = match self.config.has_bug(Bug::NoSelfPreservation) {
             false => self.config.eviction_limit(self.entries.len() as u64),
             true => expired.count(),
         };
-        for nth in 0..limit {
-            let Some(instance) = draw(expired, (self.id, now.monotonic, nth)) else { break };
+        for round in 0..limit {
+            let Some(instance) = pick_random(expired, (self.id, now.monotonic, round)) else {
+                break;
+            };
             expired.remove(instance);
             self.remove(instance, Removal::Expired, out);
         }

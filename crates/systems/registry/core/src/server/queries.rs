@@ -11,7 +11,7 @@ use crate::note::ServerNote;
 
 /// A query. With an index it is a blocking query, which waits until the server's index differs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct Watch {
+pub(super) struct Query {
     pub(super) caller: NodeId,
     pub(super) query: u64,
     pub(super) service: Service,
@@ -44,7 +44,7 @@ impl Server {
         self.cache.get(service).map_or_else(|| self.index(service), |cached| cached.index)
     }
 
-    pub(super) fn discover(&mut self, now: Now, watch: Watch, out: &mut impl Effects<Node>) {
+    pub(super) fn discover(&mut self, now: Now, watch: Query, out: &mut impl Effects<Node>) {
         if !self.is_ready {
             out.note(ServerNote::ReadRefused(watch.caller).into());
             return out.send(watch.caller, Message::NotReady(watch.query));
@@ -60,8 +60,8 @@ impl Server {
     }
 
     pub(super) fn notify_watchers(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        let is_behind = |watch: &&Watch| watch.index != Some(self.served_index(watch.service));
-        let behind: Vec<Watch> = self.watches.iter().filter(is_behind).copied().collect();
+        let is_behind = |watch: &&Query| watch.index != Some(self.served_index(watch.service));
+        let behind: Vec<Query> = self.watches.iter().filter(is_behind).copied().collect();
         for watch in behind {
             self.watches.take(now.monotonic, |other| *other == watch, out);
             out.note(ServerNote::Notified(watch.caller, self.served_index(watch.service)).into());
@@ -87,7 +87,7 @@ impl Server {
         }
     }
 
-    fn answer(&self, watch: Watch, out: &mut impl Effects<Node>) {
+    fn answer(&self, watch: Query, out: &mut impl Effects<Node>) {
         out.send(watch.caller, Message::Instances(watch.query, self.served(watch.service)));
     }
 }

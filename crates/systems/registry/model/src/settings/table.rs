@@ -3,7 +3,7 @@
 use lab::kit::{SettingSpec, Values};
 
 use super::{INSTANCES_MAX, METADATA_MAX};
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 
 const SWITCH: Values = Values::Choice(&[("off", "Off"), ("on", "On")]);
 const DURATION: Values = Values::Duration(10_000, 600_000_000);
@@ -288,7 +288,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(FLAWS),
+        Values::Flaw(BUGS),
         "none",
         "Disables one safeguard of the registry or its callers to show why it is needed",
     ),

@@ -10,7 +10,7 @@ use protocol::{Effects, NodeId};
 
 use crate::api::{Header, Request};
 use crate::app::context::Context;
-use crate::app::{Contest, Purpose};
+use crate::app::{AcquireRequest, Primitive};
 use crate::client::ClientCommand;
 use crate::config::Config;
 use crate::node::Node;
@@ -20,23 +20,23 @@ pub(super) const CLUSTER_ID: u64 = 0xcdf8_1819_4e3a_8c32;
 
 /// A parsed console command with resolved endpoints.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Line {
+pub struct ConsoleLine {
     pub(super) invocation: Invocation,
     /// The members selected by `--endpoints`.
     pub(super) endpoints: Vec<NodeId>,
 }
 
-impl fmt::Display for Line {
+impl fmt::Display for ConsoleLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.invocation.fmt(f)
     }
 }
 
-impl Line {
+impl ConsoleLine {
     /// Resolves the addresses in a command. The error message lists the valid ones.
     pub fn new(config: &Config, invocation: Invocation) -> Result<Self, String> {
         let resolve = |address: &String| {
-            member_named(config, &etcdctl::member_name(address)).ok_or_else(|| {
+            find_member(config, &etcdctl::member_name(address)).ok_or_else(|| {
                 let last = config.member.count();
                 format!(
                     "Unknown endpoint {address}. Enter s1 to s{last}, as in --endpoints s1:2379"
@@ -45,7 +45,7 @@ impl Line {
         };
         let endpoints = invocation.endpoints.iter().map(resolve).collect::<Result<_, _>>()?;
         if let Command::MemberAdd { name, peer_urls, .. } = &invocation.command {
-            let Some(member) = member_named(config, name) else {
+            let Some(member) = find_member(config, name) else {
                 return Err(format!(
                     "There is no server {name}. To add a member, set up a spare server"
                 ));
@@ -63,19 +63,19 @@ impl Line {
     }
 
     /// The request that a `lock` or `elect` command makes.
-    pub(in crate::app) fn contest(&self) -> Option<Contest> {
-        let (purpose, name, value, ttl) = if let Command::Lock { name, ttl } = self.command() {
-            (Purpose::Lock, name, Bytes::default(), ttl)
+    pub(in crate::app) fn acquire_request(&self) -> Option<AcquireRequest> {
+        let (primitive, name, value, ttl) = if let Command::Lock { name, ttl } = self.command() {
+            (Primitive::Lock, name, Bytes::default(), ttl)
         } else if let Command::Elect { name, proposal, ttl } = self.command() {
-            (Purpose::Election, name, proposal.clone(), ttl)
+            (Primitive::Election, name, proposal.clone(), ttl)
         } else {
             return None;
         };
-        Some(Contest { purpose, name: name.clone(), value, ttl: *ttl })
+        Some(AcquireRequest { primitive, name: name.clone(), value, ttl: *ttl })
     }
 
     /// The election that `elect --listen` observes.
-    pub(in crate::app) const fn observed(&self) -> Option<&Bytes> {
+    pub(in crate::app) const fn observed_election(&self) -> Option<&Bytes> {
         if let Command::Observe(election) = self.command() { Some(election) } else { None }
     }
 
@@ -87,7 +87,7 @@ impl Line {
     /// The first request of the command, or etcd's error for an unknown member ID.
     pub(super) fn request(&self, config: &Config) -> Result<Request, Error> {
         let member = |id: u64| config.member.ids().iter().find(|it| member_id(*it) == id);
-        let known = |id| member(id).ok_or(Error::MemberNotFound);
+        let existing = |id| member(id).ok_or(Error::MemberNotFound);
         Ok(match self.command() {
             Command::Op(op) => Request::Store(op.clone().into()),
             Command::Txn(txn) => mvcc::Request::Txn(txn.clone()).into(),
@@ -102,10 +102,10 @@ impl Line {
             | Command::EndpointHealth { .. } => Request::MemberList,
             Command::MemberAdd { name, learner, .. } => {
                 let add = if *learner { Request::MemberAddLearner } else { Request::MemberAdd };
-                add(member_named(config, name).ok_or(Error::MemberNotFound)?)
+                add(find_member(config, name).ok_or(Error::MemberNotFound)?)
             }
-            Command::MemberRemove(id) => Request::MemberRemove(known(*id)?),
-            Command::MemberPromote(id) => Request::MemberPromote(known(*id)?),
+            Command::MemberRemove(id) => Request::MemberRemove(existing(*id)?),
+            Command::MemberPromote(id) => Request::MemberPromote(existing(*id)?),
             Command::MoveLeader(id) => {
                 Request::MoveLeader(member(*id).ok_or(Error::BadLeaderTransferee)?)
             }
@@ -139,7 +139,7 @@ fn name(member: NodeId) -> String {
     format!("s{}", member_id(member))
 }
 
-fn member_named(config: &Config, wanted: &str) -> Option<NodeId> {
+fn find_member(config: &Config, wanted: &str) -> Option<NodeId> {
     config.member.ids().iter().find(|member| name(*member) == wanted)
 }
 

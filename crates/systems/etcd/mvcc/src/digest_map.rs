@@ -8,41 +8,41 @@ use rpds::RedBlackTreeMap;
 
 /// A map that maintains the sum of its entries' digests, which is independent of write order.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct SummedMap<K: Ord, V> {
+pub(crate) struct DigestMap<K: Ord, V> {
     sum: u64,
     entries: RedBlackTreeMap<K, V>,
 }
 
-fn digest_of(key: &impl Canonical, value: &impl Canonical) -> u64 {
+fn entry_digest(key: &impl Canonical, value: &impl Canonical) -> u64 {
     let mut digest = Digest::default();
     (key, value).canonical(&mut digest);
     digest.value()
 }
 
-impl<K: Ord + Canonical, V: Canonical> SummedMap<K, V> {
+impl<K: Ord + Canonical, V: Canonical> DigestMap<K, V> {
     pub(crate) fn new() -> Self {
         Self { sum: 0, entries: RedBlackTreeMap::new() }
     }
 
-    pub(crate) fn set(&mut self, key: K, value: V) {
-        self.subtract(&key);
-        self.sum = self.sum.wrapping_add(digest_of(&key, &value));
+    pub(crate) fn insert(&mut self, key: K, value: V) {
+        self.subtract_digest(&key);
+        self.sum = self.sum.wrapping_add(entry_digest(&key, &value));
         self.entries.insert_mut(key, value);
     }
 
-    pub(crate) fn unset(&mut self, key: &K) {
-        self.subtract(key);
+    pub(crate) fn remove(&mut self, key: &K) {
+        self.subtract_digest(key);
         self.entries.remove_mut(key);
     }
 
-    fn subtract(&mut self, key: &K) {
+    fn subtract_digest(&mut self, key: &K) {
         if let Some(old) = self.entries.get(key) {
-            self.sum = self.sum.wrapping_sub(digest_of(key, old));
+            self.sum = self.sum.wrapping_sub(entry_digest(key, old));
         }
     }
 }
 
-impl<K: Ord, V> Deref for SummedMap<K, V> {
+impl<K: Ord, V> Deref for DigestMap<K, V> {
     type Target = RedBlackTreeMap<K, V>;
 
     fn deref(&self) -> &Self::Target {
@@ -50,13 +50,13 @@ impl<K: Ord, V> Deref for SummedMap<K, V> {
     }
 }
 
-impl<K: Ord, V> Hash for SummedMap<K, V> {
+impl<K: Ord, V> Hash for DigestMap<K, V> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.sum.hash(state);
     }
 }
 
-impl<K: Ord, V> Canonical for SummedMap<K, V> {
+impl<K: Ord, V> Canonical for DigestMap<K, V> {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(self.sum);
     }

@@ -9,7 +9,7 @@ use registry::{Backend, Disk, Node, Note, Output};
 use scene::PacketKind::{self, Granted, Refused};
 use scene::Tone;
 
-use crate::messages::{counted, tag};
+use crate::messages::{plural, tag};
 use crate::nodes;
 use crate::system::Registry;
 
@@ -46,7 +46,7 @@ impl raft_view::HasRaft for Registry {
     }
 
     fn op_text(op: &Op) -> String {
-        of_store(&op.request).0.to_owned()
+        classify_store_request(&op.request).0.to_owned()
     }
 
     fn op_cell(op: &Op) -> String {
@@ -59,7 +59,7 @@ impl raft_view::HasRaft for Registry {
 }
 
 /// The name of a request in etcd's API, and the corresponding kind of registry message.
-const fn of_store(request: &mvcc::Request) -> (&'static str, &'static str) {
+const fn classify_store_request(request: &mvcc::Request) -> (&'static str, &'static str) {
     match request {
         mvcc::Request::LeaseGrant { .. } => ("LeaseGrant", "register"),
         mvcc::Request::Txn(_) | mvcc::Request::Put(_) => ("Put", "register"),
@@ -72,9 +72,9 @@ const fn of_store(request: &mvcc::Request) -> (&'static str, &'static str) {
 }
 
 /// Instances and callers send only store requests and lease renewals.
-const fn of_request(request: &Request) -> (&'static str, &'static str) {
+const fn classify_request(request: &Request) -> (&'static str, &'static str) {
     if let Request::Store(request) = request {
-        of_store(request)
+        classify_store_request(request)
     } else {
         ("LeaseKeepAlive", "heartbeat")
     }
@@ -84,11 +84,11 @@ const fn of_request(request: &Request) -> (&'static str, &'static str) {
 pub(crate) fn kind(message: &Message) -> &'static str {
     match message {
         Message::Raft(_) | Message::Heartbeat { .. } => "raft",
-        Message::Propose(_) | Message::Forward(..) | Message::Forwarded(..) => "replicate",
+        Message::Propose(_) | Message::Forward(..) | Message::ForwardReply(..) => "replicate",
         Message::Connect | Message::Connected => "connect",
-        Message::Request(_, request) => of_request(request).1,
+        Message::Request(_, request) => classify_request(request).1,
         Message::Watch(..) | Message::CancelWatch(_) => "discover",
-        Message::Watched(..) => "discover-reply",
+        Message::WatchReply(..) => "discover-reply",
         Message::Reply(_, Ok(reply))
             if matches!(reply.response, Response::Store(mvcc::Response::Range(_))) =>
         {
@@ -96,7 +96,7 @@ pub(crate) fn kind(message: &Message) -> &'static str {
         }
         Message::Reply(..) => "update-reply",
         Message::Write(_) => "request",
-        Message::Written(..) => "response",
+        Message::WriteReply(..) => "response",
     }
 }
 
@@ -105,27 +105,27 @@ pub(crate) fn view(message: &Message) -> MessageView {
     let request = |label: &str| (label.to_owned(), PacketKind::Request);
     let (label, kind) = match message {
         Message::Raft(it) => return raft_view::message_view::<Registry>(it),
-        Message::Propose(op) => request(of_store(&op.request).0),
-        Message::Forward(_, it) | Message::Request(_, it) => request(of_request(it).0),
-        Message::Forwarded(_, Ok(response)) => of_response(response),
-        Message::Reply(_, Ok(reply)) => of_response(&reply.response),
-        Message::Forwarded(_, Err(error))
+        Message::Propose(op) => request(classify_store_request(&op.request).0),
+        Message::Forward(_, it) | Message::Request(_, it) => request(classify_request(it).0),
+        Message::ForwardReply(_, Ok(response)) => response_label(response),
+        Message::Reply(_, Ok(reply)) => response_label(&reply.response),
+        Message::ForwardReply(_, Err(error))
         | Message::Reply(_, Err(error))
-        | Message::Watched(_, WatchResponse::Cancelled(error)) => {
-            (error.text().trim_start_matches("etcdserver: ").to_owned(), Refused)
+        | Message::WatchReply(_, WatchResponse::Cancelled(error)) => {
+            (error.message().trim_start_matches("etcdserver: ").to_owned(), Refused)
         }
         Message::Heartbeat { .. } => request("Heartbeat"),
         Message::Connect => request("Connect"),
         Message::Connected => ("Connected".to_owned(), Granted),
         Message::Watch(_, watch) => request(&format!("Watch, revision {}", watch.start)),
         Message::CancelWatch(_) => request("Cancel watch"),
-        Message::Watched(_, WatchResponse::Created(_)) => ("Watch created".to_owned(), Granted),
-        Message::Watched(_, WatchResponse::Progress(_)) => ("Progress".to_owned(), Granted),
-        Message::Watched(_, WatchResponse::Compacted(_)) => ("Compacted".to_owned(), Refused),
-        Message::Watched(_, WatchResponse::Events(events)) => {
-            (counted(events.len(), "event"), Granted)
+        Message::WatchReply(_, WatchResponse::Created(_)) => ("Watch created".to_owned(), Granted),
+        Message::WatchReply(_, WatchResponse::Progress(_)) => ("Progress".to_owned(), Granted),
+        Message::WatchReply(_, WatchResponse::Compacted(_)) => ("Compacted".to_owned(), Refused),
+        Message::WatchReply(_, WatchResponse::Events(events)) => {
+            (plural(events.len(), "event"), Granted)
         }
-        Message::Write(_) | Message::Written(..) => request("Write"),
+        Message::Write(_) | Message::WriteReply(..) => request("Write"),
     };
     let is_routine =
         ["Connect", "Connected", "LeaseKeepAlive", "Renewed", "Progress"].contains(&&*label);
@@ -138,9 +138,9 @@ pub(crate) fn view(message: &Message) -> MessageView {
     }
 }
 
-fn of_response(response: &Response) -> (String, PacketKind) {
-    if let Response::Store(mvcc::Response::Range(found)) = response {
-        (counted(found.kvs.len(), "key"), Granted)
+fn response_label(response: &Response) -> (String, PacketKind) {
+    if let Response::Store(mvcc::Response::Range(range)) = response {
+        (plural(range.kvs.len(), "key"), Granted)
     } else if let Response::LeaseKeepAlive(ttl) = response {
         if *ttl == 0 {
             ("Lease expired".to_owned(), Refused)

@@ -13,7 +13,7 @@ pub(crate) fn is_dead(world: &World<Cluster>, id: NodeId) -> bool {
 }
 
 /// Why an instance cannot serve requests now, as a short label. `None` if it can.
-pub(crate) fn defect(world: &World<Cluster>, id: NodeId) -> Option<&'static str> {
+pub(crate) fn instance_fault(world: &World<Cluster>, id: NodeId) -> Option<&'static str> {
     let Some(instance) = world.instance(id) else { return Some("down") };
     let is_too_slow = world.registry().request_timeout <= world.registry().slow_latency;
     match (instance.phase(), instance.behaviour()) {
@@ -28,12 +28,16 @@ pub(crate) fn defect(world: &World<Cluster>, id: NodeId) -> Option<&'static str>
 }
 
 /// Why requests from this caller to this instance fail now. `None` if they can succeed.
-pub(crate) fn obstacle(world: &World<Cluster>, caller: NodeId, id: NodeId) -> Option<&'static str> {
-    defect(world, id).or_else(|| is_cut_off(world, caller, id).then_some("unreachable"))
+pub(crate) fn request_fault(
+    world: &World<Cluster>,
+    caller: NodeId,
+    id: NodeId,
+) -> Option<&'static str> {
+    instance_fault(world, id).or_else(|| is_unreachable(world, caller, id).then_some("unreachable"))
 }
 
 /// Whether network faults make a running instance unreachable for this caller or registry node.
-pub(crate) fn is_cut_off(world: &World<Cluster>, node: NodeId, id: NodeId) -> bool {
+pub(crate) fn is_unreachable(world: &World<Cluster>, node: NodeId, id: NodeId) -> bool {
     let loses = |kind: &str, from, to| {
         world.active_faults().losses.iter().any(|loss| {
             loss.permille == Fault::LOSS_PERMILLE_MAX

@@ -12,24 +12,24 @@ use scene::{Shape, StateLine, Tone, Usage};
 use sim::World;
 
 use crate::nodes::Nodes;
-use crate::observed::Observed;
+use crate::observations::Observations;
 use crate::system::Etcd;
 use crate::words;
 
-pub(crate) use client::{Activity, IDLE, activity, contests};
+pub(crate) use client::{Activity, IDLE, activity, holder_summaries};
 
 /// The maximum length of a state line beside a node, in characters.
-const STATE_MAX: usize = 20;
+const STATE_LINE_MAX: usize = 20;
 
-pub(crate) fn node_view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeView {
+pub(crate) fn node_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> NodeView {
     if world.config().roster.is_client(id) {
         client::view(world, observed, id)
     } else if world.etcd().storage_id() == Some(id) {
-        of_storage(world, observed, id)
+        storage_view(world, observed, id)
     } else {
         let view = raft_view::node_view::<Etcd>(world, id);
         match world.member(id) {
-            Some(member) => of_member(member, view),
+            Some(member) => member_view(member, view),
             None => view,
         }
     }
@@ -37,7 +37,7 @@ pub(crate) fn node_view(world: &World<Cluster>, observed: &Observed, id: NodeId)
 
 /// Shows the revision instead of Raft's commit index, which the log panel already shows. If leases
 /// have expired but are not yet revoked, their count is shown instead.
-fn of_member(member: &Member, mut view: NodeView) -> NodeView {
+fn member_view(member: &Member, mut view: NodeView) -> NodeView {
     view.state.retain(|line| !line.text.starts_with("commit"));
     if member.is_blocked() {
         view.state = vec![StateLine::strong("waits for its disk", Tone::Doubt)];
@@ -48,14 +48,14 @@ fn of_member(member: &Member, mut view: NodeView) -> NodeView {
     view.caption = format!("{revision} · {}", view.caption);
     let expired = member.store().leases().filter(|(id, _)| member.lease_deadline(*id).is_none());
     let first = match expired.count() {
-        count @ 1.. if member.is_primary() => format!("{} expired", words::count(count, "lease")),
+        count @ 1.. if member.is_primary() => format!("{} expired", words::plural(count, "lease")),
         _ => revision,
     };
-    view.state.insert(0, line(first, Tone::Plain));
+    view.state.insert(0, state_line(first, Tone::Plain));
     view
 }
 
-fn of_storage(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeView {
+fn storage_view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> NodeView {
     let last = world.storage(id).last();
     let written = last
         .map_or("no write yet".to_owned(), |it| format!("last write: {}", world.name(it.client)));
@@ -70,11 +70,11 @@ fn of_storage(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeVi
         uses: world.etcd().client_ids().iter().map(|it| (it.0, Usage::Control)).collect(),
         shape: Some(Shape::Card),
         caption: format!("{written} · {fencing}"),
-        state: vec![line(written, Tone::Plain), line(fencing, Tone::Plain)],
+        state: vec![state_line(written, Tone::Plain), state_line(fencing, Tone::Plain)],
         ..NodeView::plain("Storage")
     }
 }
 
-fn line(text: String, tone: Tone) -> StateLine {
-    StateLine { text: clip(text, STATE_MAX), tone, is_strong: tone != Tone::Plain }
+fn state_line(text: String, tone: Tone) -> StateLine {
+    StateLine { text: clip(text, STATE_LINE_MAX), tone, is_strong: tone != Tone::Plain }
 }

@@ -2,15 +2,15 @@
 
 use std::rc::Rc;
 
-use etcdctl::{Command, Printed};
+use etcdctl::{Command, CommandOutput};
 use mvcc::{Event, KeyRange, KeyValue, LeaseId, Range, RangeResponse, Revision};
 use protocol::{Effects, NodeId};
 
-use super::line::{self, Line};
-use super::poll::{Poll, Verdict};
+use super::line::{self, ConsoleLine};
+use super::probe::{Probe, ProbeOutcome};
 use crate::api::{Failure, Header, Reply, Request, Response, Watch, WatchResponse};
 use crate::app::context::Context;
-use crate::app::{AppNote, Ending, Milestone};
+use crate::app::{AppNote, EndReason, Milestone};
 use crate::client::{Call, CallId, Client, ClientCommand, ClientOutput};
 use crate::node::Node;
 
@@ -19,8 +19,8 @@ const OUTPUT_MAX: usize = 4_096;
 
 /// What a job is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum Task {
-    Poll(Poll),
+enum JobState {
+    Probe(Probe),
     Call(CallId),
     /// A watch, with the last known revision of its member.
     Watch(CallId, Revision),
@@ -32,81 +32,81 @@ enum Task {
 
 /// A running or finished command, and its output.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Exchange {
-    line: Rc<Line>,
-    printed: Rc<Printed>,
-    task: Task,
+pub struct ConsoleJob {
+    line: Rc<ConsoleLine>,
+    output: Rc<CommandOutput>,
+    state: JobState,
 }
 
-impl Exchange {
+impl ConsoleJob {
     /// The command.
-    pub const fn line(&self) -> &Rc<Line> {
+    pub const fn line(&self) -> &Rc<ConsoleLine> {
         &self.line
     }
 
     /// The output so far.
-    pub fn printed(&self) -> &Printed {
-        &self.printed
+    pub fn output(&self) -> &CommandOutput {
+        &self.output
     }
 
     /// Whether the command is still running.
     pub fn is_running(&self) -> bool {
-        self.task != Task::Done
+        self.state != JobState::Done
     }
 
     /// Whether the command awaits a reply or its timeout. Other commands run until interrupted.
     pub const fn awaits_reply(&self) -> bool {
-        matches!(self.task, Task::Poll(_) | Task::Call(_))
+        matches!(self.state, JobState::Probe(_) | JobState::Call(_))
     }
 
-    pub(super) fn start(line: &Rc<Line>, cx: &mut Context<'_, impl Effects<Node>>) -> Self {
-        let mut exchange =
-            Self { line: Rc::clone(line), printed: Rc::default(), task: Task::Recipe };
-        if line.contest().is_none() && line.observed().is_none() {
-            match Poll::before(line, cx) {
-                Some(poll) => exchange.task = Task::Poll(poll),
-                None => exchange.send(line.endpoints.first().copied(), cx),
+    pub(super) fn start(line: &Rc<ConsoleLine>, cx: &mut Context<'_, impl Effects<Node>>) -> Self {
+        let mut job =
+            Self { line: Rc::clone(line), output: Rc::default(), state: JobState::Recipe };
+        if line.acquire_request().is_none() && line.observed_election().is_none() {
+            match Probe::for_command(line, cx) {
+                Some(probe) => job.state = JobState::Probe(probe),
+                None => job.send(line.endpoints.first().copied(), cx),
             }
         }
-        exchange
+        job
     }
 
     fn send(&mut self, to: Option<NodeId>, cx: &mut Context<'_, impl Effects<Node>>) {
         if let Command::Watch { keys, start, prev_kv } = self.line.command() {
             let watch = Watch::new(keys.clone(), *start);
             let watch = Watch { prev_kv: *prev_kv, require_leader: true, ..watch };
-            self.task = Task::Watch(cx.watch_at(to, watch), 0);
+            self.state = JobState::Watch(cx.watch_at(to, watch), 0);
             return;
         }
         match self.line.request(cx.config) {
-            Ok(request) => self.task = Task::Call(cx.call_at(to, request)),
+            Ok(request) => self.state = JobState::Call(cx.call_at(to, request)),
             Err(error) => self.finish(self.line.invocation.print_error(error), cx),
         }
     }
 
     pub(super) fn stop(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
-        match std::mem::replace(&mut self.task, Task::Done) {
-            Task::Watch(id, _) => cx.command(ClientCommand::CancelWatch(id)),
-            Task::KeepAlive(lease) => cx.command(ClientCommand::StopKeepAlive(lease)),
-            Task::Poll(_) | Task::Call(_) | Task::Recipe | Task::Done => {}
+        match std::mem::replace(&mut self.state, JobState::Done) {
+            JobState::Watch(id, _) => cx.command(ClientCommand::CancelWatch(id)),
+            JobState::KeepAlive(lease) => cx.command(ClientCommand::StopKeepAlive(lease)),
+            JobState::Probe(_) | JobState::Call(_) | JobState::Recipe | JobState::Done => {}
         }
     }
 
-    fn print(&mut self, output: Printed, cx: &mut Context<'_, impl Effects<Node>>) {
-        let printed = Rc::make_mut(&mut self.printed);
-        let excess = printed.out.len().saturating_sub(OUTPUT_MAX);
-        let mut starts = printed.out.match_indices('\n').map(|(at, _)| at + 1);
-        if let Some(kept) = starts.find(|at| excess <= *at).filter(|_| 0 < excess) {
-            printed.out.drain(..kept);
+    fn print(&mut self, output: CommandOutput, cx: &mut Context<'_, impl Effects<Node>>) {
+        let printed = Rc::make_mut(&mut self.output);
+        let excess = printed.stdout.len().saturating_sub(OUTPUT_MAX);
+        let mut starts = printed.stdout.match_indices('\n').map(|(at, _)| at + 1);
+        if let Some(start) = starts.find(|at| excess <= *at).filter(|_| 0 < excess) {
+            printed.stdout.drain(..start);
         }
-        *printed = std::mem::take(printed).then(&output);
-        if output.failure().is_some() {
+        *printed = std::mem::take(printed).concat(&output);
+        if output.error_line().is_some() {
             self.stop(cx);
         }
         cx.note(AppNote::Printed { line: Rc::clone(&self.line), output });
     }
 
-    fn finish(&mut self, output: Printed, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn finish(&mut self, output: CommandOutput, cx: &mut Context<'_, impl Effects<Node>>) {
         self.print(output, cx);
         self.stop(cx);
     }
@@ -120,24 +120,24 @@ impl Exchange {
         self.print(self.line.invocation.print(line::header(header), reply), cx);
     }
 
-    pub(super) fn take(
+    pub(super) fn on_output(
         &mut self,
         output: &ClientOutput,
         client: &Client,
         cx: &mut Context<'_, impl Effects<Node>>,
     ) {
-        match (&mut self.task, output) {
-            (Task::Poll(poll), ClientOutput::Completed { call, result }) => {
-                match poll.take(&self.line, call.id, result, cx.now) {
-                    Some(Verdict::Send(member)) => self.send(Some(member), cx),
-                    Some(Verdict::Print(output)) => self.finish(output, cx),
+        match (&mut self.state, output) {
+            (JobState::Probe(probe), ClientOutput::Completed { call, result }) => {
+                match probe.on_result(&self.line, call.id, result, cx.now) {
+                    Some(ProbeOutcome::Send(member)) => self.send(Some(member), cx),
+                    Some(ProbeOutcome::Print(output)) => self.finish(output, cx),
                     None => {}
                 }
             }
-            (Task::Call(id), ClientOutput::Completed { call, result }) if *id == call.id => {
-                self.take_result(call, result, cx);
+            (JobState::Call(id), ClientOutput::Completed { call, result }) if *id == call.id => {
+                self.on_result(call, result, cx);
             }
-            (Task::KeepAlive(lease), ClientOutput::Completed { call, result: Ok(reply) }) => {
+            (JobState::KeepAlive(lease), ClientOutput::Completed { call, result: Ok(reply) }) => {
                 if let Response::LeaseKeepAlive(ttl @ 1..) = reply.response
                     && call.id == CallId::KEEP_ALIVE
                     && *call.request == Request::LeaseKeepAlive(*lease)
@@ -146,10 +146,12 @@ impl Exchange {
                     self.show(reply.header, &renewed, cx);
                 }
             }
-            (Task::KeepAlive(lease), ClientOutput::LeaseLost(lost)) if lease == lost => {
+            (JobState::KeepAlive(lease), ClientOutput::LeaseLost(lost)) if lease == lost => {
                 self.finish(self.line.invocation.print_expired(), cx);
             }
-            (Task::Watch(own, revision), ClientOutput::Watched { id, response }) if own == id => {
+            (JobState::Watch(watch_id, revision), ClientOutput::Watched { id, response })
+                if watch_id == id =>
+            {
                 let reply = match response {
                     WatchResponse::Created(at) | WatchResponse::Progress(at) => {
                         return *revision = *at;
@@ -172,7 +174,7 @@ impl Exchange {
         }
     }
 
-    fn take_result(
+    fn on_result(
         &mut self,
         call: &Call,
         result: &Result<Rc<Reply>, Failure>,
@@ -183,7 +185,8 @@ impl Exchange {
             Ok(reply) => &**reply,
             Err(failure) => return self.finish(line.invocation.print_error(failure), cx),
         };
-        self.task = if line.contest().is_some() { Task::Recipe } else { Task::Done };
+        self.state =
+            if line.acquire_request().is_some() { JobState::Recipe } else { JobState::Done };
         let reply = match (response, line.command(), &*call.request) {
             (Response::Store(response), ..) => etcdctl::Reply::Store(response.clone()),
             (Response::LeaseKeepAlive(0), ..) => {
@@ -192,7 +195,7 @@ impl Exchange {
             (&Response::LeaseKeepAlive(ttl), &Command::LeaseKeepAlive { id, once }, _) => {
                 if !once {
                     cx.command(ClientCommand::KeepAlive { lease: id, ttl });
-                    self.task = Task::KeepAlive(id);
+                    self.state = JobState::KeepAlive(id);
                 }
                 etcdctl::Reply::Renewed(id, ttl)
             }
@@ -210,7 +213,7 @@ impl Exchange {
                 Command::EndpointStatus { .. } | Command::EndpointHealth { .. },
                 _,
             ) => {
-                self.task = Task::Poll(Poll::of(&line, all.members().iter(), cx));
+                self.state = JobState::Probe(Probe::start(&line, all.members().iter(), cx));
                 return;
             }
             (
@@ -226,22 +229,24 @@ impl Exchange {
     }
 
     /// `lock` and `elect` read and print their key once they have acquired it.
-    pub(super) fn take_milestone(
+    pub(super) fn on_contender_event(
         &mut self,
-        milestone: &Milestone,
+        event: &Milestone,
         cx: &mut Context<'_, impl Effects<Node>>,
     ) {
         let is_election = matches!(self.line.command(), Command::Elect { .. });
-        match milestone {
+        match event {
             Milestone::Requested => {}
             Milestone::Acquired { key, .. } => {
                 let read = mvcc::Request::Range(Range::new(KeyRange::key(key.clone())));
-                self.task = Task::Call(cx.call(read));
+                self.state = JobState::Call(cx.call(read));
             }
-            Milestone::Ended(Ending::Refused(error)) => self.finish(Printed::error(error), cx),
-            Milestone::Ended(Ending::SessionExpired | Ending::KeyLost) => {
+            Milestone::Ended(EndReason::Refused(error)) => {
+                self.finish(CommandOutput::error(error), cx)
+            }
+            Milestone::Ended(EndReason::SessionExpired | EndReason::KeyLost) => {
                 let prefix = if is_election { "elect: " } else { "" };
-                self.finish(Printed::error(format!("{prefix}session expired")), cx);
+                self.finish(CommandOutput::error(format!("{prefix}session expired")), cx);
             }
             Milestone::Ended(_) => self.stop(cx),
         }

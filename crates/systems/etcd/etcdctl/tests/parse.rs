@@ -3,7 +3,7 @@
 use synod_etcdctl::{Invocation, ParseError};
 
 /// Parses `text` and returns its canonical line, which must parse to the same command.
-fn printed(text: &str) -> String {
+fn round_trip(text: &str) -> String {
     let invocation = Invocation::parse(text).unwrap_or_else(|error| panic!("{text}: {error}"));
     let line = invocation.to_string();
     assert_eq!(Invocation::parse(&line), Ok(invocation), "{line}");
@@ -11,22 +11,22 @@ fn printed(text: &str) -> String {
 }
 
 #[test]
-fn a_line_from_a_terminal_loses_only_its_decoration() {
+fn normalises_shell_syntax() {
     for text in [
         "put a 'x y' --lease=1f",
         "ETCDCTL_API=3 put \"a\" x\\ y --lease=1f # comment",
         "--cacert ca.pem --insecure-skip-tls-verify pu a 'x y' --key=k --lease=1f &",
     ] {
-        assert_eq!(printed(text), "put a 'x y' --lease=1f");
+        assert_eq!(round_trip(text), "put a 'x y' --lease=1f");
     }
     for line in ["put é ''", "put 'if' '$a|b'", "put a \"it's\"", "-w json get a --endpoints s1,s2"]
     {
-        assert_eq!(printed(line), line);
+        assert_eq!(round_trip(line), line);
     }
 }
 
 #[test]
-fn every_form_of_a_transaction_gives_the_same_line() {
+fn txn_forms_parse_identically() {
     let line =
         r#"txn if mod("a") > "0" and value("b") = "x; then" then put a "else"; del b else get a"#;
     let [compares, success] =
@@ -39,22 +39,22 @@ fn every_form_of_a_transaction_gives_the_same_line() {
         line.replace(" if", "\nif").replace(" else get", "\n\nelse\nget"),
         format!("txn\ncompares:\n{input}\n"),
     ] {
-        assert_eq!(printed(&text), line);
+        assert_eq!(round_trip(&text), line);
     }
     for line in ["txn then", "txn -w json else get a", r#"txn then put "\xff" "a\n""#] {
-        assert_eq!(printed(line), line);
+        assert_eq!(round_trip(line), line);
     }
 }
 
 #[test]
-fn a_unique_prefix_names_a_command() {
+fn expands_unique_command_prefix() {
     for (typed, line) in [
         ("compact 2", "compaction 2"),
         ("mem l", "member list"),
         ("--endpoints S1 endpoint stat", "--endpoints s1 endpoint status"),
         ("put -- --key A", "put -- --key A"),
     ] {
-        assert_eq!(printed(typed), line);
+        assert_eq!(round_trip(typed), line);
     }
     for ambiguous in ["comp 2", "de a", "e status", "endpoint h"] {
         assert!(Invocation::parse(ambiguous).is_err(), "{ambiguous}");
@@ -62,14 +62,14 @@ fn a_unique_prefix_names_a_command() {
 }
 
 #[test]
-fn unread_input_is_refused() {
+fn rejects_ignored_txn_input() {
     for text in [r#"txn if mod("a") = "0" put a 1"#, "txn\n\nput a 1\n\nput a 2\n\nget a"] {
         assert!(matches!(Invocation::parse(text), Err(ParseError::Ignored(_))), "{text}");
     }
 }
 
 #[test]
-fn addresses_name_members() {
+fn maps_addresses_to_members() {
     for (address, name) in [
         ("s2", "s2"),
         ("https://s2:2379/", "s2"),
@@ -85,7 +85,7 @@ fn addresses_name_members() {
 }
 
 #[test]
-fn what_is_not_simulated_is_named() {
+fn errors_name_unsupported_features() {
     for (text, name) in [
         ("get a --user root", "--user"),
         ("--debug get a", "--debug"),

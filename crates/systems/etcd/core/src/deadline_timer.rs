@@ -4,9 +4,9 @@ use protocol::{Effects, Micros, Process, Span};
 
 /// The deadline for which the timer is currently set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Alarm(Option<Micros>);
+pub(crate) struct DeadlineTimer(Option<Micros>);
 
-impl Alarm {
+impl DeadlineTimer {
     /// Sets the timer for the earliest of these deadlines, or cancels it if there is none.
     pub(crate) fn set<P: Process>(
         &mut self,
@@ -27,7 +27,7 @@ impl Alarm {
 
     /// Handles the timer's expiry, and returns the time up to which deadlines are due. This
     /// includes the timer's own deadline even if the clock does not advance, as in a model check.
-    pub(crate) fn ring(&mut self, now: Micros) -> Micros {
+    pub(crate) fn fire(&mut self, now: Micros) -> Micros {
         self.0.take().map_or(now, |at| at.max(now))
     }
 }

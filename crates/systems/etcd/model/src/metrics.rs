@@ -41,7 +41,7 @@ pub(crate) fn count(events: &[Event<Node>], totals: &mut [u64]) {
     }
 }
 
-pub(crate) fn request(output: &Output) -> Option<(u64, RequestEvent)> {
+pub(crate) fn request_event(output: &Output) -> Option<(u64, RequestEvent)> {
     let Output::Client(output) = output else { return None };
     let (call, event) = match output {
         ClientOutput::Invoked(call) => (call, RequestEvent::Asked),
@@ -60,6 +60,6 @@ pub(crate) fn request(output: &Output) -> Option<(u64, RequestEvent)> {
     (call.id != CallId::KEEP_ALIVE).then_some((number, event))
 }
 
-pub(crate) fn begins_read(output: &Output) -> bool {
-    matches!(output, Output::Client(ClientOutput::Invoked(call)) if call.request.is_repeatable())
+pub(crate) fn starts_read(output: &Output) -> bool {
+    matches!(output, Output::Client(ClientOutput::Invoked(call)) if call.request.is_idempotent())
 }

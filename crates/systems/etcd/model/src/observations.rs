@@ -12,7 +12,7 @@ use sim::Event;
 const GRANTS_MAX: usize = 64;
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Observed {
+pub(crate) struct Observations {
     /// The most recent grants, each with the client that requested it.
     grants: Vec<(LeaseId, NodeId)>,
     /// Each client's latest reply or watch event, since it started or last stopped contending.
@@ -23,15 +23,15 @@ pub(crate) struct Observed {
     pub(crate) events_sent: u64,
 }
 
-impl Observed {
-    pub(crate) fn of(seen: &Seen) -> Cow<'_, Self> {
-        seen.own.get().map_or_else(Cow::default, Cow::Borrowed)
+impl Observations {
+    pub(crate) fn get(observed: &Seen) -> Cow<'_, Self> {
+        observed.own.get().map_or_else(Cow::default, Cow::Borrowed)
     }
 
-    pub(crate) fn take_in(own: &mut kit::Memo, events: &[Event<kit::Node>]) {
+    pub(crate) fn observe(memo: &mut kit::Memo, events: &[Event<kit::Node>]) {
         for event in events {
             if let Event::Stopped(node) = event {
-                own.change::<Self>().received.remove(*node);
+                memo.change::<Self>().received.remove(*node);
             }
         }
         for (node, note) in kit::notes(events) {
@@ -40,16 +40,16 @@ impl Observed {
                 ..
             }) = note
             {
-                own.change::<Self>().events_sent += sent.len() as u64;
+                memo.change::<Self>().events_sent += sent.len() as u64;
             } else if let Note::Storage(write, _) = note {
-                let highest = &mut own.change::<Self>().highest_token;
+                let highest = &mut memo.change::<Self>().highest_token;
                 *highest = write.fence.max(*highest);
             } else if let Note::App(AppNote::Ended { .. }) = note {
-                own.change::<Self>().received.remove(node);
+                memo.change::<Self>().received.remove(node);
             } else if let Note::Client(note) = note
                 && is_shown(note)
             {
-                own.change::<Self>().receive(node, note);
+                memo.change::<Self>().receive(node, note);
             }
         }
     }

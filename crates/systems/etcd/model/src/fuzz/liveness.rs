@@ -59,11 +59,11 @@ enum Stall {
 
 /// The observations since the check started.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Progress {
+pub(super) struct LivenessCheck {
     /// The writes invoked since the check started.
     writes: SortedSet<Caller>,
     /// The revision at which the first of those writes was acknowledged.
-    written: Option<Revision>,
+    ack_revision: Option<Revision>,
     /// The leases that existed at that revision and have not been renewed since.
     leases: Vec<LeaseId>,
     /// The members that have been leader, and those that have campaigned.
@@ -80,8 +80,8 @@ fn is_healed(world: &World<Cluster>) -> bool {
         && world.hosts().all(|(_, host)| !host.paused && (host.is_up() || host.lost.is_some()))
 }
 
-impl Progress {
-    pub(super) fn take_in(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
+impl LivenessCheck {
+    pub(super) fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
         for (client, output) in outputs(events) {
             if let Output::Client(ClientOutput::Invoked(call)) = output
                 && matches!(&*call.request, Request::Store(it) if !it.is_read_only())
@@ -89,10 +89,10 @@ impl Progress {
                 self.writes.insert(Caller { client, serial: call.serial }, ());
             } else if let Output::Client(ClientOutput::Completed { call, result: Ok(reply) }) =
                 output
-                && self.written.is_none()
+                && self.ack_revision.is_none()
                 && self.writes.contains(Caller { client, serial: call.serial })
             {
-                self.written = Some(reply.header.revision);
+                self.ack_revision = Some(reply.header.revision);
                 let leases = leader(world).into_iter().flat_map(|it| it.store().leases());
                 self.leases = leases.map(|(id, _)| id).collect();
             }
@@ -108,12 +108,12 @@ impl Progress {
         }
     }
 
-    pub(super) fn is_done(&self, world: &World<Cluster>) -> bool {
-        self.missing(world).is_none()
+    pub(super) fn has_passed(&self, world: &World<Cluster>) -> bool {
+        self.stall(world).is_none()
     }
 
-    fn missing(&self, world: &World<Cluster>) -> Option<Stall> {
-        let Some(written) = self.written else { return Some(Stall::NoWrite) };
+    fn stall(&self, world: &World<Cluster>) -> Option<Stall> {
+        let Some(ack_revision) = self.ack_revision else { return Some(Stall::NoWrite) };
         if !is_healed(world) {
             return None;
         }
@@ -131,7 +131,7 @@ impl Progress {
         }
         let is_behind = |OpenWatch { watch, stream, is_created, .. }: &OpenWatch| {
             let next = store.events(&watch.keys, watch.start).ok().and_then(|mut it| it.next());
-            stream.is_none() || !is_created || next.is_some_and(|it| it.revision() <= written)
+            stream.is_none() || !is_created || next.is_some_and(|it| it.revision() <= ack_revision)
         };
         if watches().any(is_behind) {
             return Some(Stall::WatchBehind);
@@ -140,10 +140,12 @@ impl Progress {
         (holding == Some(false)).then_some(Stall::NoHolder)
     }
 
-    pub(super) fn diagnose(&self, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
-        let is_outside = |nodes: NodeSet| !nodes.without(core).is_empty();
-        let (stall, expected) = match self.missing(world) {
-            _ if !raft_view::deciding::<Etcd>(world)(core) => (Stall::NoQuorum, Expected::Always),
+    pub(super) fn diagnose(&self, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+        let is_outside = |nodes: NodeSet| !nodes.without(majority).is_empty();
+        let (stall, expected) = match self.stall(world) {
+            _ if !raft_view::deciding::<Etcd>(world)(majority) => {
+                (Stall::NoQuorum, Expected::Always)
+            }
             Some(stall) if stall != Stall::NoWrite => (stall, Expected::Never),
             _ if is_outside(self.leaders) => (Stall::OutsideLeader, Expected::WhileDisturbed),
             _ if is_outside(self.candidates) && !world.etcd().member.raft.pre_vote => {

@@ -12,11 +12,11 @@ use scene::measure::clip;
 use scene::{Entry, Gauge, Shape, StateLine, Tone, Usage};
 use sim::World;
 
+use crate::ground_truth;
 use crate::messages::health;
 use crate::nodes::Nodes;
 use crate::notes::behaviour;
 use crate::system::Registry;
-use crate::truth;
 
 /// The maximum length of the service name and of the metadata beside an instance.
 const NAME_MAX: usize = 12;
@@ -24,10 +24,10 @@ const NAME_MAX: usize = 12;
 pub(crate) fn node_view(world: &World<Cluster>, id: NodeId) -> NodeView {
     let config = world.registry();
     let view = match world.node(id) {
-        Some(Node::Server(server)) => of_server(world, id, server),
-        Some(Node::Member(member)) => of_member(world, id, member),
-        Some(Node::Instance(instance)) => of_instance(world, id, instance),
-        Some(Node::Caller(caller)) => of_caller(world, id, caller),
+        Some(Node::Server(server)) => server_view(world, id, server),
+        Some(Node::Member(member)) => member_view(world, id, member),
+        Some(Node::Instance(instance)) => instance_view(world, id, instance),
+        Some(Node::Caller(caller)) => caller_view(world, id, caller),
         None => NodeView::plain(if world.machine(id).boots == 0 { "Starting" } else { "Down" }),
     };
     if config.server_ids().contains(id) {
@@ -61,21 +61,21 @@ fn table(world: &World<Cluster>, id: NodeId) -> Vec<Option<Entry>> {
             name: world.name(instance),
             word: health(endpoint.health),
             tone: if is_passing { Tone::Good } else { Tone::Bad },
-            is_stale: is_passing && truth::defect(world, instance).is_some(),
+            is_stale: is_passing && ground_truth::instance_fault(world, instance).is_some(),
             gauge,
         })
     };
     config.instance_ids().iter().map(entry).collect()
 }
 
-fn of_server(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView {
+fn server_view(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView {
     let config = world.registry();
-    let doubt = |text: &str| StateLine::strong(text, Tone::Doubt);
+    let warning = |text: &str| StateLine::strong(text, Tone::Doubt);
     let line = if !server.is_ready() {
-        doubt("refuses queries")
+        warning("refuses queries")
     } else if server.is_preserving() {
-        doubt("self-preservation")
-    } else if let Some(refreshed) = world.armed(id, Timer::ResponseCache) {
+        warning("self-preservation")
+    } else if let Some(refreshed) = world.timer_set_at(id, Timer::ResponseCache) {
         let lags =
             config.service_ids().any(|it| server.served(it).index != server.listing(it).index);
         let text = format!("cache {}", age(world.now().0 - refreshed.0));
@@ -88,7 +88,7 @@ fn of_server(world: &World<Cluster>, id: NodeId, server: &Server) -> NodeView {
     NodeView { state: vec![line], uses: peers(world, id), ..NodeView::plain(role) }
 }
 
-fn of_member(world: &World<Cluster>, id: NodeId, member: &Member) -> NodeView {
+fn member_view(world: &World<Cluster>, id: NodeId, member: &Member) -> NodeView {
     let raft = member.etcd().raft();
     let line = match raft.leader() {
         _ if !member.is_ready() => StateLine::strong("refuses queries", Tone::Doubt),
@@ -104,7 +104,7 @@ fn peers(world: &World<Cluster>, id: NodeId) -> Vec<(u8, Usage)> {
     others.map(|peer| (peer.0, Usage::Control)).collect()
 }
 
-fn of_instance(world: &World<Cluster>, id: NodeId, instance: &Instance) -> NodeView {
+fn instance_view(world: &World<Cluster>, id: NodeId, instance: &Instance) -> NodeView {
     let (config, registration) = (world.registry(), instance.registration());
     let service = clip(config.service_name(registration.service).to_string(), NAME_MAX);
     let (state, tone) = match (instance.phase(), instance.behaviour()) {
@@ -120,21 +120,21 @@ fn of_instance(world: &World<Cluster>, id: NodeId, instance: &Instance) -> NodeV
         }
         (Phase::Serving, Behaviour::Healthy) => ("", Tone::Good),
     };
-    let runs = instance.phase() != Phase::Stopped;
+    let is_running = instance.phase() != Phase::Stopped;
     let metadata = clip(registration.metadata.to_string(), NAME_MAX);
     NodeView {
         tone: Some(tone),
-        state: (runs && !metadata.is_empty())
+        state: (is_running && !metadata.is_empty())
             .then(|| StateLine::plain(metadata))
             .into_iter()
             .collect(),
-        uses: runs.then_some((instance.server().0, Usage::Control)).into_iter().collect(),
+        uses: is_running.then_some((instance.server().0, Usage::Control)).into_iter().collect(),
         ..NodeView::plain(if state.is_empty() { &service } else { state })
     }
 }
 
 /// The instances that receive a caller's requests. Ejections are ignored if all are ejected.
-fn receivers(caller: &Caller) -> NodeSet {
+fn active_targets(caller: &Caller) -> NodeSet {
     let admitted = caller.targets().without(caller.ejected());
     if admitted.is_empty() { caller.targets() } else { admitted }
 }
@@ -142,23 +142,23 @@ fn receivers(caller: &Caller) -> NodeSet {
 /// The list of a caller, with a slot for every instance of its service.
 fn cached_list(world: &World<Cluster>, id: NodeId) -> Vec<Option<Entry>> {
     let (config, caller) = (world.registry(), world.caller(id));
-    let receivers = caller.map(receivers).unwrap_or_default();
+    let active_targets = caller.map(active_targets).unwrap_or_default();
     let cached = caller.and_then(|it| Some(it.cached()?.listing.passing().union(it.targets())));
     let entry = |instance| {
-        let is_used = receivers.contains(instance);
+        let is_used = active_targets.contains(instance);
         cached?.contains(instance).then(|| Entry {
             name: world.name(instance),
             word: if is_used { "" } else { "unused" },
             tone: if is_used { Tone::Good } else { Tone::Doubt },
-            is_stale: is_used && truth::obstacle(world, id, instance).is_some(),
+            is_stale: is_used && ground_truth::request_fault(world, id, instance).is_some(),
             gauge: None,
         })
     };
-    let own = |instance: &NodeId| config.service_of(*instance) == config.service_of(id);
-    config.instance_ids().iter().filter(own).map(entry).collect()
+    let is_same_service = |instance: &NodeId| config.service_of(*instance) == config.service_of(id);
+    config.instance_ids().iter().filter(is_same_service).map(entry).collect()
 }
 
-fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView {
+fn caller_view(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView {
     let config = world.registry();
     let mut state = vec![match caller.cached() {
         None => StateLine::plain("no list yet"),
@@ -171,10 +171,11 @@ fn of_caller(world: &World<Cluster>, id: NodeId, caller: &Caller) -> NodeView {
         state.push(StateLine::plain(format!("balancer {}", age(world.age_us(id, list.received)))));
     }
     let usage = |to: NodeId| {
-        let fails = truth::obstacle(world, id, to).is_some();
+        let fails = ground_truth::request_fault(world, id, to).is_some();
         (to.0, if fails { Usage::Failures } else { Usage::Requests })
     };
-    let uses = receivers(caller).iter().map(usage).chain([(caller.server().0, Usage::Control)]);
+    let uses =
+        active_targets(caller).iter().map(usage).chain([(caller.server().0, Usage::Control)]);
     let role = match caller.ejected().count() {
         0 if caller.discovery() == Discovery::Watch => "watching".to_owned(),
         0 => "Caller".to_owned(),
@@ -189,10 +190,11 @@ pub(crate) fn narrate(world: &World<Cluster>) -> Narration {
     let callers =
         || world.registry().caller_ids().iter().filter_map(|id| Some((id, world.caller(id)?)));
     let stale = callers().find_map(|(id, caller)| {
-        let (instance, why) =
-            receivers(caller).iter().find_map(|it| Some((it, truth::obstacle(world, id, it)?)))?;
+        let (instance, reason) = active_targets(caller)
+            .iter()
+            .find_map(|it| Some((it, ground_truth::request_fault(world, id, it)?)))?;
         let (instance, caller) = (world.name(instance), world.name(id));
-        Some(format!("{instance} is {why}, but {caller} still has it in its cached list."))
+        Some(format!("{instance} is {reason}, but {caller} still has it in its cached list."))
     });
     let empty = || {
         let (id, _) = callers().find(|(_, caller)| caller.targets().is_empty())?;

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use etcd::{
-    App, Cache, Call, CallId, ClientNote, Contender, Ending, Phase, Purpose, Request, WatchResponse,
+    App, Cache, Call, CallId, ClientNote, Contender, ContenderPhase, EndReason, Primitive, Request,
+    WatchResponse,
 };
 use lab::NodeView;
 use lab::kit::Cluster;
@@ -12,9 +13,9 @@ use protocol::NodeId;
 use scene::{Tone, Usage};
 use sim::World;
 
-use super::line;
+use super::state_line;
 use crate::nodes::Nodes;
-use crate::observed::Observed;
+use crate::observations::Observations;
 use crate::words;
 
 /// The role of a client without a recipe or a watch.
@@ -35,17 +36,17 @@ impl Activity {
     }
 }
 
-pub(crate) fn activity(world: &World<Cluster>, observed: &Observed, id: NodeId) -> Activity {
+pub(crate) fn activity(world: &World<Cluster>, observed: &Observations, id: NodeId) -> Activity {
     let Some(app) = world.app(id) else {
-        return match world.machine(id).boots {
+        return match world.host_of(id).boots {
             0 => Activity::plain("Starting", String::new()),
             _ => Activity { tone: Tone::Bad, ..Activity::plain("Down", String::new()) },
         };
     };
     if let Some(contender) = app.contender() {
-        contending(world, contender)
+        contender_activity(world, contender)
     } else if let Some(cache) = app.discovery() {
-        discovering(world, cache)
+        discovery_activity(world, cache)
     } else if let Some(cache) = app.observer() {
         let leader = cache.oldest().map(|kv| format!("leader: {}", words::text(&kv.value)));
         Activity::plain("Observing", leader.unwrap_or_else(|| "no leader".to_owned()))
@@ -53,24 +54,29 @@ pub(crate) fn activity(world: &World<Cluster>, observed: &Observed, id: NodeId) 
         let role = if registration.lease().is_some() { "Registered" } else { "Registering" };
         Activity::plain(role, words::text(registration.key()))
     } else {
-        requesting(app, observed.received(id))
+        request_activity(app, observed.received(id))
     }
 }
 
-fn contending(world: &World<Cluster>, contender: &Contender) -> Activity {
+fn contender_activity(world: &World<Cluster>, contender: &Contender) -> Activity {
     let key = contender.key().map(words::text).unwrap_or_default();
     match contender.phase() {
-        Phase::Granting => Activity::plain("Contending", "requests a lease".to_owned()),
-        Phase::Enqueuing => Activity::plain("Contending", "creates its key".to_owned()),
-        Phase::Searching => Activity::plain("Contending", "reads the queue".to_owned()),
-        Phase::Checking => Activity::plain("Contending", "checks its key".to_owned()),
-        Phase::Waiting(ahead) => {
-            Activity::plain("Waiting", format!("watches {}", words::text(ahead)))
+        ContenderPhase::Granting => Activity::plain("Contending", "requests a lease".to_owned()),
+        ContenderPhase::Enqueuing => Activity::plain("Contending", "creates its key".to_owned()),
+        ContenderPhase::FindingPredecessor => {
+            Activity::plain("Contending", "reads the queue".to_owned())
         }
-        Phase::Releasing => Activity::plain("Releasing", key),
-        Phase::Holding | Phase::Writing { .. } => {
-            let role =
-                if contender.contest().purpose == Purpose::Lock { "Holding" } else { "Leading" };
+        ContenderPhase::Checking => Activity::plain("Contending", "checks its key".to_owned()),
+        ContenderPhase::Waiting(predecessor) => {
+            Activity::plain("Waiting", format!("watches {}", words::text(predecessor)))
+        }
+        ContenderPhase::Releasing => Activity::plain("Releasing", key),
+        ContenderPhase::Holding | ContenderPhase::Writing { .. } => {
+            let role = if contender.contest().primitive == Primitive::Lock {
+                "Holding"
+            } else {
+                "Leading"
+            };
             let token = contender.revision().filter(|_| world.etcd().storage.is_some());
             let (tone, detail) = match (has_lost_key(world, contender), token) {
                 (true, None) => (Tone::Bad, "its key is gone".to_owned()),
@@ -91,7 +97,7 @@ fn has_lost_key(world: &World<Cluster>, contender: &Contender) -> bool {
     later.any(|store| store.get(key).is_none_or(|kv| kv.create_revision != created))
 }
 
-fn discovering(world: &World<Cluster>, cache: &Cache) -> Activity {
+fn discovery_activity(world: &World<Cluster>, cache: &Cache) -> Activity {
     let Some(revision) = cache.revision() else {
         return Activity::plain("Listing", words::keys(cache.keys()));
     };
@@ -116,28 +122,28 @@ fn discovering(world: &World<Cluster>, cache: &Cache) -> Activity {
 }
 
 /// The activity of a client without a recipe: its pending call, or else its last response.
-fn requesting(app: &App, received: Option<&ClientNote>) -> Activity {
+fn request_activity(app: &App, received: Option<&ClientNote>) -> Activity {
     let client = app.client();
     let role = if client.watches().is_empty() { IDLE } else { "Watching" };
-    let failed = |why: &str| Activity { role, tone: Tone::Doubt, detail: why.to_owned() };
+    let failed = |reason: &str| Activity { role, tone: Tone::Doubt, detail: reason.to_owned() };
     // A contender ends by revoking its lease. Show why it ended instead of that call.
-    let is_news = |call: &Call| {
+    let is_relevant = |call: &Call| {
         let revokes = matches!(*call.request, Request::Store(mvcc::Request::LeaseRevoke(_)));
-        call.id != CallId::KEEP_ALIVE && !(revokes && app.ending().is_some())
+        call.id != CallId::KEEP_ALIVE && !(revokes && app.end_reason().is_some())
     };
-    if client.calls().any(|(call, _)| is_news(call)) {
+    if client.calls().any(|(call, _)| is_relevant(call)) {
         return Activity::plain(role, "awaits a reply".to_owned());
     }
     let received = received
-        .filter(|note| !matches!(note, ClientNote::Completed { call, .. } if !is_news(call)));
-    match (app.ending(), received) {
-        (Some(Ending::Released), None) => Activity::plain(role, "released".to_owned()),
-        (Some(ending), None) => failed(words::ending(ending).1),
+        .filter(|note| !matches!(note, ClientNote::Completed { call, .. } if !is_relevant(call)));
+    match (app.end_reason(), received) {
+        (Some(EndReason::Released), None) => Activity::plain(role, "released".to_owned()),
+        (Some(reason), None) => failed(words::end_reason(reason).1),
         (_, Some(ClientNote::Completed { result: Ok(reply), .. })) => {
             Activity::plain(role, words::response(&reply.response))
         }
         (_, Some(ClientNote::Completed { result: Err(failure), .. })) => {
-            failed(words::brief(*failure))
+            failed(words::short_call_error(*failure))
         }
         (_, Some(ClientNote::Watched { response: WatchResponse::Events(events), .. })) => {
             Activity::plain(role, words::events(&events[events.len() - 1..]))
@@ -150,7 +156,7 @@ fn requesting(app: &App, received: Option<&ClientNote>) -> Activity {
     }
 }
 
-pub(super) fn view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> NodeView {
+pub(super) fn view(world: &World<Cluster>, observed: &Observations, id: NodeId) -> NodeView {
     let Activity { role, tone, detail } = activity(world, observed, id);
     let member = world.client(id).and_then(|client| {
         let stream = client.watches().first().and_then(|open| open.stream);
@@ -160,8 +166,8 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> N
         member.map_or("not connected".to_owned(), |it| format!("connected to {}", world.name(it)))
     });
     let lines = [
-        (!detail.is_empty()).then(|| line(detail, tone)),
-        connection.map(|it| line(it, Tone::Plain)),
+        (!detail.is_empty()).then(|| state_line(detail, tone)),
+        connection.map(|it| state_line(it, Tone::Plain)),
     ];
     let state: Vec<_> = lines.into_iter().flatten().collect();
     let caption = state.iter().map(|line| line.text.as_str()).collect::<Vec<_>>().join(" · ");
@@ -172,35 +178,38 @@ pub(super) fn view(world: &World<Cluster>, observed: &Observed, id: NodeId) -> N
 /// An alert for a holder if other clients also believe that they hold the same lock or election.
 fn alert(world: &World<Cluster>, id: NodeId) -> String {
     let holders = || world.contenders().filter(|(_, it)| it.phase().holds());
-    let Some((_, own)) = holders().find(|(holder, _)| *holder == id) else { return String::new() };
-    match holders().filter(|(_, it)| it.contest().name == own.contest().name).count() {
+    let Some((_, contender)) = holders().find(|(holder, _)| *holder == id) else {
+        return String::new();
+    };
+    match holders().filter(|(_, it)| it.contest().name == contender.contest().name).count() {
         1 => String::new(),
-        count => words::count(count, "holder"),
+        count => words::plural(count, "holder"),
     }
 }
 
 /// A sentence for each lock and election: which clients act as holder, and how many are waiting.
-pub(crate) fn contests(world: &World<Cluster>) -> Vec<String> {
-    let mut contests: BTreeMap<&Bytes, Vec<(NodeId, &Contender)>> = BTreeMap::new();
+pub(crate) fn holder_summaries(world: &World<Cluster>) -> Vec<String> {
+    let mut holder_summaries: BTreeMap<&Bytes, Vec<(NodeId, &Contender)>> = BTreeMap::new();
     for (id, contender) in world.contenders() {
-        contests.entry(&contender.contest().name).or_default().push((id, contender));
+        holder_summaries.entry(&contender.contest().name).or_default().push((id, contender));
     }
     let sentence = |all: Vec<(NodeId, &Contender)>| {
         let title =
-            if all[0].1.contest().purpose == Purpose::Lock { "lock holder" } else { "leader" };
+            if all[0].1.contest().primitive == Primitive::Lock { "lock holder" } else { "leader" };
         let holders: Vec<NodeId> =
             all.iter().filter(|(_, it)| it.phase().holds()).map(|(id, _)| *id).collect();
         let names = world.config().roster.names(holders.iter().copied());
-        let who = match holders.len() {
+        let summary = match holders.len() {
             0 => format!("No client acts as {title}"),
             1 => format!("{names} acts as {title}"),
             _ => format!("{names} each act as {title}"),
         };
-        match all.iter().filter(|(_, it)| matches!(it.phase(), Phase::Waiting(_))).count() {
-            0 => format!("{who}."),
-            1 => format!("{who}; 1 waits."),
-            many => format!("{who}; {many} wait."),
+        match all.iter().filter(|(_, it)| matches!(it.phase(), ContenderPhase::Waiting(_))).count()
+        {
+            0 => format!("{summary}."),
+            1 => format!("{summary}; 1 waits."),
+            waiters => format!("{summary}; {waiters} wait."),
         }
     };
-    contests.into_values().map(sentence).collect()
+    holder_summaries.into_values().map(sentence).collect()
 }

@@ -5,14 +5,14 @@ use run_format::{SavedRun, file};
 use scene::{ChartPanel, Panel};
 use synod_registry_model::{ENTRY, SCENARIOS};
 
-use crate::deployment::saved;
+use crate::deployment::saved_run;
 
-pub(crate) struct Viewer(pub(crate) Box<dyn Simulation>);
+pub(crate) struct TestSimulation(pub(crate) Box<dyn Simulation>);
 
-impl Viewer {
+impl TestSimulation {
     /// A run with these settings, after 10 s.
     pub(crate) fn new(settings: &str) -> Self {
-        Self::at(&saved(settings, 1), 10_000_000)
+        Self::at(&saved_run(settings, 1), 10_000_000)
     }
 
     /// A scenario at its end.
@@ -23,9 +23,9 @@ impl Viewer {
     }
 
     pub(crate) fn at(run: &SavedRun, us: u64) -> Self {
-        let mut viewer = Self((ENTRY.open)(run).expect("the run is valid"));
-        viewer.seek(us);
-        viewer
+        let mut simulation = Self((ENTRY.open)(run).expect("the run is valid"));
+        simulation.seek(us);
+        simulation
     }
 
     pub(crate) fn seek(&mut self, us: u64) -> &mut Self {

@@ -8,7 +8,7 @@ use sim::World;
 use crate::nodes::Nodes;
 use crate::system::Etcd;
 
-pub(crate) fn of_member(world: &World<Cluster>, member: NodeId) -> Vec<MenuGroup> {
+pub(crate) fn member_menu(world: &World<Cluster>, member: NodeId) -> Vec<MenuGroup> {
     let mut clients = world.etcd().client_ids().iter();
     let Some(client) = clients.find(|id| world.client(*id).is_some()) else { return Vec::new() };
     let (client, name, id) = (world.name(client), world.name(member), member.0 + 1);
@@ -16,7 +16,7 @@ pub(crate) fn of_member(world: &World<Cluster>, member: NodeId) -> Vec<MenuGroup
         let help = format!("{client} runs etcdctl {command}. {effect}");
         offer(world, verb, format!("{client} {command}"), label, &help)
     };
-    let mut offers = vec![
+    let mut actions = vec![
         entry(
             "put",
             format!("put via {name} --endpoints {name}"),
@@ -35,11 +35,11 @@ pub(crate) fn of_member(world: &World<Cluster>, member: NodeId) -> Vec<MenuGroup
         if members.learners().contains(member) {
             let (command, label) =
                 (format!("member promote {id}"), format!("Promote {name} to voter"));
-            offers.push(entry("promote", command, label, "The learner must have caught up"));
+            actions.push(entry("promote", command, label, "The learner must have caught up"));
         } else if !members.is_voter(member) {
             let command = format!("member add {name} --peer-urls=http://{name}:2380 --learner");
             let label = format!("Add {name} as learner");
-            offers.push(entry(
+            actions.push(entry(
                 "add",
                 command,
                 label,
@@ -47,11 +47,11 @@ pub(crate) fn of_member(world: &World<Cluster>, member: NodeId) -> Vec<MenuGroup
             ));
         } else if leader != member {
             let (command, label) = (format!("move-leader {id}"), format!("Move leader to {name}"));
-            offers.push(entry("transfer", command, label, "The leader sends it TimeoutNow"));
+            actions.push(entry("transfer", command, label, "The leader sends it TimeoutNow"));
         }
         if members.members().contains(member) {
             let (command, label) = (format!("member remove {id}"), format!("Remove member {name}"));
-            offers.push(entry(
+            actions.push(entry(
                 "remove",
                 command,
                 label,
@@ -59,5 +59,5 @@ pub(crate) fn of_member(world: &World<Cluster>, member: NodeId) -> Vec<MenuGroup
             ));
         }
     }
-    vec![MenuGroup { title: "etcdctl".to_owned(), offers }]
+    vec![MenuGroup { title: "etcdctl".to_owned(), offers: actions }]
 }

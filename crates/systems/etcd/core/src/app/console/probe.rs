@@ -1,0 +1,139 @@
+//! Probes several members in parallel: for status or health, or to find the leader or a live
+//! member.
+
+use std::rc::Rc;
+
+use etcdctl::{Command, CommandOutput, Health, Status};
+use mvcc::{KeyRange, Range};
+use protocol::{Effects, Micros, NodeId};
+
+use super::line::{self, ConsoleLine};
+use crate::api::{Failure, Reply, Request, Response};
+use crate::app::context::Context;
+use crate::client::CallId;
+use crate::node::Node;
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub(super) struct Probe {
+    started: Micros,
+    /// Each probed member with its call, and the result once it arrives.
+    targets: Vec<(NodeId, CallId, Option<ProbeResult>)>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+struct ProbeResult {
+    result: Result<Rc<Reply>, Failure>,
+    took: Micros,
+}
+
+/// The next step of the command: send its request to a member, or print and finish.
+pub(super) enum ProbeOutcome {
+    Send(NodeId),
+    Print(CommandOutput),
+}
+
+impl Probe {
+    /// Starts the probe that must precede the command, if it needs one.
+    pub(super) fn for_command(
+        line: &ConsoleLine,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) -> Option<Self> {
+        use Command::{EndpointHealth, EndpointStatus, MoveLeader};
+        let config = cx.config;
+        let members =
+            if line.endpoints.is_empty() { &config.client.endpoints } else { &line.endpoints };
+        let is_needed = match (line.command(), line.endpoints.len()) {
+            (EndpointStatus { cluster } | EndpointHealth { cluster }, _) => !cluster,
+            (MoveLeader(_), _) | (_, 2..) => true,
+            _ => false,
+        };
+        is_needed.then(|| Self::start(line, members.iter().copied(), cx))
+    }
+
+    pub(super) fn start(
+        line: &ConsoleLine,
+        members: impl Iterator<Item = NodeId>,
+        cx: &mut Context<'_, impl Effects<Node>>,
+    ) -> Self {
+        let targets = members.map(|member| (member, cx.call_at(Some(member), request(line)), None));
+        Self { targets: targets.collect(), started: cx.now }
+    }
+
+    pub(super) fn on_result(
+        &mut self,
+        line: &ConsoleLine,
+        call: CallId,
+        result: &Result<Rc<Reply>, Failure>,
+        now: Micros,
+    ) -> Option<ProbeOutcome> {
+        let (member, _, slot) = self.targets.iter_mut().find(|(_, id, _)| *id == call)?;
+        *slot = Some(ProbeResult { result: result.clone(), took: Micros(now.0 - self.started.0) });
+        let member = *member;
+        let results =
+            self.targets.iter().map(|(member, _, it)| Some((line.endpoint(*member), it.as_ref()?)));
+        let results: Option<Vec<_>> = results.collect();
+        let is_leader = |reply: &Reply| matches!(reply.response, Response::Status(it) if it.leader == Some(member));
+        Some(match (line.command(), result) {
+            (Command::EndpointStatus { .. }, _) => {
+                ProbeOutcome::Print(print_statuses(line, results?))
+            }
+            (Command::EndpointHealth { .. }, _) => {
+                ProbeOutcome::Print(print_health(line, results?))
+            }
+            (Command::MoveLeader(_), Ok(reply)) if is_leader(reply) => ProbeOutcome::Send(member),
+            (Command::MoveLeader(_), _) => {
+                let targets: Vec<_> = results?.into_iter().map(|(endpoint, _)| endpoint).collect();
+                ProbeOutcome::Print(CommandOutput::error(format!(
+                    "no leader endpoint given at [{}]",
+                    targets.join(" ")
+                )))
+            }
+            (_, Ok(_)) => ProbeOutcome::Send(member),
+            (_, Err(failure)) => {
+                results.map(|_| ProbeOutcome::Print(line.invocation.print_error(failure)))?
+            }
+        })
+    }
+}
+
+/// A member is healthy if it serves a linearizable read.
+fn request(line: &ConsoleLine) -> Request {
+    match matches!(line.command(), Command::EndpointHealth { .. }) {
+        true => mvcc::Request::Range(Range::new(KeyRange::key("health"))).into(),
+        false => Request::Status,
+    }
+}
+
+fn print_statuses(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> CommandOutput {
+    let (mut all, mut failures) = (Vec::new(), CommandOutput::default());
+    for (endpoint, slot) in results {
+        match slot.result.as_deref() {
+            Ok(Reply { header, response: Response::Status(status) }) => all.push(Status {
+                endpoint,
+                header: line::header(*header),
+                db_size: status.db_size,
+                leader: status.leader.map(line::member_id),
+                is_learner: status.is_learner,
+                raft_index: status.commit.0,
+                applied_index: status.applied.0,
+            }),
+            Ok(_) => unreachable!("a response is of the kind of its request"),
+            Err(error) => {
+                let text = format!("Failed to get the status of endpoint {endpoint} ({error})");
+                failures = failures.concat(&CommandOutput::warning(text));
+            }
+        }
+    }
+    failures
+        .concat(&line.invocation.print(etcdctl::Header::default(), &etcdctl::Reply::Status(all)))
+}
+
+fn print_health(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> CommandOutput {
+    let health = |(endpoint, slot): (String, &ProbeResult)| Health {
+        endpoint,
+        took_us: slot.took.0,
+        error: slot.result.as_ref().err().map(Failure::to_string),
+    };
+    let all = results.into_iter().map(health).collect();
+    line.invocation.print(etcdctl::Header::default(), &etcdctl::Reply::Health(all))
+}
