@@ -65,13 +65,13 @@ pub trait Effects<P: Process> {
 /// Forwards the effects and writes of a core nested in a process as those of the process. The
 /// outputs of the core are kept, in order, for the process to read.
 #[derive(Debug)]
-pub struct Nested<'a, P, Q: Process, E> {
+pub struct Nested<'a, P, Q: Process, E: ?Sized> {
     owner: &'a mut E,
     outputs: Vec<Q::Output>,
     process: PhantomData<P>,
 }
 
-impl<'a, P: Process, Q: Process, E: Effects<P>> Nested<'a, P, Q, E> {
+impl<'a, P: Process, Q: Process, E: Effects<P> + ?Sized> Nested<'a, P, Q, E> {
     /// Forwards the effects of a nested core to its owner.
     pub const fn within(owner: &'a mut E) -> Self {
         Self { owner, outputs: Vec::new(), process: PhantomData }
@@ -83,7 +83,7 @@ impl<'a, P: Process, Q: Process, E: Effects<P>> Nested<'a, P, Q, E> {
     }
 }
 
-impl<P: Process, Q: Process, E: Effects<P>> Effects<Q> for Nested<'_, P, Q, E>
+impl<P: Process, Q: Process, E: Effects<P> + ?Sized> Effects<Q> for Nested<'_, P, Q, E>
 where
     P::Message: From<Q::Message>,
     P::Record: From<Q::Record>,
