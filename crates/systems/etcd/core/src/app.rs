@@ -164,12 +164,7 @@ impl App {
         self.last_call_id = cx.last_call_id();
     }
 
-    fn step_client(
-        &mut self,
-        now: Now,
-        input: Input<Client>,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    fn step_client(&mut self, now: Now, input: Input<Client>, cx: &mut Context<'_>) {
         let mut inner = Nested::within(cx.out);
         self.client.step(now, input, &mut inner);
         for output in inner.into_outputs() {
@@ -178,14 +173,14 @@ impl App {
         }
     }
 
-    fn on_output(&mut self, output: &ClientOutput, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn on_output(&mut self, output: &ClientOutput, cx: &mut Context<'_>) {
         self.contender.iter_mut().for_each(|it| it.on_output(output, cx));
         self.registration.iter_mut().for_each(|it| it.on_output(output, cx));
         self.observer.iter_mut().chain(&mut self.discovery).for_each(|it| it.on_output(output, cx));
         self.console.on_output(output, &self.client, cx);
     }
 
-    fn on_contender_event(&mut self, event: &Milestone, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn on_contender_event(&mut self, event: &Milestone, cx: &mut Context<'_>) {
         match event {
             Milestone::Requested => self.end_reason = None,
             Milestone::Acquired { .. } => {}
@@ -199,7 +194,7 @@ impl App {
         self.console.on_contender_event(event, cx);
     }
 
-    fn schedule_start(cx: &mut Context<'_, impl Effects<Node>>) {
+    fn schedule_start(cx: &mut Context<'_>) {
         let AppConfig { recipe, start_delay, .. } = *cx.app();
         if recipe.is_some() {
             let max = protocol::Micros(2 * start_delay.0);
@@ -207,7 +202,7 @@ impl App {
         }
     }
 
-    fn on_timer(&mut self, timer: AppTimer, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn on_timer(&mut self, timer: AppTimer, cx: &mut Context<'_>) {
         if timer != AppTimer::Start {
             return self.contender.iter_mut().for_each(|it| it.on_timer(timer, cx));
         }
@@ -228,7 +223,7 @@ impl App {
         }
     }
 
-    fn execute(&mut self, action: Action, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn execute(&mut self, action: Action, cx: &mut Context<'_>) {
         let (name, ttl) = (cx.name(), cx.app().ttl);
         let request = |primitive, path: &str| AcquireRequest {
             primitive,
@@ -276,16 +271,16 @@ impl App {
         }
     }
 
-    fn contend(&mut self, request: AcquireRequest, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn contend(&mut self, request: AcquireRequest, cx: &mut Context<'_>) {
         self.contender = Some(Contender::start(request, cx));
     }
 
-    fn observe(&mut self, election: &Bytes, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn observe(&mut self, election: &Bytes, cx: &mut Context<'_>) {
         self.observer = Some(Cache::start(CacheKind::Election, cx.app().form.keys(election), cx));
     }
 
     /// Stops the newest running console command, or else the election observer or discovery.
-    fn interrupt(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn interrupt(&mut self, cx: &mut Context<'_>) {
         let cache = match self.console.interrupt(cx) {
             Some(line) if line.acquire_request().is_some() => {
                 return self.execute(Action::Release, cx);

@@ -5,14 +5,12 @@
 use mvcc::{
     Bytes, Event, EventKind, KeyRange, KeyValue, Range, RangeResponse, Request, Response, Revision,
 };
-use protocol::Effects;
 use rpds::RedBlackTreeMap;
 
 use super::AppNote;
 use super::context::{Context, Signal};
 use crate::api::WatchResponse;
 use crate::client::{CallId, ClientCommand, ClientOutput};
-use crate::node::Node;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum CacheKind {
@@ -59,11 +57,7 @@ impl Cache {
         self.entries().filter(|kv| kv.value == self.client_name).map(|kv| &kv.key)
     }
 
-    pub(super) fn start(
-        kind: CacheKind,
-        keys: KeyRange,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) -> Self {
+    pub(super) fn start(kind: CacheKind, keys: KeyRange, cx: &mut Context<'_>) -> Self {
         let (client_name, entries) = (cx.name(), RedBlackTreeMap::new());
         let mut cache =
             Self { kind, client_name, keys, entries, revision: None, list: None, watch: None };
@@ -71,25 +65,21 @@ impl Cache {
         cache
     }
 
-    pub(super) fn stop(self, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(super) fn stop(self, cx: &mut Context<'_>) {
         self.watch.into_iter().for_each(|watch| cx.command(ClientCommand::CancelWatch(watch)));
     }
 
-    fn is_serializable(&self, cx: &Context<'_, impl Effects<Node>>) -> bool {
+    fn is_serializable(&self, cx: &Context<'_>) -> bool {
         self.kind == CacheKind::Directory && cx.app().serializable_list
     }
 
-    fn list(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn list(&mut self, cx: &mut Context<'_>) {
         let range =
             Range { serializable: self.is_serializable(cx), ..Range::new(self.keys.clone()) };
         (self.list, self.watch) = (Some(cx.call(Request::Range(range))), None);
     }
 
-    pub(super) fn on_output(
-        &mut self,
-        output: &ClientOutput,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(super) fn on_output(&mut self, output: &ClientOutput, cx: &mut Context<'_>) {
         match (output.take_result(&mut self.list), output.watch_response(self.watch)) {
             (Some(Ok(Response::Range(range))), _) => {
                 self.update(cx, |cache, cx| cache.replace(range, cx));
@@ -107,11 +97,7 @@ impl Cache {
     }
 
     /// Applies `change`, and reports the leader of an election if it changed.
-    fn update<E: Effects<Node>>(
-        &mut self,
-        cx: &mut Context<'_, E>,
-        change: impl FnOnce(&mut Self, &mut Context<'_, E>),
-    ) {
+    fn update(&mut self, cx: &mut Context<'_>, change: impl FnOnce(&mut Self, &mut Context<'_>)) {
         let leader =
             |cache: &Self| (cache.kind == CacheKind::Election).then(|| cache.oldest().cloned());
         let before = leader(self);
@@ -124,7 +110,7 @@ impl Cache {
         }
     }
 
-    fn replace(&mut self, range: &RangeResponse, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn replace(&mut self, range: &RangeResponse, cx: &mut Context<'_>) {
         let RangeResponse { revision, count, ref kvs, .. } = *range;
         self.revision = Some(revision);
         cx.note(AppNote::Listed { count, revision, is_serializable: self.is_serializable(cx) });
@@ -133,17 +119,12 @@ impl Cache {
         kvs.iter().for_each(|kv| self.set(&kv.key, Some(kv), cx));
     }
 
-    fn apply(&mut self, event: &Event, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn apply(&mut self, event: &Event, cx: &mut Context<'_>) {
         self.revision = Some(event.revision());
         self.set(&event.kv.key, (event.kind == EventKind::Put).then_some(&event.kv), cx);
     }
 
-    fn set(
-        &mut self,
-        key: &Bytes,
-        new: Option<&KeyValue>,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    fn set(&mut self, key: &Bytes, new: Option<&KeyValue>, cx: &mut Context<'_>) {
         let before = self.entries.get(key).map(|kv| kv.value.clone());
         match new {
             Some(kv) => self.entries.insert_mut(key.clone(), kv.clone()),

@@ -9,7 +9,6 @@ use std::rc::Rc;
 
 use etcdctl::Command;
 use mvcc::{KeyValue, Revision};
-use protocol::Effects;
 
 pub use job::ConsoleJob;
 pub use line::ConsoleLine;
@@ -19,7 +18,6 @@ use super::context::Context;
 use crate::api::WatchResponse;
 use crate::client::{Client, ClientOutput};
 use crate::message::Message;
-use crate::node::Node;
 
 /// The number of commands that the console keeps, which also limits the running commands.
 const SCROLLBACK: usize = 20;
@@ -52,7 +50,7 @@ impl Console {
         client.leases().any(|lease| lease == *id).then_some("already keeps this lease alive")
     }
 
-    pub(super) fn run(&mut self, line: &Rc<ConsoleLine>, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(super) fn run(&mut self, line: &Rc<ConsoleLine>, cx: &mut Context<'_>) {
         if self.0.len() == SCROLLBACK
             && let Some(oldest) = self.0.iter().position(|job| !job.is_running())
         {
@@ -62,10 +60,7 @@ impl Console {
     }
 
     /// Stops the newest running command, and returns it.
-    pub(super) fn interrupt(
-        &mut self,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) -> Option<Rc<ConsoleLine>> {
+    pub(super) fn interrupt(&mut self, cx: &mut Context<'_>) -> Option<Rc<ConsoleLine>> {
         let job = self.running().next_back()?;
         job.stop(cx);
         Some(Rc::clone(job.line()))
@@ -75,18 +70,13 @@ impl Console {
         &mut self,
         output: &ClientOutput,
         client: &Client,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) {
         self.running().for_each(|job| job.on_output(output, client, cx));
     }
 
     /// Fails an `etcdctl watch` that the member cancels. The client itself would resume the watch.
-    pub(super) fn on_message(
-        &mut self,
-        message: &Message,
-        client: &Client,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(super) fn on_message(&mut self, message: &Message, client: &Client, cx: &mut Context<'_>) {
         if let Message::WatchReply(serial, response @ WatchResponse::Cancelled(_)) = message
             && let Some(watch) = client
                 .watches()
@@ -101,11 +91,7 @@ impl Console {
         }
     }
 
-    pub(super) fn on_contender_event(
-        &mut self,
-        event: &Milestone,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(super) fn on_contender_event(&mut self, event: &Milestone, cx: &mut Context<'_>) {
         let contending = self.running().filter(|job| job.line().acquire_request().is_some());
         contending.for_each(|job| job.on_contender_event(event, cx));
     }
@@ -114,7 +100,7 @@ impl Console {
         &mut self,
         revision: Revision,
         leader: KeyValue,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) {
         if let Some(job) = self.running().find(|it| it.line().observed_election().is_some()) {
             job.show_leader(revision, leader, cx);

@@ -9,7 +9,6 @@ use mvcc::{
     Bytes, Compare, EventKind, KeyRange, KeyValue, LeaseId, Op, OpResponse, Put, Range,
     RangeResponse, Request, Response, Revision, Txn, TxnResponse,
 };
-use protocol::Effects;
 
 use super::context::Context;
 use super::session::{Session, SessionEvent};
@@ -17,7 +16,6 @@ use super::{AppNote, EndReason, Form, Milestone};
 use crate::api::{Failure, WatchResponse};
 use crate::client::{CallId, ClientCommand, ClientOutput};
 use crate::config::Bug;
-use crate::node::Node;
 
 /// The concurrency primitive that a contender uses.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -111,7 +109,7 @@ impl Contender {
         self.revision
     }
 
-    pub(super) fn start(request: AcquireRequest, cx: &mut Context<'_, impl Effects<Node>>) -> Self {
+    pub(super) fn start(request: AcquireRequest, cx: &mut Context<'_>) -> Self {
         cx.note(AppNote::Contending { primitive: request.primitive, name: request.name.clone() });
         cx.emit(Milestone::Requested);
         let (session, key) = (Session::open(request.ttl, cx), Bytes::default());
@@ -130,11 +128,7 @@ impl Contender {
         self.phase == ContenderPhase::Releasing && self.call.is_none()
     }
 
-    pub(super) fn on_output(
-        &mut self,
-        output: &ClientOutput,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(super) fn on_output(&mut self, output: &ClientOutput, cx: &mut Context<'_>) {
         match self.session.on_output(output, cx) {
             Some(SessionEvent::Opened(lease)) => {
                 self.key = cx.app().form.key(&self.request.name, lease);
@@ -154,11 +148,7 @@ impl Contender {
         }
     }
 
-    fn on_result(
-        &mut self,
-        result: Result<&Response, Failure>,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    fn on_result(&mut self, result: Result<&Response, Failure>, cx: &mut Context<'_>) {
         match (&self.phase, result, result.err().and_then(Failure::permanent_error)) {
             (ContenderPhase::Releasing, ..) => self.session.close(cx),
             (ContenderPhase::Holding | ContenderPhase::Writing { .. }, ..) => {
@@ -183,7 +173,7 @@ impl Contender {
     }
 
     /// Retries the current step. All steps before acquisition are idempotent.
-    fn retry(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn retry(&mut self, cx: &mut Context<'_>) {
         match self.revision {
             Some(revision) => self.find_predecessor(revision, cx),
             None => self.enqueue(cx),
@@ -191,7 +181,7 @@ impl Contender {
     }
 
     /// Creates the key unless it exists, and reads the holder in the same transaction.
-    fn enqueue(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn enqueue(&mut self, cx: &mut Context<'_>) {
         let put =
             Put { lease: self.lease(), ..Put::new(self.key.clone(), self.request.value.clone()) };
         let own_key = Op::Range(Range::new(KeyRange::key(self.key.clone())));
@@ -206,7 +196,7 @@ impl Contender {
         self.call = Some(cx.call(Request::Txn(Txn { compare, success, failure })));
     }
 
-    fn on_enqueued(&mut self, txn: &TxnResponse, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn on_enqueued(&mut self, txn: &TxnResponse, cx: &mut Context<'_>) {
         let revision = match first_key(txn, 0) {
             None => txn.revision,
             // An earlier attempt took effect, though its reply was lost.
@@ -224,7 +214,7 @@ impl Contender {
     }
 
     /// Finds the immediate predecessor. Watching only that key wakes one waiter per deletion.
-    fn find_predecessor(&mut self, own_key: Revision, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn find_predecessor(&mut self, own_key: Revision, cx: &mut Context<'_>) {
         let mut predecessor =
             Range::last_created(Form::Queue.keys(&self.request.name), own_key - 1);
         if cx.has_bug(Bug::Herd) {
@@ -234,11 +224,7 @@ impl Contender {
         self.call = Some(cx.call(Request::Range(predecessor)));
     }
 
-    fn on_predecessor(
-        &mut self,
-        predecessor: &RangeResponse,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    fn on_predecessor(&mut self, predecessor: &RangeResponse, cx: &mut Context<'_>) {
         if let Some(kv) = predecessor.kvs.first() {
             self.wait_for(kv.key.clone(), predecessor.revision, cx);
         } else if cx.has_bug(Bug::NoRecheck) {
@@ -252,23 +238,14 @@ impl Contender {
 
     /// Waits for the deletion of a key that existed at `revision`. Watching from the next revision
     /// cannot miss the deletion.
-    fn wait_for(
-        &mut self,
-        key: Bytes,
-        revision: Revision,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    fn wait_for(&mut self, key: Bytes, revision: Revision, cx: &mut Context<'_>) {
         let start = if cx.has_bug(Bug::WatchFromNow) { 0 } else { revision + 1 };
         cx.note(AppNote::Waiting { key: key.clone(), start });
         self.watch = Some(cx.watch(KeyRange::key(key.clone()), start));
         self.phase = ContenderPhase::Waiting(key);
     }
 
-    fn on_watch_response(
-        &mut self,
-        response: &WatchResponse,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    fn on_watch_response(&mut self, response: &WatchResponse, cx: &mut Context<'_>) {
         if let WatchResponse::Events(events) = response
             && let Some(delete) = events.iter().find(|event| event.kind == EventKind::Delete)
         {
@@ -280,13 +257,13 @@ impl Contender {
         self.retry(cx);
     }
 
-    fn stop_watching(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn stop_watching(&mut self, cx: &mut Context<'_>) {
         if let Some(watch) = self.watch.take() {
             cx.command(ClientCommand::CancelWatch(watch));
         }
     }
 
-    fn acquire_if_alive(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn acquire_if_alive(&mut self, cx: &mut Context<'_>) {
         match self.session.is_lost() {
             true => self.end(EndReason::SessionExpired, cx),
             false => self.acquire(cx),

@@ -19,22 +19,22 @@ pub(super) enum Signal {
     Leader(Revision, KeyValue),
 }
 
-pub(super) struct Context<'a, E> {
+pub(super) struct Context<'a> {
     pub(super) config: &'a Config,
     pub(super) id: NodeId,
     pub(super) now: Micros,
-    pub(super) out: &'a mut E,
+    pub(super) out: &'a mut dyn Effects<Node>,
     last_call_id: u64,
     signals: VecDeque<Signal>,
 }
 
-impl<'a, E: Effects<Node>> Context<'a, E> {
+impl<'a> Context<'a> {
     pub(super) const fn new(
         config: &'a Config,
         id: NodeId,
         now: Micros,
         last_call_id: u64,
-        out: &'a mut E,
+        out: &'a mut dyn Effects<Node>,
     ) -> Self {
         Self { config, id, now, out, last_call_id, signals: VecDeque::new() }
     }

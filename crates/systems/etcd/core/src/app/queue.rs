@@ -1,10 +1,7 @@
 //! Commands that wait for the replies to earlier ones, as the lines of a shell script do.
 
-use protocol::Effects;
-
 use super::context::{Context, Signal};
 use super::{Action, App, ConsoleJob};
-use crate::node::Node;
 
 const QUEUE_MAX: usize = 32;
 
@@ -17,10 +14,7 @@ impl App {
     }
 
     /// Runs queued commands that are ready, until one produces a signal.
-    pub(super) fn run_queued(
-        &mut self,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) -> Option<Signal> {
+    pub(super) fn run_queued(&mut self, cx: &mut Context<'_>) -> Option<Signal> {
         loop {
             let next = self.queue.front()?;
             if self.console().any(ConsoleJob::awaits_reply) || self.rejection_reason(next).is_some()

@@ -1,13 +1,11 @@
 //! Service registration: a key under a session, written again if the session is lost.
 
 use mvcc::{Bytes, LeaseId, Put, Request};
-use protocol::Effects;
 
 use super::AppNote;
 use super::context::Context;
 use super::session::{Session, SessionEvent};
 use crate::client::{CallId, ClientOutput};
-use crate::node::Node;
 
 /// A client's entry in the service directory.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -29,24 +27,16 @@ impl Registration {
         self.session.lease().filter(|_| self.put.is_none())
     }
 
-    pub(super) fn start(
-        key: Bytes,
-        value: Bytes,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) -> Self {
+    pub(super) fn start(key: Bytes, value: Bytes, cx: &mut Context<'_>) -> Self {
         Self { key, value, session: Session::open(cx.app().ttl, cx), put: None }
     }
 
-    pub(super) fn stop(mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(super) fn stop(mut self, cx: &mut Context<'_>) {
         cx.note(AppNote::Deregistered { key: self.key });
         self.session.close(cx);
     }
 
-    pub(super) fn on_output(
-        &mut self,
-        output: &ClientOutput,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(super) fn on_output(&mut self, output: &ClientOutput, cx: &mut Context<'_>) {
         match self.session.on_output(output, cx) {
             Some(SessionEvent::Opened(lease)) => self.write(lease, cx),
             Some(SessionEvent::Lost) => self.reregister(cx),
@@ -63,13 +53,13 @@ impl Registration {
         }
     }
 
-    fn write(&mut self, lease: LeaseId, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn write(&mut self, lease: LeaseId, cx: &mut Context<'_>) {
         let put = Put::new(self.key.clone(), self.value.clone()).with_lease(lease);
         self.put = Some(cx.call(Request::Put(put)));
     }
 
     /// The old lease is left to expire. If the key still exists, the new put takes it over.
-    fn reregister(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn reregister(&mut self, cx: &mut Context<'_>) {
         *self = Self::start(self.key.clone(), self.value.clone(), cx);
     }
 }

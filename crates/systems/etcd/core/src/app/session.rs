@@ -1,13 +1,11 @@
 //! A session: a lease that the client keeps alive. Its keys are deleted if the client fails.
 
 use mvcc::LeaseId;
-use protocol::Effects;
 
 use super::AppNote;
 use super::context::Context;
 use crate::api::Request;
 use crate::client::{CallId, ClientCommand, ClientOutput};
-use crate::node::Node;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Session {
@@ -24,7 +22,7 @@ pub(super) enum SessionEvent {
 }
 
 impl Session {
-    pub(super) fn open(ttl: u64, cx: &mut Context<'_, impl Effects<Node>>) -> Self {
+    pub(super) fn open(ttl: u64, cx: &mut Context<'_>) -> Self {
         Self { ttl, grant: Some(cx.call(Request::grant(ttl))), lease: None, is_lost: false }
     }
 
@@ -40,7 +38,7 @@ impl Session {
     pub(super) fn on_output(
         &mut self,
         output: &ClientOutput,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) -> Option<SessionEvent> {
         if self.lease.is_some_and(|lease| *output == ClientOutput::LeaseLost(lease)) {
             self.is_lost = true;
@@ -65,7 +63,7 @@ impl Session {
     }
 
     /// Tries once to revoke the lease. If that fails, the lease expires anyway.
-    pub(super) fn close(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(super) fn close(&mut self, cx: &mut Context<'_>) {
         self.grant = None;
         if let Some(lease) = self.lease.take() {
             cx.command(ClientCommand::StopKeepAlive(lease));

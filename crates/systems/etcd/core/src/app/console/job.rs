@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use etcdctl::{Command, CommandOutput};
 use mvcc::{Event, KeyRange, KeyValue, LeaseId, Range, RangeResponse, Revision};
-use protocol::{Effects, NodeId};
+use protocol::NodeId;
 
 use super::line::{self, ConsoleLine};
 use super::probe::{Probe, ProbeOutcome};
@@ -12,7 +12,6 @@ use crate::api::{Failure, Header, Reply, Request, Response, Watch, WatchResponse
 use crate::app::context::Context;
 use crate::app::{AppNote, EndReason, Milestone};
 use crate::client::{Call, CallId, Client, ClientCommand, ClientOutput};
-use crate::node::Node;
 
 /// The bytes of earlier output that a long-running command retains.
 const OUTPUT_MAX: usize = 4_096;
@@ -59,7 +58,7 @@ impl ConsoleJob {
         matches!(self.state, JobState::Probe(_) | JobState::Call(_))
     }
 
-    pub(super) fn start(line: &Rc<ConsoleLine>, cx: &mut Context<'_, impl Effects<Node>>) -> Self {
+    pub(super) fn start(line: &Rc<ConsoleLine>, cx: &mut Context<'_>) -> Self {
         let mut job =
             Self { line: Rc::clone(line), output: Rc::default(), state: JobState::Recipe };
         if line.acquire_request().is_none() && line.observed_election().is_none() {
@@ -71,7 +70,7 @@ impl ConsoleJob {
         job
     }
 
-    fn send(&mut self, to: Option<NodeId>, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn send(&mut self, to: Option<NodeId>, cx: &mut Context<'_>) {
         if let Command::Watch { keys, start, prev_kv } = self.line.command() {
             let watch = Watch::new(keys.clone(), *start);
             let watch = Watch { prev_kv: *prev_kv, require_leader: true, ..watch };
@@ -84,7 +83,7 @@ impl ConsoleJob {
         }
     }
 
-    pub(super) fn stop(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(super) fn stop(&mut self, cx: &mut Context<'_>) {
         match std::mem::replace(&mut self.state, JobState::Done) {
             JobState::Watch(id, _) => cx.command(ClientCommand::CancelWatch(id)),
             JobState::KeepAlive(lease) => cx.command(ClientCommand::StopKeepAlive(lease)),
@@ -92,7 +91,7 @@ impl ConsoleJob {
         }
     }
 
-    fn print(&mut self, output: CommandOutput, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn print(&mut self, output: CommandOutput, cx: &mut Context<'_>) {
         let printed = Rc::make_mut(&mut self.output);
         let excess = printed.stdout.len().saturating_sub(OUTPUT_MAX);
         let mut starts = printed.stdout.match_indices('\n').map(|(at, _)| at + 1);
@@ -106,17 +105,12 @@ impl ConsoleJob {
         cx.note(AppNote::Printed { line: Rc::clone(&self.line), output });
     }
 
-    fn finish(&mut self, output: CommandOutput, cx: &mut Context<'_, impl Effects<Node>>) {
+    fn finish(&mut self, output: CommandOutput, cx: &mut Context<'_>) {
         self.print(output, cx);
         self.stop(cx);
     }
 
-    fn show(
-        &mut self,
-        header: Header,
-        reply: &etcdctl::Reply,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    fn show(&mut self, header: Header, reply: &etcdctl::Reply, cx: &mut Context<'_>) {
         self.print(self.line.invocation.print(line::header(header), reply), cx);
     }
 
@@ -124,7 +118,7 @@ impl ConsoleJob {
         &mut self,
         output: &ClientOutput,
         client: &Client,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) {
         match (&mut self.state, output) {
             (JobState::Probe(probe), ClientOutput::Completed { call, result }) => {
@@ -178,7 +172,7 @@ impl ConsoleJob {
         &mut self,
         call: &Call,
         result: &Result<Rc<Reply>, Failure>,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) {
         let line = Rc::clone(&self.line);
         let Reply { header, response } = match result {
@@ -229,11 +223,7 @@ impl ConsoleJob {
     }
 
     /// `lock` and `elect` read and print their key once they have acquired it.
-    pub(super) fn on_contender_event(
-        &mut self,
-        event: &Milestone,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(super) fn on_contender_event(&mut self, event: &Milestone, cx: &mut Context<'_>) {
         let is_election = matches!(self.line.command(), Command::Elect { .. });
         match event {
             Milestone::Requested => {}
@@ -256,7 +246,7 @@ impl ConsoleJob {
         &mut self,
         revision: Revision,
         leader: KeyValue,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) {
         let read = RangeResponse { revision, kvs: vec![leader], more: false, count: 0 };
         let reply = etcdctl::Reply::Store(mvcc::Response::Range(read));

@@ -6,14 +6,13 @@ use std::fmt;
 
 use etcdctl::{Command, Invocation};
 use mvcc::{Bytes, Error};
-use protocol::{Effects, NodeId};
+use protocol::NodeId;
 
 use crate::api::{Header, Request};
 use crate::app::context::Context;
 use crate::app::{AcquireRequest, Primitive};
 use crate::client::ClientCommand;
 use crate::config::Config;
-use crate::node::Node;
 
 /// The cluster ID of a real cluster with etcd's default settings.
 pub(super) const CLUSTER_ID: u64 = 0xcdf8_1819_4e3a_8c32;
@@ -80,7 +79,7 @@ impl ConsoleLine {
     }
 
     /// Connects the client to the first endpoint, for a command that makes several calls.
-    pub(in crate::app) fn connect(&self, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(in crate::app) fn connect(&self, cx: &mut Context<'_>) {
         self.endpoints.first().into_iter().for_each(|it| cx.command(ClientCommand::Connect(*it)));
     }
 

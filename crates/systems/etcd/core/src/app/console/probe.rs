@@ -5,13 +5,12 @@ use std::rc::Rc;
 
 use etcdctl::{Command, CommandOutput, Health, Status};
 use mvcc::{KeyRange, Range};
-use protocol::{Effects, Micros, NodeId};
+use protocol::{Micros, NodeId};
 
 use super::line::{self, ConsoleLine};
 use crate::api::{Failure, Reply, Request, Response};
 use crate::app::context::Context;
 use crate::client::CallId;
-use crate::node::Node;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Probe {
@@ -34,10 +33,7 @@ pub(super) enum ProbeOutcome {
 
 impl Probe {
     /// Starts the probe that must precede the command, if it needs one.
-    pub(super) fn for_command(
-        line: &ConsoleLine,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) -> Option<Self> {
+    pub(super) fn for_command(line: &ConsoleLine, cx: &mut Context<'_>) -> Option<Self> {
         use Command::{EndpointHealth, EndpointStatus, MoveLeader};
         let config = cx.config;
         let members =
@@ -53,7 +49,7 @@ impl Probe {
     pub(super) fn start(
         line: &ConsoleLine,
         members: impl Iterator<Item = NodeId>,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) -> Self {
         let targets = members.map(|member| (member, cx.call_at(Some(member), request(line)), None));
         Self { targets: targets.collect(), started: cx.now }

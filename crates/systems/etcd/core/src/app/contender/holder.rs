@@ -2,7 +2,6 @@
 
 use fenced_storage::{Outcome, Write};
 use mvcc::{Bytes, Compare, DeleteRange, KeyRange, Op, Put, Request, Response, Txn};
-use protocol::Effects;
 
 use super::{Contender, ContenderPhase};
 use crate::api::Failure;
@@ -11,10 +10,9 @@ use crate::app::{AppNote, AppTimer, EndReason, Milestone};
 use crate::client::{CallId, ClientCommand};
 use crate::config::Bug;
 use crate::message::Message;
-use crate::node::Node;
 
 impl Contender {
-    pub(super) fn acquire(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(super) fn acquire(&mut self, cx: &mut Context<'_>) {
         let Some(revision) = self.revision else { return };
         self.phase = ContenderPhase::Holding;
         let (primitive, key) = (self.request.primitive, self.key.clone());
@@ -28,16 +26,12 @@ impl Contender {
     }
 
     /// Runs `op` only if the key is still the one that this contender created.
-    fn call_if_owner(&self, op: Op, cx: &mut Context<'_, impl Effects<Node>>) -> Option<CallId> {
+    fn call_if_owner(&self, op: Op, cx: &mut Context<'_>) -> Option<CallId> {
         let compare = vec![Compare::created_at(self.key.clone(), self.revision?)];
         Some(cx.call(Request::Txn(Txn { compare, success: vec![op], failure: Vec::new() })))
     }
 
-    pub(in crate::app) fn proclaim(
-        &mut self,
-        value: Bytes,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(in crate::app) fn proclaim(&mut self, value: Bytes, cx: &mut Context<'_>) {
         let lease = self.lease().filter(|_| !cx.has_bug(Bug::PutWithoutLease));
         self.request.value = value.clone();
         self.call =
@@ -47,7 +41,7 @@ impl Contender {
     pub(super) fn on_proclaimed(
         &mut self,
         result: Result<&Response, Failure>,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) {
         match result {
             Ok(Response::Txn(txn)) if txn.succeeded => {
@@ -66,7 +60,7 @@ impl Contender {
     }
 
     /// Writes to storage without rechecking the lease, which could expire right after any check.
-    pub(in crate::app) fn write(&mut self, cx: &mut Context<'_, impl Effects<Node>>) {
+    pub(in crate::app) fn write(&mut self, cx: &mut Context<'_>) {
         let (Some(fence), Some(storage)) = (self.revision, cx.config.storage_id()) else { return };
         self.phase = ContenderPhase::Writing { then_release: false };
         cx.note(AppNote::Writing { fence });
@@ -79,7 +73,7 @@ impl Contender {
         &mut self,
         write: Write,
         outcome: Outcome,
-        cx: &mut Context<'_, impl Effects<Node>>,
+        cx: &mut Context<'_>,
     ) {
         let ContenderPhase::Writing { then_release } = self.phase else { return };
         match outcome {
@@ -93,11 +87,7 @@ impl Contender {
         }
     }
 
-    pub(in crate::app) fn on_timer(
-        &mut self,
-        timer: AppTimer,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(in crate::app) fn on_timer(&mut self, timer: AppTimer, cx: &mut Context<'_>) {
         match timer {
             AppTimer::Work if cx.config.storage.is_some() => {
                 if self.phase == ContenderPhase::Holding {
@@ -113,11 +103,7 @@ impl Contender {
     }
 
     /// Stops holding or waiting at once, then deletes the key and closes the session.
-    pub(in crate::app) fn end(
-        &mut self,
-        reason: EndReason,
-        cx: &mut Context<'_, impl Effects<Node>>,
-    ) {
+    pub(in crate::app) fn end(&mut self, reason: EndReason, cx: &mut Context<'_>) {
         let was_holder = self.phase.holds();
         cx.note(AppNote::Ended { primitive: self.request.primitive, reason, was_holder });
         cx.emit(Milestone::Ended(reason));
