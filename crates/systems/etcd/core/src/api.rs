@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use mvcc::{Bytes, Error, Event, KeyRange, LeaseId, Revision};
+use mvcc::{Error, Event, KeyRange, LeaseId, Revision, TimeToLive};
 use protocol::NodeId;
 use raft::{Configuration, Index, Term};
 
@@ -105,17 +105,6 @@ pub enum Response {
     MoveLeader,
 }
 
-/// The state of a lease on the leader.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct TimeToLive {
-    /// The remaining TTL, in whole seconds.
-    pub remaining: u64,
-    /// The granted TTL, in seconds.
-    pub granted: u64,
-    /// The attached keys.
-    pub keys: Vec<Bytes>,
-}
-
 /// The status of one member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MemberStatus {
@@ -195,7 +184,6 @@ pub enum WatchResponse {
     Progress(Revision),
     /// The stream was cancelled because the history before this revision is compacted.
     Compacted(Revision),
-    /// The stream was cancelled because the member cannot serve it. The client may try another
-    /// member.
+    /// The stream was cancelled because the member cannot serve it. Another member may.
     Cancelled(Error),
 }

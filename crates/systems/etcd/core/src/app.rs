@@ -15,6 +15,7 @@ mod queue;
 mod registration;
 mod session;
 
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use mvcc::{Bytes, KeyRange};
@@ -34,7 +35,7 @@ use self::context::{Context, Signal};
 use crate::client::{Client, ClientCommand, ClientOutput};
 use crate::config::Config;
 use crate::message::Message;
-use crate::node::{Node, Output, Timer, nested_input};
+use crate::node::{Node, Output, Timer};
 
 /// A timer of the recipes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -57,7 +58,7 @@ pub struct App {
     client: Client,
     last_call_id: u64,
     console: Console,
-    queue: std::collections::VecDeque<Rc<Action>>,
+    queue: VecDeque<Rc<Action>>,
     contender: Option<Contender>,
     end_reason: Option<EndReason>,
     observer: Option<Cache>,
@@ -74,7 +75,7 @@ impl App {
             client: Client::boot(Rc::clone(&config.client), id, first, incarnation),
             last_call_id: 0,
             console: Console::default(),
-            queue: std::collections::VecDeque::new(),
+            queue: VecDeque::new(),
             contender: None,
             end_reason: None,
             observer: None,
@@ -123,7 +124,7 @@ impl App {
         let mut cx = Context::new(&config, self.id, now.monotonic, self.last_call_id, out);
         let input = match input {
             Input::Command(action) => {
-                if self.rejection_reason(&action).is_none() {
+                if self.rejection(&action).is_none() {
                     if action == Action::Interrupt {
                         self.queue.clear();
                     }
@@ -147,10 +148,10 @@ impl App {
                 self.console.on_message(&message, &self.client, &mut cx);
                 Some(Input::Message { from, message })
             }
-            other @ (Input::Timer(_) | Input::Synced(_) | Input::Closed { .. }) => nested_input(
-                other,
-                |timer| if let Timer::Client(it) = timer { Some(it) } else { None },
-            ),
+            Input::Timer(Timer::Client(timer)) => Some(Input::Timer(timer)),
+            Input::Timer(Timer::Member(_)) => None,
+            Input::Synced(write) => Some(Input::Synced(write)),
+            Input::Closed { peer } => Some(Input::Closed { peer }),
         };
         input.into_iter().for_each(|input| self.step_client(now, input, &mut cx));
         while let Some(signal) = cx.next_signal().or_else(|| self.run_queued(&mut cx)) {
@@ -161,7 +162,7 @@ impl App {
             }
         }
         self.contender.take_if(|contender| contender.is_finished());
-        self.last_call_id = cx.last_call_id();
+        self.last_call_id = cx.last_call_id;
     }
 
     fn step_client(&mut self, now: Now, input: Input<Client>, cx: &mut Context<'_>) {
@@ -184,8 +185,8 @@ impl App {
         match event {
             Milestone::Requested => self.end_reason = None,
             Milestone::Acquired { .. } => {}
-            Milestone::Ended(end_reason) => {
-                self.end_reason = Some(*end_reason);
+            Milestone::Ended(reason) => {
+                self.end_reason = Some(*reason);
                 if cx.app().recipe != Some(Recipe::Discovery) {
                     Self::schedule_start(cx);
                 }
@@ -215,7 +216,7 @@ impl App {
             }
             Some(Recipe::Discovery) => Action::Register(None),
         };
-        if self.rejection_reason(&action).is_none() {
+        if self.rejection(&action).is_none() {
             self.execute(action, cx);
         } else if self.contender.as_ref().is_some_and(|it| *it.phase() == ContenderPhase::Releasing)
         {

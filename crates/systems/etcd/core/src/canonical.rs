@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// Splits a result into two options, which have a canonical encoding.
-fn split_result<T, E>(result: &Result<T, E>) -> (Option<&T>, Option<&E>) {
+fn split<T, E>(result: &Result<T, E>) -> (Option<&T>, Option<&E>) {
     (result.as_ref().ok(), result.as_ref().err())
 }
 
@@ -129,13 +129,11 @@ impl Canonical for Message {
             Self::Raft(message) => digest.variant(0, message),
             Self::Propose(op) => digest.variant(1, op),
             Self::Forward(caller, request) => digest.variant(2, &(caller, request)),
-            Self::ForwardReply(caller, result) => {
-                digest.variant(3, &(caller, split_result(result)))
-            }
+            Self::ForwardReply(caller, result) => digest.variant(3, &(caller, split(result))),
             Self::Connect => digest.word(4),
             Self::Connected => digest.word(5),
             Self::Request(serial, request) => digest.variant(6, &(serial, request)),
-            Self::Reply(serial, result) => digest.variant(7, &(serial, split_result(result))),
+            Self::Reply(serial, result) => digest.variant(7, &(serial, split(result))),
             Self::Watch(serial, watch) => digest.variant(8, &(serial, watch)),
             Self::CancelWatch(serial) => digest.variant(9, serial),
             Self::WatchReply(serial, response) => digest.variant(10, &(serial, response)),
@@ -189,9 +187,7 @@ impl Canonical for ClientOutput {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Invoked(call) => digest.variant(0, call),
-            Self::Completed { call, result } => {
-                digest.variant(1, &(call.serial, split_result(result)))
-            }
+            Self::Completed { call, result } => digest.variant(1, &(call.serial, split(result))),
             Self::Watching { id, watch } => digest.variant(2, &(id, watch)),
             Self::Watched { id, response } => digest.variant(3, &(id, response)),
             Self::LeaseLost(lease) => digest.variant(4, lease),

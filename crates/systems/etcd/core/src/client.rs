@@ -76,9 +76,8 @@ pub enum ClientOutput {
     Completed { call: Call, result: Result<Rc<Reply>, Failure> },
     /// A watch started.
     Watching { id: CallId, watch: Watch },
-    /// A watch received a response. `Created` is reported once, and `Compacted` ends the watch.
-    /// `Cancelled` is never reported: the client reopens the watch, which `clientv3` leaves to the
-    /// application.
+    /// A watch received a response. `Created` is reported once, and `Compacted` ends the watch. On
+    /// `Cancelled` the client silently reopens the watch, which `clientv3` leaves to the caller.
     Watched { id: CallId, response: WatchResponse },
     /// A lease is no longer kept alive: it was revoked, or no renewal succeeded for a whole TTL.
     LeaseLost(LeaseId),
@@ -97,7 +96,7 @@ pub enum ClientNote {
     /// The client requested a watch stream from `start`; 0 means the current revision.
     Watching { keys: KeyRange, start: Revision, member: NodeId, is_resumed: bool },
     /// The client received a watch response.
-    Watched { keys: KeyRange, response: WatchResponse },
+    WatchReply { keys: KeyRange, response: WatchResponse },
     /// The client stopped renewing a lease: the leader confirmed its expiry, or a TTL passed.
     LeaseLost { lease: LeaseId, is_confirmed: bool },
 }
@@ -163,27 +162,11 @@ impl Client {
             ClientCommand::Watch { id, watch, to } => self.watch(id, watch, to, out),
             ClientCommand::CancelWatch(id) => self.cancel_watch(id, out),
             ClientCommand::KeepAlive { lease, ttl } => self.keep_alive(now, lease, ttl),
-            ClientCommand::StopKeepAlive(lease) => self.leases.retain(|kept| kept.id != lease),
+            ClientCommand::StopKeepAlive(lease) => self.leases.retain(|entry| entry.id != lease),
             ClientCommand::Connect(member) => {
                 self.connection = Connection::new(member);
                 self.dial(out);
             }
-        }
-    }
-
-    fn receive(
-        &mut self,
-        now: Micros,
-        from: NodeId,
-        message: Message,
-        out: &mut impl Effects<Self>,
-    ) {
-        if message == Message::Connected {
-            self.on_connected(from, out);
-        } else if let Message::Reply(serial, result) = message {
-            self.on_reply(now, from, serial, result, out);
-        } else if let Message::WatchReply(serial, response) = message {
-            self.on_watch_response(serial, response, out);
         }
     }
 
@@ -215,9 +198,15 @@ impl Process for Client {
         match input {
             Input::Start => {
                 self.dial(out);
-                self.think(out);
+                self.start_think_timer(out);
             }
-            Input::Message { from, message } => self.receive(now, from, message, out),
+            Input::Message { from, message: Message::Connected } => self.on_connected(from, out),
+            Input::Message { from, message: Message::Reply(serial, result) } => {
+                self.on_reply(now, from, serial, result, out);
+            }
+            Input::Message { message: Message::WatchReply(serial, response), .. } => {
+                self.on_watch_response(serial, response, out);
+            }
             Input::Timer(ClientTimer::Connect) => self.on_connect_timer(out),
             Input::Timer(ClientTimer::Call) => self.time_out_calls(now, out),
             Input::Timer(ClientTimer::KeepAlive) => self.renew_leases(now, out),
@@ -229,7 +218,7 @@ impl Process for Client {
                 self.fail_calls_to(now, peer, out);
                 self.unbind_watches(peer);
             }
-            Input::Synced(_) => {}
+            Input::Message { .. } | Input::Synced(_) => {}
         }
         self.flush(now, out);
     }

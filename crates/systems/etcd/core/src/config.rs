@@ -92,7 +92,7 @@ impl MemberConfig {
 
     /// The number of initial members and spares.
     pub fn count(&self) -> u8 {
-        u8::try_from(self.raft.members.len()).expect("nodes have small numbers") + self.spare
+        u8::try_from(self.raft.members.len()).expect("the member count fits in u8") + self.spare
     }
 
     /// `election-timeout`.
@@ -122,8 +122,7 @@ pub struct ClientConfig {
     pub endpoints: Vec<NodeId>,
     /// How long a call may take, with all its attempts (`--command-timeout`).
     pub timeout: Micros,
-    /// The timeout for connecting, or for one attempt of an idempotent request, before failing
-    /// over.
+    /// The failover timeout for connecting, and for one attempt of an idempotent request.
     pub failover_after: Micros,
     /// The background workload.
     pub workload: Option<Workload>,

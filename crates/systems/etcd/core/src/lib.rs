@@ -20,9 +20,7 @@ mod member;
 mod message;
 mod node;
 
-pub use api::{
-    Failure, Header, MemberStatus, Reply, Request, Response, TimeToLive, Watch, WatchResponse,
-};
+pub use api::{Failure, Header, MemberStatus, Reply, Request, Response, Watch, WatchResponse};
 pub use app::{
     AcquireRequest, Action, App, AppConfig, AppNote, AppTimer, Cache, ConsoleJob, ConsoleLine,
     Contender, ContenderPhase, EndReason, Form, Milestone, Primitive, Recipe, Registration,

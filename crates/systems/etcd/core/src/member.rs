@@ -1,7 +1,6 @@
 //! An etcd member: Raft, the store, and the lease, watch and cluster services.
 //!
-//! Every input is followed by [`Member::advance`], which applies committed entries and advances the
-//! pending requests.
+//! After every input, [`Member::advance`] applies committed entries and serves pending requests.
 
 mod cluster;
 mod health;
@@ -29,7 +28,7 @@ use joining::Joining;
 use leases::Lessor;
 pub use machine::Machine;
 pub use note::MemberNote;
-use requests::PendingRequest;
+use requests::Pending;
 use wal::Wal;
 pub use watches::Watcher;
 
@@ -76,7 +75,7 @@ pub struct Member {
     driver: Driver<Machine, Caller>,
     wal: Wal,
     /// The requests that wait for a reply, oldest first.
-    pending: Vec<PendingRequest>,
+    pending: Vec<Pending>,
     timeout: DeadlineTimer,
     lessor: Lessor,
     watchers: Vec<Watcher>,
@@ -145,7 +144,7 @@ impl Member {
     }
 
     fn start(&mut self, now: Now, out: &mut impl Effects<Self>) {
-        self.wal.synced(out.last_write());
+        self.wal.on_synced(out.last_write());
         self.peers.start(now.monotonic);
         let phase = Span { min: Micros(1), max: self.config.raft.heartbeat };
         out.set_timer(MemberTimer::FirstTick, phase);
@@ -345,7 +344,7 @@ impl Process for Member {
             Input::Start => self.start(now, out),
             Input::Message { from, message } => self.receive(now, from, message, out),
             Input::Timer(timer) => self.on_timer(now, timer, out),
-            Input::Synced(write) => self.synced(now, write, out),
+            Input::Synced(write) => self.on_synced(now, write, out),
             Input::Closed { peer } => {
                 self.close_watches(|caller| caller.client == peer);
                 self.drop_requests_from(peer);

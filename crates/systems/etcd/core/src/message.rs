@@ -8,8 +8,7 @@ use raft::Index;
 
 use crate::api::{Reply, Request, Response, Watch, WatchResponse};
 
-/// A client's serial number for a request or watch stream. It is never reused, even after a
-/// restart.
+/// A client's number for a request or watch stream. It is never reused, even after a restart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Serial {
     /// The number of earlier boots of the client.

@@ -125,8 +125,14 @@ impl Process for Node {
     fn step(&mut self, now: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
         match self {
             Self::Member(member) => {
-                let timer = |timer| if let Timer::Member(it) = timer { Some(it) } else { None };
-                let Some(input) = nested_input(input, timer) else { return };
+                let input = match input {
+                    Input::Start => Input::Start,
+                    Input::Message { from, message } => Input::Message { from, message },
+                    Input::Timer(Timer::Member(timer)) => Input::Timer(timer),
+                    Input::Synced(write) => Input::Synced(write),
+                    Input::Closed { peer } => Input::Closed { peer },
+                    Input::Timer(Timer::Client(_) | Timer::App(_)) | Input::Command(_) => return,
+                };
                 let mut inner = Nested::within(out);
                 member.step(now, input, &mut inner);
                 inner.into_outputs().into_iter().for_each(|it| out.output(Output::Applied(it)));
@@ -150,21 +156,6 @@ impl Process for Node {
             Record::Storage(storage) => disk.storage = storage,
         }
     }
-}
-
-/// Converts an input for a nested process; `None` for a command or another process's timer.
-pub(crate) fn nested_input<Q: Process<Message = Message>>(
-    input: Input<Node>,
-    timer: impl FnOnce(Timer) -> Option<Q::Timer>,
-) -> Option<Input<Q>> {
-    Some(match input {
-        Input::Start => Input::Start,
-        Input::Message { from, message } => Input::Message { from, message },
-        Input::Timer(it) => Input::Timer(timer(it)?),
-        Input::Command(_) => return None,
-        Input::Synced(write) => Input::Synced(write),
-        Input::Closed { peer } => Input::Closed { peer },
-    })
 }
 
 impl From<MemberTimer> for Timer {

@@ -49,7 +49,8 @@ pub enum Format {
     Table,
 }
 
-/// A command of `etcdctl`.
+/// A command of `etcdctl`. TTLs are in seconds.
+#[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
     /// `put`, `get` or `del`.
@@ -58,79 +59,37 @@ pub enum Command {
     Txn(Txn),
     /// `compaction`
     Compaction(Revision),
-    /// `watch`
-    Watch {
-        /// The keys.
-        keys: KeyRange,
-        /// The first revision to report; 0 for the next one.
-        start: Revision,
-        /// Whether events include the previous value.
-        prev_kv: bool,
-    },
-    /// `lease grant`, with the TTL in seconds.
+    /// `watch KEYS --rev START --prev-kv`. A `start` of 0 means the next revision.
+    Watch { keys: KeyRange, start: Revision, prev_kv: bool },
+    /// `lease grant TTL`
     LeaseGrant(u64),
     /// `lease revoke`
     LeaseRevoke(LeaseId),
-    /// `lease timetolive`
-    LeaseTimeToLive {
-        /// The lease.
-        id: LeaseId,
-        /// Whether to list its keys.
-        keys: bool,
-    },
+    /// `lease timetolive ID --keys`
+    LeaseTimeToLive { id: LeaseId, keys: bool },
     /// `lease list`
     LeaseList,
-    /// `lease keep-alive`
-    LeaseKeepAlive {
-        /// The lease.
-        id: LeaseId,
-        /// Whether to stop after one renewal.
-        once: bool,
-    },
-    /// `lock`
-    Lock {
-        /// The name of the lock.
-        name: Bytes,
-        /// The TTL of the session, in seconds.
-        ttl: u64,
-    },
-    /// `elect`
-    Elect {
-        /// The name of the election.
-        name: Bytes,
-        /// The value to publish as leader.
-        proposal: Bytes,
-        /// The TTL of the session, in seconds.
-        ttl: u64,
-    },
-    /// `elect --listen`, with the name of the election.
+    /// `lease keep-alive ID --once`
+    LeaseKeepAlive { id: LeaseId, once: bool },
+    /// `lock NAME --ttl TTL`
+    Lock { name: Bytes, ttl: u64 },
+    /// `elect NAME PROPOSAL`, with the session's TTL. The leader publishes `proposal`.
+    Elect { name: Bytes, proposal: Bytes, ttl: u64 },
+    /// `elect --listen NAME`
     Observe(Bytes),
     /// `member list`
     MemberList,
-    /// `member add`
-    MemberAdd {
-        /// The name of the new member.
-        name: String,
-        /// Its peer URLs, as typed.
-        peer_urls: String,
-        /// Whether it joins as a learner.
-        learner: bool,
-    },
-    /// `member remove`, with the member's id.
+    /// `member add NAME --peer-urls URLS --learner`
+    MemberAdd { name: String, peer_urls: String, learner: bool },
+    /// `member remove ID`
     MemberRemove(u64),
-    /// `member promote`, with the member's id.
+    /// `member promote ID`
     MemberPromote(u64),
-    /// `endpoint status`
-    EndpointStatus {
-        /// Whether to query all members instead of the endpoints.
-        cluster: bool,
-    },
-    /// `endpoint health`
-    EndpointHealth {
-        /// Whether to query all members instead of the endpoints.
-        cluster: bool,
-    },
-    /// `move-leader`, with the id of the transferee.
+    /// `endpoint status`. With `--cluster` it queries all members instead of the endpoints.
+    EndpointStatus { cluster: bool },
+    /// `endpoint health`. With `--cluster` it queries all members instead of the endpoints.
+    EndpointHealth { cluster: bool },
+    /// `move-leader ID`
     MoveLeader(u64),
 }
 

@@ -14,4 +14,4 @@ pub use command::{Command, Format, Invocation, OutputStyle, ParseError};
 pub use endpoint::member_name;
 pub use parse::{quote, reads_input};
 pub use print::CommandOutput;
-pub use reply::{Header, Health, Member, Reply, Status, TimeToLive};
+pub use reply::{Header, Health, Member, Reply, Status};

@@ -88,11 +88,10 @@ fn command(
         CommandName::Compaction => compaction(args)?,
         CommandName::Watch => watch(args)?,
         CommandName::LeaseGrant => {
+            let ttl = args.single_operand("lease grant command needs TTL argument")?;
             let ttl =
-                go::parse_int(&args.single_operand("lease grant command needs TTL argument")?, 10);
-            Command::LeaseGrant(clamp_to_zero(
-                ttl.or_else(|error| usage(format!("bad TTL ({error})")))?,
-            ))
+                go::parse_int(&ttl, 10).or_else(|error| usage(format!("bad TTL ({error})")))?;
+            Command::LeaseGrant(clamp_to_zero(ttl))
         }
         CommandName::LeaseRevoke => {
             Command::LeaseRevoke(lease(args, "lease revoke command needs 1 argument")?)

@@ -88,13 +88,10 @@ impl Invocation {
     /// The output for a failed request.
     #[expect(clippy::wildcard_enum_match_arm, reason = "most commands print the error as it is")]
     pub fn print_error(&self, error: impl Display) -> CommandOutput {
+        let failed_to = |verb| CommandOutput::error(format!("failed to {verb} lease ({error})"));
         match self.command {
-            Command::LeaseGrant(_) => {
-                CommandOutput::error(format!("failed to grant lease ({error})"))
-            }
-            Command::LeaseRevoke(_) => {
-                CommandOutput::error(format!("failed to revoke lease ({error})"))
-            }
+            Command::LeaseGrant(_) => failed_to("grant"),
+            Command::LeaseRevoke(_) => failed_to("revoke"),
             Command::Watch { .. } => {
                 CommandOutput::warning(format!("watch was canceled ({error})"))
                     .concat(&CommandOutput::error(WATCH_CANCELED))

@@ -1,6 +1,6 @@
 //! The replies of a cluster, reduced to the fields that `etcdctl` prints.
 
-use mvcc::{Bytes, Event, LeaseId, Response, Revision};
+use mvcc::{Event, LeaseId, Response, Revision, TimeToLive};
 
 /// The header of a response.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -40,17 +40,6 @@ pub enum Reply {
     Status(Vec<Status>),
     /// The health of each endpoint.
     Health(Vec<Health>),
-}
-
-/// The state of an existing lease.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct TimeToLive {
-    /// The remaining TTL, in whole seconds.
-    pub remaining: u64,
-    /// The granted TTL, in seconds.
-    pub granted: u64,
-    /// The attached keys, if requested.
-    pub keys: Vec<Bytes>,
 }
 
 /// A member of the cluster.

@@ -39,24 +39,16 @@ pub(crate) fn member_menu(world: &World<Cluster>, member: NodeId) -> Vec<MenuGro
         } else if !members.is_voter(member) {
             let command = format!("member add {name} --peer-urls=http://{name}:2380 --learner");
             let label = format!("Add {name} as learner");
-            actions.push(entry(
-                "add",
-                command,
-                label,
-                "A learner receives the log, but does not vote. All voters must have been connected for the health interval",
-            ));
+            let effect = "A learner receives the log, but does not vote. All voters must have been connected for the health interval";
+            actions.push(entry("add", command, label, effect));
         } else if leader != member {
             let (command, label) = (format!("move-leader {id}"), format!("Move leader to {name}"));
             actions.push(entry("transfer", command, label, "The leader sends it TimeoutNow"));
         }
         if members.members().contains(member) {
             let (command, label) = (format!("member remove {id}"), format!("Remove member {name}"));
-            actions.push(entry(
-                "remove",
-                command,
-                label,
-                "etcd refuses if the quorum would be lost",
-            ));
+            let effect = "etcd refuses if the quorum would be lost";
+            actions.push(entry("remove", command, label, effect));
         }
     }
     vec![MenuGroup { title: "etcdctl".to_owned(), offers: actions }]

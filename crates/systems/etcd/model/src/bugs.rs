@@ -136,6 +136,6 @@ pub(crate) fn to_core(bug: &Flaw) -> etcd::Bug {
         "watch-from-now" => etcd::Bug::WatchFromNow,
         "herd" => etcd::Bug::Herd,
         "put-without-lease" => etcd::Bug::PutWithoutLease,
-        other => unreachable!("{other} is not in the table"),
+        other => unreachable!("unknown bug {other}"),
     }
 }

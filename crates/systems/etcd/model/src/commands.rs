@@ -39,9 +39,8 @@ const SYNTAX: Syntax = Syntax {
     has_queue: true,
     layout: |line| if etcdctl::reads_input(line) { Layout::Input } else { Layout::Line },
     // Keep a typographic dash before a digit: as a hyphen it would parse as an unknown flag.
-    is_data: |_, quoted, _| {
-        quoted
-            .strip_prefix(kit::is_dash)
+    is_data: |_, arg, _| {
+        arg.strip_prefix(kit::is_dash)
             .is_some_and(|it| it.starts_with(|c: char| c.is_ascii_digit()))
     },
     rewrite: |_, line| {
@@ -154,7 +153,7 @@ impl CommandLine for Etcd {
         node: NodeId,
         command: &kit::Message,
     ) -> Option<String> {
-        let reason = world.node(node)?.app()?.rejection_reason(command.get())?;
+        let reason = world.app(node)?.rejection(command.get())?;
         Some(format!("{} {reason}", world.name(node)))
     }
 }
@@ -214,10 +213,9 @@ pub(crate) fn console(world: &World<Cluster>, id: NodeId) -> ConsolePanel {
         let is_pending = text.is_empty() && job.awaits_reply();
         (job.line().to_string(), (!is_pending).then_some(output))
     };
-    let app = world.node(id).and_then(etcd::Node::app);
     ConsolePanel {
         actor: id.0,
         prompt: "$ etcdctl".to_owned(),
-        exchanges: app.into_iter().flat_map(etcd::App::console).map(job).collect(),
+        exchanges: world.app(id).into_iter().flat_map(etcd::App::console).map(job).collect(),
     }
 }

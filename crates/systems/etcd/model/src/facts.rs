@@ -1,6 +1,6 @@
 //! The state of each node, for the inspector and for traces.
 
-use etcd::{App, Cache, Member, Node};
+use etcd::{App, Cache, Member};
 use lab::kit::{Cluster, Fields, facts};
 use lab::{FactGroup, spaced};
 use protocol::NodeId;
@@ -19,7 +19,7 @@ pub(crate) fn inspect(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGr
         let store = world.member(id).map(|member| facts("Store", member_fields(world, id, member)));
         return (subtitle, store.into_iter().chain(raft).collect());
     }
-    match world.node(id).and_then(Node::app) {
+    match world.app(id) {
         Some(app) => (
             "An application with an etcdctl console".to_owned(),
             vec![facts("Client", client_fields(world, app)), facts("Recipes", recipe_fields(app))],
@@ -76,10 +76,9 @@ fn member_fields(world: &World<Cluster>, id: NodeId, member: &Member) -> Fields 
 fn client_fields(world: &World<Cluster>, app: &App) -> Fields {
     let (client, names) = (app.client(), |node| world.name(node));
     let watches = client.watches().iter().map(|open| {
-        let from = if open.watch.start == 0 {
-            "now".to_owned()
-        } else {
-            format!("revision {}", open.watch.start)
+        let from = match open.watch.start {
+            0 => "now".to_owned(),
+            start => format!("revision {start}"),
         };
         let member = open.stream.map_or("no member".to_owned(), |(member, _)| names(member));
         format!("{} from {from}, on {member}", words::keys(&open.watch.keys))

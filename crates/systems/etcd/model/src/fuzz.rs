@@ -119,26 +119,25 @@ impl Fuzzing for Etcd {
     /// A leadership transfer, or a membership change after which a majority still has its disks.
     fn order(&self, world: &World<Cluster>, rng: &mut Rng, _: Option<NodeId>) -> Option<String> {
         let (_, leader) = raft_view::leader::<Self>(world)?;
-        let (_, now) = leader.membership().latest();
+        let (_, current) = leader.membership().latest();
         let ids = world.etcd().member.ids();
         let node = rng.pick(&ids.iter().collect::<Vec<_>>())?;
         let (name, id) = (world.name(node), node.0 + 1);
         let add = format!("member add {name} --peer-urls=http://{name}:2380");
-        let (change, command) = match (now.members().contains(node), rng.below(3)) {
+        let (change, command) = match (current.members().contains(node), rng.below(3)) {
             (false, 0) => (Some(Change::AddLearner(node)), format!("{add} --learner")),
             (false, _) => (Some(Change::Add(node)), add),
             (true, 0) => (Some(Change::Remove(node)), format!("member remove {id}")),
-            (true, _) if now.is_voter(node) => (None, format!("move-leader {id}")),
+            (true, _) if current.is_voter(node) => (None, format!("move-leader {id}")),
             (true, _) => (Some(Change::Promote(node)), format!("member promote {id}")),
         };
-        let next = change.map_or(Ok(now), |change| now.after(change)).ok()?;
+        let next = change.map_or(Ok(current), |change| current.after(change)).ok()?;
         let with_disks = ids.iter().filter(|id| world.host_of(*id).lost.is_none()).collect();
         let client = kit::pick_node(world, rng, world.etcd().client_ids())?;
         raft_view::decides(&[next], with_disks).then(|| format!("{client} {command}"))
     }
 
-    /// A request to a specific member is always a put, because the liveness check waits for a
-    /// write.
+    /// A request to a specific member is always a put, which the liveness check waits for.
     fn fuzz_request(
         &self,
         world: &World<Cluster>,
@@ -203,7 +202,7 @@ impl Fuzzing for Etcd {
         memo.change::<LivenessCheck>().observe(world, events);
     }
 
-    fn diagnose(&self, memo: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
-        memo.get().unwrap_or(&LivenessCheck::default()).diagnose(world, core)
+    fn diagnose(&self, memo: &Memo, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+        memo.get().unwrap_or(&LivenessCheck::default()).diagnose(world, majority)
     }
 }

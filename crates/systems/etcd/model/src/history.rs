@@ -2,11 +2,12 @@
 //! (`docs/reference/history.md`): put, get, delete and compare-and-set transactions. The checker's
 //! key-value model has no leases, ranges or revisions.
 
-use etcd::{Call, ClientOutput, Failure, Reply, Request, Response};
+use etcd::{Call, ClientOutput, Failure, Output, Reply, Request, Response};
 use mvcc::{Bytes, Compare, KeyRange, Op, Put, Relation, Target, Txn};
 use verify::linear::{Ending, Heard, Key, Operation, Value};
 
-pub(crate) fn history_event(output: &ClientOutput) -> Option<Heard> {
+pub(crate) fn history_event(output: &Output) -> Option<Heard> {
+    let Output::Client(output) = output else { return None };
     let (call, event) = if let ClientOutput::Invoked(call) = output {
         let (key, operation) = operation(call)?;
         (call, Heard::Began(Key(value(key)), operation))

@@ -74,7 +74,7 @@ impl Nodes for World<Cluster> {
     }
 
     fn host_of(&self, id: NodeId) -> &Host<kit::Node> {
-        self.host(id).expect("every node has a machine")
+        self.host(id).expect("every node has a host")
     }
 
     fn time_until(&self, id: NodeId, deadline: Micros) -> Micros {
@@ -85,12 +85,12 @@ impl Nodes for World<Cluster> {
 impl HasRaft for Etcd {
     type Op = Op;
 
-    fn servers(shared: &kit::Config) -> NodeSet {
-        config(shared).member.ids()
+    fn servers(cluster: &kit::Config) -> NodeSet {
+        config(cluster).member.ids()
     }
 
-    fn raft_config(shared: &kit::Config) -> &raft::Config {
-        &config(shared).member.raft
+    fn raft_config(cluster: &kit::Config) -> &raft::Config {
+        &config(cluster).member.raft
     }
 
     fn raft(node: &Node) -> Option<&Raft<Op>> {

@@ -80,7 +80,7 @@ fn is_shown(note: &ClientNote) -> bool {
     matches!(note, ClientNote::Completed { call, .. } if call.id != CallId::KEEP_ALIVE)
         || matches!(
             note,
-            ClientNote::Watched {
+            ClientNote::WatchReply {
                 response: WatchResponse::Events(_) | WatchResponse::Compacted(_),
                 ..
             }

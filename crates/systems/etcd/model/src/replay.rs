@@ -74,7 +74,7 @@ impl Terminal for Etcdctl {
 }
 
 fn app(session: &Session) -> &App {
-    session.world.node(session.client).and_then(etcd::Node::app).expect("the client runs")
+    session.world.node(session.client).and_then(etcd::Node::app).expect("the client is running")
 }
 
 fn last_job(session: &Session) -> &ConsoleJob {
@@ -87,7 +87,7 @@ impl Etcdctl {
     }
 
     fn store(&self) -> &mvcc::Store {
-        self.session.world.member(self.leader).map(Member::store).expect("the leader runs")
+        self.session.world.member(self.leader).map(Member::store).expect("the leader is running")
     }
 
     fn execute(&mut self, invocation: Invocation) -> Result<CommandOutput, String> {
@@ -103,7 +103,7 @@ impl Etcdctl {
         }
         // A command that has failed may have left a recipe running.
         for action in [Action::Interrupt, Action::Release] {
-            if app(&self.session).rejection_reason(&action).is_none() {
+            if app(&self.session).rejection(&action).is_none() {
                 self.send_action(action);
             }
         }
@@ -115,8 +115,7 @@ impl Etcdctl {
         Ok(printed)
     }
 
-    /// Replaces `$L1` and so on with lease IDs: in decimal as a field value, otherwise in
-    /// hexadecimal.
+    /// Replaces `$L1` and so on with lease IDs: decimal in a field value, otherwise hexadecimal.
     fn substitute_leases(&self, text: &str, format: Format) -> String {
         let mut parts = text.split("$L");
         let mut replaced = parts.next().unwrap_or_default().to_owned();

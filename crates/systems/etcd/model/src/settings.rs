@@ -238,11 +238,11 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
 }
 
 fn count(settings: &Settings, key: &str) -> u8 {
-    settings.number(key).try_into().expect("its limit is small")
+    settings.number(key).try_into().expect("the setting's maximum fits in u8")
 }
 
 fn duration(settings: &Settings, key: &str) -> Micros {
-    Micros(settings.us(key).expect("it is always a duration"))
+    Micros(settings.us(key).expect("the setting cannot be off"))
 }
 
 fn member_config(settings: &Settings) -> Result<MemberConfig, String> {

@@ -180,11 +180,7 @@ impl Description for Etcd {
     }
 
     fn history_event(&self, output: &kit::Message) -> Option<Heard> {
-        if let etcd::Output::Client(output) = output.get() {
-            history::history_event(output)
-        } else {
-            None
-        }
+        history::history_event(output.get())
     }
 
     fn guarantees_linearizability(&self, _: &Config) -> bool {

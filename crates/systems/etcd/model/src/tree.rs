@@ -36,14 +36,9 @@ pub(crate) fn panel(
     observed: &Observations,
     selected: Option<u8>,
 ) -> TreePanel {
-    let rank = |(id, it): &(NodeId, &Member)| {
-        (
-            Some(id.0) == selected,
-            it.store().revision(),
-            it.raft().term(),
-            it.raft().leads(),
-            u8::MAX - id.0,
-        )
+    let rank = |(id, member): &(NodeId, &Member)| {
+        let (revision, raft) = (member.store().revision(), member.raft());
+        (Some(id.0) == selected, revision, raft.term(), raft.leads(), u8::MAX - id.0)
     };
     let empty = TreePanel {
         style: &STYLE,
@@ -64,7 +59,7 @@ pub(crate) fn panel(
         title: format!("Keys on {}", world.name(id)),
         about: description(world, shown),
         of: id.0,
-        nodes: outline.rows().iter().map(|row| cards.card(row)).collect(),
+        nodes: outline.0.iter().map(|row| cards.card(row)).collect(),
         watches: arrows.iter().filter_map(|arrow| arrow.to_tree_watch(&outline)).collect(),
         ..empty
     }

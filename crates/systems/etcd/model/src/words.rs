@@ -11,8 +11,8 @@ const TEXT_MAX: usize = 28;
 const CELL_MAX: usize = 20;
 
 /// `1 key`, `2 keys`.
-pub(crate) fn plural(plural: impl TryInto<u64>, noun: &str) -> String {
-    let count = plural.try_into().unwrap_or(u64::MAX);
+pub(crate) fn plural(count: impl TryInto<u64>, noun: &str) -> String {
+    let count = count.try_into().unwrap_or(u64::MAX);
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
@@ -86,8 +86,8 @@ pub(crate) fn log_cell(request: &mvcc::Request) -> String {
     } else if let mvcc::Request::LeaseGrant { ttl, .. } = request {
         format!("grant {ttl} s")
     } else {
-        let whole = store_request(request);
-        whole.trim_start_matches("lease ").replacen("txn: put", "txn", 1).replacen("txn:", "txn", 1)
+        let full = store_request(request);
+        full.trim_start_matches("lease ").replacen("txn: put", "txn", 1).replacen("txn:", "txn", 1)
     };
     clip(text, CELL_MAX)
 }
@@ -145,8 +145,8 @@ pub(crate) fn error(error: mvcc::Error) -> &'static str {
     error.message().trim_start_matches("etcdserver: ").trim_start_matches("mvcc: ")
 }
 
-pub(crate) fn call_error(call_error: Failure) -> &'static str {
-    match call_error {
+pub(crate) fn call_error(failure: Failure) -> &'static str {
+    match failure {
         Failure::Etcd(it) => error(it),
         Failure::DeadlineExceeded => "deadline exceeded",
         Failure::Unavailable => "connection lost",
@@ -154,29 +154,29 @@ pub(crate) fn call_error(call_error: Failure) -> &'static str {
 }
 
 /// An error to show beside a node, in at most 20 characters.
-pub(crate) fn short_call_error(it: Failure) -> &'static str {
+pub(crate) fn short_call_error(failure: Failure) -> &'static str {
     use mvcc::Error::{Compacted, FutureRevision, LeaseNotFound, Timeout, TimeoutLeaderFailure};
-    match it {
+    match failure {
         Failure::Etcd(Compacted) => "revision compacted",
         Failure::Etcd(FutureRevision) => "future revision",
         Failure::Etcd(LeaseNotFound) => "lease not found",
         Failure::Etcd(Timeout | TimeoutLeaderFailure) => "request timed out",
         Failure::Etcd(_) | Failure::DeadlineExceeded | Failure::Unavailable => {
-            Some(call_error(it)).filter(|text| text.len() <= 20).unwrap_or("request refused")
+            Some(call_error(failure)).filter(|text| text.len() <= 20).unwrap_or("request refused")
         }
     }
 }
 
 /// The trace code and the node label of an end reason.
-pub(crate) const fn end_reason(end_reason: EndReason) -> (&'static str, &'static str) {
-    match end_reason {
+pub(crate) const fn end_reason(reason: EndReason) -> (&'static str, &'static str) {
+    match reason {
         EndReason::Released => ("released", "released"),
         EndReason::SessionExpired => ("session_expired", "session expired"),
         EndReason::KeyLost => ("key_lost", "key was deleted"),
         EndReason::Fenced => ("fenced", "write rejected"),
         EndReason::WriteTimedOut => ("write_timed_out", "write timed out"),
         EndReason::ReportFailed => ("report_failed", "stepped down"),
-        EndReason::Refused(_) => ("refused", "request refused"),
+        EndReason::Rejected(_) => ("refused", "request refused"),
     }
 }
 

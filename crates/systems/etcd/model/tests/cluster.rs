@@ -45,9 +45,9 @@ struct TestCluster {
 impl TestCluster {
     /// A cluster that `s1` leads.
     fn new(settings: &str) -> Self {
-        let saved_run = saved_run(settings);
-        let world = world(&saved_run);
-        let script = Plan::read(&saved_run, world.config()).expect("nothing is planned");
+        let saved = saved_run(settings);
+        let world = world(&saved);
+        let script = Plan::read(&saved, world.config()).expect("the script is empty");
         let run = Run::new(world, &script);
         let mut test = Self { run, script, now: Micros(0), outputs: Vec::new() };
         test.wait(110).act("timeout s1 election").wait(200);
@@ -112,8 +112,8 @@ impl TestCluster {
 
     /// The member with this one-based number.
     fn member(&self, number: u8) -> &Member {
-        let node = self.run.world().process(NodeId(number - 1)).expect("it runs");
-        node.get::<Node>().member().expect("it is a member")
+        let node = self.run.world().process(NodeId(number - 1)).expect("the node is running");
+        node.get::<Node>().member().expect("the node is a member")
     }
 
     /// The violated invariants, each with whether a broken assumption explains it.

@@ -23,12 +23,9 @@ fn fuzzing_finds_no_unexpected_violation() {
 fn fuzz_run_replays_from_link() {
     for seed in 0..5 {
         let outcome = (ENTRY.fuzz.unwrap().play)(seed, None);
-        let mut simulation =
-            (ENTRY.open)(&link::decode(&link::encode(&outcome.run)).unwrap()).unwrap();
-        while simulation.travel(Travel::AfterStep(outcome.steps), u32::MAX).stop == Stop::Violation
-        {
-        }
-        let digest = simulation.frame(Window::default()).position.digest;
+        let mut replay = (ENTRY.open)(&link::decode(&link::encode(&outcome.run)).unwrap()).unwrap();
+        while replay.travel(Travel::AfterStep(outcome.steps), u32::MAX).stop == Stop::Violation {}
+        let digest = replay.frame(Window::default()).position.digest;
         assert_eq!(digest, format!("{:016x}", outcome.digest.value()), "seed {seed}");
     }
 }

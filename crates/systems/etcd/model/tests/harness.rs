@@ -14,14 +14,14 @@ pub(crate) struct Harness(pub(crate) Box<dyn Simulation>);
 impl Harness {
     /// A cluster with a leader, 1 ms of latency, and settings such as `spare=1 clients=4`.
     pub(crate) fn new(settings: &str) -> Self {
-        let mut run = SavedRun::new("etcd");
-        run.network.delay = Delay::Constant { us: 1_000 };
+        let mut saved = SavedRun::new("etcd");
+        saved.network.delay = Delay::Constant { us: 1_000 };
         let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
-        run.config =
+        saved.config =
             pairs.map(|(key, value)| Setting { key: key.into(), value: value.into() }).collect();
-        let mut cluster = Self::open(&run);
-        cluster.wait(3_000);
-        cluster
+        let mut run = Self::open(&saved);
+        run.wait(3_000);
+        run
     }
 
     pub(crate) fn open(run: &SavedRun) -> Self {
@@ -36,9 +36,9 @@ impl Harness {
 
     /// Applies semicolon-separated actions, and waits [`SETTLE_MS`] after each.
     pub(crate) fn act(&mut self, actions: &str) -> &mut Self {
-        actions.split("; ").fold(self, |cluster, action| {
-            cluster.0.intervene(action).unwrap_or_else(|error| panic!("{action}: {}", error.0));
-            cluster.wait(SETTLE_MS)
+        actions.split("; ").fold(self, |run, action| {
+            run.0.intervene(action).unwrap_or_else(|error| panic!("{action}: {}", error.0));
+            run.wait(SETTLE_MS)
         })
     }
 
@@ -50,7 +50,7 @@ impl Harness {
     /// The output so far of a client's last command.
     pub(crate) fn output(&mut self, client: &str) -> String {
         let scene = self.0.frame(Window::default()).scene;
-        let actor = scene.actors.iter().find(|it| it.name == client).expect("it exists").id;
+        let actor = scene.actors.iter().find(|it| it.name == client).expect("the client exists").id;
         let last = scene.panels.into_iter().find_map(|panel| {
             let Panel::Console(mut console) = panel else { return None };
             console.exchanges.pop().filter(|_| console.actor == actor)
@@ -61,14 +61,16 @@ impl Harness {
     /// Grants a lease, and returns its id.
     pub(crate) fn grant(&mut self, ttl: u64) -> String {
         let granted = self.cli(&format!("lease grant {ttl}"));
-        granted.split(' ').nth(1).expect("the id is the second word").to_owned()
+        granted.split(' ').nth(1).expect("the output contains the ID").to_owned()
     }
 
     /// The numbers of the leader and of a follower, among three members.
     pub(crate) fn leader_and_follower(&mut self) -> (usize, usize) {
         let status = self.cli("endpoint status");
-        let leader =
-            status.lines().position(|line| line.contains("true, false")).expect("one leads");
+        let leader = status
+            .lines()
+            .position(|line| line.contains("true, false"))
+            .expect("there is a leader");
         (leader + 1, (leader + 1) % 3 + 1)
     }
 

@@ -44,7 +44,7 @@ fn leader(response: &Value, base: u64) -> (u64, u64) {
 fn election_matches_recording() {
     let steps: Vec<Value> = ELECTION.lines().map(|it| serde_json::from_str(it).unwrap()).collect();
     let base = steps[0]["result"]["rev"].as_u64().unwrap() - 1;
-    let mut cluster = Harness::new("clients=4");
+    let mut run = Harness::new("clients=4");
     let mut leases = Vec::new();
     let mut compared = 0;
     for step in &steps {
@@ -52,15 +52,13 @@ fn election_matches_recording() {
         let query = match op.split(' ').collect::<Vec<_>>()[..] {
             ["txn"] => {
                 let value = &step["op"]["txn"]["success"][0]["request_put"]["value"];
-                cluster.act(&format!("c{} elect el {value}", leases.len() + 2));
-                let newest =
-                    cluster.cli("get el/ --prefix --sort-by CREATE --order DESCEND --limit 1");
+                run.act(&format!("c{} elect el {value}", leases.len() + 2));
+                let newest = run.cli("get el/ --prefix --sort-by CREATE --order DESCEND --limit 1");
                 leases.push(newest.lines().next().unwrap().replace("el/", ""));
                 "el/ --prefix".to_owned()
             }
             ["revoke", id, ..] => {
-                cluster
-                    .cli(&format!("lease revoke {}", leases[id.parse::<usize>().unwrap() - 101]));
+                run.cli(&format!("lease revoke {}", leases[id.parse::<usize>().unwrap() - 101]));
                 "el/ --prefix".to_owned()
             }
             ["range", "el/66"] => format!("el/{}", leases[1]),
@@ -69,13 +67,12 @@ fn election_matches_recording() {
             }
             ["range", ..] => {
                 let waits = format!("c3 waits for the deletion of el/{}", leases[0]);
-                assert_eq!(cluster.count_logged(&waits), 1, "{step}");
+                assert_eq!(run.count_logged(&waits), 1, "{step}");
                 continue;
             }
             _ => continue,
         };
-        let read: Value =
-            serde_json::from_str(&cluster.cli(&format!("get {query} -w json"))).unwrap();
+        let read: Value = serde_json::from_str(&run.cli(&format!("get {query} -w json"))).unwrap();
         assert_eq!(read["header"]["revision"], recorded["rev"].as_u64().unwrap() - base, "{step}");
         if recorded["kvs"].is_array() {
             assert_eq!(leader(&read, 0), leader(recorded, base), "{step}");
@@ -83,21 +80,21 @@ fn election_matches_recording() {
         compared += 1;
     }
     assert_eq!(compared, 9);
-    assert_eq!(cluster.output("c4"), format!("el/{}\nn103", leases[2]));
-    assert_eq!(cluster.output("c3"), "Error: elect: session expired");
+    assert_eq!(run.output("c4"), format!("el/{}\nn103", leases[2]));
+    assert_eq!(run.output("c3"), "Error: elect: session expired");
 }
 
 /// Measured on three real members: a lease of 10 s with 4 s left had 10 s after a failover.
 #[test]
 fn failover_extends_lease_like_etcd() {
-    let mut cluster = Harness::new("");
-    let lease = cluster.grant(10);
-    let remaining = |cluster: &mut Harness| cluster.cli(&format!("lease timetolive {lease}"));
-    assert!(remaining(cluster.wait(5_500)).ends_with("remaining(4s)"));
-    let (old, other) = cluster.leader_and_follower();
-    cluster.act(&format!("c1 connect s{other}; crash s{old}"));
+    let mut run = Harness::new("");
+    let lease = run.grant(10);
+    let remaining = |run: &mut Harness| run.cli(&format!("lease timetolive {lease}"));
+    assert!(remaining(run.wait(5_500)).ends_with("remaining(4s)"));
+    let (old, other) = run.leader_and_follower();
+    run.act(&format!("c1 connect s{other}; crash s{old}"));
     let has_leader =
-        |cluster: &mut Harness| cluster.wait(100).cli("endpoint status").contains("true, false");
-    assert!((0..20).any(|_| has_leader(&mut cluster)));
-    assert!(remaining(&mut cluster).ends_with("remaining(10s)"));
+        |run: &mut Harness| run.wait(100).cli("endpoint status").contains("true, false");
+    assert!((0..20).any(|_| has_leader(&mut run)));
+    assert!(remaining(&mut run).ends_with("remaining(10s)"));
 }

@@ -74,11 +74,10 @@ impl Store {
 
     /// The events retained at the compacted revision: the last one per key, without `prev_kv`.
     fn retained_events(&self, events: &[Event]) -> Vec<Event> {
-        let last: BTreeMap<_, _> =
-            events.iter().zip(0..).map(|(e, index)| (&e.kv.key, index)).collect();
+        let last: BTreeMap<_, _> = events.iter().zip(0..).map(|(e, i)| (&e.kv.key, i)).collect();
         let keeps_tombstone = self.rules.compaction_keeps_tombstone;
         (events.iter().zip(0_usize..))
-            .filter(|(event, index)| last.get(&event.kv.key) == Some(index))
+            .filter(|(event, i)| last.get(&event.kv.key) == Some(i))
             .filter(|(event, _)| event.kind == EventKind::Put || keeps_tombstone)
             .map(|(event, _)| Event { prev_kv: None, ..event.clone() })
             .collect()

@@ -26,6 +26,17 @@ impl fmt::Display for LeaseId {
     }
 }
 
+/// The result of a `LeaseTimeToLive` request for an existing lease.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct TimeToLive {
+    /// The remaining TTL, in whole seconds.
+    pub remaining: u64,
+    /// The granted TTL, in seconds.
+    pub granted: u64,
+    /// The attached keys.
+    pub keys: Vec<Bytes>,
+}
+
 /// A granted lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lease {
@@ -37,10 +48,6 @@ pub struct Lease {
 }
 
 impl Lease {
-    pub(crate) fn new(ttl: u64, checkpoint: Option<u64>) -> Self {
-        Self { ttl, checkpoint, keys: RedBlackTreeSet::new() }
-    }
-
     /// The TTL in seconds with which a new leader restarts the lease.
     pub fn remaining_ttl(&self) -> u64 {
         self.checkpoint.unwrap_or(self.ttl)

@@ -22,7 +22,7 @@ mod txn;
 pub use bytes::Bytes;
 pub use error::Error;
 pub use key::{Event, EventKind, KeyRange, KeyValue, Revision};
-pub use lease::{Lease, LeaseId, MAX_LEASE_TTL, minimum_ttl};
+pub use lease::{Lease, LeaseId, MAX_LEASE_TTL, TimeToLive, minimum_ttl};
 pub use request::{
     Compare, DeleteRange, Op, Put, Range, Relation, Request, SortOrder, SortTarget, Target, Txn,
 };

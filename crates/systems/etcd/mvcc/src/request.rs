@@ -27,8 +27,7 @@ pub enum Request {
     },
     /// Revokes a lease and deletes its keys.
     LeaseRevoke(LeaseId),
-    /// Records the remaining TTL of each lease, in seconds. 0 clears the checkpoint after a
-    /// renewal.
+    /// Records each lease's remaining TTL in seconds. 0 clears the checkpoint after a renewal.
     LeaseCheckpoint(Vec<(LeaseId, u64)>),
 }
 

@@ -19,8 +19,7 @@ struct Header<'a> {
     revisions: usize,
 }
 
-/// A store with the encoding of its keys, history and leases. The rules are configuration, and are
-/// not encoded.
+/// A store with the encoding of its keys, history and leases, but not of its configuration.
 #[derive(Debug)]
 pub struct Snapshot {
     store: Store,

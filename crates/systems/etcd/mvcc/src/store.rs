@@ -1,10 +1,10 @@
 //! The store: the current keys, the events that led to them, and the leases.
 //!
-//! etcd keeps every version of every key. This store keeps the same information as the current
-//! state plus a history of events with their previous values. A read at a past revision undoes the
-//! later events.
+//! etcd keeps every version of every key. This store instead keeps the current state and a history
+//! of events with their previous values. A read at a past revision undoes the later events.
 
 use protocol::{Canonical, Digest};
+use rpds::RedBlackTreeSet;
 
 use crate::digest_map::DigestMap;
 use crate::{
@@ -17,8 +17,7 @@ use crate::{
 pub struct Rules {
     /// A transaction whose comparison fails, and which changes no key, adds no revision.
     pub failed_txn_keeps_revision: bool,
-    /// Compaction keeps a tombstone at the compacted revision, as etcd does since 3.4.36 and
-    /// 3.5.18.
+    /// Compaction keeps a tombstone at the compacted revision, as in etcd 3.4.36 and 3.5.18.
     pub compaction_keeps_tombstone: bool,
 }
 
@@ -109,8 +108,7 @@ impl Store {
         Ok(response)
     }
 
-    /// Serves a read-only request: returns the response of [`Self::apply`] without changing the
-    /// store.
+    /// Serves a read-only request, with the response that [`Self::apply`] would return.
     pub fn read(&self, request: &Request) -> Result<Response, Error> {
         self.clone().apply(request)
     }
@@ -173,7 +171,7 @@ impl Store {
         let old_lease = old.as_ref().and_then(|old| old.lease);
         if old_lease != kv.lease {
             self.update_lease(old_lease, |lease| lease.keys = lease.keys.remove(&kv.key));
-            self.attach(&kv);
+            self.update_lease(kv.lease, |lease| lease.keys.insert_mut(kv.key.clone()));
         }
         match kind {
             EventKind::Put => self.keys.insert(kv.key.clone(), kv.clone()),
@@ -187,10 +185,6 @@ impl Store {
             old => old,
         };
         events.push(Event { kind, kv, prev_kv });
-    }
-
-    fn attach(&mut self, kv: &KeyValue) {
-        self.update_lease(kv.lease, |lease| lease.keys.insert_mut(kv.key.clone()));
     }
 
     fn update_lease(&mut self, id: Option<LeaseId>, update: impl FnOnce(&mut Lease)) {
@@ -209,7 +203,7 @@ impl Store {
         if self.lease(id).is_some() {
             return Err(Error::LeaseExists);
         }
-        self.leases.insert(id, Lease::new(ttl, None));
+        self.leases.insert(id, Lease { ttl, checkpoint: None, keys: RedBlackTreeSet::new() });
         Ok(Response::LeaseGrant { revision: self.revision, id, ttl })
     }
 

@@ -8,8 +8,7 @@ use protocol::Micros;
 use crate::config::{Backend, Config, Discovery};
 
 impl Config {
-    /// The maximum time from a crash until the registry marks or removes the instance, excluding
-    /// network latency.
+    /// The maximum time from a crash until the registry detects it, excluding network latency.
     pub fn detection_bound(&self) -> Micros {
         let lease_bound = match self.backend {
             Backend::Single | Backend::Available => self.lease().0 + self.eviction_interval.0,

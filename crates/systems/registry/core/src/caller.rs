@@ -37,7 +37,7 @@ pub(crate) enum ResolverEvent {
     /// This server sent a list of the caller's service.
     List(NodeId, Listing),
     /// A console lookup completed; `None` if it failed.
-    LookupState(Option<Listing>),
+    Lookup(Option<Listing>),
 }
 
 /// A client of a service.
@@ -57,7 +57,7 @@ pub struct Caller {
     /// The instance that round robin chose last.
     last_choice: Option<NodeId>,
     /// Whether the last request found no instance.
-    lacks_instance: bool,
+    had_no_target: bool,
     /// The instances whose last attempt failed.
     failing: NodeSet,
     /// The consecutive failures of each instance since its last ejection.
@@ -77,18 +77,18 @@ pub enum LookupState {
 }
 
 impl Caller {
-    pub(crate) fn boot(config: Rc<Config>, id: NodeId, incarnation: u32) -> Self {
+    pub(crate) fn boot(config: Rc<Config>, id: NodeId, boot_count: u32) -> Self {
         Self {
             id,
-            resolver: Resolver::new(&config, id, incarnation),
+            resolver: Resolver::new(&config, id, boot_count),
             discovery: config.discovery,
             cached: None,
             balancer_list: None,
             lookup: None,
-            serial: u64::from(incarnation) << 32,
+            serial: u64::from(boot_count) << 32,
             attempts: DeadlineQueue::new(Timer::RequestTimeout),
             last_choice: None,
-            lacks_instance: false,
+            had_no_target: false,
             failing: NodeSet::default(),
             failures: SortedMap::default(),
             ejected: DeadlineQueue::new(Timer::Ejection),
@@ -134,13 +134,10 @@ impl Caller {
         let time = now.monotonic;
         match input {
             Input::Start => {
-                // Delay the first poll, so that instances that start at the same time can register
+                // Delay the first poll, so that instances that start with the caller register
                 // first.
-                let timeout = self.config.registry_timeout.0;
-                out.set_timer(
-                    Timer::Poll,
-                    Span { min: Micros(timeout / 4), max: Micros(timeout / 2) },
-                );
+                let max = Micros(self.config.registry_timeout.0 / 2);
+                out.set_timer(Timer::Poll, Span { min: Micros(max.0 / 2), max });
             }
             Input::Command(Command::Watch) => {
                 self.discovery = Discovery::Watch;
@@ -163,8 +160,8 @@ impl Caller {
             Input::Timer(Timer::BalancerCache) => self.refresh_balancer(out),
             Input::Timer(Timer::Poll) => self.poll(now, out),
             Input::Message { .. } | Input::Timer(_) | Input::Closed { .. } => {
-                for on_resolver_event in self.resolver.step(now, input, self.discovery, out) {
-                    self.on_resolver_event(time, on_resolver_event, out);
+                for event in self.resolver.step(now, input, self.discovery, out) {
+                    self.on_resolver_event(time, event, out);
                 }
             }
             Input::Command(_) | Input::Synced(_) => {}
@@ -184,14 +181,14 @@ impl Caller {
     fn on_resolver_event(
         &mut self,
         now: Micros,
-        on_resolver_event: ResolverEvent,
+        event: ResolverEvent,
         out: &mut impl Effects<Node>,
     ) {
-        match on_resolver_event {
+        match event {
             ResolverEvent::List(from, listing) => {
                 self.update_cache(Cached { listing, from, received: now }, out);
             }
-            ResolverEvent::LookupState(listing) => {
+            ResolverEvent::Lookup(listing) => {
                 let Some((service, lookup)) = &mut self.lookup else { return };
                 if let Some(listing) = &listing {
                     out.note(CallerNote::LookedUp(*service, listing.passing()).into());

@@ -32,7 +32,7 @@ impl Canonical for Timer {
             Self::ResponseCache => digest.word(2),
             Self::Check => digest.word(3),
             Self::CheckTimeout => digest.word(4),
-            Self::WatchWait => digest.word(5),
+            Self::WatchTimeout => digest.word(5),
             Self::ReadGuard => digest.word(6),
             Self::Startup => digest.word(7),
             Self::Heartbeat => digest.word(8),
@@ -54,15 +54,11 @@ impl Canonical for Timer {
 impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Update(operation, registration) => {
-                digest.variant(0, &(*operation as u64, registration))
+            Self::Update(operation, record) => digest.variant(0, &(*operation as u64, record)),
+            Self::UpdateReply(operation, record, outcome) => {
+                digest.variant(1, &(*operation as u64, record, *outcome as u64));
             }
-            Self::UpdateReply(operation, registration, outcome) => {
-                digest.variant(1, &(*operation as u64, registration, *outcome as u64));
-            }
-            Self::Replicate(operation, registration) => {
-                digest.variant(2, &(*operation as u64, registration))
-            }
+            Self::Replicate(operation, record) => digest.variant(2, &(*operation as u64, record)),
             Self::Sync => digest.word(3),
             Self::SyncReply(registrations) => digest.variant(4, registrations),
             Self::Discover { query, service, index } => {

@@ -84,10 +84,9 @@ pub enum Bug {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Service(pub u8);
 
-/// The settings that all nodes share. IDs are assigned in order: servers, instances, spares,
-/// callers.
+/// The settings of all nodes. IDs are assigned in order: servers, instances, spares, callers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[expect(clippy::struct_excessive_bools, reason = "they are independent settings")]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent settings")]
 pub struct Config {
     /// The registry implementation.
     pub backend: Backend,
@@ -134,9 +133,8 @@ pub struct Config {
     pub response_cache: Option<Micros>,
     /// [`Backend::Available`]: whether eviction stops while too few heartbeats arrive.
     pub self_preservation: bool,
-    /// [`Backend::Available`]: eviction requires more than this percentage (below 100) of the
-    /// expected heartbeats. A scan also keeps at least this percentage of the instances, rounded
-    /// down.
+    /// [`Backend::Available`]: eviction needs more than this percentage (below 100) of the expected
+    /// heartbeats. A scan also keeps at least this percentage of the instances, rounded down.
     pub renewal_percent: u64,
     /// [`Backend::Available`]: the heartbeat interval that servers assume.
     pub expected_heartbeat: Micros,
@@ -197,7 +195,7 @@ impl Config {
 
     /// The service that an instance provides, or that a caller uses.
     pub fn service_of(&self, node: NodeId) -> Service {
-        let count = u8::try_from(self.services.len()).expect("there are few services");
+        let count = u8::try_from(self.services.len()).expect("the service count fits in u8");
         Service(self.index_in_group(node) % count)
     }
 

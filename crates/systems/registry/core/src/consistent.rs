@@ -97,14 +97,8 @@ impl Connection {
             ..ClientConfig::new(config.server_ids())
         };
 
-        Self {
-            client: Client::boot(
-                Rc::new(settings),
-                node,
-                config.preferred_server(node),
-                generation,
-            ),
-        }
+        let endpoint = config.preferred_server(node);
+        Self { client: Client::boot(Rc::new(settings), node, endpoint, generation) }
     }
 
     /// Sends a command. A command never completes a call synchronously, so there is no output.

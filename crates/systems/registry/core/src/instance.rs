@@ -100,8 +100,8 @@ impl Instance {
 
     /// The registry server currently in use.
     pub fn server(&self) -> NodeId {
-        let home = self.config.preferred_server(self.registration.instance);
-        self.registrar.as_ref().map_or(home, Registrar::server)
+        let preferred = self.config.preferred_server(self.registration.instance);
+        self.registrar.as_ref().map_or(preferred, Registrar::server)
     }
 
     /// The number of requests received since boot.

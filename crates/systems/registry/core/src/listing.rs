@@ -31,7 +31,7 @@ pub struct Registration {
     pub incarnation: Incarnation,
     /// The service that it provides.
     pub service: Service,
-    /// Its host and port.
+    /// The host and port.
     pub address: String,
     /// Free text, such as `version=2`.
     pub metadata: Rc<str>,

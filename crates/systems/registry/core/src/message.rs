@@ -1,5 +1,4 @@
-//! The messages between nodes. Each models a separate HTTP request or response, so messages can be
-//! lost or reordered.
+//! The messages between nodes. Each is a separate HTTP message, so they can be lost or reordered.
 
 use std::rc::Rc;
 

@@ -40,7 +40,7 @@ pub enum Timer {
     /// Server: the unanswered health checks time out.
     CheckTimeout,
     /// Server: the oldest blocking query times out.
-    WatchWait,
+    WatchTimeout,
     /// Server: the wait for registrations after a restart ends.
     ReadGuard,
     /// Instance: startup finishes.

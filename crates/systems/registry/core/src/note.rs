@@ -56,19 +56,11 @@ pub enum AttemptError {
 }
 
 /// A note of a registry server.
+#[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerNote {
     /// An instance or a later incarnation was added. `via` is the peer that replicated it, if any.
-    Registered {
-        /// The instance.
-        instance: NodeId,
-        /// Its incarnation.
-        incarnation: Incarnation,
-        /// Its initial health.
-        health: Health,
-        /// The peer that reported it, if the instance did not.
-        via: Option<NodeId>,
-    },
+    Registered { instance: NodeId, incarnation: Incarnation, health: Health, via: Option<NodeId> },
     /// The lease of this instance was renewed.
     Renewed(NodeId),
     /// The etcd leader found this instance's lease expired, and proposes to revoke it.
@@ -96,7 +88,7 @@ pub enum ServerNote {
     /// The server restarted with an empty registry.
     Restarted,
     /// This caller's read was rejected, because the server has not caught up since its restart.
-    ReadRefused(NodeId),
+    ReadRejected(NodeId),
     /// The server copied this many instances from this peer.
     Synced(NodeId, u64),
     /// The server serves reads again.
@@ -129,70 +121,28 @@ pub enum InstanceNote {
 }
 
 /// A note of a caller.
+#[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallerNote {
     /// A list with `passing` instances arrived. `added` and `removed` are the changes among those.
-    Listed {
-        /// The server.
-        from: NodeId,
-        /// The index of the list.
-        index: u64,
-        /// The instances that are newly passing.
-        added: NodeSet,
-        /// The instances that are no longer passing.
-        removed: NodeSet,
-        /// How many instances are passing.
-        passing: u64,
-    },
+    Listed { from: NodeId, index: u64, added: NodeSet, removed: NodeSet, passing: u64 },
     /// The index of the new list is lower than that of the previous one.
-    IndexRegressed {
-        /// The earlier index.
-        from: u64,
-        /// The new index.
-        to: u64,
-    },
+    IndexRegressed { from: u64, to: u64 },
     /// The passing instances in the load balancer's copy of the list changed.
-    BalancerRefreshed {
-        /// The instances that are newly passing.
-        added: NodeSet,
-        /// The instances that are no longer passing.
-        removed: NodeSet,
-    },
+    BalancerRefreshed { added: NodeSet, removed: NodeSet },
     /// This server timed out or rejected the query, so the caller keeps its cached list.
     RegistryUnavailable(NodeId),
     /// A console lookup found these passing instances.
     LookedUp(Service, NodeSet),
     /// A request was sent to an instance, after `retry` failed attempts.
-    Sent {
-        /// The instance.
-        to: NodeId,
-        /// How many attempts of this request failed before.
-        retry: u64,
-    },
+    Sent { to: NodeId, retry: u64 },
     /// A request succeeded at an instance, after `retry` failed attempts.
-    Succeeded {
-        /// The instance.
-        at: NodeId,
-        /// How many attempts of this request failed before.
-        retry: u64,
-    },
+    Succeeded { at: NodeId, retry: u64 },
     /// An attempt failed. `next` is the instance to retry; without one, the request has failed.
     /// `is_first` marks the first failure at this instance since its last success.
-    Failed {
-        /// The instance.
-        at: NodeId,
-        /// The reason.
-        reason: AttemptError,
-        /// The instance that it tries next. None: the request has failed.
-        next: Option<NodeId>,
-        /// Whether this is the first failure at this instance since its last success.
-        is_first: bool,
-    },
+    Failed { at: NodeId, reason: AttemptError, next: Option<NodeId>, is_first: bool },
     /// A request failed for lack of a passing instance. `is_first` marks the first in a row.
-    NoInstance {
-        /// Whether the request before it still had an instance to try.
-        is_first: bool,
-    },
+    NoInstance { is_first: bool },
     /// This instance was ejected.
     Ejected(NodeId),
     /// The ejection of this instance ended.

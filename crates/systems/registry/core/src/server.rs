@@ -1,8 +1,7 @@
 //! A registry server that keeps its table in memory: the single server, or a Eureka-style peer.
 //!
-//! This file implements registration and replication. `expiry` implements leases and
-//! self-preservation, `checks` active health checks, and `queries` reads, watches and the response
-//! cache.
+//! This file implements registration and replication. See `expiry` for leases and
+//! self-preservation, `checks` for health checks, and `queries` for reads and the response cache.
 
 use std::rc::Rc;
 
@@ -57,7 +56,7 @@ pub struct Server {
     changes: SortedMap<Service, u64>,
     /// The response cache. A service enters it when it is first read, as in Eureka.
     cache: SortedMap<Service, Listing>,
-    watches: DeadlineQueue<Query>,
+    blocking_queries: DeadlineQueue<Query>,
     preservation: SelfPreservation,
     /// The number of the latest round of health checks.
     check_round: u64,
@@ -73,7 +72,7 @@ impl Server {
             retired: SortedMap::default(),
             changes: SortedMap::default(),
             cache: SortedMap::default(),
-            watches: DeadlineQueue::new(Timer::WatchWait),
+            blocking_queries: DeadlineQueue::new(Timer::WatchTimeout),
             preservation: SelfPreservation::new(&config),
             check_round: u64::from(boot_count) << 32,
             config,
@@ -102,7 +101,7 @@ impl Server {
             Input::Timer(Timer::ResponseCache) => self.refresh_cache(out),
             Input::Timer(Timer::Check) => self.send_checks(out),
             Input::Timer(Timer::CheckTimeout) => self.time_out_checks(now, out),
-            Input::Timer(Timer::WatchWait) => self.time_out_watch(now, out),
+            Input::Timer(Timer::WatchTimeout) => self.time_out_query(now, out),
             Input::Timer(Timer::ReadGuard) => self.become_ready(out),
             Input::Command(Command::Evict(instance)) => {
                 self.remove(instance, Removal::Operator, out);
@@ -156,8 +155,8 @@ impl Server {
                 out.send(from, Message::SyncReply(registrations.collect()));
             }
             Message::SyncReply(registrations) => self.sync_from(now, from, &registrations, out),
-            Message::Discover { query, service, index } => {
-                self.discover(now, Query { caller: from, query, service, index }, out);
+            Message::Discover { query: id, service, index } => {
+                self.discover(now, Query { caller: from, id, service, index }, out);
             }
             Message::CheckReply(round, status) if round == self.check_round => {
                 self.record_check(now, from, Some(status), out);
@@ -214,11 +213,9 @@ impl Server {
 
     fn is_retired(&self, registration: &Registration) -> bool {
         let Registration { instance, incarnation, .. } = *registration;
+        let entry = self.entries.get(instance);
         self.retired.get(instance).is_some_and(|last| incarnation <= *last)
-            || self
-                .entries
-                .get(instance)
-                .is_some_and(|it| incarnation < it.registration.incarnation)
+            || entry.is_some_and(|it| incarnation < it.registration.incarnation)
     }
 
     fn insert(

@@ -126,6 +126,6 @@ pub(crate) fn to_core(bug: &Flaw) -> registry::Bug {
         "late-reply" => registry::Bug::LateReply,
         "merge-lists" => registry::Bug::MergeLists,
         "no-reregistration" => registry::Bug::NoReregistration,
-        other => unreachable!("{other} is not in the table"),
+        other => unreachable!("unknown bug {other}"),
     }
 }

@@ -172,7 +172,7 @@ fn command(
     verb: &str,
     argument: &str,
 ) -> Result<Command, ActionError> {
-    let invalid = |reason: String| ActionError::Never(reason);
+    let invalid = ActionError::Never;
     let registry = nodes::config(config);
     Ok(match (verb, argument) {
         ("register", "") => Command::Start(None),

@@ -22,7 +22,7 @@ pub(crate) struct Consoles {
     /// The last commands of each node. Checkpoints share them.
     entries: SortedMap<NodeId, Rc<Vec<TranscriptEntry>>>,
     /// The output of the latest step.
-    latest: Vec<ConsoleOutput>,
+    pub(crate) latest: Vec<ConsoleOutput>,
 }
 
 #[derive(Clone, Debug)]
@@ -69,28 +69,15 @@ impl Consoles {
         }
     }
 
-    /// The output of the latest step.
-    pub(crate) fn latest_output(&self) -> Vec<ConsoleOutput> {
-        self.latest.clone()
-    }
-
     /// The transcript of a node.
     pub(crate) fn panel(&self, world: &World<Cluster>, node: NodeId) -> ConsolePanel {
         let entry = |it: &TranscriptEntry| {
             let output = (!it.output.is_empty()).then(|| it.output.join("\n"));
             (commands::line(world.config(), &it.command), output)
         };
-        ConsolePanel {
-            actor: node.0,
-            prompt: format!("{}>", world.name(node)),
-            exchanges: self
-                .entries
-                .get(node)
-                .into_iter()
-                .flat_map(|it| it.iter())
-                .map(entry)
-                .collect(),
-        }
+        let entries = self.entries.get(node).into_iter().flat_map(|it| it.iter());
+        let prompt = format!("{}>", world.name(node));
+        ConsolePanel { actor: node.0, prompt, exchanges: entries.map(entry).collect() }
     }
 }
 
@@ -170,9 +157,9 @@ fn watch_output(world: &World<Cluster>, note: &Note) -> Option<String> {
 
 /// `i1 10.0.0.1:8080 passing version=1`.
 pub(crate) fn endpoint(world: &World<Cluster>, endpoint: &Endpoint) -> String {
-    let it = &endpoint.registration;
-    let name = world.name(it.instance);
-    format!("{name} {} {} {}", it.address, health(endpoint.health), it.metadata)
+    let record = &endpoint.registration;
+    let name = world.name(record.instance);
+    format!("{name} {} {} {}", record.address, health(endpoint.health), record.metadata)
         .trim_end()
         .to_owned()
 }

@@ -50,7 +50,7 @@ fn names(world: &World<Cluster>, nodes: NodeSet) -> String {
     if nodes.is_empty() { "none".to_owned() } else { world.config().roster.names(nodes.iter()) }
 }
 
-#[expect(clippy::fn_params_excessive_bools, reason = "it writes a boolean")]
+#[expect(clippy::fn_params_excessive_bools, reason = "it formats a boolean")]
 fn yes_or_no(value: bool) -> String {
     if value { "yes" } else { "no" }.to_owned()
 }

@@ -119,19 +119,14 @@ impl Fuzzing for Registry {
     }
 
     fn draw(&self, rng: &mut Rng, _: FaultProfile) -> Vec<Setting> {
-        kit::draw_settings(
-            rng.one([SINGLE, AVAILABLE, CONSISTENT]).iter().chain(FUZZ.settings),
-            rng,
-        )
+        let backend = rng.one([SINGLE, AVAILABLE, CONSISTENT]);
+        kit::draw_settings(backend.iter().chain(FUZZ.settings), rng)
     }
 
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String {
         let has_leader = world.registry().backend == Backend::Consistent;
-        format!(
-            "timeout {} {}",
-            world.name(server),
-            if has_leader { "election" } else { "eviction" }
-        )
+        let timer = if has_leader { "election" } else { "eviction" };
+        format!("timeout {} {timer}", world.name(server))
     }
 
     fn fuzz_request(

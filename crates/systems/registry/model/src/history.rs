@@ -77,7 +77,7 @@ impl History {
                 *bar += *outcomes;
             }
         }
-        let slots = usize::try_from(SLOTS).expect("the chart has few bars");
+        let slots = usize::try_from(SLOTS).expect("the bar count fits in usize");
         ChartPanel { subject: "Requests", from_s, interval_s, slots, bars, total: self.total }
     }
 }

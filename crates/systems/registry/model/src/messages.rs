@@ -66,8 +66,8 @@ pub(crate) const fn status(status: Status) -> &'static str {
     }
 }
 
-pub(crate) const fn attempt_error(attempt_error: AttemptError) -> &'static str {
-    match attempt_error {
+pub(crate) const fn attempt_error(error: AttemptError) -> &'static str {
+    match error {
         AttemptError::Timeout => "timeout",
         AttemptError::Status(it) => status(it),
     }
@@ -162,12 +162,12 @@ pub(crate) fn plural(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-fn registration(it: &Registration) -> Data {
+fn registration(record: &Registration) -> Data {
     data! {
-        instance: it.instance,
-        incarnation: it.incarnation.to_string(),
-        address: it.address.clone(),
-        metadata: &*it.metadata,
+        instance: record.instance,
+        incarnation: record.incarnation.to_string(),
+        address: record.address.clone(),
+        metadata: &*record.metadata,
     }
 }
 

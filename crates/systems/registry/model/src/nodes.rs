@@ -14,8 +14,7 @@ pub(crate) fn config(config: &kit::Config) -> &Config {
     config.nodes::<Rc<Config>>()
 }
 
-/// Accessors for a world that runs the registry. Those for a process return `None` while it is
-/// down.
+/// Accessors for a world that runs the registry. A node that is down has no process.
 pub(crate) trait Nodes {
     fn registry(&self) -> &Config;
     fn machine(&self, id: NodeId) -> &Host<kit::Node>;
@@ -65,7 +64,7 @@ impl Nodes for World<Cluster> {
     }
 
     fn machine(&self, id: NodeId) -> &Host<kit::Node> {
-        self.host(id).expect("every node has a machine")
+        self.host(id).expect("every node has a host")
     }
 
     fn clock(&self, id: NodeId) -> Micros {

@@ -88,7 +88,7 @@ fn server_note(config: &registry::Config, note: ServerNote) -> (&'static str, Da
         }
         ServerNote::Notified(caller, index) => ("notified", data! { caller: caller, index: index }),
         ServerNote::Restarted => ("restarted", Data::new()),
-        ServerNote::ReadRefused(caller) => ("read-refused", data! { caller: caller }),
+        ServerNote::ReadRejected(caller) => ("read-refused", data! { caller: caller }),
         ServerNote::Synced(peer, count) => ("synced", data! { peer: peer, count: count }),
         ServerNote::Exited => ("exited", Data::new()),
         ServerNote::Ready => ("serves-reads", Data::new()),

@@ -77,7 +77,7 @@ impl Outages {
             // Only the first registry node to notice counts.
             let keys: Vec<_> = self.current.keys().filter(|(it, _)| *it == id).collect();
             for key in keys {
-                self.current.get_mut(key).expect("it was just listed").is_detected = true;
+                self.current.get_mut(key).expect("the key is in the map").is_detected = true;
             }
         }
     }

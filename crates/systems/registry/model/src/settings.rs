@@ -27,7 +27,7 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
     };
     let (has_peers, servers) =
         (backend == Backend::Available, if backend == Backend::Single { 1 } else { 3 });
-    let to_u8 = |number| u8::try_from(number).expect("its limit is lower");
+    let to_u8 = |number| u8::try_from(number).expect("the setting's maximum fits in u8");
     let optional = |key| settings.us(key).map(Micros);
     let duration = |key| optional(key).unwrap_or(Micros(0));
     let servers = settings.count("servers").map_or(servers, to_u8);

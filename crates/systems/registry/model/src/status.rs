@@ -14,7 +14,7 @@ use crate::system::Registry;
 
 pub(crate) const ROLE_WORDS: &[RoleWord] = &[
     RoleWord { word: "instance", find: |world| in_phase(world, Phase::Serving) },
-    RoleWord { word: "spare", find: spare },
+    RoleWord { word: "spare", find: first_spare },
 ];
 
 /// An example of each fact of [`script_facts`].
@@ -49,13 +49,13 @@ pub(crate) fn status(world: &World<Cluster>, id: NodeId) -> Status {
     })
 }
 
-fn in_phase(world: &World<Cluster>, wanted: Phase) -> Option<NodeId> {
-    let matches = |id: &NodeId| world.instance(*id).is_some_and(|it| it.phase() == wanted);
+fn in_phase(world: &World<Cluster>, target: Phase) -> Option<NodeId> {
+    let matches = |id: &NodeId| world.instance(*id).is_some_and(|it| it.phase() == target);
     world.registry().instance_ids().iter().find(matches)
 }
 
 /// The first instance that can be started.
-pub(crate) fn spare(world: &World<Cluster>) -> Option<NodeId> {
+pub(crate) fn first_spare(world: &World<Cluster>) -> Option<NodeId> {
     in_phase(world, Phase::Stopped)
 }
 
@@ -92,9 +92,9 @@ fn instance_fields<const N: usize>(
 
 fn table_fields(world: &World<Cluster>, id: NodeId) -> Fields {
     let rows = world.rows(id);
-    let [passing, critical] = [Health::Passing, Health::Critical].map(|wanted| {
-        let rows = rows.iter().filter(|row| row.endpoint.health == wanted);
-        (health(wanted), rows.map(|row| row.endpoint.registration.instance).collect::<NodeSet>())
+    let [passing, critical] = [Health::Passing, Health::Critical].map(|target| {
+        let rows = rows.iter().filter(|row| row.endpoint.health == target);
+        (health(target), rows.map(|row| row.endpoint.registration.instance).collect::<NodeSet>())
     });
     let absent = world.registry().instance_ids().without(passing.1).without(critical.1);
     instance_fields(world, [passing, critical, ("lacks", absent)])

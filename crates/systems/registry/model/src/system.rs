@@ -72,7 +72,7 @@ impl Protocol for Registry {
         TimerSpec::hidden("response-cache", Timer::ResponseCache),
         TimerSpec::hidden("check", Timer::Check),
         TimerSpec::hidden("check-timeout", Timer::CheckTimeout),
-        TimerSpec::hidden("watch-wait", Timer::WatchWait),
+        TimerSpec::hidden("watch-wait", Timer::WatchTimeout),
         TimerSpec::hidden("read-guard", Timer::ReadGuard),
         TimerSpec::dial("startup", Timer::Startup),
         TimerSpec::hidden("renew", Timer::Heartbeat),
@@ -279,7 +279,7 @@ impl Presentation for Registry {
         observed: &Seen,
         _: &[Event<kit::Node>],
     ) -> Vec<lab::ConsoleOutput> {
-        observed.own.get::<History>().map(|it| it.consoles.latest_output()).unwrap_or_default()
+        observed.own.get::<History>().map(|it| it.consoles.latest.clone()).unwrap_or_default()
     }
 
     fn panels(&self, world: &World<Cluster>, observed: &Seen, _: Window) -> Vec<Panel> {

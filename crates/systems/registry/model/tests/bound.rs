@@ -9,18 +9,18 @@ fn check(settings: &str) {
     let settings = format!("instances=2 callers=2 request-interval=200ms {settings}");
     let bound = Deployment::seeded(&settings, 0).config().failure_window(LATENCY).0;
     let window = |seed| {
-        let mut cluster = Deployment::seeded(&settings, seed);
-        let crashed = cluster.wait(Rng::new(seed).between(4_000, 9_000)).now;
-        let requests = cluster.act("crash i1").wait(bound / 1_000 + 1_500).requests_to("i1");
+        let mut run = Deployment::seeded(&settings, seed);
+        let crashed = run.wait(Rng::new(seed).between(4_000, 9_000)).now;
+        let requests = run.act("crash i1").wait(bound / 1_000 + 1_500).requests_to("i1");
         // Each caller may have had a request in flight.
         let failures = requests.len()..=requests.len() + 2;
         assert!(
-            failures.contains(&cluster.failed) && cluster.violations().is_empty(),
+            failures.contains(&run.failed) && run.violations().is_empty(),
             "seed {seed}: {settings}"
         );
         requests.last().map_or(0, |last| last.0 - crashed.0)
     };
-    let longest = (0..test_tier::pick(25, 400)).map(window).max().expect("there are seeds");
+    let longest = (0..test_tier::pick(25, 400)).map(window).max().expect("at least one seed");
     let percent = longest * 100 / bound;
     assert!(longest <= bound && 70 <= percent, "{longest} of {bound} µs: {settings}");
 }

@@ -4,55 +4,57 @@ use registry::CallerNote;
 
 use crate::deployment::{BACKENDS, Deployment};
 
-fn load(it: &Deployment) -> [usize; 3] {
-    ["i1", "i2", "i3"].map(|instance| it.requests_to(instance).len())
+fn load(run: &Deployment) -> [usize; 3] {
+    ["i1", "i2", "i3"].map(|instance| run.requests_to(instance).len())
 }
 
 #[test]
 fn balancing_spreads_load_evenly() {
-    let run = |balancing| {
-        let mut it =
+    let measure = |balancing| {
+        let mut run =
             Deployment::new(&format!("balancing={balancing} callers=1 request-interval=100ms"));
-        load(it.act("i1 heartbeat").wait(60_000))
+        load(run.act("i1 heartbeat").wait(60_000))
     };
-    assert_eq!(run("round-robin"), [200; 3]);
-    let random = run("random");
+    assert_eq!(measure("round-robin"), [200; 3]);
+    let random = measure("random");
     assert!(random != [200; 3] && random.iter().all(|it| (160..240).contains(it)), "{random:?}");
 }
 
 #[test]
 fn two_choices_avoids_slow_instance() {
-    let mut it =
+    let mut run =
         Deployment::new("balancing=two-choices callers=1 request-interval=50ms request-timeout=2s");
-    let [slow, fast, _] = load(it.act("i1 slow").wait(30_000));
+    let [slow, fast, _] = load(run.act("i1 slow").wait(30_000));
     assert!(0 < slow && 5 * slow < fast, "{slow} and {fast}");
-    assert_eq!(it.failed, 0);
+    assert_eq!(run.failed, 0);
 }
 
 #[test]
 fn retry_uses_another_instance() {
     for balancing in ["round-robin", "random", "two-choices"] {
-        let mut it = Deployment::new(&format!("balancing={balancing} retries=2"));
-        assert_eq!(it.act("i1 fail; i2 hang").wait(20_000).failed, 0, "{balancing}");
-        assert!(it.has_note(CallerNote::Succeeded { at: it.id("i3"), retry: 2 }), "{balancing}");
-        assert!(it.act("i3 fail").wait(2_000).failed > 0, "{balancing}");
+        let mut run = Deployment::new(&format!("balancing={balancing} retries=2"));
+        assert_eq!(run.act("i1 fail; i2 hang").wait(20_000).failed, 0, "{balancing}");
+        assert!(run.has_note(CallerNote::Succeeded { at: run.id("i3"), retry: 2 }), "{balancing}");
+        assert!(run.act("i3 fail").wait(2_000).failed > 0, "{balancing}");
     }
 }
 
 #[test]
 fn ejection_avoids_gray_failure() {
-    let mut it = Deployment::new("callers=1 eject-after=3 ejection-time=20s");
-    assert_eq!(it.act("i1 fail").wait(20_000).failed, 3);
-    assert_eq!(it.table("r1"), "i1 i2 i3");
-    it.act("i1 recover").wait(10_000);
-    assert!(it.has_note(CallerNote::Readmitted(it.id("i1"))) && !it.requests_to("i1").is_empty());
+    let mut run = Deployment::new("callers=1 eject-after=3 ejection-time=20s");
+    assert_eq!(run.act("i1 fail").wait(20_000).failed, 3);
+    assert_eq!(run.table("r1"), "i1 i2 i3");
+    run.act("i1 recover").wait(10_000);
+    assert!(
+        run.has_note(CallerNote::Readmitted(run.id("i1"))) && !run.requests_to("i1").is_empty()
+    );
 }
 
 #[test]
 fn ignores_ejections_when_all_ejected() {
-    let mut it = Deployment::new("instances=1 callers=1 eject-after=1");
+    let mut run = Deployment::new("instances=1 callers=1 eject-after=1");
     assert_eq!(
-        it.act("i1 fail").wait(2_000).act("i1 recover").wait(2_000).requests_to("i1").len(),
+        run.act("i1 fail").wait(2_000).act("i1 recover").wait(2_000).requests_to("i1").len(),
         4
     );
 }
@@ -61,15 +63,15 @@ fn ignores_ejections_when_all_ejected() {
 fn caches_survive_registry_outage() {
     for backend in BACKENDS {
         for discovery in ["poll", "watch"] {
-            let mut it = Deployment::new(&format!("{backend} discovery={discovery}"));
-            let servers = it.config().servers;
+            let mut run = Deployment::new(&format!("{backend} discovery={discovery}"));
+            let servers = run.config().servers;
             let all = |verb| {
                 (1..=servers).map(|it| format!("{verb} r{it}")).collect::<Vec<_>>().join("; ")
             };
-            assert_eq!(it.act(&all("crash")).wait(20_000).failed, 0, "{backend} {discovery}");
-            assert_eq!(it.act(&all("restart")).wait(20_000).failed, 0, "{backend} {discovery}");
+            assert_eq!(run.act(&all("crash")).wait(20_000).failed, 0, "{backend} {discovery}");
+            assert_eq!(run.act(&all("restart")).wait(20_000).failed, 0, "{backend} {discovery}");
             assert_eq!(
-                it.act("i1 deregister").wait(4_000).targets("c1"),
+                run.act("i1 deregister").wait(4_000).targets("c1"),
                 "i2 i3",
                 "{backend} {discovery}"
             );
@@ -80,9 +82,9 @@ fn caches_survive_registry_outage() {
 #[test]
 fn watch_reports_health_changes_immediately() {
     for backend in ["single", "consistent"] {
-        let mut it =
+        let mut run =
             Deployment::new(&format!("backend={backend} discovery=watch poll-interval=60s"));
-        assert_eq!(it.act("pause i1").wait(4_100).targets("c1"), "i2 i3", "{backend}");
-        assert_eq!(it.act("resume i1").wait(1_100).targets("c1"), "i1 i2 i3", "{backend}");
+        assert_eq!(run.act("pause i1").wait(4_100).targets("c1"), "i2 i3", "{backend}");
+        assert_eq!(run.act("resume i1").wait(1_100).targets("c1"), "i1 i2 i3", "{backend}");
     }
 }

@@ -50,17 +50,16 @@ pub(crate) fn saved_run(settings: &str, seed: u64) -> SavedRun {
 impl Deployment {
     /// A deployment that has run for 10 s.
     pub(crate) fn new(settings: &str) -> Self {
-        let mut item = Self::seeded(settings, 1);
-        item.wait(10_000);
-        item
+        let mut run = Self::seeded(settings, 1);
+        run.wait(10_000);
+        run
     }
 
     pub(crate) fn seeded(settings: &str, seed: u64) -> Self {
-        let saved_run = saved_run(settings, seed);
-        let config = Cluster::read(Registry::WHICH, &saved_run).expect("the settings are valid");
-        let script = Plan::read(&saved_run, &config).expect("nothing is planned");
-        let world =
-            World::new(config, Setup { network: saved_run.network, fsync: saved_run.fsync, seed });
+        let saved = saved_run(settings, seed);
+        let config = Cluster::read(Registry::WHICH, &saved).expect("the settings are valid");
+        let script = Plan::read(&saved, &config).expect("the script is empty");
+        let world = World::new(config, Setup { network: saved.network, fsync: saved.fsync, seed });
         Self { run: Run::new(world, &script), script, now: Micros(0), notes: Vec::new(), failed: 0 }
     }
 
@@ -97,7 +96,7 @@ impl Deployment {
         let now = self.world().now();
         self.notes.extend(kit::notes::<Note>(events).map(|(node, note)| (now, node, note.clone())));
         self.failed +=
-            kit::outputs(events).filter(|(_, item)| matches!(item, Output::Failed(_))).count();
+            kit::outputs(events).filter(|(_, it)| matches!(it, Output::Failed(_))).count();
     }
 
     pub(crate) fn id(&self, name: &str) -> NodeId {
@@ -105,7 +104,7 @@ impl Deployment {
     }
 
     pub(crate) fn node(&self, name: &str) -> &Node {
-        self.world().process(self.id(name)).expect("it runs").get()
+        self.world().process(self.id(name)).expect("the node is running").get()
     }
 
     fn names(&self, nodes: NodeSet) -> String {
@@ -114,8 +113,8 @@ impl Deployment {
 
     /// The instances that a caller uses: `i1 i2`.
     pub(crate) fn targets(&self, caller: &str) -> String {
-        let Node::Caller(item) = self.node(caller) else { panic!("{caller} is no caller") };
-        self.names(item.targets())
+        let Node::Caller(node) = self.node(caller) else { panic!("{caller} is not a caller") };
+        self.names(node.targets())
     }
 
     /// The table of a server, with a mark after each critical instance: `i1 i2!`.
@@ -135,9 +134,9 @@ impl Deployment {
         self.notes.iter().filter(|(.., note)| is_request(note)).map(|(at, ..)| *at).collect()
     }
 
-    pub(crate) fn has_note(&self, wanted: impl Into<Note>) -> bool {
-        let wanted = wanted.into();
-        self.notes.iter().any(|(.., note)| *note == wanted)
+    pub(crate) fn has_note(&self, expected: impl Into<Note>) -> bool {
+        let expected = expected.into();
+        self.notes.iter().any(|(.., note)| *note == expected)
     }
 
     /// The invariants that this run checks.
@@ -147,12 +146,8 @@ impl Deployment {
 
     /// Each violated invariant, with the broken assumption that explains it.
     pub(crate) fn violations(&self) -> Vec<String> {
-        let describe = |item: &verify::Violation| {
-            format!(
-                "{}: {}",
-                item.invariant.name,
-                item.broken_assumption.as_deref().unwrap_or("bug")
-            )
+        let describe = |it: &verify::Violation| {
+            format!("{}: {}", it.invariant.name, it.broken_assumption.as_deref().unwrap_or("bug"))
         };
         self.run.violations().iter().map(describe).collect()
     }

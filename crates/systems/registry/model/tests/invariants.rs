@@ -4,11 +4,11 @@ use crate::deployment::{BACKENDS, Deployment};
 
 /// The violations after a script, whose steps are actions and the milliseconds to wait after them.
 fn violations(settings: &str, script: &[(&str, u64)]) -> Vec<String> {
-    let mut it = Deployment::new(settings);
+    let mut run = Deployment::new(settings);
     for (actions, ms) in script {
-        it.act(actions).wait(*ms);
+        run.act(actions).wait(*ms);
     }
-    it.violations()
+    run.violations()
 }
 
 /// Asserts that the script violates `invariant` with the bug, and nothing unexpected without it.
@@ -39,23 +39,19 @@ fn detects_incomplete_and_inconsistent_lists() {
     for backend in BACKENDS {
         assert_detects("merge-lists", "Completeness", backend, &[("i1 deregister", 30_000)]);
         assert_detects("merge-lists", "Consistent View", backend, &[("i1 deregister", 5_000)]);
-        let cut_off =
+        let isolated =
             violations(backend, &[("isolate c1; crash i1", 30_000), ("heal all", 60_000)]);
         assert!(
-            matches!(&cut_off[..], [it] if it.starts_with("Completeness: ") && it.contains("c1 could not reach r")),
-            "{cut_off:?}"
+            matches!(&isolated[..], [it] if it.starts_with("Completeness: ") && it.contains("c1 could not reach r")),
+            "{isolated:?}"
         );
     }
 }
 
 #[test]
 fn healed_fault_does_not_mask_bug() {
-    assert_detects(
-        "merge-lists",
-        "Completeness",
-        "",
-        &[("isolate c1; crash i1", 20_000), ("heal all", 30_000)],
-    );
+    let script = [("isolate c1; crash i1", 20_000), ("heal all", 30_000)];
+    assert_detects("merge-lists", "Completeness", "", &script);
 }
 
 #[test]
@@ -67,12 +63,8 @@ fn delayed_message_explains_stale_list() {
 
 #[test]
 fn detects_false_eviction() {
-    assert_detects(
-        "wall-clock-expiry",
-        "Accuracy",
-        "",
-        &[("jump r1 1min; timeout r1 eviction", 1_000)],
-    );
+    let clock_jump = [("jump r1 1min; timeout r1 eviction", 1_000)];
+    assert_detects("wall-clock-expiry", "Accuracy", "", &clock_jump);
     for backend in BACKENDS {
         let paused = violations(backend, &[("pause i1", 6_000)]);
         assert!(
@@ -114,21 +106,13 @@ fn detects_non_monotonic_reads() {
 
 #[test]
 fn unconditional_invariants_detect_bugs() {
-    assert_detects(
-        "silent-recovery",
-        "Reliable Watch",
-        "discovery=watch",
-        &[("pause i1", 5_000), ("resume i1", 1_000)],
-    );
+    let recovery = [("pause i1", 5_000), ("resume i1", 1_000)];
+    assert_detects("silent-recovery", "Reliable Watch", "discovery=watch", &recovery);
     assert_detects("ignore-health", "Healthy Routing", "", &[("crash i1", 8_000)]);
     assert_detects("initially-passing", "Initial Health", "check-interval=2s", &[]);
-    for servers in ["cut r1 i1", "isolate r1"] {
-        assert_detects(
-            "no-self-preservation",
-            "Bounded Eviction",
-            "backend=available servers=1",
-            &[(servers, 8_000)],
-        );
+    for fault in ["cut r1 i1", "isolate r1"] {
+        let settings = "backend=available servers=1";
+        assert_detects("no-self-preservation", "Bounded Eviction", settings, &[(fault, 8_000)]);
     }
 }
 

@@ -4,7 +4,6 @@ mod backends;
 mod bound;
 mod callers;
 mod console;
-mod critical;
 mod deployment;
 mod fuzz;
 mod instances;

@@ -60,7 +60,7 @@ impl Canonical for Action {
 
 impl App {
     /// Why `action` is not possible now, phrased to follow the client's name in an error message.
-    pub fn rejection_reason(&self, action: &Action) -> Option<&'static str> {
+    pub fn rejection(&self, action: &Action) -> Option<&'static str> {
         let phase = self.contender.as_ref().map(super::Contender::phase);
         let when = |condition: bool, reason| condition.then_some(reason);
         match action {
@@ -99,7 +99,7 @@ impl App {
             }
             Action::Deregister => when(self.registration.is_none(), "is not registered"),
             Action::Discover(_) | Action::Connect(_) => None,
-            Action::Queued(action) => self.queue_rejection_reason(action),
+            Action::Queued(action) => self.queue_rejection(action),
             Action::Interrupt => {
                 let is_watching = self.observer.is_some() || self.discovery.is_some();
                 when(
@@ -107,12 +107,10 @@ impl App {
                     "has no running command",
                 )
             }
-            Action::Console(line) => (self.console.rejection_reason(line, &self.client))
+            Action::Console(line) => (self.console.rejection(line, &self.client))
+                .or_else(|| line.acquire_request().and_then(|_| self.rejection(&Action::Acquire)))
                 .or_else(|| {
-                    line.acquire_request().and_then(|_| self.rejection_reason(&Action::Acquire))
-                })
-                .or_else(|| {
-                    line.observed_election().and_then(|_| self.rejection_reason(&Action::Observe))
+                    line.observed_election().and_then(|_| self.rejection(&Action::Observe))
                 }),
         }
     }

@@ -51,8 +51,7 @@ impl Cache {
         self.entries().min_by_key(|kv| kv.create_revision)
     }
 
-    /// The keys whose value is the client's name. They model the pods assigned to a Kubernetes
-    /// node.
+    /// The keys whose value is the client's name, which model pods assigned to a Kubernetes node.
     pub fn pods(&self) -> impl Iterator<Item = &Bytes> {
         self.entries().filter(|kv| kv.value == self.client_name).map(|kv| &kv.key)
     }
@@ -90,7 +89,7 @@ impl Cache {
                     self.update(cx, |cache, cx| revision.iter().for_each(|it| cache.apply(it, cx)));
                 }
             }
-            (Some(Err(failure)), _) if failure.permanent_error().is_some() => {}
+            (Some(Err(failure)), _) if failure.permanent().is_some() => {}
             (Some(_), _) | (_, Some(WatchResponse::Compacted(_))) => self.list(cx),
             (None, _) => {}
         }

@@ -52,8 +52,7 @@ pub struct AppConfig {
     pub form: Form,
     /// The TTL of sessions, in seconds.
     pub ttl: u64,
-    /// How long a holder works before it writes to storage and releases. `None` waits for a
-    /// command.
+    /// How long a holder works before it writes to storage and releases; `None` awaits a command.
     pub work_time: Option<Micros>,
     /// How often a holder rewrites its key as a health report. It steps down if that fails.
     pub report_interval: Option<Micros>,
@@ -70,19 +69,4 @@ impl AppConfig {
     pub const ELECTION: &str = "election";
     /// The prefix of the service directory.
     pub const SERVICES: &str = "services/";
-}
-
-impl Default for AppConfig {
-    fn default() -> Self {
-        Self {
-            recipe: None,
-            start_delay: Micros::from_millis(1_000),
-            form: Form::Queue,
-            ttl: 10,
-            work_time: None,
-            report_interval: None,
-            serializable_list: false,
-            require_leader: true,
-        }
-    }
 }

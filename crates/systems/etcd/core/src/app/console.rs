@@ -16,7 +16,7 @@ pub use line::ConsoleLine;
 use super::Milestone;
 use super::context::Context;
 use crate::api::WatchResponse;
-use crate::client::{Client, ClientOutput};
+use crate::client::{Client, ClientOutput, OpenWatch};
 use crate::message::Message;
 
 /// The number of commands that the console keeps, which also limits the running commands.
@@ -38,11 +38,7 @@ impl Console {
         self.0.iter_mut().filter(|job| job.is_running())
     }
 
-    pub(super) fn rejection_reason(
-        &self,
-        line: &ConsoleLine,
-        client: &Client,
-    ) -> Option<&'static str> {
+    pub(super) fn rejection(&self, line: &ConsoleLine, client: &Client) -> Option<&'static str> {
         if self.0.iter().filter(|job| job.is_running()).count() == SCROLLBACK {
             return Some("has too many running commands. Wait, or enter interrupt");
         }
@@ -77,17 +73,13 @@ impl Console {
 
     /// Fails an `etcdctl watch` that the member cancels. The client itself would resume the watch.
     pub(super) fn on_message(&mut self, message: &Message, client: &Client, cx: &mut Context<'_>) {
-        if let Message::WatchReply(serial, response @ WatchResponse::Cancelled(_)) = message
-            && let Some(watch) = client
-                .watches()
-                .iter()
-                .find(|it| it.stream.is_some_and(|(_, stream)| stream == *serial))
-        {
-            self.on_output(
-                &ClientOutput::Watched { id: watch.id, response: response.clone() },
-                client,
-                cx,
-            );
+        let Message::WatchReply(serial, response @ WatchResponse::Cancelled(_)) = message else {
+            return;
+        };
+        let is_cancelled = |it: &&OpenWatch| it.stream.is_some_and(|(_, id)| id == *serial);
+        if let Some(watch) = client.watches().iter().find(is_cancelled) {
+            let output = ClientOutput::Watched { id: watch.id, response: response.clone() };
+            self.on_output(&output, client, cx);
         }
     }
 

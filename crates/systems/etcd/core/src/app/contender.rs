@@ -96,7 +96,7 @@ impl Contender {
 
     /// The session lease.
     pub const fn lease(&self) -> Option<LeaseId> {
-        self.session.lease()
+        self.session.lease
     }
 
     /// The contender's key, once its creation is confirmed.
@@ -134,9 +134,9 @@ impl Contender {
                 self.key = cx.app().form.key(&self.request.name, lease);
                 self.enqueue(cx);
             }
-            Some(SessionEvent::Refused(error)) => self.end(EndReason::Refused(error), cx),
+            Some(SessionEvent::Rejected(error)) => self.end(EndReason::Rejected(error), cx),
             Some(SessionEvent::Lost) if self.phase.holds() => {
-                self.end(EndReason::SessionExpired, cx)
+                self.end(EndReason::SessionExpired, cx);
             }
             // As in etcd, a waiter keeps waiting, and detects the loss when its turn comes.
             Some(SessionEvent::Lost) | None => {}
@@ -149,25 +149,21 @@ impl Contender {
     }
 
     fn on_result(&mut self, result: Result<&Response, Failure>, cx: &mut Context<'_>) {
-        match (&self.phase, result, result.err().and_then(Failure::permanent_error)) {
+        match (&self.phase, result, result.err().and_then(Failure::permanent)) {
             (ContenderPhase::Releasing, ..) => self.session.close(cx),
             (ContenderPhase::Holding | ContenderPhase::Writing { .. }, ..) => {
-                self.on_proclaimed(result, cx)
+                self.on_proclaimed(result, cx);
             }
             (_, _, Some(mvcc::Error::LeaseNotFound)) => self.end(EndReason::SessionExpired, cx),
-            (_, _, Some(error)) => self.end(EndReason::Refused(error), cx),
+            (_, _, Some(error)) => self.end(EndReason::Rejected(error), cx),
             (ContenderPhase::Enqueuing, Ok(Response::Txn(txn)), _) => self.on_enqueued(txn, cx),
-            (ContenderPhase::FindingPredecessor, Ok(Response::Range(predecessor)), _) => {
-                self.on_predecessor(predecessor, cx)
+            (ContenderPhase::FindingPredecessor, Ok(Response::Range(range)), _) => {
+                self.on_predecessor(range, cx);
             }
-            (ContenderPhase::Checking, Ok(Response::Range(own_key)), _) => {
-                match own_key.kvs.first() {
-                    Some(kv) if Some(kv.create_revision) == self.revision => {
-                        self.acquire_if_alive(cx)
-                    }
-                    Some(_) | None => self.end(EndReason::KeyLost, cx),
-                }
-            }
+            (ContenderPhase::Checking, Ok(Response::Range(range)), _) => match range.kvs.first() {
+                Some(kv) if Some(kv.create_revision) == self.revision => self.acquire_if_alive(cx),
+                Some(_) | None => self.end(EndReason::KeyLost, cx),
+            },
             _ => self.retry(cx),
         }
     }
@@ -214,14 +210,13 @@ impl Contender {
     }
 
     /// Finds the immediate predecessor. Watching only that key wakes one waiter per deletion.
-    fn find_predecessor(&mut self, own_key: Revision, cx: &mut Context<'_>) {
-        let mut predecessor =
-            Range::last_created(Form::Queue.keys(&self.request.name), own_key - 1);
+    fn find_predecessor(&mut self, revision: Revision, cx: &mut Context<'_>) {
+        let mut range = Range::last_created(Form::Queue.keys(&self.request.name), revision - 1);
         if cx.has_bug(Bug::Herd) {
-            predecessor.sort_order = Some(mvcc::SortOrder::Ascend);
+            range.sort_order = Some(mvcc::SortOrder::Ascend);
         }
         self.phase = ContenderPhase::FindingPredecessor;
-        self.call = Some(cx.call(Request::Range(predecessor)));
+        self.call = Some(cx.call(Request::Range(range)));
     }
 
     fn on_predecessor(&mut self, predecessor: &RangeResponse, cx: &mut Context<'_>) {
@@ -264,7 +259,7 @@ impl Contender {
     }
 
     fn acquire_if_alive(&mut self, cx: &mut Context<'_>) {
-        match self.session.is_lost() {
+        match self.session.is_lost {
             true => self.end(EndReason::SessionExpired, cx),
             false => self.acquire(cx),
         }

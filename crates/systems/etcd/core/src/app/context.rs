@@ -24,7 +24,7 @@ pub(super) struct Context<'a> {
     pub(super) id: NodeId,
     pub(super) now: Micros,
     pub(super) out: &'a mut dyn Effects<Node>,
-    last_call_id: u64,
+    pub(super) last_call_id: u64,
     signals: VecDeque<Signal>,
 }
 
@@ -52,10 +52,6 @@ impl<'a> Context<'a> {
         format!("c{}", self.config.client_index(self.id) + 1).into()
     }
 
-    pub(super) const fn last_call_id(&self) -> u64 {
-        self.last_call_id
-    }
-
     pub(super) fn next_signal(&mut self) -> Option<Signal> {
         self.signals.pop_front()
     }
@@ -68,9 +64,9 @@ impl<'a> Context<'a> {
         self.signal(Signal::Command(command));
     }
 
-    pub(super) fn emit(&mut self, emit: Milestone) {
-        self.out.output(Output::Contender(emit.clone()));
-        self.signal(Signal::Contender(emit));
+    pub(super) fn emit(&mut self, event: Milestone) {
+        self.out.output(Output::Contender(event.clone()));
+        self.signal(Signal::Contender(event));
     }
 
     pub(super) fn note(&mut self, note: AppNote) {
@@ -137,7 +133,7 @@ impl ClientOutput {
 
 impl Failure {
     /// The error, if it is permanent, so that retrying cannot help.
-    pub(super) const fn permanent_error(self) -> Option<mvcc::Error> {
+    pub(super) const fn permanent(self) -> Option<mvcc::Error> {
         use mvcc::Error::{EmptyKey, LeaseNotFound, LeaseTtlTooLarge};
         match self {
             Self::Etcd(error @ (EmptyKey | LeaseNotFound | LeaseTtlTooLarge)) => Some(error),

@@ -24,7 +24,7 @@ pub enum EndReason {
     /// The holder could not write its health report, and stepped down.
     ReportFailed,
     /// etcd rejected the lease grant or the key with this error.
-    Refused(mvcc::Error),
+    Rejected(mvcc::Error),
 }
 
 /// An event in the life cycle of a contender.
@@ -54,7 +54,7 @@ impl Canonical for Milestone {
             Self::Ended(EndReason::Fenced) => digest.word(5),
             Self::Ended(EndReason::WriteTimedOut) => digest.word(6),
             Self::Ended(EndReason::ReportFailed) => digest.word(7),
-            Self::Ended(EndReason::Refused(error)) => digest.variant(8, error),
+            Self::Ended(EndReason::Rejected(error)) => digest.variant(8, error),
         }
     }
 }
@@ -69,8 +69,7 @@ pub enum AppNote {
     SessionOpened { lease: LeaseId, ttl: u64 },
     /// The contender created its key at this revision, and has a predecessor.
     Enqueued { key: Bytes, revision: Revision },
-    /// The contender watches for the deletion of this key from `start`; 0 means the current
-    /// revision.
+    /// The contender watches for this key's deletion from `start`; 0 means the current revision.
     Waiting { key: Bytes, start: Revision },
     /// The awaited key was deleted at this revision.
     Woken { key: Bytes, revision: Revision },

@@ -24,7 +24,7 @@ impl Registration {
 
     /// The lease of the key, while the client believes that it is registered.
     pub fn lease(&self) -> Option<LeaseId> {
-        self.session.lease().filter(|_| self.put.is_none())
+        self.session.lease.filter(|_| self.put.is_none())
     }
 
     pub(super) fn start(key: Bytes, value: Bytes, cx: &mut Context<'_>) -> Self {
@@ -40,15 +40,15 @@ impl Registration {
         match self.session.on_output(output, cx) {
             Some(SessionEvent::Opened(lease)) => self.write(lease, cx),
             Some(SessionEvent::Lost) => self.reregister(cx),
-            Some(SessionEvent::Refused(_)) | None => {}
+            Some(SessionEvent::Rejected(_)) | None => {}
         }
-        let (Some(result), Some(lease)) = (output.take_result(&mut self.put), self.session.lease())
+        let (Some(result), Some(lease)) = (output.take_result(&mut self.put), self.session.lease)
         else {
             return;
         };
         match result {
             Ok(_) => cx.note(AppNote::Registered { key: self.key.clone(), lease }),
-            Err(failure) if failure.permanent_error().is_some() => self.reregister(cx),
+            Err(failure) if failure.permanent().is_some() => self.reregister(cx),
             Err(_) => self.write(lease, cx),
         }
     }

@@ -11,28 +11,20 @@ use crate::client::{CallId, ClientCommand, ClientOutput};
 pub(super) struct Session {
     ttl: u64,
     grant: Option<CallId>,
-    lease: Option<LeaseId>,
-    is_lost: bool,
+    pub(super) lease: Option<LeaseId>,
+    /// Whether the client has stopped renewing the lease because it has, or may have, expired.
+    pub(super) is_lost: bool,
 }
 
 pub(super) enum SessionEvent {
     Opened(LeaseId),
-    Refused(mvcc::Error),
+    Rejected(mvcc::Error),
     Lost,
 }
 
 impl Session {
     pub(super) fn open(ttl: u64, cx: &mut Context<'_>) -> Self {
         Self { ttl, grant: Some(cx.call(Request::grant(ttl))), lease: None, is_lost: false }
-    }
-
-    pub(super) const fn lease(&self) -> Option<LeaseId> {
-        self.lease
-    }
-
-    /// Whether the client has stopped renewing the lease because it has, or may have, expired.
-    pub(super) const fn is_lost(&self) -> bool {
-        self.is_lost
     }
 
     pub(super) fn on_output(
@@ -51,8 +43,8 @@ impl Session {
                 cx.command(ClientCommand::KeepAlive { lease, ttl });
                 Some(SessionEvent::Opened(lease))
             }
-            Err(failure) if failure.permanent_error().is_some() => {
-                failure.permanent_error().map(SessionEvent::Refused)
+            Err(failure) if failure.permanent().is_some() => {
+                failure.permanent().map(SessionEvent::Rejected)
             }
             // A lease whose grant was not confirmed has no keys, and expires by itself.
             Ok(_) | Err(_) => {

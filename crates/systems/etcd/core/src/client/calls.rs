@@ -44,7 +44,7 @@ const fn is_rejection(error: Error) -> bool {
 impl Client {
     /// The pending calls, oldest first, each with the member of its current attempt.
     pub fn calls(&self) -> impl Iterator<Item = (&Call, Option<NodeId>)> {
-        self.calls.iter().map(|pending| (&pending.call, pending.member))
+        self.calls.iter().map(|entry| (&entry.call, entry.member))
     }
 
     pub(super) fn call(
@@ -57,7 +57,7 @@ impl Client {
     ) {
         let call = Call { id, serial: self.next_serial(), request: Rc::new(request) };
         out.output(ClientOutput::Invoked(call.clone()));
-        let mut pending = PendingCall {
+        let mut entry = PendingCall {
             call,
             is_pinned: to.is_some(),
             is_retry: false,
@@ -66,22 +66,21 @@ impl Client {
             retry_at: None,
         };
         if let Some(member) = to {
-            pending.send(member, out);
+            entry.send(member, out);
         }
-        self.calls.push(pending);
+        self.calls.push(entry);
     }
 
     pub(super) fn has_unsent_call(&self) -> bool {
-        self.calls.iter().any(|pending| pending.member.is_none())
+        self.calls.iter().any(|entry| entry.member.is_none())
     }
 
     pub(super) fn send_calls(&mut self, now: Micros, to: NodeId, out: &mut impl Effects<Self>) {
         // Retry early enough for every lease to survive one lost attempt.
         let limit = self.renewal_intervals().fold(self.config.failover_after, Micros::min);
-        for pending in self.calls.iter_mut().filter(|pending| pending.member.is_none()) {
-            pending.retry_at =
-                pending.call.request.is_idempotent().then_some(Micros(now.0 + limit.0));
-            pending.send(to, out);
+        for entry in self.calls.iter_mut().filter(|entry| entry.member.is_none()) {
+            entry.retry_at = entry.call.request.is_idempotent().then_some(Micros(now.0 + limit.0));
+            entry.send(to, out);
         }
     }
 
@@ -94,7 +93,7 @@ impl Client {
         out: &mut impl Effects<Self>,
     ) {
         let is_awaited =
-            |pending: &PendingCall| pending.call.serial == serial && pending.member == Some(from);
+            |entry: &PendingCall| entry.call.serial == serial && entry.member == Some(from);
         let Some(index) = self.calls.iter().position(is_awaited) else { return };
         match result.map_err(Failure::Etcd) {
             Err(failure @ Failure::Etcd(error))
@@ -118,24 +117,23 @@ impl Client {
         peer: NodeId,
         out: &mut impl Effects<Self>,
     ) {
-        while let Some(index) = self.calls.iter().position(|pending| pending.member == Some(peer)) {
+        while let Some(index) = self.calls.iter().position(|entry| entry.member == Some(peer)) {
             self.fail_attempt(now, index, Failure::Unavailable, out);
         }
     }
 
     pub(super) fn set_call_timer(&mut self, now: Micros, out: &mut impl Effects<Self>) {
-        let deadlines =
-            self.calls.iter().flat_map(|pending| [Some(pending.deadline), pending.retry_at]);
+        let deadlines = self.calls.iter().flat_map(|entry| [Some(entry.deadline), entry.retry_at]);
         self.timeout.set(ClientTimer::Call, now, deadlines.flatten(), out);
     }
 
     pub(super) fn time_out_calls(&mut self, now: Micros, out: &mut impl Effects<Self>) {
         let due = self.timeout.fire(now);
-        while let Some(index) = self.calls.iter().position(|pending| pending.deadline <= due) {
+        while let Some(index) = self.calls.iter().position(|entry| entry.deadline <= due) {
             self.fail_over_call(index, Failure::DeadlineExceeded, out);
             self.complete(now, index, Err(Failure::DeadlineExceeded), out);
         }
-        let is_late = |pending: &PendingCall| pending.retry_at.is_some_and(|at| at <= due);
+        let is_late = |entry: &PendingCall| entry.retry_at.is_some_and(|at| at <= due);
         while let Some(index) = self.calls.iter().position(is_late) {
             self.fail_attempt(now, index, Failure::DeadlineExceeded, out);
         }
@@ -157,9 +155,9 @@ impl Client {
         if reason != Failure::Etcd(Error::LeaderChanged) {
             self.fail_over_call(index, reason, out);
         }
-        let pending = &mut self.calls[index];
-        if pending.may_retry(reason) {
-            (pending.member, pending.retry_at, pending.is_retry) = (None, None, true);
+        let entry = &mut self.calls[index];
+        if entry.may_retry(reason) {
+            (entry.member, entry.retry_at, entry.is_retry) = (None, None, true);
         } else {
             self.complete(now, index, Err(reason), out);
         }
@@ -178,7 +176,7 @@ impl Client {
         out.output(ClientOutput::Completed { call, result });
         if id == CallId::WORKLOAD {
             self.workload.record(&request, reply.as_deref());
-            self.think(out);
+            self.start_think_timer(out);
         } else if let (CallId::KEEP_ALIVE, Request::LeaseKeepAlive(lease)) = (id, &*request) {
             self.on_renewal(now, *lease, reply.as_deref(), out);
         }

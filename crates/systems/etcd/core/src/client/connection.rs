@@ -15,13 +15,13 @@ const DOUBLINGS_MAX: u8 = 5;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Connection {
     endpoint: NodeId,
-    state: ConnectionState,
+    state: State,
     /// The failovers since the last success, up to [`DOUBLINGS_MAX`].
     failures: u8,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum ConnectionState {
+enum State {
     Idle,
     Connecting,
     Ready,
@@ -30,7 +30,7 @@ enum ConnectionState {
 
 impl Connection {
     pub(super) const fn new(endpoint: NodeId) -> Self {
-        Self { endpoint, state: ConnectionState::Idle, failures: 0 }
+        Self { endpoint, state: State::Idle, failures: 0 }
     }
 
     pub(super) const fn reset_backoff(&mut self) {
@@ -46,37 +46,35 @@ impl Client {
 
     /// Whether that member has accepted the connection.
     pub fn is_connected(&self) -> bool {
-        self.connection.state == ConnectionState::Ready
+        self.connection.state == State::Ready
     }
 
     /// The endpoint, if it is connected. Dials if the connection is idle.
     pub(super) fn ready_endpoint(&mut self, out: &mut impl Effects<Self>) -> Option<NodeId> {
-        if self.connection.state == ConnectionState::Idle {
+        if self.connection.state == State::Idle {
             self.dial(out);
         }
         self.is_connected().then_some(self.endpoint())
     }
 
     pub(super) fn dial(&mut self, out: &mut impl Effects<Self>) {
-        self.connection.state = ConnectionState::Connecting;
+        self.connection.state = State::Connecting;
         out.send_at_once(self.endpoint(), Message::Connect);
         out.set_timer(ClientTimer::Connect, Span::exactly(self.config.failover_after));
     }
 
     pub(super) fn on_connected(&mut self, member: NodeId, out: &mut impl Effects<Self>) {
-        if member == self.endpoint() && self.connection.state == ConnectionState::Connecting {
-            self.connection.state = ConnectionState::Ready;
+        if member == self.endpoint() && self.connection.state == State::Connecting {
+            self.connection.state = State::Ready;
             out.cancel_timer(ClientTimer::Connect);
         }
     }
 
     pub(super) fn on_connect_timer(&mut self, out: &mut impl Effects<Self>) {
         match self.connection.state {
-            ConnectionState::Connecting => {
-                self.fail_over(self.endpoint(), Failure::DeadlineExceeded, out)
-            }
-            ConnectionState::Backoff => self.connection.state = ConnectionState::Idle,
-            ConnectionState::Idle | ConnectionState::Ready => {}
+            State::Connecting => self.fail_over(self.endpoint(), Failure::DeadlineExceeded, out),
+            State::Backoff => self.connection.state = State::Idle,
+            State::Idle | State::Ready => {}
         }
     }
 
@@ -88,7 +86,7 @@ impl Client {
         out: &mut impl Effects<Self>,
     ) {
         let Connection { endpoint, state, failures } = self.connection;
-        if from != endpoint || matches!(state, ConnectionState::Idle | ConnectionState::Backoff) {
+        if from != endpoint || matches!(state, State::Idle | State::Backoff) {
             return;
         }
         let endpoints = &self.config.endpoints;
@@ -98,6 +96,6 @@ impl Client {
         let backoff = Micros((self.config.failover_after.0 / 64) << failures);
         out.set_timer(ClientTimer::Connect, Span::exactly(backoff));
         let failures = DOUBLINGS_MAX.min(failures + 1);
-        self.connection = Connection { endpoint: to, state: ConnectionState::Backoff, failures };
+        self.connection = Connection { endpoint: to, state: State::Backoff, failures };
     }
 }

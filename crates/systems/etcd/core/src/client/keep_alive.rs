@@ -74,7 +74,7 @@ impl Client {
                 out.output(ClientOutput::LeaseLost(id));
             }
             Some(_) if self.config.has_bug(Bug::KeepAliveOnce) => {
-                self.leases[index].deadline = None
+                self.leases[index].deadline = None;
             }
             Some(Response::LeaseKeepAlive(ttl)) => self.keep_alive(now, id, *ttl),
             Some(_) | None => self.leases[index].renew_at = Some(now),

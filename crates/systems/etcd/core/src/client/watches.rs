@@ -90,7 +90,10 @@ impl Client {
         let Some(index) = self.watches.iter().position(is_current) else { return };
         let open = &mut self.watches[index];
         let id = open.id;
-        out.note(ClientNote::Watched { keys: open.watch.keys.clone(), response: response.clone() });
+        out.note(ClientNote::WatchReply {
+            keys: open.watch.keys.clone(),
+            response: response.clone(),
+        });
         match &response {
             WatchResponse::Created(revision) => {
                 self.connection.reset_backoff();

@@ -73,12 +73,12 @@ impl WorkloadState {
     }
 
     /// One of the eight additional requests of [`Mix::Mixed`].
-    fn mixed_request(&self, kind: u64, put: Put, past_revision: Revision) -> Request {
+    fn mixed_request(&self, kind: u64, put: Put, recent: Revision) -> Request {
         let all = Range::new(KeyRange::prefix("app/"));
         Request::Store(match (kind, self.lease) {
-            (0, _) => mvcc::Request::Range(Range { revision: past_revision, ..all }),
+            (0, _) => mvcc::Request::Range(Range { revision: recent, ..all }),
             (1, _) => mvcc::Request::Range(Range { serializable: true, ..all }),
-            (2, _) => mvcc::Request::Compact(past_revision),
+            (2, _) => mvcc::Request::Compact(recent),
             (3, _) => mvcc::Request::DeleteRange(DeleteRange::new(KeyRange::prefix("app/ttl/"))),
             (4 | 5, Some(lease)) => mvcc::Request::Put(put.with_lease(lease)),
             (6, Some(lease)) => return Request::LeaseKeepAlive(lease),
@@ -88,7 +88,7 @@ impl WorkloadState {
 }
 
 impl Client {
-    pub(super) fn think(&self, out: &mut impl Effects<Self>) {
+    pub(super) fn start_think_timer(&self, out: &mut impl Effects<Self>) {
         if let Some(Workload { think: Micros(mean), .. }) = self.config.workload {
             let think = Span { min: Micros(mean / 2), max: Micros(mean + mean / 2) };
             out.set_timer(ClientTimer::Think, think);
@@ -108,25 +108,23 @@ impl Client {
             Mix::KeyValue => 6,
             Mix::Mixed => 15,
         });
-        let (key_index, past_revision) =
-            (below(6), self.workload.revision.saturating_sub(below(4)));
+        let (key_index, recent) = (below(6), self.workload.revision.saturating_sub(below(4)));
         // Values are unique within one incarnation of a client.
         let value = Bytes::from(format!("{}.{}", self.id.0, self.serial.number + 1));
         let put = |keys: &[&str]| {
             let key = (0..).zip(keys).find(|(nth, _)| *nth == key_index % keys.len() as u64);
-            Put::new(*key.expect("there are some").1, value.clone())
+            Put::new(*key.expect("the index is in range").1, value.clone())
         };
         let request = match kind {
             0..6 => self.workload.single_key_request(kind, put(&KEYS)).into(),
-            6..14 => self.workload.mixed_request(kind - 6, put(&LEASED_KEYS), past_revision),
+            6..14 => self.workload.mixed_request(kind - 6, put(&LEASED_KEYS), recent),
             _ => {
                 let (prev_kv, require_leader, progress_notify) =
                     (below(2) == 0, below(2) == 0, below(2) == 0);
                 let keys = KeyRange::prefix(if key_index < 4 { "app/" } else { "app/ttl/" });
-                let watch =
-                    Watch { keys, start: past_revision, prev_kv, require_leader, progress_notify };
+                let watch = Watch { keys, start: recent, prev_kv, require_leader, progress_notify };
                 self.watch(CallId::WORKLOAD, watch, None, out);
-                return self.think(out);
+                return self.start_think_timer(out);
             }
         };
         self.call(now, CallId::WORKLOAD, request, None, out);

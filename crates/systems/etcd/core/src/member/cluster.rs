@@ -36,15 +36,13 @@ impl Member {
             Request::LeaseTimeToLive(lease) => {
                 ServeResult::Done(Ok(Response::LeaseTimeToLive(self.time_to_live(now, lease))))
             }
-            Request::MemberAdd(node) => self.change_membership(Change::Add(node), out),
-            Request::MemberAddLearner(node) => {
-                self.change_membership(Change::AddLearner(node), out)
-            }
-            Request::MemberPromote(node) => self.change_membership(Change::Promote(node), out),
-            Request::MemberRemove(node) => self.change_membership(Change::Remove(node), out),
+            Request::MemberAdd(node) => self.reconfigure(Change::Add(node), out),
+            Request::MemberAddLearner(node) => self.reconfigure(Change::AddLearner(node), out),
+            Request::MemberPromote(node) => self.reconfigure(Change::Promote(node), out),
+            Request::MemberRemove(node) => self.reconfigure(Change::Remove(node), out),
             Request::MoveLeader(target) => self.move_leader(target, out),
             Request::Store(_) | Request::LeaseLeases | Request::MemberList | Request::Status => {
-                unreachable!("any member serves these")
+                unreachable!("these requests are not leader-only")
             }
         }
     }
@@ -60,19 +58,15 @@ impl Member {
         }
     }
 
-    fn change_membership(
-        &mut self,
-        change_membership: Change,
-        out: &mut impl Effects<Self>,
-    ) -> ServeResult {
+    fn reconfigure(&mut self, change: Change, out: &mut impl Effects<Self>) -> ServeResult {
         let (latest, _) = self.raft().membership().latest();
         if self.applied() < latest || !self.can_append() {
             return ServeResult::Pending(RequestState::Queued);
         }
-        if let Some(error) = self.check_add(change_membership) {
+        if let Some(error) = self.check_add(change) {
             return ServeResult::Done(Err(error));
         }
-        let error = match self.driver.call(out, |raft, out| raft.change(change_membership, out)) {
+        let error = match self.driver.call(out, |raft, out| raft.change(change, out)) {
             Ok(at) => return ServeResult::Pending(RequestState::Changing(at)),
             Err(ChangeRefusal::LearnerBehind) => Error::LearnerNotReady,
             Err(ChangeRefusal::Bad(BadChange::NoMember)) => Error::MemberNotFound,

@@ -17,23 +17,22 @@ pub(super) struct Peers {
     started: Micros,
     last_contact: SortedMap<NodeId, Micros>,
     /// When each peer was last seen disconnected. Every failed send to the peer updates this.
-    last_disconnect: SortedMap<NodeId, Micros>,
-    /// Since when this member has been leader or leaderless, and so expects messages from all
-    /// peers.
-    monitoring_since: Option<Micros>,
+    disconnected: SortedMap<NodeId, Micros>,
+    /// Since when this member has been leader or leaderless, so that every peer should contact it.
+    monitor_since: Option<Micros>,
 }
 
 impl Peers {
     pub(super) fn start(&mut self, now: Micros) {
-        (self.started, self.monitoring_since) = (now, Some(now));
+        (self.started, self.monitor_since) = (now, Some(now));
     }
 
     pub(super) fn set_leader(&mut self, leader: Option<NodeId>, now: Micros) {
-        self.monitoring_since = leader.is_none().then(|| self.monitoring_since.unwrap_or(now));
+        self.monitor_since = leader.is_none().then(|| self.monitor_since.unwrap_or(now));
     }
 
     pub(super) fn disconnect(&mut self, peer: NodeId, now: Micros) {
-        self.last_disconnect.insert(peer, now);
+        self.disconnected.insert(peer, now);
     }
 }
 
@@ -53,30 +52,26 @@ impl Member {
         }
     }
 
-    /// The limit includes the election timeout, because slow Raft timers can exceed the health
-    /// interval.
+    /// The limit is at least the election timeout, as slow Raft timers lengthen the normal gaps.
     fn has_timed_out(&self, peer: NodeId, now: Micros) -> bool {
         let limit = self.config.health_interval.max(self.config.raft.election.max);
         let last_contact = self.peers.last_contact.get(peer).copied().unwrap_or_default();
-        self.peers
-            .monitoring_since
-            .is_some_and(|since| since.max(last_contact).0 + limit.0 <= now.0)
+        self.peers.monitor_since.is_some_and(|since| since.max(last_contact).0 + limit.0 <= now.0)
     }
 
     fn is_connected(&self, peer: NodeId, now: Micros) -> bool {
-        let Peers { last_contact, last_disconnect, .. } = &self.peers;
+        let Peers { last_contact, disconnected, .. } = &self.peers;
         last_contact.contains(peer)
-            && last_disconnect.get(peer) <= last_contact.get(peer)
+            && disconnected.get(peer) <= last_contact.get(peer)
             && !self.has_timed_out(peer, now)
     }
 
     fn is_stable(&self, peer: NodeId, now: Micros) -> bool {
-        let since = self.peers.last_disconnect.get(peer).unwrap_or(&self.peers.started);
+        let since = self.peers.disconnected.get(peer).unwrap_or(&self.peers.started);
         since.0 + self.config.health_interval.0 <= now.0 && !self.has_timed_out(peer, now)
     }
 
-    /// Adding needs all voters healthy. Removing a connected voter needs a healthy quorum of the
-    /// rest.
+    /// Adding needs all voters healthy; removing a connected voter, a healthy quorum of the rest.
     pub(super) fn check_health(&self, request: &Request, now: Micros) -> Option<Error> {
         let voters = self.raft().configuration().voters();
         let is_healthy = |node: &NodeId| *node == self.id() || self.is_stable(*node, now);

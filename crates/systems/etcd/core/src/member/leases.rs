@@ -3,12 +3,12 @@
 //! Renewals are not replicated, so a new leader restarts every lease at its full TTL or its last
 //! checkpoint, plus an election timeout. An expired lease is revoked through the log.
 
-use mvcc::{Error, LeaseId, Request};
+use mvcc::{Error, LeaseId, Request, TimeToLive};
 use protocol::{Effects, Micros, SortedMap};
 
 use super::requests::{RequestState, ServeResult};
 use super::{Member, MemberNote, MemberTimer};
-use crate::api::{Response, TimeToLive};
+use crate::api::Response;
 use crate::config::Bug;
 use crate::deadline_timer::{DeadlineTimer, seconds_after};
 
@@ -47,8 +47,7 @@ impl Member {
         self.lessor.is_primary
     }
 
-    /// When a lease expires by this member's monotonic clock; `None` if it is not tracking the
-    /// lease.
+    /// When a lease expires by this member's monotonic clock, if it is tracking the lease.
     pub fn lease_deadline(&self, lease: LeaseId) -> Option<Micros> {
         self.lessor.timers.get(lease).map(|timer| timer.deadline)
     }

@@ -19,8 +19,7 @@ pub enum MemberNote {
     Proposed { op: Op, index: Index },
     /// A follower forwarded a proposal to the leader.
     ForwardedProposal { op: Op, leader: NodeId },
-    /// A forwarded proposal was dropped, because there is no leader or leadership is being
-    /// transferred.
+    /// A forwarded proposal was dropped: there is no leader, or leadership is being transferred.
     Dropped(Op),
     /// A follower forwarded a lease or membership request to the leader.
     ForwardedRequest { client: NodeId, request: Rc<Request>, leader: NodeId },

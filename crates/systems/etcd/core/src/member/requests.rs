@@ -1,5 +1,4 @@
-//! The life cycle of a request: accepted, queued, proposed or forwarded, then answered or timed
-//! out.
+//! The life cycle of a request: queued, proposed or forwarded, then answered or timed out.
 
 use std::rc::Rc;
 
@@ -13,7 +12,7 @@ use crate::config::Bug;
 use crate::message::{Caller, Message, Origin, Proposal};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(super) struct PendingRequest {
+pub(super) struct Pending {
     pub(super) caller: Caller,
     /// The follower that forwarded it.
     via: Option<NodeId>,
@@ -89,7 +88,7 @@ impl Member {
         self.take_pending(caller);
         let deadline = Micros(now.monotonic.0 + self.config.request_timeout().0);
         let (state, term) = (RequestState::Queued, self.raft().term());
-        self.pending.push(PendingRequest { caller, via, request, state, term, deadline });
+        self.pending.push(Pending { caller, via, request, state, term, deadline });
         if let Some(error) = rejection {
             self.finish(caller, Err(error), out);
         }
@@ -160,13 +159,8 @@ impl Member {
         }))
     }
 
-    fn serve(
-        &mut self,
-        now: Now,
-        pending: &PendingRequest,
-        out: &mut impl Effects<Self>,
-    ) -> ServeResult {
-        let PendingRequest { caller, via, ref request, .. } = *pending;
+    fn serve(&mut self, now: Now, pending: &Pending, out: &mut impl Effects<Self>) -> ServeResult {
+        let Pending { caller, via, ref request, .. } = *pending;
         if self.is_joining() {
             return ServeResult::Pending(RequestState::Joining);
         }
@@ -262,14 +256,13 @@ impl Member {
 
     /// Drops the requests that arrived over a connection that has closed.
     pub(super) fn drop_requests_from(&mut self, peer: NodeId) {
-        let is_from_peer =
-            |pending: &&PendingRequest| pending.via.unwrap_or(pending.caller.client) == peer;
-        while let Some(caller) = self.pending.iter().find(is_from_peer).map(|it| it.caller) {
+        let from_peer = |pending: &&Pending| pending.via.unwrap_or(pending.caller.client) == peer;
+        while let Some(caller) = self.pending.iter().find(from_peer).map(|it| it.caller) {
             self.take_pending(caller);
         }
     }
 
-    fn take_pending(&mut self, caller: Caller) -> Option<PendingRequest> {
+    fn take_pending(&mut self, caller: Caller) -> Option<Pending> {
         let index = self.pending.iter().position(|pending| pending.caller == caller)?;
         self.driver.cancel_read(read_id(caller));
         Some(self.pending.remove(index))
@@ -283,7 +276,7 @@ impl Member {
         result: Result<Response, Error>,
         out: &mut impl Effects<Self>,
     ) {
-        let Some(PendingRequest { via, request, .. }) = self.take_pending(caller) else { return };
+        let Some(Pending { via, request, .. }) = self.take_pending(caller) else { return };
         if let Some(follower) = via {
             return out.send_at_once(follower, Message::ForwardReply(caller, result.map(Rc::new)));
         }

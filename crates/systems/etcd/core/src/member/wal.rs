@@ -18,7 +18,7 @@ const BACKLOG_MAX: usize = 64;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Wal {
     synced: WriteId,
-    /// The oldest unsynced write, and when it started.
+    /// The write whose fsync is awaited, and when it was issued.
     in_flight: Option<(WriteId, Micros)>,
     /// The queued messages; `Some` while Raft is blocked.
     backlog: Option<Vec<(NodeId, Message)>>,
@@ -46,7 +46,7 @@ impl Wal {
         }
     }
 
-    pub(super) fn synced(&mut self, write: WriteId) {
+    pub(super) fn on_synced(&mut self, write: WriteId) {
         self.synced = write;
         self.in_flight.take_if(|(awaited, _)| *awaited <= write);
     }
@@ -68,8 +68,8 @@ impl Member {
         }
     }
 
-    pub(super) fn synced(&mut self, now: Now, write: WriteId, out: &mut impl Effects<Self>) {
-        self.wal.synced(write);
+    pub(super) fn on_synced(&mut self, now: Now, write: WriteId, out: &mut impl Effects<Self>) {
+        self.wal.on_synced(write);
         let backlog = if self.wal.in_flight.is_none() { self.wal.backlog.take() } else { None };
         if backlog.is_some() {
             out.note(MemberNote::Unblocked);

@@ -71,10 +71,8 @@ impl Member {
         }
         let (client, keys) = (caller.client, watcher.watch.keys.clone());
         out.note(MemberNote::WatchOpened { client, keys, start: next });
-        out.send_at_once(
-            client,
-            Message::WatchReply(caller.serial, WatchResponse::Created(revision)),
-        );
+        let created = WatchResponse::Created(revision);
+        out.send_at_once(client, Message::WatchReply(caller.serial, created));
         if watcher.watch.progress_notify && !self.has_watch(|watch| watch.progress_notify) {
             out.set_timer(MemberTimer::Progress, Span::exactly(self.config.progress_interval));
         }

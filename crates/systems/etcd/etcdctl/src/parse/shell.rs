@@ -17,7 +17,7 @@ pub fn quote(arg: &str) -> Cow<'_, str> {
         arg.into()
     } else {
         let quoter = shlex::Quoter::new().allow_nul(true);
-        quoter.quote(arg).expect("only NUL is ever refused")
+        quoter.quote(arg).expect("quoting fails only for NUL, which is allowed")
     }
 }
 
@@ -48,7 +48,7 @@ pub(super) fn split(text: &str) -> Result<(Vec<String>, Option<String>), ParseEr
         return Ok((argv, Some(txn::from_one_line(&text[index..])?)));
     }
     let argv = split_args(line)?;
-    if input.is_empty() && is_txn(&argv) && !argv.iter().any(|w| w == "--help" || w == "-h") {
+    if input.is_empty() && is_txn(&argv) && !argv.iter().any(|it| it == "--help" || it == "-h") {
         return unsupported(
             r#"Enter a transaction as in txn if mod("a") = "0" then put a 1 else get a"#,
         );
@@ -81,14 +81,10 @@ fn split_args(line: &str) -> Result<Vec<String>, ParseError> {
     if let Some((_, operator)) = unquoted(line).find(|(_, c)| "|&;<>$`".contains(*c)) {
         return unsupported(format!("The shell's {operator} is not simulated. Remove or quote it"));
     }
-    let mut argv = tokenize(line)?;
+    let Some(mut argv) = shlex::split(line) else { return unsupported("A quote is not closed") };
     let variables = argv.iter().take_while(|arg| is_variable(arg)).count();
     if let Some(other) = argv.drain(..variables).find(|arg| arg.to_uppercase() != "ETCDCTL_API=3") {
         return unsupported(format!("{other} is not simulated. Remove it, or use a flag"));
     }
     Ok(argv)
-}
-
-fn tokenize(text: &str) -> Result<Vec<String>, ParseError> {
-    shlex::split(text).map_or_else(|| unsupported("A quote is not closed"), Ok)
 }

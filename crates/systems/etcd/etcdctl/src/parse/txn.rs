@@ -28,18 +28,18 @@ pub(super) fn keywords(text: &str) -> impl Iterator<Item = (usize, usize)> {
 pub(super) fn from_one_line(text: &str) -> Result<String, ParseError> {
     let mut sections = [String::new(), String::new(), String::new()];
     let mut matches = keywords(text).peekable();
-    let mut part = None;
+    let mut section = None;
     while let Some((index, keyword)) = matches.next() {
-        let current = match (KEYWORDS[keyword], part) {
+        let current = match (KEYWORDS[keyword], section) {
             ("and", Some(0)) => 0,
-            ("if" | "then" | "else", _) if part < Some(keyword) => keyword,
+            ("if" | "then" | "else", _) if section < Some(keyword) => keyword,
             (token, _) => {
                 return unsupported(format!(
                     "Unexpected {token}. Enter txn if COMPARE and … then REQUEST; … else REQUEST; …"
                 ));
             }
         };
-        part = Some(current);
+        section = Some(current);
         let end = matches.peek().map_or(text.len(), |(next, _)| *next);
         let items = &text[index + KEYWORDS[keyword].len()..end];
         let ends = shell::unquoted(items).filter(|(_, c)| *c == ';').map(|(index, _)| index);
@@ -62,13 +62,13 @@ pub(super) fn from_one_line(text: &str) -> Result<String, ParseError> {
 pub(super) fn from_pasted<'a>(lines: impl Iterator<Item = &'a str>) -> String {
     let mut input: Vec<&str> = Vec::new();
     for line in lines.map(str::trim) {
-        let Some(part) = prompt_section(line) else {
+        let Some(section) = prompt_section(line) else {
             input.push(line);
             continue;
         };
         // A prompt determines the section, regardless of the empty lines before it.
         while input.pop_if(|line| line.is_empty()).is_some() {}
-        match part.checked_sub(input.iter().filter(|line| line.is_empty()).count()) {
+        match section.checked_sub(input.iter().filter(|line| line.is_empty()).count()) {
             Some(missing) => input.extend(std::iter::repeat_n("", missing)),
             // The prompt is out of order, so leave it for the parser to reject.
             None => input.push(line),
@@ -86,9 +86,9 @@ fn prompt_section(line: &str) -> Option<usize> {
 /// Reads standard input, and appends its one-line form to `line`.
 pub(super) fn read(stdin: &str, line: &mut String) -> Result<Txn, ParseError> {
     let mut lines = stdin.split_inclusive('\n');
-    let compare = part(&mut lines, compare, [" if ", " and "], line)?;
-    let success = part(&mut lines, request, [" then ", "; "], line)?;
-    let failure = part(&mut lines, request, [" else ", "; "], line)?;
+    let compare = section(&mut lines, compare, [" if ", " and "], line)?;
+    let success = section(&mut lines, request, [" then ", "; "], line)?;
+    let failure = section(&mut lines, request, [" else ", "; "], line)?;
     let txn = Txn { compare, success, failure };
     if txn == Txn::default() {
         line.push_str(" then");
@@ -105,8 +105,8 @@ pub(super) fn reject_ignored_input(stdin: &str) -> Result<(), ParseError> {
             "Unexpected “{extra}” after a comparison. Enter an empty line, or then, before a request"
         )));
     }
-    let third_part_end = lines.by_ref().filter(|line| line.is_empty()).nth(1);
-    match third_part_end.and_then(|_| lines.find(|line| !line.is_empty())) {
+    let last_section_end = lines.by_ref().filter(|line| line.is_empty()).nth(1);
+    match last_section_end.and_then(|_| lines.find(|line| !line.is_empty())) {
         Some(extra) => Err(ParseError::Ignored(format!(
             "The transaction ends before “{extra}”: each empty line ends one of its three parts"
         ))),
@@ -124,7 +124,7 @@ fn after_comparison(line: &str) -> Option<&str> {
 }
 
 /// Reads one section, up to an empty line. `parse` also returns each item's one-line form.
-fn part<'a, T>(
+fn section<'a, T>(
     lines: &mut impl Iterator<Item = &'a str>,
     parse: fn(&str) -> Result<(T, String), ParseError>,
     [keyword, separator]: [&str; 2],

@@ -2,11 +2,11 @@
 
 use std::fmt::Display;
 
-use mvcc::{KeyValue, LeaseId, Response};
+use mvcc::{KeyValue, LeaseId, Response, TimeToLive};
 
 use super::simple::event_type;
 use crate::go::{self, quote};
-use crate::{Command, Header, Health, Member, Reply, Status, TimeToLive};
+use crate::{Command, Header, Health, Member, Reply, Status};
 
 /// `None` if the reply cannot be printed as fields.
 pub(super) fn print(command: &Command, header: Header, reply: &Reply) -> Option<Vec<String>> {

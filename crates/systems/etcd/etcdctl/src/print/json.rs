@@ -3,10 +3,10 @@
 use std::fmt::{self, Display};
 
 use data_encoding::BASE64;
-use mvcc::{Event, EventKind, KeyValue, LeaseId, OpResponse, Response, Revision};
+use mvcc::{Event, EventKind, KeyValue, LeaseId, OpResponse, Response, Revision, TimeToLive};
 
 use crate::go::{self, quote};
-use crate::{Header, Health, Member, Reply, Status, TimeToLive};
+use crate::{Header, Health, Member, Reply, Status};
 
 /// The values that are omitted from a protobuf message.
 const ZERO_VALUES: [&str; 4] = ["0", "false", "\"\"", "[]"];

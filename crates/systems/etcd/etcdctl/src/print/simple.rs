@@ -1,10 +1,10 @@
 //! The default output format.
 
 use data_encoding::HEXLOWER;
-use mvcc::{Event, EventKind, KeyValue, LeaseId, Response};
+use mvcc::{Event, EventKind, KeyValue, LeaseId, Response, TimeToLive};
 
 use super::{CommandOutput, table};
-use crate::{Command, Header, Health, Invocation, Member, OutputStyle, Reply, TimeToLive, go};
+use crate::{Command, Header, Health, Invocation, Member, OutputStyle, Reply, go};
 
 pub(super) fn print(invocation: &Invocation, header: Header, reply: &Reply) -> CommandOutput {
     let Invocation { command, style, .. } = invocation;

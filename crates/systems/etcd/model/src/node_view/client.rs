@@ -72,11 +72,8 @@ fn contender_activity(world: &World<Cluster>, contender: &Contender) -> Activity
         }
         ContenderPhase::Releasing => Activity::plain("Releasing", key),
         ContenderPhase::Holding | ContenderPhase::Writing { .. } => {
-            let role = if contender.contest().primitive == Primitive::Lock {
-                "Holding"
-            } else {
-                "Leading"
-            };
+            let is_lock = contender.contest().primitive == Primitive::Lock;
+            let role = if is_lock { "Holding" } else { "Leading" };
             let token = contender.revision().filter(|_| world.etcd().storage.is_some());
             let (tone, detail) = match (has_lost_key(world, contender), token) {
                 (true, None) => (Tone::Bad, "its key is gone".to_owned()),
@@ -145,7 +142,7 @@ fn request_activity(app: &App, received: Option<&ClientNote>) -> Activity {
         (_, Some(ClientNote::Completed { result: Err(failure), .. })) => {
             failed(words::short_call_error(*failure))
         }
-        (_, Some(ClientNote::Watched { response: WatchResponse::Events(events), .. })) => {
+        (_, Some(ClientNote::WatchReply { response: WatchResponse::Events(events), .. })) => {
             Activity::plain(role, words::events(&events[events.len() - 1..]))
         }
         (_, Some(_)) => failed("watch cancelled"),
@@ -189,9 +186,9 @@ fn alert(world: &World<Cluster>, id: NodeId) -> String {
 
 /// A sentence for each lock and election: which clients act as holder, and how many are waiting.
 pub(crate) fn holder_summaries(world: &World<Cluster>) -> Vec<String> {
-    let mut holder_summaries: BTreeMap<&Bytes, Vec<(NodeId, &Contender)>> = BTreeMap::new();
+    let mut by_name: BTreeMap<&Bytes, Vec<(NodeId, &Contender)>> = BTreeMap::new();
     for (id, contender) in world.contenders() {
-        holder_summaries.entry(&contender.contest().name).or_default().push((id, contender));
+        by_name.entry(&contender.contest().name).or_default().push((id, contender));
     }
     let sentence = |all: Vec<(NodeId, &Contender)>| {
         let title =
@@ -211,5 +208,5 @@ pub(crate) fn holder_summaries(world: &World<Cluster>) -> Vec<String> {
             waiters => format!("{summary}; {waiters} wait."),
         }
     };
-    holder_summaries.into_values().map(sentence).collect()
+    by_name.into_values().map(sentence).collect()
 }

@@ -6,7 +6,7 @@ use lab::kit::NoteData;
 
 use crate::words::{self, text};
 
-const fn primitive_name(primitive: Primitive) -> &'static str {
+const fn label(primitive: Primitive) -> &'static str {
     match primitive {
         Primitive::Lock => "lock",
         Primitive::Election => "election",
@@ -16,7 +16,7 @@ const fn primitive_name(primitive: Primitive) -> &'static str {
 pub(super) fn data(note: &AppNote) -> NoteData {
     let (code, fields) = match note {
         AppNote::Contending { primitive, name } => {
-            ("contending", data! { purpose: primitive_name(*primitive), name: text(name) })
+            ("contending", data! { purpose: label(*primitive), name: text(name) })
         }
         AppNote::SessionOpened { lease, ttl } => {
             ("session_opened", data! { lease: lease.to_string(), ttl: *ttl })
@@ -29,20 +29,16 @@ pub(super) fn data(note: &AppNote) -> NoteData {
             ("woken", data! { key: text(key), revision: *revision })
         }
         AppNote::Checking { key } => ("checking", data! { key: text(key) }),
-        AppNote::Acquired { primitive, key, revision } => (
-            "acquired",
-            data! { purpose: primitive_name(*primitive), key: text(key), revision: *revision },
-        ),
+        AppNote::Acquired { primitive, key, revision } => {
+            ("acquired", data! { purpose: label(*primitive), key: text(key), revision: *revision })
+        }
         AppNote::Proclaimed { key, value, is_leased } => {
             ("proclaimed", data! { key: text(key), value: text(value), leased: *is_leased })
         }
         AppNote::Writing { fence } => ("writing", data! { token: *fence }),
         AppNote::Ended { primitive, reason, was_holder } => {
             let reason = words::end_reason(*reason).0;
-            (
-                "ended",
-                data! { purpose: primitive_name(*primitive), ending: reason, holder: *was_holder },
-            )
+            ("ended", data! { purpose: label(*primitive), ending: reason, holder: *was_holder })
         }
         AppNote::LeaderObserved(leader) => {
             ("observed", data! { leader: leader.as_ref().map(|kv| text(&kv.value)) })

@@ -24,10 +24,8 @@ pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
         }
         ClientNote::Completed { call, result: Err(failure) } => {
             let unknown = failure.is_indeterminate() && !call.request.is_idempotent();
-            (
-                "failed",
-                with_call(call, data! { error: words::call_error(*failure), unknown: unknown }),
-            )
+            let error = words::call_error(*failure);
+            ("failed", with_call(call, data! { error: error, unknown: unknown }))
         }
         ClientNote::FailedOver { from, to, reason } => {
             ("failed_over", data! { from: *from, to: *to, why: words::call_error(*reason) })
@@ -36,7 +34,7 @@ pub(super) fn data(config: &Config, note: &ClientNote) -> NoteData {
             "watch_requested",
             data! { keys: words::keys(keys), start: *start, member: *member, resumed: *is_resumed },
         ),
-        ClientNote::Watched { keys, response } => {
+        ClientNote::WatchReply { keys, response } => {
             return watch_note("watch_received", keys, response);
         }
         ClientNote::LeaseLost { lease, is_confirmed } => {

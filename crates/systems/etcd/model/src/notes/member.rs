@@ -28,11 +28,8 @@ pub(super) fn data(config: &Config, note: &MemberNote) -> NoteData {
             ("awaits_leader", data! { client: *client, request: text(request) })
         }
         MemberNote::Applied { index, op, result, is_leader } => {
-            let fields = with_op(
-                op,
-                [data! { index: index.0, leads: *is_leader }, result_fields(op, result)].concat(),
-            );
-            ("applied", fields)
+            let fields = data! { index: index.0, leads: *is_leader };
+            ("applied", with_op(op, [fields, result_fields(op, result)].concat()))
         }
         MemberNote::Replied { client, request, result, revision } => {
             let fields = data! {

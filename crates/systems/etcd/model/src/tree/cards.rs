@@ -136,12 +136,11 @@ impl<'a> CardBuilder<'a> {
             card.words.push_str(" · no leader counts it down");
             return TreeNode { owner: self.owner(id), ..card };
         };
-        let remaining_us =
-            self.world.lease_remaining(lessor, id).map_or(0, |remaining_us| remaining_us.0);
+        let remaining = self.world.lease_remaining(lessor, id).map_or(0, |remaining| remaining.0);
         let gauge = Gauge {
             label: "expires in",
             full_us: (ttl * 1_000_000).min(GAUGE_US_MAX),
-            due_us: self.world.now().0 + remaining_us.min(GAUGE_US_MAX),
+            due_us: self.world.now().0 + remaining.min(GAUGE_US_MAX),
             tone: Tone::Plain,
         };
         TreeNode { gauge: Some(gauge), owner: self.owner(id), ..card }

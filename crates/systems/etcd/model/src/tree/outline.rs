@@ -47,7 +47,7 @@ pub(super) struct Row {
 }
 
 /// The rows in depth-first order.
-pub(super) struct Outline(Vec<Row>);
+pub(super) struct Outline(pub(super) Vec<Row>);
 
 /// The create revision of an item that does not exist, which sorts it last.
 const NOT_CREATED: Revision = Revision::MAX;
@@ -71,8 +71,7 @@ impl RowItems {
 }
 
 impl Outline {
-    /// Lists the keys of `store`, keys that only `others` have, recently deleted keys, and watched
-    /// ranges.
+    /// Lists the keys of `store` and `others`, recently deleted keys, and watched ranges.
     pub(super) fn new<'a>(
         store: &'a Store,
         others: impl Iterator<Item = &'a Store>,
@@ -112,14 +111,13 @@ impl Outline {
     }
 
     fn nested(items: &BTreeMap<RowItem, Revision>) -> Self {
-        let mut children_by_parent: BTreeMap<Option<RowItem>, Vec<(Revision, &RowItem)>> =
-            BTreeMap::new();
+        let mut by_parent: BTreeMap<Option<RowItem>, Vec<(Revision, &RowItem)>> = BTreeMap::new();
         for (item, created) in items {
             let parent = item.prefixes().find(|prefix| items.contains_key(prefix));
-            children_by_parent.entry(parent).or_default().push((*created, item));
+            by_parent.entry(parent).or_default().push((*created, item));
         }
         let mut children = |parent_item: Option<RowItem>, parent| {
-            let mut siblings = children_by_parent.remove(&parent_item).unwrap_or_default();
+            let mut siblings = by_parent.remove(&parent_item).unwrap_or_default();
             siblings.sort_unstable();
             let row =
                 move |(_, it): (_, &RowItem)| Row { item: it.clone(), parent, deletion: None };
@@ -129,16 +127,12 @@ impl Outline {
         let mut rows = Vec::new();
         while let Some(row) = stack.pop() {
             if let RowItem::Prefix(_) = row.item {
-                let index = u32::try_from(rows.len()).expect("a tree is small");
+                let index = u32::try_from(rows.len()).expect("the row count fits in u32");
                 stack.extend(children(Some(row.item.clone()), Some(index)));
             }
             rows.push(row);
         }
         Self(rows)
-    }
-
-    pub(super) fn rows(&self) -> &[Row] {
-        &self.0
     }
 
     pub(super) fn index(&self, item: &RowItem) -> Option<u32> {
@@ -160,7 +154,7 @@ mod tests {
         }
         store.apply(&Request::DeleteRange(DeleteRange::new(KeyRange::key("q/1")))).unwrap();
         let outline = Outline::new(&store, std::iter::empty(), &[]);
-        let rows = outline.rows().iter();
+        let rows = outline.0.iter();
         let rows: Vec<_> =
             rows.map(|it| (it.item.clone(), it.parent, it.deletion.is_some())).collect();
         let (prefix, key) =

@@ -34,11 +34,12 @@ fn act(world: &mut World<Cluster>, at: Micros, action: &str) {
 fn failovers(pre_vote: &str) -> Vec<u64> {
     let mut world = super::world(&super::saved_run(&format!("clients=0 pre-vote={pre_vote}")));
     let (mut rng, mut samples) = (Rng::new(1), Vec::new());
-    let elect = |world: &mut _| next_winner(world, Micros(u64::MAX)).expect("two members run");
+    let elect =
+        |world: &mut _| next_winner(world, Micros(u64::MAX)).expect("a majority is running");
     let mut leader = elect(&mut world);
     while samples.len() < SAMPLES {
         let killed_at = Micros(world.now().0 + rng.between(2_000_000, 2_300_000));
-        assert_eq!(next_winner(&mut world, killed_at), None, "a restart disturbs nobody");
+        assert_eq!(next_winner(&mut world, killed_at), None, "a restart caused an election");
         let name = world.name(leader);
         act(&mut world, killed_at, &format!("crash {name}"));
         leader = elect(&mut world);

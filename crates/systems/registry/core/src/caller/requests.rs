@@ -48,7 +48,7 @@ impl Caller {
         let (request, failed) = (self.serial, NodeSet::default());
         out.output(Output::Requested(request));
         let choice = self.choose(now, failed);
-        let is_first = !std::mem::replace(&mut self.lacks_instance, choice.is_none());
+        let is_first = !std::mem::replace(&mut self.had_no_target, choice.is_none());
         if let Some(to) = choice {
             self.send(now, Attempt { request, number: request, to, failed }, out);
         } else {
@@ -68,9 +68,8 @@ impl Caller {
         if status == Status::Ok {
             self.failures.remove(attempt.to);
             self.failing.remove(attempt.to);
-            out.note(
-                CallerNote::Succeeded { at: attempt.to, retry: attempt.failed.count() }.into(),
-            );
+            let retry = attempt.failed.count();
+            out.note(CallerNote::Succeeded { at: attempt.to, retry }.into());
             out.output(Output::Succeeded(attempt.request));
         } else {
             self.fail(now, attempt, AttemptError::Status(status), out);
@@ -107,15 +106,8 @@ impl Caller {
         failed.insert(instance);
         let next =
             if failed.count() <= self.config.retries { self.choose(now, failed) } else { None };
-        out.note(
-            CallerNote::Failed {
-                at: instance,
-                reason,
-                next,
-                is_first: self.failing.insert(instance),
-            }
-            .into(),
-        );
+        let is_first = self.failing.insert(instance);
+        out.note(CallerNote::Failed { at: instance, reason, next, is_first }.into());
         self.count_failure(now, instance, out);
         if let Some(to) = next {
             self.serial += 1;

@@ -17,13 +17,13 @@ pub(super) enum Resolver {
 }
 
 impl Resolver {
-    pub(super) fn new(config: &Rc<Config>, caller: NodeId, incarnation: u32) -> Self {
+    pub(super) fn new(config: &Rc<Config>, caller: NodeId, boot_count: u32) -> Self {
         match config.backend {
             Backend::Single | Backend::Available => {
-                Self::Http(http::Resolver::new(config, caller, incarnation))
+                Self::Http(http::Resolver::new(config, caller, boot_count))
             }
             Backend::Consistent => {
-                Self::Etcd(Box::new(consistent::Resolver::new(config, caller, incarnation)))
+                Self::Etcd(Box::new(consistent::Resolver::new(config, caller, boot_count)))
             }
         }
     }

@@ -25,11 +25,11 @@ pub struct Member {
 }
 
 impl Member {
-    pub(crate) fn boot(config: Rc<Config>, id: NodeId, disk: &Disk, incarnation: u32) -> Self {
+    pub(crate) fn boot(config: Rc<Config>, id: NodeId, disk: &Disk, boot_count: u32) -> Self {
         Self {
             etcd: etcd::Member::boot(Rc::clone(&config.etcd), id, &disk.raft),
-            has_restarted: incarnation > 0,
-            is_ready: incarnation == 0 || !config.read_guard || !config.stale_reads,
+            has_restarted: boot_count > 0,
+            is_ready: boot_count == 0 || !config.read_guard || !config.stale_reads,
             table: SortedMap::default(),
             config,
         }
@@ -73,9 +73,9 @@ impl Member {
             && !self.is_ready
             && matches!(&**request, etcd::Request::Store(read) if read.is_serializable())
         {
-            out.note(ServerNote::ReadRefused(*from).into());
-            let refusal = etcd::Message::Reply(*serial, Err(Error::NoLeader));
-            return out.send_at_once(*from, Message::Etcd(refusal));
+            out.note(ServerNote::ReadRejected(*from).into());
+            let rejection = etcd::Message::Reply(*serial, Err(Error::NoLeader));
+            return out.send_at_once(*from, Message::Etcd(rejection));
         }
 
         let revision = self.etcd.store().revision();
@@ -123,9 +123,8 @@ impl Member {
             } else {
                 Removal::Expired
             };
-            out.note(
-                ServerNote::Removed(instance, endpoint.registration.incarnation, reason).into(),
-            );
+            let incarnation = endpoint.registration.incarnation;
+            out.note(ServerNote::Removed(instance, incarnation, reason).into());
         }
         for (_, (endpoint, _)) in self.table.iter().filter(|(id, new)| old.get(*id) != Some(new)) {
             let Registration { instance, incarnation, .. } = *endpoint.registration;

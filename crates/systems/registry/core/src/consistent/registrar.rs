@@ -1,5 +1,4 @@
-//! Keeps an instance registered in etcd: it obtains a lease, attaches its key, and renews the
-//! lease.
+//! Keeps an instance registered in etcd: obtains a lease, attaches its key, and renews it.
 
 use std::rc::Rc;
 
@@ -15,7 +14,7 @@ use crate::note::InstanceNote;
 
 /// The state of the registration. Each state determines the next call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum RegistrationState {
+enum State {
     NoLease,
     Granted(LeaseId),
     Registered(LeaseId),
@@ -29,7 +28,7 @@ pub(crate) struct Registrar {
     config: Rc<Config>,
     registration: Rc<Registration>,
     connection: Connection,
-    state: RegistrationState,
+    state: State,
     last_call_id: u64,
     /// The call in flight.
     pending: Option<CallId>,
@@ -42,14 +41,14 @@ impl Registrar {
             config: Rc::clone(config),
             registration: Rc::clone(registration),
             connection: Connection::new(config, registration.instance, boot << 16 | start),
-            state: RegistrationState::NoLease,
+            state: State::NoLease,
             last_call_id: 0,
             pending: None,
         }
     }
 
     pub(crate) const fn is_registered(&self) -> bool {
-        matches!(self.state, RegistrationState::Registered(_))
+        matches!(self.state, State::Registered(_))
     }
 
     pub(crate) const fn server(&self) -> NodeId {
@@ -62,17 +61,14 @@ impl Registrar {
         }
     }
 
-    /// Revokes the lease. A put that is still in flight either fails or is undone by the
-    /// revocation.
+    /// Revokes the lease. A put that is still in flight either fails or is undone by that.
     pub(crate) fn deregister(&mut self, now: Now, out: &mut impl Effects<Node>) {
         self.pending = None;
         self.state = match self.state {
-            RegistrationState::Granted(lease)
-            | RegistrationState::Registered(lease)
-            | RegistrationState::Revoking(lease) => RegistrationState::Revoking(lease),
-            RegistrationState::NoLease | RegistrationState::Deregistered => {
-                RegistrationState::Deregistered
+            State::Granted(lease) | State::Registered(lease) | State::Revoking(lease) => {
+                State::Revoking(lease)
             }
+            State::NoLease | State::Deregistered => State::Deregistered,
         };
         self.call(now, out);
     }
@@ -100,27 +96,24 @@ impl Registrar {
             Ok(Response::LeaseKeepAlive(0)) | Err(Failure::Etcd(Error::LeaseNotFound))
         );
         match (self.state, result) {
-            (RegistrationState::Revoking(_), _) if is_expired || result.is_ok() => {
-                self.state = RegistrationState::Deregistered;
+            (State::Revoking(_), _) if is_expired || result.is_ok() => {
+                self.state = State::Deregistered;
                 return out.note(InstanceNote::Deregistered.into());
             }
-            (RegistrationState::Registered(_), _)
+            (State::Registered(_), _)
                 if is_expired && self.config.has_bug(Bug::NoReregistration) =>
             {
                 return out.note(InstanceNote::Forgotten.into());
             }
             _ if is_expired => {
-                self.state = RegistrationState::NoLease;
+                self.state = State::NoLease;
                 out.note(InstanceNote::Forgotten.into());
             }
-            (
-                RegistrationState::NoLease,
-                Ok(Response::Store(mvcc::Response::LeaseGrant { id, .. })),
-            ) => {
-                self.state = RegistrationState::Granted(*id);
+            (State::NoLease, Ok(Response::Store(mvcc::Response::LeaseGrant { id, .. }))) => {
+                self.state = State::Granted(*id);
             }
-            (RegistrationState::Granted(lease), Ok(_)) => {
-                self.state = RegistrationState::Registered(lease);
+            (State::Granted(lease), Ok(_)) => {
+                self.state = State::Registered(lease);
                 return out.note(InstanceNote::Registered.into());
             }
             (_, Ok(_)) => return,
@@ -131,13 +124,11 @@ impl Registrar {
 
     fn call(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let request = match self.state {
-            RegistrationState::NoLease => Request::grant(self.config.lease().0 / 1_000_000),
-            RegistrationState::Granted(lease) => {
-                keys::register(&self.config, &self.registration, lease).into()
-            }
-            RegistrationState::Registered(lease) => Request::LeaseKeepAlive(lease),
-            RegistrationState::Revoking(lease) => mvcc::Request::LeaseRevoke(lease).into(),
-            RegistrationState::Deregistered => return,
+            State::NoLease => Request::grant(self.config.lease().0 / 1_000_000),
+            State::Granted(lease) => keys::register(&self.config, &self.registration, lease).into(),
+            State::Registered(lease) => Request::LeaseKeepAlive(lease),
+            State::Revoking(lease) => mvcc::Request::LeaseRevoke(lease).into(),
+            State::Deregistered => return,
         };
         self.last_call_id += 1;
         let id = *self.pending.insert(CallId(self.last_call_id));

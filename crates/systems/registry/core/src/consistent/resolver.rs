@@ -17,7 +17,7 @@ use crate::note::CallerNote;
 const LIST: CallId = CallId(0);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-enum ResolverState {
+enum State {
     Idle,
     Reading,
     /// Watching, with the keys as of the last event.
@@ -30,19 +30,19 @@ pub(crate) struct Resolver {
     config: Rc<Config>,
     service: Service,
     connection: Connection,
-    state: ResolverState,
+    state: State,
     /// The last console lookup.
     lookup: (CallId, Service),
 }
 
 impl Resolver {
-    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, incarnation: u32) -> Self {
+    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, boot_count: u32) -> Self {
         let service = config.service_of(caller);
         Self {
             config: Rc::clone(config),
             service,
-            connection: Connection::new(config, caller, incarnation),
-            state: ResolverState::Idle,
+            connection: Connection::new(config, caller, boot_count),
+            state: State::Idle,
             lookup: (LIST, service),
         }
     }
@@ -52,7 +52,7 @@ impl Resolver {
     }
 
     pub(crate) fn refresh(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        if self.state == ResolverState::Idle {
+        if self.state == State::Idle {
             self.read_list(now, out);
         }
     }
@@ -86,7 +86,7 @@ impl Resolver {
             ClientOutput::Completed { call, result } if call.id == self.lookup.0 => {
                 let response = result.as_deref().ok().and_then(range);
                 let listing = |(index, kvs)| keys::listing(&self.config, self.lookup.1, index, kvs);
-                Some(ResolverEvent::LookupState(response.map(listing)))
+                Some(ResolverEvent::Lookup(response.map(listing)))
             }
             ClientOutput::Watched { response, .. } => self.on_watch_response(from, response, out),
             ClientOutput::Completed { .. }
@@ -108,9 +108,9 @@ impl Resolver {
             self.read_list(now, out);
             return None;
         };
-        self.state = ResolverState::Idle;
+        self.state = State::Idle;
         if discovery == Discovery::Watch {
-            self.state = ResolverState::Watching(kvs.to_vec());
+            self.state = State::Watching(kvs.to_vec());
             let watch = Watch::new(keys::service_range(&self.config, self.service), revision + 1);
             let watch = Watch { require_leader: true, progress_notify: true, ..watch };
             self.connection.command(now, ClientCommand::Watch { id: LIST, watch, to: None }, out);
@@ -126,7 +126,7 @@ impl Resolver {
         response: WatchResponse,
         out: &mut impl Effects<Node>,
     ) -> Option<ResolverEvent> {
-        let ResolverState::Watching(kvs) = &mut self.state else { return None };
+        let State::Watching(kvs) = &mut self.state else { return None };
         let revision = match response {
             WatchResponse::Events(events) => {
                 for event in &events {
@@ -153,19 +153,15 @@ impl Resolver {
     }
 
     fn read_list(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        self.state = ResolverState::Reading;
+        self.state = State::Reading;
         self.read(now, (LIST, self.service), out);
     }
 
     fn read(&mut self, now: Now, (id, service): (CallId, Service), out: &mut impl Effects<Node>) {
         let range = Range::new(keys::service_range(&self.config, service));
-        let request =
-            mvcc::Request::Range(Range { serializable: self.config.stale_reads, ..range });
-        self.connection.command(
-            now,
-            ClientCommand::Call { id, request: request.into(), to: None },
-            out,
-        );
+        let range = Range { serializable: self.config.stale_reads, ..range };
+        let request = mvcc::Request::Range(range).into();
+        self.connection.command(now, ClientCommand::Call { id, request, to: None }, out);
     }
 }
 

@@ -17,12 +17,11 @@ impl Endpoints {
         Self { current: config.preferred_server(node), servers: config.servers, failures: 0 }
     }
 
-    pub(super) const fn succeeded(&mut self) {
+    pub(super) const fn reset_failures(&mut self) {
         self.failures = 0;
     }
 
-    /// Switches to the next server. Returns whether to retry immediately: false once all have
-    /// failed.
+    /// Switches to the next server. Returns whether to retry now: false once all have failed.
     pub(super) const fn fail_over(&mut self) -> bool {
         self.current = NodeId((self.current.0 + 1) % self.servers);
         self.failures = (self.failures + 1) % self.servers;

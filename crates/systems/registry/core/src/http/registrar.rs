@@ -60,7 +60,7 @@ impl Registrar {
             && *registration == self.registration
             && self.pending.take_if(|pending| pending == operation).is_some()
         {
-            self.endpoints.succeeded();
+            self.endpoints.reset_failures();
             out.cancel_timer(Timer::RegistryTimeout);
             self.on_reply(*operation, *outcome, out);
         } else if *input == Input::Timer(Timer::RegistryTimeout)

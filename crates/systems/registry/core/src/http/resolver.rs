@@ -28,13 +28,13 @@ pub(crate) struct Resolver {
 }
 
 impl Resolver {
-    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, incarnation: u32) -> Self {
+    pub(crate) fn new(config: &Rc<Config>, caller: NodeId, boot_count: u32) -> Self {
         Self {
             config: Rc::clone(config),
             service: config.service_of(caller),
 
             endpoints: Endpoints::new(config, caller),
-            serial: u64::from(incarnation) << 32,
+            serial: u64::from(boot_count) << 32,
             pending: None,
             lookup: None,
         }
@@ -77,7 +77,7 @@ impl Resolver {
         };
         if self.lookup.take_if(|it| *it == query).is_some() {
             out.cancel_timer(Timer::LookupTimeout);
-            return Some(ResolverEvent::LookupState(listing));
+            return Some(ResolverEvent::Lookup(listing));
         }
         if self.pending.take_if(|it| *it == query).is_some() {
             self.on_query_result(listing.as_ref(), discovery, out);
@@ -96,7 +96,7 @@ impl Resolver {
     ) {
         out.cancel_timer(Timer::RegistryTimeout);
         if let Some(listing) = listing {
-            self.endpoints.succeeded();
+            self.endpoints.reset_failures();
             if discovery == Discovery::Watch {
                 self.query(Some(listing.index), out);
             }

@@ -13,7 +13,7 @@ use crate::note::ServerNote;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Query {
     pub(super) caller: NodeId,
-    pub(super) query: u64,
+    pub(super) id: u64,
     pub(super) service: Service,
     pub(super) index: Option<u64>,
 }
@@ -33,7 +33,7 @@ impl Server {
 
     /// The callers with a pending blocking query, each with its service.
     pub fn watchers(&self) -> impl Iterator<Item = (NodeId, Service)> {
-        self.watches.iter().map(|watch| (watch.caller, watch.service))
+        self.blocking_queries.iter().map(|query| (query.caller, query.service))
     }
 
     fn index(&self, service: Service) -> u64 {
@@ -44,34 +44,34 @@ impl Server {
         self.cache.get(service).map_or_else(|| self.index(service), |cached| cached.index)
     }
 
-    pub(super) fn discover(&mut self, now: Now, watch: Query, out: &mut impl Effects<Node>) {
+    pub(super) fn discover(&mut self, now: Now, query: Query, out: &mut impl Effects<Node>) {
         if !self.is_ready {
-            out.note(ServerNote::ReadRefused(watch.caller).into());
-            return out.send(watch.caller, Message::NotReady(watch.query));
+            out.note(ServerNote::ReadRejected(query.caller).into());
+            return out.send(query.caller, Message::NotReady(query.id));
         }
-        if self.config.response_cache.is_some() && !self.cache.contains(watch.service) {
-            self.cache.insert(watch.service, self.listing(watch.service));
+        if self.config.response_cache.is_some() && !self.cache.contains(query.service) {
+            self.cache.insert(query.service, self.listing(query.service));
         }
-        if watch.index == Some(self.served_index(watch.service)) {
-            self.watches.push(now.monotonic, self.config.poll_interval, watch, out);
+        if query.index == Some(self.served_index(query.service)) {
+            self.blocking_queries.push(now.monotonic, self.config.poll_interval, query, out);
         } else {
-            self.answer(watch, out);
+            self.answer(query, out);
         }
     }
 
     pub(super) fn notify_watchers(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        let is_behind = |watch: &&Query| watch.index != Some(self.served_index(watch.service));
-        let behind: Vec<Query> = self.watches.iter().filter(is_behind).copied().collect();
-        for watch in behind {
-            self.watches.take(now.monotonic, |other| *other == watch, out);
-            out.note(ServerNote::Notified(watch.caller, self.served_index(watch.service)).into());
-            self.answer(watch, out);
+        let is_behind = |query: &&Query| query.index != Some(self.served_index(query.service));
+        let behind: Vec<Query> = self.blocking_queries.iter().filter(is_behind).copied().collect();
+        for query in behind {
+            self.blocking_queries.take(now.monotonic, |other| *other == query, out);
+            out.note(ServerNote::Notified(query.caller, self.served_index(query.service)).into());
+            self.answer(query, out);
         }
     }
 
-    pub(super) fn time_out_watch(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        if let Some(watch) = self.watches.expire(now.monotonic, out) {
-            self.answer(watch, out);
+    pub(super) fn time_out_query(&mut self, now: Now, out: &mut impl Effects<Node>) {
+        if let Some(query) = self.blocking_queries.expire(now.monotonic, out) {
+            self.answer(query, out);
         }
     }
 
@@ -87,7 +87,7 @@ impl Server {
         }
     }
 
-    fn answer(&self, watch: Query, out: &mut impl Effects<Node>) {
-        out.send(watch.caller, Message::Instances(watch.query, self.served(watch.service)));
+    fn answer(&self, query: Query, out: &mut impl Effects<Node>) {
+        out.send(query.caller, Message::Instances(query.id, self.served(query.service)));
     }
 }

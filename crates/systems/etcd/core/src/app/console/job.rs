@@ -92,13 +92,13 @@ impl ConsoleJob {
     }
 
     fn print(&mut self, output: CommandOutput, cx: &mut Context<'_>) {
-        let printed = Rc::make_mut(&mut self.output);
-        let excess = printed.stdout.len().saturating_sub(OUTPUT_MAX);
-        let mut starts = printed.stdout.match_indices('\n').map(|(at, _)| at + 1);
+        let buffer = Rc::make_mut(&mut self.output);
+        let excess = buffer.stdout.len().saturating_sub(OUTPUT_MAX);
+        let mut starts = buffer.stdout.match_indices('\n').map(|(at, _)| at + 1);
         if let Some(start) = starts.find(|at| excess <= *at).filter(|_| 0 < excess) {
-            printed.stdout.drain(..start);
+            buffer.stdout.drain(..start);
         }
-        *printed = std::mem::take(printed).concat(&output);
+        *buffer = std::mem::take(buffer).concat(&output);
         if output.error_line().is_some() {
             self.stop(cx);
         }
@@ -194,11 +194,8 @@ impl ConsoleJob {
                 etcdctl::Reply::Renewed(id, ttl)
             }
             (Response::LeaseTimeToLive(state), &Command::LeaseTimeToLive { id, keys }, _) => {
-                let state = state.as_ref().map(|state| etcdctl::TimeToLive {
-                    remaining: state.remaining,
-                    granted: state.granted,
-                    keys: if keys { state.keys.clone() } else { Vec::new() },
-                });
+                let mut state = state.clone();
+                state.iter_mut().filter(|_| !keys).for_each(|state| state.keys.clear());
                 etcdctl::Reply::TimeToLive(id, state)
             }
             (Response::LeaseLeases(ids), ..) => etcdctl::Reply::Leases(ids.clone()),
@@ -217,7 +214,7 @@ impl ConsoleJob {
             ) => etcdctl::Reply::MemberAdded(line::member_id(*new), line::members(all)),
             (Response::Members(all), ..) => etcdctl::Reply::Members(line::members(all)),
             (Response::MoveLeader, Command::MoveLeader(to), _) => etcdctl::Reply::LeaderMoved(*to),
-            _ => unreachable!("a response is of the kind of its request"),
+            _ => unreachable!("the response type matches the request"),
         };
         self.show(*header, &reply, cx);
     }
@@ -231,8 +228,8 @@ impl ConsoleJob {
                 let read = mvcc::Request::Range(Range::new(KeyRange::key(key.clone())));
                 self.state = JobState::Call(cx.call(read));
             }
-            Milestone::Ended(EndReason::Refused(error)) => {
-                self.finish(CommandOutput::error(error), cx)
+            Milestone::Ended(EndReason::Rejected(error)) => {
+                self.finish(CommandOutput::error(error), cx);
             }
             Milestone::Ended(EndReason::SessionExpired | EndReason::KeyLost) => {
                 let prefix = if is_election { "elect: " } else { "" };

@@ -112,7 +112,7 @@ impl ConsoleLine {
             | Command::Lock { .. }
             | Command::Elect { .. }
             | Command::Observe(_) => {
-                unreachable!("a watch or a recipe runs these")
+                unreachable!("these commands run as a watch or a recipe")
             }
         })
     }
@@ -138,8 +138,8 @@ fn name(member: NodeId) -> String {
     format!("s{}", member_id(member))
 }
 
-fn find_member(config: &Config, wanted: &str) -> Option<NodeId> {
-    config.member.ids().iter().find(|member| name(*member) == wanted)
+fn find_member(config: &Config, member_name: &str) -> Option<NodeId> {
+    config.member.ids().iter().find(|member| name(*member) == member_name)
 }
 
 fn peer_url(member: NodeId) -> String {

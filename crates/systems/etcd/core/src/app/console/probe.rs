@@ -1,5 +1,4 @@
-//! Probes several members in parallel: for status or health, or to find the leader or a live
-//! member.
+//! Probes several members in parallel, for their status or health, or to choose an endpoint.
 
 use std::rc::Rc;
 
@@ -62,8 +61,9 @@ impl Probe {
         result: &Result<Rc<Reply>, Failure>,
         now: Micros,
     ) -> Option<ProbeOutcome> {
-        let (member, _, slot) = self.targets.iter_mut().find(|(_, id, _)| *id == call)?;
-        *slot = Some(ProbeResult { result: result.clone(), took: Micros(now.0 - self.started.0) });
+        let (member, _, probed) = self.targets.iter_mut().find(|(_, id, _)| *id == call)?;
+        *probed =
+            Some(ProbeResult { result: result.clone(), took: Micros(now.0 - self.started.0) });
         let member = *member;
         let results =
             self.targets.iter().map(|(member, _, it)| Some((line.endpoint(*member), it.as_ref()?)));
@@ -102,8 +102,8 @@ fn request(line: &ConsoleLine) -> Request {
 
 fn print_statuses(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> CommandOutput {
     let (mut all, mut failures) = (Vec::new(), CommandOutput::default());
-    for (endpoint, slot) in results {
-        match slot.result.as_deref() {
+    for (endpoint, probed) in results {
+        match probed.result.as_deref() {
             Ok(Reply { header, response: Response::Status(status) }) => all.push(Status {
                 endpoint,
                 header: line::header(*header),
@@ -113,7 +113,7 @@ fn print_statuses(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> C
                 raft_index: status.commit.0,
                 applied_index: status.applied.0,
             }),
-            Ok(_) => unreachable!("a response is of the kind of its request"),
+            Ok(_) => unreachable!("the response type matches the request"),
             Err(error) => {
                 let text = format!("Failed to get the status of endpoint {endpoint} ({error})");
                 failures = failures.concat(&CommandOutput::warning(text));
@@ -125,10 +125,10 @@ fn print_statuses(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> C
 }
 
 fn print_health(line: &ConsoleLine, results: Vec<(String, &ProbeResult)>) -> CommandOutput {
-    let health = |(endpoint, slot): (String, &ProbeResult)| Health {
+    let health = |(endpoint, probed): (String, &ProbeResult)| Health {
         endpoint,
-        took_us: slot.took.0,
-        error: slot.result.as_ref().err().map(Failure::to_string),
+        took_us: probed.took.0,
+        error: probed.result.as_ref().err().map(Failure::to_string),
     };
     let all = results.into_iter().map(health).collect();
     line.invocation.print(etcdctl::Header::default(), &etcdctl::Reply::Health(all))

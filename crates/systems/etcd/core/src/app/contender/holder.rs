@@ -46,11 +46,8 @@ impl Contender {
         match result {
             Ok(Response::Txn(txn)) if txn.succeeded => {
                 let (key, value) = (self.key.clone(), self.request.value.clone());
-                cx.note(AppNote::Proclaimed {
-                    key,
-                    value,
-                    is_leased: !cx.has_bug(Bug::PutWithoutLease),
-                });
+                let is_leased = !cx.has_bug(Bug::PutWithoutLease);
+                cx.note(AppNote::Proclaimed { key, value, is_leased });
                 cx.timer(AppTimer::Report, cx.app().report_interval);
             }
             Ok(_) => self.end(EndReason::KeyLost, cx),
