@@ -12,23 +12,23 @@ const ESCAPES: [(u8, u8); 5] = [(b'n', b'\n'), (b'r', b'\r'), (b't', b'\t'), (b'
 pub struct Bytes(Rc<[u8]>);
 
 impl Bytes {
-    /// The integer that it spells. As in Redis, only the canonical form counts: not `+1` or `007`.
+    /// Parses an integer. As in Redis, only the canonical form is accepted: not `+1` or `007`.
     pub fn integer(&self) -> Option<i64> {
         let text = str::from_utf8(self).ok()?;
         text.parse().ok().filter(|number: &i64| number.to_string() == text)
     }
 
-    /// In lower case, for comparing with the name of a command or an option.
+    /// The lower-case text, for comparing with the name of a command or an option.
     pub fn keyword(&self) -> String {
         self.text().to_ascii_lowercase()
     }
 
-    /// As text, without quotes or escapes.
+    /// The text, without quotes or escapes.
     pub fn text(&self) -> String {
         String::from_utf8_lossy(self).into_owned()
     }
 
-    /// In double quotes with escapes, as `redis-cli` prints a value.
+    /// The text in double quotes with escapes, as `redis-cli` prints a value.
     pub fn quoted(&self) -> String {
         let mut text = String::from('"');
         for &byte in self.iter() {
@@ -66,7 +66,7 @@ impl From<String> for Bytes {
     }
 }
 
-/// As one argument of a command line: quoted only where necessary.
+/// Formats one argument of a command line, quoted only if necessary.
 impl fmt::Display for Bytes {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let is_plain = |c: char| c.is_alphanumeric() || c.is_ascii_graphic() && !"\"'".contains(c);
@@ -80,11 +80,12 @@ impl fmt::Display for Bytes {
 /// The line that [`split_line`] reads back as these arguments.
 pub fn join_line(args: &[Bytes]) -> String {
     // A bare `#` would look like a comment.
-    let word = |arg: &Bytes| if **arg == *b"#" { "\"#\"".to_owned() } else { arg.to_string() };
-    args.iter().map(word).collect::<Vec<_>>().join(" ")
+    let format_arg =
+        |arg: &Bytes| if **arg == *b"#" { "\"#\"".to_owned() } else { arg.to_string() };
+    args.iter().map(format_arg).collect::<Vec<_>>().join(" ")
 }
 
-/// Splits a line as the prompt of `redis-cli` does. None if a quote is not closed, or if anything
+/// Splits a line as the prompt of `redis-cli` does. `None` if a quote is not closed, or if anything
 /// but a space follows a closing quote.
 pub fn split_line(line: &str) -> Option<Vec<Bytes>> {
     let mut args = Vec::new();
@@ -133,16 +134,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quotes_and_escapes_are_read_as_redis_cli_reads_them() {
+    fn parses_quotes_and_escapes() {
         let args = split_line(r#" SET  "a  b" 'it\'s\n' "\x41\n\xZ" "" k"v w" "#).unwrap();
         assert_eq!(args, ["SET", "a  b", "it's\\n", "A\nxZ", "", "kv w"].map(Bytes::from));
-        for bad in ["GET \"a", "GET 'a", "GET \"a\"b", "GET \"a\\"] {
-            assert_eq!(split_line(bad), None, "{bad}");
+        for malformed in ["GET \"a", "GET 'a", "GET \"a\"b", "GET \"a\\"] {
+            assert_eq!(split_line(malformed), None, "{malformed}");
         }
     }
 
     #[test]
-    fn every_byte_survives_joining_and_splitting() {
+    fn join_and_split_round_trip() {
         let args: Vec<Bytes> = (0..=u8::MAX).map(|byte| Bytes([byte, b'x'].into())).collect();
         assert_eq!(split_line(&join_line(&args)), Some(args));
     }

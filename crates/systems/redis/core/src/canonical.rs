@@ -1,5 +1,5 @@
-//! How values enter the digest of a run. Links record digests, so these encodings never change,
-//! and new variants of [`Timer`] and [`Purpose`](crate::Purpose) go at the end.
+//! The canonical encodings for the digest of a run. Links record digests, so these encodings never
+//! change, and new variants of [`Timer`] and [`Purpose`](crate::Purpose) go at the end.
 
 use protocol::{Canonical, Digest};
 

@@ -13,9 +13,9 @@ use fenced_storage::{Outcome, Write};
 use protocol::{Effects, Input, Micros, NodeId, Span};
 
 pub use console::Exchange;
-pub use state::{Action, Attempt, Ending, Output, Phase};
+pub use state::{Action, Attempt, EndReason, Output, Phase};
 
-use crate::config::{Config, Flaw};
+use crate::config::{Bug, Config};
 use crate::message::{Message, Purpose};
 use crate::node::{Node, Timer};
 use crate::note::ClientNote;
@@ -26,16 +26,17 @@ use crate::pending::Pending;
 pub struct Client {
     config: Rc<Config>,
     id: NodeId,
-    /// The last number that it used. The upper half counts its boots, so none is used twice.
+    /// The last serial number used. The upper half is the incarnation, so none is reused after a
+    /// restart.
     serial: u64,
     phase: Phase,
     /// The number of the unfinished acquire call, and whether it retries.
     call: Option<(u64, bool)>,
     attempt: Option<Attempt>,
-    ending: Option<Ending>,
-    /// The server that it takes for the master.
+    end_reason: Option<EndReason>,
+    /// The server that the client believes to be the master.
     master: NodeId,
-    /// The Sentinel that it asks next, counted from 0.
+    /// The index of the Sentinel to query next.
     next_sentinel: u8,
     pending: Pending,
     console: VecDeque<Exchange>,
@@ -51,7 +52,7 @@ impl Client {
             phase: Phase::Idle,
             call: None,
             attempt: None,
-            ending: None,
+            end_reason: None,
             master: Config::FIRST_MASTER,
             next_sentinel: 0,
             pending: Pending::default(),
@@ -60,30 +61,30 @@ impl Client {
         }
     }
 
-    /// What its worker is doing.
+    /// The state of the worker.
     pub const fn phase(&self) -> Phase {
         self.phase
     }
 
-    /// Its current attempt, or the lock that it holds.
+    /// The current attempt, or the lock that the client holds.
     pub const fn attempt(&self) -> Option<&Attempt> {
         self.attempt.as_ref()
     }
 
-    /// How its last attempt ended.
-    pub const fn ending(&self) -> Option<Ending> {
-        self.ending
+    /// How the last attempt ended.
+    pub const fn end_reason(&self) -> Option<EndReason> {
+        self.end_reason
     }
 
-    /// The server that it takes for the master.
+    /// The server that the client believes to be the master.
     pub const fn master(&self) -> NodeId {
         self.master
     }
 
-    /// Why it cannot do this now, as the rest of a sentence that begins with its name.
-    pub fn refusal(&self, action: &Action) -> Option<&'static str> {
+    /// Why the client cannot execute this action now, as a predicate to follow its name: `is idle`.
+    pub fn rejection(&self, action: &Action) -> Option<&'static str> {
         match (action, self.phase) {
-            (Action::Queued(action), _) => self.queue_refusal(action),
+            (Action::Queued(action), _) => self.queue_rejection(action),
             (Action::Acquire(_), Phase::Acquiring | Phase::Waiting) => {
                 Some("is already acquiring the lock")
             }
@@ -102,7 +103,9 @@ impl Client {
     pub(crate) fn step(&mut self, now: Micros, input: Input<Node>, out: &mut impl Effects<Node>) {
         match input {
             Input::Start => self.idle(out),
-            Input::Command(action) if self.refusal(&action).is_none() => self.act(now, action, out),
+            Input::Command(action) if self.rejection(&action).is_none() => {
+                self.execute(now, action, out);
+            }
             Input::Message { from, message } => self.receive(now, from, message, out),
             Input::Closed { peer } => {
                 self.pending.closed(peer);
@@ -111,10 +114,10 @@ impl Client {
             }
             Input::Timer(Timer::Think) => self.acquire(now, self.config.acquire_timeout, out),
             Input::Timer(Timer::Retry) => self.try_lock(now, out),
-            Input::Timer(Timer::Acquire) => self.finish(Ending::TimedOut, out),
-            Input::Timer(Timer::Reply) => self.round_failed(Ending::Unavailable, out),
+            Input::Timer(Timer::Acquire) => self.finish(EndReason::TimedOut, out),
+            Input::Timer(Timer::Reply) => self.round_failed(EndReason::Unavailable, out),
             Input::Timer(Timer::Work) => self.write(Phase::Writing { is_last: true }, out),
-            Input::Timer(Timer::Write) => self.finish(Ending::WriteTimedOut, out),
+            Input::Timer(Timer::Write) => self.finish(EndReason::WriteTimedOut, out),
             Input::Timer(Timer::Validity) => self.validity_ended(out),
             Input::Timer(Timer::Watchdog) => self.renew(now, out),
             Input::Timer(_) | Input::Command(_) | Input::Synced(_) => {}
@@ -122,19 +125,17 @@ impl Client {
         self.run_queued(now, out);
     }
 
-    fn act(&mut self, now: Micros, action: Action, out: &mut impl Effects<Node>) {
+    fn execute(&mut self, now: Micros, action: Action, out: &mut impl Effects<Node>) {
         match action {
             Action::Acquire(timeout) => self.acquire(now, timeout, out),
             Action::Extend => self.extend(now, out),
             Action::Write => self.write(Phase::Writing { is_last: false }, out),
-            Action::Release => self.finish(Ending::Released, out),
-            Action::Interrupt
-                if self.config.has(Flaw::OrphanWatchdog) && self.attempt.is_some() =>
-            {
-                self.stop_worker(Ending::Interrupted, out);
+            Action::Release => self.finish(EndReason::Released, out),
+            Action::Interrupt if self.config.has(Bug::OrphanWatchdog) && self.attempt.is_some() => {
+                self.stop_worker(EndReason::Interrupted, out);
                 self.phase = Phase::Orphaned;
             }
-            Action::Interrupt => self.finish(Ending::Interrupted, out),
+            Action::Interrupt => self.finish(EndReason::Interrupted, out),
             Action::Console { server, args } => self.console_send(server, args, out),
             Action::Queued(action) => self.queue.push_back(*action),
         }
@@ -156,7 +157,7 @@ impl Client {
         self.pending.answered(from);
         match message {
             Message::Reply(tag, reply) => self.lock_reply(now, from, tag, &reply, out),
-            Message::Written(write, outcome) => self.written(write, outcome, out),
+            Message::Written(write, outcome) => self.on_write_reply(write, outcome, out),
             Message::Master(master) if master != self.master => {
                 self.master = master;
                 out.note(ClientNote::Redirected(master).into());
@@ -179,14 +180,14 @@ impl Client {
         }
         let call = self.serial + 1;
         self.call = Some((call, timeout.is_some()));
-        self.ending = None;
+        self.end_reason = None;
         out.output(Output::Requested(call));
         self.try_lock(now, out);
     }
 
     fn start_work(&mut self, out: &mut impl Effects<Node>) {
         self.phase = Phase::Holding;
-        self.ending = None;
+        self.end_reason = None;
         self.end_call(Output::Acquired, out);
         if let Some(work) = self.config.work {
             out.set_timer(Timer::Work, Span::exactly(work));
@@ -204,7 +205,7 @@ impl Client {
         }
     }
 
-    fn written(&mut self, write: Write, outcome: Outcome, out: &mut impl Effects<Node>) {
+    fn on_write_reply(&mut self, write: Write, outcome: Outcome, out: &mut impl Effects<Node>) {
         let (Phase::Writing { is_last }, Some(attempt)) = (self.phase, &self.attempt) else {
             return;
         };
@@ -212,9 +213,9 @@ impl Client {
             return;
         }
         match outcome {
-            Outcome::Rejected { .. } => self.finish(Ending::Fenced, out),
-            Outcome::Accepted if attempt.is_overdue => self.finish(Ending::Expired, out),
-            Outcome::Accepted if is_last => self.finish(Ending::Released, out),
+            Outcome::Rejected { .. } => self.finish(EndReason::Fenced, out),
+            Outcome::Accepted if attempt.is_overdue => self.finish(EndReason::Expired, out),
+            Outcome::Accepted if is_last => self.finish(EndReason::Released, out),
             Outcome::Accepted => {
                 self.phase = Phase::Holding;
                 out.cancel_timer(Timer::Write);
@@ -226,30 +227,30 @@ impl Client {
     fn validity_ended(&mut self, out: &mut impl Effects<Node>) {
         match (self.phase, &mut self.attempt) {
             (Phase::Writing { .. }, Some(attempt)) => attempt.is_overdue = true,
-            (Phase::Holding, _) if self.config.has(Flaw::ExpiryIgnored) => {}
-            _ => self.finish(Ending::Expired, out),
+            (Phase::Holding, _) if self.config.has(Bug::ExpiryIgnored) => {}
+            _ => self.finish(EndReason::Expired, out),
         }
     }
 
     /// A blocking call tries again after a random delay, so that contenders stop colliding.
-    fn attempt_failed(&mut self, ending: Ending, out: &mut impl Effects<Node>) {
-        let Some((_, true)) = self.call else { return self.finish(ending, out) };
-        self.ending = Some(ending);
-        out.note(ClientNote::Ended(ending).into());
-        self.unlock(ending, out);
+    fn attempt_failed(&mut self, end_reason: EndReason, out: &mut impl Effects<Node>) {
+        let Some((_, true)) = self.call else { return self.finish(end_reason, out) };
+        self.end_reason = Some(end_reason);
+        out.note(ClientNote::Ended(end_reason).into());
+        self.unlock(end_reason, out);
         self.phase = Phase::Waiting;
         out.set_timer(Timer::Retry, randomized(self.config.retry_delay));
     }
 
-    fn finish(&mut self, ending: Ending, out: &mut impl Effects<Node>) {
-        self.stop_worker(ending, out);
-        self.unlock(ending, out);
+    fn finish(&mut self, end_reason: EndReason, out: &mut impl Effects<Node>) {
+        self.stop_worker(end_reason, out);
+        self.unlock(end_reason, out);
         self.idle(out);
     }
 
-    fn stop_worker(&mut self, ending: Ending, out: &mut impl Effects<Node>) {
-        self.ending = Some(ending);
-        out.note(ClientNote::Ended(ending).into());
+    fn stop_worker(&mut self, end_reason: EndReason, out: &mut impl Effects<Node>) {
+        self.end_reason = Some(end_reason);
+        out.note(ClientNote::Ended(end_reason).into());
         self.end_call(Output::Failed, out);
         [Timer::Retry, Timer::Work, Timer::Write].into_iter().for_each(|it| out.cancel_timer(it));
     }
@@ -261,7 +262,7 @@ impl Client {
         }
     }
 
-    /// Asks the next Sentinel for the master, if there are any.
+    /// Queries the next Sentinel for the master's address, if there are Sentinels.
     fn find_master(&mut self, out: &mut impl Effects<Node>) {
         if let Some(sentinel) = self.config.sentinel_ids().iter().nth(self.next_sentinel.into()) {
             self.next_sentinel = (self.next_sentinel + 1) % self.config.sentinels;

@@ -12,7 +12,7 @@ use crate::bytes::Bytes;
 
 pub(crate) const NOT_AN_INTEGER: &str = "ERR value is not an integer or out of range";
 
-/// How much of an unknown command its error repeats.
+/// How many bytes of an unknown command are echoed in its error.
 const ECHO_MAX: usize = 128;
 
 /// A well-formed command.
@@ -26,10 +26,10 @@ pub(crate) enum Parsed {
         replicas: i64,
         timeout_ms: u64,
     },
-    /// The name of the new master; none for `NO ONE`.
+    /// The name of the new master; `None` for `NO ONE`.
     ReplicaOf(Option<Bytes>),
     Role,
-    /// Which sections are wanted. A server has one of them, and a Sentinel the other.
+    /// The requested sections. A server has only `replication`, and a Sentinel only `sentinel`.
     Info {
         replication: bool,
         sentinel: bool,
@@ -150,11 +150,8 @@ pub(crate) fn expire(
 ) -> Result<Operation, String> {
     let conditions = Condition::parse_all(options)?;
     let command = if unit == Unit::Seconds { "expire" } else { "pexpire" };
-    Ok(Operation::Expire {
-        key: key.clone(),
-        deadline: Deadline::parse(command, ttl, unit)?,
-        conditions,
-    })
+    let deadline = Deadline::parse(command, ttl, unit)?;
+    Ok(Operation::Expire { key: key.clone(), deadline, conditions })
 }
 
 fn set_expiring(
@@ -213,15 +210,15 @@ fn replica_of(host: &Bytes, port: &Bytes) -> Result<Parsed, String> {
 }
 
 pub(crate) fn unknown(name: &Bytes, args: &[Bytes]) -> String {
-    let cut = |arg: &Bytes, most: usize| {
-        String::from_utf8_lossy(&arg[..arg.len().min(most)]).into_owned()
+    let truncate = |arg: &Bytes, max_len: usize| {
+        String::from_utf8_lossy(&arg[..arg.len().min(max_len)]).into_owned()
     };
     let mut echo = String::new();
     for arg in args {
         if echo.len() < ECHO_MAX {
-            echo = format!("{echo}'{}' ", cut(arg, ECHO_MAX - echo.len()));
+            echo = format!("{echo}'{}' ", truncate(arg, ECHO_MAX - echo.len()));
         }
     }
-    let lead = if args.is_empty() { "" } else { ", with args beginning with: " };
-    format!("ERR unknown command '{}'{lead}{echo}", cut(name, ECHO_MAX))
+    let prefix = if args.is_empty() { "" } else { ", with args beginning with: " };
+    format!("ERR unknown command '{}'{prefix}{echo}", truncate(name, ECHO_MAX))
 }

@@ -1,4 +1,4 @@
-//! The settings of a deployment, and the numbers of its nodes.
+//! The settings of a deployment, and the ids of its nodes.
 
 use fenced_storage::Fencing;
 use protocol::{Clock, Micros, NodeId, NodeSet, majority};
@@ -38,7 +38,7 @@ pub enum Persistence {
 
 /// An injected bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Flaw {
+pub enum Bug {
     /// Clients release with `DEL`.
     PlainDel,
     /// Clients release with `GET` and then `DEL`.
@@ -95,13 +95,13 @@ pub struct Config {
     pub drift_permille: u64,
     /// How long a client waits for a reply.
     pub timeout: Micros,
-    /// How long a client keeps trying to acquire the lock. None: it tries once.
+    /// How long a client keeps trying to acquire the lock. If `None`, it tries once.
     pub acquire_timeout: Option<Micros>,
     /// The shortest delay between two attempts; the longest is twice that.
     pub retry_delay: Micros,
-    /// How long a holder works before it writes and releases. None: it waits for commands.
+    /// How long a holder works before it writes and releases. If `None`, it waits for commands.
     pub work: Option<Micros>,
-    /// The shortest idle time before a client wants the lock again. None: it waits for commands.
+    /// The minimum think time between acquisitions. If `None`, the client waits for commands.
     pub think: Option<Micros>,
     /// Whether a watchdog extends the lock after each third of the TTL.
     pub watchdog: bool,
@@ -113,7 +113,7 @@ pub struct Config {
     pub fencing: Fencing,
 
     /// The injected bug.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 impl Config {
@@ -173,7 +173,7 @@ impl Config {
         Micros(self.ttl.0 * self.drift_permille / 1_000 + 2_000)
     }
 
-    pub(crate) fn has(&self, flaw: Flaw) -> bool {
-        self.flaw == Some(flaw)
+    pub(crate) fn has(&self, bug: Bug) -> bool {
+        self.bug == Some(bug)
     }
 }

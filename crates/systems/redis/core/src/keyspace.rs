@@ -23,13 +23,13 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// Whether its time is up. A replica keeps such a key until its master deletes it.
+    /// Whether the key has expired. A replica keeps such a key until its master deletes it.
     pub fn is_expired(&self, now_ms: i64) -> bool {
         self.expires_ms.is_some_and(|expires| expires < now_ms)
     }
 }
 
-/// A key and its new entry, or none if it is deleted. Replicas and the append-only file receive
+/// A key and its new entry, or `None` if it is deleted. Replicas and the append-only file receive
 /// these effects, with absolute expiry times, instead of the commands.
 pub type Change = (Bytes, Option<Entry>);
 
@@ -62,12 +62,13 @@ impl Keyspace {
     }
 }
 
-/// One command as it runs. Time stands still meanwhile, also within a script.
+/// The execution of one command. As in Redis, the clock is frozen for its duration, even in a
+/// script.
 pub(crate) struct Execution<'a> {
     pub(crate) keys: &'a Keyspace,
     pub(crate) now_ms: i64,
     pub(crate) client: NodeId,
-    /// The error for a write, if the server accepts none.
+    /// The error for a write, if the server rejects writes.
     pub(crate) read_only: Option<&'static str>,
     /// The effects so far, which the caller applies.
     pub(crate) changes: Vec<Change>,

@@ -21,10 +21,10 @@ mod sentinel;
 mod server;
 
 pub use bytes::{Bytes, join_line, split_line};
-pub use client::{Action, Attempt, Client, Ending, Exchange, Output, Phase};
+pub use client::{Action, Attempt, Client, EndReason, Exchange, Output, Phase};
 pub use command::{Command, Script};
 pub use config::{
-    Config, Deployment, FENCE_KEY, Flaw, LOCK_KEY, Persistence, SENTINEL_PORT, SERVER_PORT,
+    Bug, Config, Deployment, FENCE_KEY, LOCK_KEY, Persistence, SENTINEL_PORT, SERVER_PORT,
 };
 pub use keyspace::{Change, Entry, Keyspace};
 pub use message::{Info, Message, Purpose, Tag};

@@ -17,7 +17,7 @@ pub enum Message {
     Reply(Tag, Reply),
     /// A client's write to the storage.
     Write(Write),
-    /// The storage's reply.
+    /// The reply to a write to the storage.
     Written(Write, Outcome),
 
     /// A replica asks for a full resynchronisation.
@@ -38,7 +38,7 @@ pub enum Message {
 
     /// A Sentinel's `PING` and `INFO` in one.
     Ping,
-    /// The reply to [`Self::Ping`] and [`Self::ReplicaOf`]; none if the connection is refused.
+    /// The reply to [`Self::Ping`] and [`Self::ReplicaOf`]; `None` if the connection is refused.
     Pong(Option<Info>),
     /// A Sentinel gives a server a new master, or none to promote it.
     ReplicaOf(Option<NodeId>),
@@ -95,7 +95,7 @@ pub enum Purpose {
     Wait,
     /// Compare and extend.
     Extend,
-    /// The `GET` of [`Flaw::GetThenDel`](crate::Flaw::GetThenDel).
+    /// The `GET` of [`Bug::GetThenDel`](crate::Bug::GetThenDel).
     Check,
     /// Compare and delete, or the `DEL` of an injected bug.
     Release,
@@ -106,8 +106,8 @@ pub enum Purpose {
 /// The replication state that a server reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Info {
-    /// Its master; none if it is one.
+    /// The server's master, or `None` if the server is a master.
     pub master: Option<NodeId>,
-    /// Its replication offset.
+    /// The replication offset.
     pub offset: u64,
 }

@@ -1,4 +1,4 @@
-//! Any node of a deployment as one process, with its timers and its disk.
+//! The process that implements every kind of node, with its timers and its disk.
 
 use std::rc::Rc;
 
@@ -6,7 +6,7 @@ use fenced_storage::{Fencing, Outcome, Storage};
 use protocol::{Effects, Input, NodeId, Now, Process};
 
 use crate::client::{Action, Client, Output};
-use crate::config::{Config, Deployment, Flaw};
+use crate::config::{Bug, Config, Deployment};
 use crate::keyspace::Change;
 use crate::message::Message;
 use crate::note::Note;
@@ -43,11 +43,11 @@ pub enum Timer {
     Down,
     /// Sentinel: the current stage of a failover ends.
     Failover,
-    /// Client: it wants the lock again.
+    /// Client: the think time ends, and it requests the lock again.
     Think,
-    /// Client: it makes the next attempt.
+    /// Client: the retry delay ends.
     Retry,
-    /// Client: it stops trying.
+    /// Client: the acquire call times out.
     Acquire,
     /// Client: a command times out.
     Reply,
@@ -66,11 +66,11 @@ pub enum Timer {
 pub enum Record {
     /// The effects of a command, with the replication ID of the master that ran it.
     Append(u64, Vec<Change>),
-    /// Nothing new: it makes the earlier writes durable.
+    /// An fsync, which makes the earlier writes durable.
     Fsync,
     /// The dataset of a full resynchronisation.
     Rewrite(Dataset),
-    /// The server's master, or its own number if it is one (`CONFIG REWRITE`).
+    /// The server's master, or its own id if it is a master (`CONFIG REWRITE`).
     Master(NodeId),
     /// A Sentinel's configuration file.
     Sentinel(SentinelConfig),
@@ -92,7 +92,7 @@ pub struct Disk {
 }
 
 impl Disk {
-    /// The master that this server follows when it boots; none if it is one.
+    /// The master that this server replicates from at boot, or `None` if it is a master.
     pub fn master_of(&self, config: &Config, server: NodeId) -> Option<NodeId> {
         let first = (config.deployment == Deployment::Sentinel).then_some(Config::FIRST_MASTER);
         self.master.or(first).filter(|master| *master != server)
@@ -109,7 +109,7 @@ impl Node {
             Self::Sentinel(Sentinel::boot(config, id, disk.sentinel))
         } else if id == config.storage_id() {
             let fencing =
-                if config.has(Flaw::FenceUnchecked) { Fencing::Off } else { config.fencing };
+                if config.has(Bug::FenceUnchecked) { Fencing::Off } else { config.fencing };
             Self::Storage(fencing, disk.storage)
         } else {
             Self::Client(Box::new(Client::boot(config, id, incarnation)))

@@ -4,18 +4,18 @@ use fenced_storage::{Outcome, Write};
 use protocol::{Micros, NodeId};
 
 use crate::bytes::Bytes;
-use crate::client::Ending;
+use crate::client::EndReason;
 use crate::keyspace::Entry;
 use crate::reply::Reply;
 
 /// A note of any node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// Of a server.
+    /// A note of a server.
     Server(ServerNote),
-    /// Of a Sentinel.
+    /// A note of a Sentinel.
     Sentinel(SentinelNote),
-    /// Of a client.
+    /// A note of a client.
     Client(ClientNote),
     /// The storage accepted or rejected a write.
     Storage(Write, Outcome),
@@ -24,9 +24,9 @@ pub enum Note {
 /// A note of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerNote {
-    /// It created the lock key.
+    /// The server created the lock key.
     Granted(Entry),
-    /// It refused this client, because the lock exists.
+    /// The server refused this client, because the lock key exists.
     Denied(NodeId, Entry),
     /// A command changed or deleted the lock key.
     Changed {
@@ -45,33 +45,33 @@ pub enum ServerNote {
     TokenMismatch(NodeId, Entry),
     /// The lock key expired.
     Expired(Entry),
-    /// It gave this client a fencing token.
+    /// The server issued a fencing token to this client.
     FenceIssued(NodeId, u64),
-    /// It rejected a write of this client with this error.
+    /// The server rejected a write of this client with this error.
     Rejected(NodeId, &'static str),
-    /// It told this client how many replicas have acknowledged its writes.
+    /// The server replied to this client's `WAIT` with the number of replicas that acknowledged.
     Waited(NodeId, u64),
     /// The master's stream set or deleted the lock key.
     Replicated(Option<Entry>),
-    /// It became a replica of this server, or a master.
+    /// The server became a replica of this master, or was promoted (`None`).
     RoleChanged(Option<NodeId>),
-    /// It replaced its dataset with the master's.
+    /// The server replaced its dataset with the master's.
     Resynced {
         /// The master.
         master: NodeId,
-        /// How many of its writes the master does not have.
+        /// How many local writes the master does not have.
         discarded: u64,
     },
-    /// It dropped a replica that stopped acknowledging.
+    /// The server dropped a replica that stopped acknowledging.
     ReplicaDropped(NodeId),
-    /// It restarted.
+    /// The server restarted.
     Restarted {
-        /// How many keys it recovered.
+        /// How many keys the server recovered.
         keys: u64,
-        /// How long it refuses connections.
+        /// How long the server refuses connections.
         delay: Option<Micros>,
     },
-    /// Its restart delay ended.
+    /// The restart delay ended.
     DelayEnded,
 }
 
@@ -82,47 +82,47 @@ pub enum SentinelNote {
     Sdown(NodeId),
     /// This master replies again.
     Reachable(NodeId),
-    /// This master is objectively down: so many Sentinels agree.
+    /// This master is objectively down, as reported by this many Sentinels.
     Odown(NodeId, u64),
-    /// It asks for votes in this epoch.
+    /// The Sentinel asks for votes in this epoch.
     Campaigned(u64),
-    /// It voted in this epoch for this Sentinel.
+    /// The Sentinel voted in this epoch for this candidate.
     Voted(u64, NodeId),
-    /// It won this epoch and promotes this replica, if it can reach one.
+    /// The Sentinel won this epoch and promotes this replica, if it can reach one.
     Elected(u64, Option<NodeId>),
     /// The failover of this epoch timed out.
     Aborted(u64),
-    /// It adopted the configuration of this epoch, with this master.
+    /// The Sentinel adopted the configuration of this epoch, with this master.
     Switched(u64, NodeId),
 }
 
 /// A note of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientNote {
-    /// It starts the attempt with this number and this token.
+    /// The client starts the attempt with this number and this token.
     Attempting(u64, Bytes),
-    /// It holds the lock.
+    /// The client holds the lock.
     Acquired {
-        /// On how many servers.
+        /// The number of servers that granted the lock.
         servers: u64,
-        /// For how long.
+        /// The validity time.
         validity: Micros,
-        /// Its fencing token.
+        /// The fencing token.
         fence: Option<u64>,
     },
-    /// It asks for a new TTL.
+    /// The client requests an extension.
     Extending,
-    /// It holds the lock for this much longer.
+    /// The client holds the lock for this much longer.
     Extended(Micros),
-    /// The extension got too few confirmations. The old validity time still counts.
+    /// The extension got too few confirmations. The old validity time still applies.
     NotExtended,
-    /// It writes to the storage, with this fencing token.
+    /// The client writes to the storage, with this fencing token.
     Writing(Option<u64>),
-    /// Its worker is done with the attempt.
-    Ended(Ending),
+    /// The worker has finished the attempt.
+    Ended(EndReason),
     /// A Sentinel named a new master.
     Redirected(NodeId),
-    /// Its console printed the reply to this command.
+    /// The console printed the reply to this command.
     Printed(Vec<Bytes>, Reply),
 }
 

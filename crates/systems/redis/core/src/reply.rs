@@ -26,7 +26,7 @@ pub enum Reply {
 }
 
 impl Reply {
-    /// The usual reply to a write.
+    /// The reply to a successful write.
     pub const OK: Self = Self::Status("OK");
 
     /// The reply on one line, for labels and sentences.

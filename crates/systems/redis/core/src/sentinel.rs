@@ -1,4 +1,4 @@
-//! A Sentinel: it monitors the servers, spreads the latest configuration and imposes it on them.
+//! A Sentinel: it monitors the servers, gossips the latest configuration and applies it to them.
 
 mod commands;
 mod failover;
@@ -17,7 +17,7 @@ use crate::node::{Node, Record, Timer};
 use crate::note::SentinelNote;
 use crate::pending::Pending;
 
-/// For how many ping intervals another Sentinel's report that the master is down counts.
+/// The number of ping intervals for which another Sentinel's report of a down master stays valid.
 const REPORT_TICKS: u8 = 5;
 /// How long a server must claim to be a master before it is made a replica: four hello periods,
 /// which leaves time for a newer configuration to arrive.
@@ -30,9 +30,9 @@ pub struct SentinelConfig {
     pub master: NodeId,
     /// The epoch of the failover that promoted it. The highest one wins.
     pub config_epoch: u64,
-    /// The highest epoch that it knows.
+    /// The highest epoch that the Sentinel has seen.
     pub current_epoch: u64,
-    /// Its latest vote: the epoch and the candidate.
+    /// The latest vote: the epoch and the candidate.
     pub vote: Option<(u64, NodeId)>,
 }
 
@@ -46,11 +46,11 @@ impl Default for SentinelConfig {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Monitored {
     info: Info,
-    /// The ping intervals since.
+    /// The number of ping intervals since that reply.
     age: u8,
 }
 
-/// The master as this Sentinel alone sees it.
+/// This Sentinel's subjective view of the master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Health {
     Up,
@@ -92,12 +92,12 @@ impl Sentinel {
         }
     }
 
-    /// Its configuration.
+    /// The configuration.
     pub const fn state(&self) -> SentinelConfig {
         self.state
     }
 
-    /// Its part in a failover.
+    /// This Sentinel's part in a failover.
     pub const fn failover(&self) -> Failover {
         self.failover
     }
@@ -107,7 +107,7 @@ impl Sentinel {
         self.health == Health::Down
     }
 
-    /// How many Sentinels it knows to consider the master down, if it does so itself.
+    /// How many Sentinels are known to consider the master down, or 0 if this one does not.
     pub fn down_reports(&self) -> u64 {
         self.reporters().count()
     }
@@ -246,7 +246,7 @@ impl Sentinel {
         out.cancel_timer(Timer::Down);
     }
 
-    /// Adopts a newer configuration, which ends its own failover.
+    /// Adopts a newer configuration, and abandons any failover that this Sentinel has started.
     fn switch(&mut self, config_epoch: u64, master: NodeId, out: &mut impl Effects<Node>) {
         self.save(SentinelConfig { master, config_epoch, ..self.state }, out);
         self.roles = Roles::default();

@@ -15,7 +15,7 @@ use replication::Replica;
 pub use replication::Upstream;
 use wait::Waiter;
 
-use crate::config::{Config, Deployment, Flaw, Persistence};
+use crate::config::{Bug, Config, Deployment, Persistence};
 use crate::keyspace::Change;
 use crate::message::{Info, Message};
 use crate::node::{Disk, Node, Record, Timer};
@@ -24,7 +24,7 @@ use crate::reply::Reply;
 
 /// Simulated wall clocks count from midnight on 1 January 2026. This is its Unix time.
 const MIDNIGHT_MS: i64 = 1_767_225_600_000;
-/// Timers are cut to this length, which no run reaches.
+/// Timers are capped at this duration, which no run reaches.
 const TIMER_MS_MAX: u64 = 7 * 24 * 3_600_000;
 
 /// A Redis server.
@@ -41,9 +41,9 @@ pub struct Server {
     next_expiry: Option<i64>,
     /// Whether [`Timer::Fsync`] is set.
     is_dirty: bool,
-    /// Its master and the link to it; none if it is a master.
+    /// The master and the state of the link to it, or `None` if this server is a master.
     upstream: Option<(NodeId, Upstream)>,
-    /// The last write of its configuration file.
+    /// The last write to the configuration file.
     config_write: WriteId,
     /// Unique to this server, this boot and this period as master.
     replication_id: u64,
@@ -70,28 +70,28 @@ impl Server {
         }
     }
 
-    /// Its keys and their history.
+    /// The keys and their write history.
     pub const fn data(&self) -> &Dataset {
         &self.data
     }
 
-    /// Its master and the link to it; none if it is a master.
+    /// The master and the state of the link to it, or `None` if this server is a master.
     pub const fn upstream(&self) -> Option<(NodeId, Upstream)> {
         self.upstream
     }
 
-    /// Whether it refuses connections after a restart.
+    /// Whether the server refuses connections after a restart.
     pub const fn is_delayed(&self) -> bool {
         self.is_delayed
     }
 
-    /// The Unix time by which its keys expire, in milliseconds.
+    /// The Unix time against which keys expire, in milliseconds.
     pub fn time_ms(&self, now: Now) -> i64 {
         MIDNIGHT_MS + (self.time(now).0 / 1_000).cast_signed()
     }
 
     fn clock(&self) -> Clock {
-        if self.config.has(Flaw::WallClockExpiry) { Clock::Wall } else { self.config.expiry_clock }
+        if self.config.has(Bug::WallClockExpiry) { Clock::Wall } else { self.config.expiry_clock }
     }
 
     fn time(&self, now: Now) -> Micros {
@@ -106,7 +106,7 @@ impl Server {
             Input::Start => self.start(now, out),
             Input::Message { from, message } => self.receive(now, from, message, out),
             Input::Closed { peer } => self.closed(peer),
-            // The timer decides, not the clock, because time stands still in a model check.
+            // Expiry is driven by the timer, because the clock does not advance in a model check.
             Input::Timer(Timer::Expiry) => {
                 if let Some(due_ms) = self.next_expiry.take() {
                     self.expire(due_ms.saturating_add(1), out);
@@ -131,8 +131,7 @@ impl Server {
     fn start(&mut self, now: Now, out: &mut impl Effects<Node>) {
         self.booted = now.wall;
         if self.has_restarted {
-            let delay =
-                self.config.restart_delay.filter(|_| !self.config.has(Flaw::NoRestartDelay));
+            let delay = self.config.restart_delay.filter(|_| !self.config.has(Bug::NoRestartDelay));
             let keys = self.data.keys.entries().len() as u64;
             out.note(ServerNote::Restarted { keys, delay }.into());
             if let Some(delay) = delay {
@@ -180,7 +179,7 @@ impl Server {
         self.send(to, Message::Pong(Some(info)), out);
     }
 
-    /// A message waits for a new role to be durable, but for data only with `appendfsync always`.
+    /// Sends a message once the role is durable. Only `appendfsync always` also waits for the data.
     fn send(&self, to: NodeId, message: Message, out: &mut impl Effects<Node>) {
         match self.config.persistence {
             Persistence::Always => out.send(to, message),
@@ -212,7 +211,7 @@ impl Server {
         }
     }
 
-    /// Deletes the keys whose time is up. A replica leaves that to its master.
+    /// Deletes expired keys. A replica leaves that to its master.
     fn expire(&mut self, now_ms: i64, out: &mut impl Effects<Node>) {
         if self.upstream.is_some() {
             return;

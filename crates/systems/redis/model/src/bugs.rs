@@ -5,7 +5,7 @@ use lab::Flaw;
 
 use crate::invariants::{MUTUAL_EXCLUSION, NO_ORPHANED_LOCK, NO_STALE_WRITE, OWNERSHIP};
 
-pub(crate) const FLAWS: &[Flaw] = &[
+pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "plain-del",
         label: "Release with DEL",
@@ -98,7 +98,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
     },
 ];
 
-/// The notes that show a bug at work.
+/// For each bug, the notes that show its effect.
 pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("plain-del", &["deleted"]),
     ("get-then-del", &["deleted"]),
@@ -111,17 +111,17 @@ pub(crate) const NOTES: &[(&str, &[&str])] = &[
     ("expiry-ignored", &["expired"]),
 ];
 
-pub(crate) fn kind(flaw: &Flaw) -> redis::Flaw {
-    match flaw.name {
-        "plain-del" => redis::Flaw::PlainDel,
-        "get-then-del" => redis::Flaw::GetThenDel,
-        "full-validity" => redis::Flaw::FullValidity,
-        "no-restart-delay" => redis::Flaw::NoRestartDelay,
-        "wall-clock-expiry" => redis::Flaw::WallClockExpiry,
-        "fence-unchecked" => redis::Flaw::FenceUnchecked,
-        "wait-ignored" => redis::Flaw::WaitIgnored,
-        "orphan-watchdog" => redis::Flaw::OrphanWatchdog,
-        "expiry-ignored" => redis::Flaw::ExpiryIgnored,
+pub(crate) fn kind(bug: &Flaw) -> redis::Bug {
+    match bug.name {
+        "plain-del" => redis::Bug::PlainDel,
+        "get-then-del" => redis::Bug::GetThenDel,
+        "full-validity" => redis::Bug::FullValidity,
+        "no-restart-delay" => redis::Bug::NoRestartDelay,
+        "wall-clock-expiry" => redis::Bug::WallClockExpiry,
+        "fence-unchecked" => redis::Bug::FenceUnchecked,
+        "wait-ignored" => redis::Bug::WaitIgnored,
+        "orphan-watchdog" => redis::Bug::OrphanWatchdog,
+        "expiry-ignored" => redis::Bug::ExpiryIgnored,
         other => unreachable!("{other} is not in the table"),
     }
 }

@@ -70,16 +70,16 @@ impl CommandLine for Redis {
         text: &str,
     ) -> Result<Box<kit::Message>, ActionError> {
         if !config.roster.is_client(node) {
-            let why = "Only clients take commands. To choose a server, enter c1 -h s1 GET lock";
-            return Err(ActionError::Never(why.to_owned()));
+            let reason = "Only clients take commands. To choose a server, enter c1 -h s1 GET lock";
+            return Err(ActionError::Never(reason.to_owned()));
         }
         let command = config.command(match text.strip_prefix(QUEUED) {
             Some(text) => Action::Queued(Box::new(action(config, text)?)),
             None => action(config, text)?,
         });
         if LINE_MAX < self.print(config, &command).chars().count() {
-            let why = format!("A command has at most {LINE_MAX} characters, including escapes");
-            return Err(ActionError::Never(why));
+            let reason = format!("A command has at most {LINE_MAX} characters, including escapes");
+            return Err(ActionError::Never(reason));
         }
         Ok(command)
     }
@@ -108,20 +108,20 @@ impl CommandLine for Redis {
         node: NodeId,
         command: &kit::Message,
     ) -> Option<String> {
-        let why = world.client(node)?.refusal(command.get())?;
-        Some(format!("{} {why}", world.name(node)))
+        let reason = world.client(node)?.rejection(command.get())?;
+        Some(format!("{} {reason}", world.name(node)))
     }
 }
 
 fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
-    let never = |why: &str| ActionError::Never(why.to_owned());
-    let args = split_line(text).ok_or_else(|| never("Invalid argument(s): check the quotes"))?;
+    let invalid = |reason: &str| ActionError::Never(reason.to_owned());
+    let args = split_line(text).ok_or_else(|| invalid("Invalid argument(s): check the quotes"))?;
     let keywords: Vec<String> = args.iter().map(Bytes::keyword).collect();
     Ok(match keywords.iter().map(String::as_str).collect::<Vec<_>>()[..] {
         ["acquire"] => Action::Acquire(nodes::config(config).acquire_timeout),
         ["acquire", ref timeout @ ..] => {
             let us = parse_us(&timeout.concat()).ok().filter(|us| *us <= ACQUIRE_US_MAX);
-            let us = us.ok_or_else(|| never("Enter a timeout up to 10 min, as in acquire 5s"))?;
+            let us = us.ok_or_else(|| invalid("Enter a timeout up to 10 min, as in acquire 5s"))?;
             Action::Acquire((0 < us).then_some(Micros(us)))
         }
         ["try-acquire"] => Action::Acquire(None),
@@ -130,13 +130,14 @@ fn action(config: &Config, text: &str) -> Result<Action, ActionError> {
         ["release"] => Action::Release,
         ["interrupt"] => Action::Interrupt,
         [verb, ..] if WORKER_VERBS.contains(&verb) => {
-            return Err(never(&format!("{verb} takes no arguments")));
+            return Err(invalid(&format!("{verb} takes no arguments")));
         }
         _ => redis_cli(config, &args)?,
     })
 }
 
-/// A malformed command gets the error of Redis without being sent, so the run stays as it was.
+/// Parses a `redis-cli` command. A malformed one gets Redis's error without being sent, so the run
+/// is unchanged.
 fn redis_cli(config: &Config, line: &[Bytes]) -> Result<Action, ActionError> {
     let (server, args) = match line {
         [flag, host, args @ ..] if flag.text() == "-h" => {
@@ -162,8 +163,8 @@ fn redis_cli(config: &Config, line: &[Bytes]) -> Result<Action, ActionError> {
         Ok(_) => Ok(Action::Console { server, args }),
         Err(error) if Command::is_known(&args[0]) => Err(ActionError::Never(error.to_string())),
         Err(_) if ["debug", "shutdown"].contains(&args[0].keyword().as_str()) => {
-            let why = "is not simulated. Inject a fault instead, such as pause s1 or crash s1";
-            Err(ActionError::Never(format!("{} {why}", args[0])))
+            let reason = "is not simulated. Inject a fault instead, such as pause s1 or crash s1";
+            Err(ActionError::Never(format!("{} {reason}", args[0])))
         }
         Err(error) => Err(ActionError::Never(format!(
             "{} (Synod simulates {})",

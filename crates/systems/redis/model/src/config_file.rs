@@ -20,7 +20,7 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
     // `sentinel monitor NAME HOST PORT QUORUM`.
     let monitor = file.after("sentinel").find(|rest| rest.first() == Some(&"monitor"));
     let is_sentinel = monitor.is_some() || file.has_any(&["down-after-milliseconds"]);
-    let min_replicas = either(file, "min-replicas-to-write", "min-slaves-to-write", "");
+    let min_replicas = number_or_alias(file, "min-replicas-to-write", "min-slaves-to-write", "");
     let is_replicated = is_sentinel
         || file.has_any(REPLICATION_NAMES)
         || min_replicas.as_ref().is_some_and(|it| it != "0");
@@ -51,19 +51,19 @@ pub(crate) fn recognise(file: &ConfigFile<'_>) -> Option<Recognised> {
             ("min-replicas-to-write", min_replicas),
             (
                 "min-replicas-max-lag",
-                either(file, "min-replicas-max-lag", "min-slaves-max-lag", "s"),
+                number_or_alias(file, "min-replicas-max-lag", "min-slaves-max-lag", "s"),
             ),
         ]);
     }
     Some(Recognised { description, settings })
 }
 
-/// A number under its present name or its former one.
-fn either(file: &ConfigFile<'_>, name: &str, former: &str, unit: &str) -> Option<String> {
+/// A number under its current name or its deprecated one.
+fn number_or_alias(file: &ConfigFile<'_>, name: &str, former: &str, unit: &str) -> Option<String> {
     file.number(name, unit).or_else(|| file.number(former, unit))
 }
 
-/// An option of Sentinel. In `sentinel.conf` the name of the master stands before the value.
+/// A Sentinel option in milliseconds. In `sentinel.conf` the master's name precedes the value.
 fn milliseconds(file: &ConfigFile<'_>, name: &str) -> Option<String> {
     let number: u64 = file.after(name).next()?.iter().take(2).find_map(|it| it.parse().ok())?;
     Some(format!("{number}ms"))

@@ -3,7 +3,7 @@
 use fenced_storage::Outcome;
 use lab::kit::{self, Cluster, Node};
 use lab::{Counter, RequestEvent};
-use redis::{ClientNote, Ending, Note, Output, ServerNote, Timer};
+use redis::{ClientNote, EndReason, Note, Output, ServerNote, Timer};
 use sim::{Event, World};
 
 use crate::invariants::{MUTUAL_EXCLUSION, NO_STALE_WRITE};
@@ -46,7 +46,7 @@ pub(crate) const ALL: &[Counter] = &[
 ];
 
 pub(crate) fn count(ledger: Option<&Ledger>, events: &[Event<Node>], totals: &mut [u64]) {
-    let [attempts, acquisitions, overlaps, stale, fenced, lost, timed_out] = totals else {
+    let [attempts, acquisitions, overlaps, stale_writes, fenced, lost, timed_out] = totals else {
         unreachable!("there is one total for each counter");
     };
     let violations = |invariant| u64::from(ledger.and_then(|it| it.finding(invariant)).is_some());
@@ -57,17 +57,18 @@ pub(crate) fn count(ledger: Option<&Ledger>, events: &[Event<Node>], totals: &mu
                 *acquisitions += 1;
                 *overlaps += violations(MUTUAL_EXCLUSION);
             }
-            Note::Storage(_, Outcome::Accepted) => *stale += violations(NO_STALE_WRITE),
+            Note::Storage(_, Outcome::Accepted) => *stale_writes += violations(NO_STALE_WRITE),
             Note::Storage(_, Outcome::Rejected { .. }) => *fenced += 1,
             Note::Server(ServerNote::Resynced { discarded, .. }) => *lost += discarded,
-            Note::Client(ClientNote::Ended(Ending::WriteTimedOut)) => *timed_out += 1,
+            Note::Client(ClientNote::Ended(EndReason::WriteTimedOut)) => *timed_out += 1,
             Note::Server(_) | Note::Sentinel(_) | Note::Client(_) => {}
         }
     }
 }
 
-/// An attempt to acquire the lock, with its retries. Finding the lock taken is a correct
-/// answer while a running client holds it, so contention is no stall, but an orphaned key is.
+/// Maps an event to the progress of an attempt to acquire the lock. A busy lock counts as a
+/// successful reply while a running client holds it, so contention is not a stall, but an orphaned
+/// key is.
 pub(crate) fn attempt(world: &World<Cluster>, event: &Event<Node>) -> Option<RequestEvent> {
     if let Event::Output { output, .. } = event {
         return match output.get() {
@@ -80,18 +81,18 @@ pub(crate) fn attempt(world: &World<Cluster>, event: &Event<Node>) -> Option<Req
     if let Note::Client(ClientNote::Attempting(..)) = note.get() {
         return Some(RequestEvent::Asked);
     }
-    let is_busy = matches!(note.get(), Note::Client(ClientNote::Ended(Ending::Busy)));
+    let is_busy = matches!(note.get(), Note::Client(ClientNote::Ended(EndReason::Busy)));
     (is_busy && is_in_use(world)).then_some(RequestEvent::Answered)
 }
 
 /// Whether a running client holds the lock, or has released it so recently that a reply may still
-/// say that it is taken.
+/// report it as busy.
 fn is_in_use(world: &World<Cluster>) -> bool {
     let has_just_released = |id| {
         let mut timers = world.machine(id).timers.iter();
         let idle_since =
             timers.find(|it| it.timer.get::<Redis>() == Timer::Think).map(|it| it.armed);
-        world.client(id).is_some_and(|client| client.ending() == Some(Ending::Released))
+        world.client(id).is_some_and(|client| client.end_reason() == Some(EndReason::Released))
             && idle_since.is_some_and(|since| world.now().0 < since.0 + world.redis().timeout.0)
     };
     world.holders().any(|id| !world.machine(id).paused)

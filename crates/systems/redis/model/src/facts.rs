@@ -11,21 +11,21 @@ use scene::TablePanel;
 use sim::World;
 
 use crate::nodes::Nodes;
-use crate::notes::ending;
+use crate::notes::end_reason_texts;
 
-pub(crate) fn of_node(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
+pub(crate) fn node_facts(world: &World<Cluster>, id: NodeId) -> (String, Vec<FactGroup>) {
     let (subtitle, memory) = match world.node(id) {
         None => ("Down: its memory is lost", Fields::new()),
-        Some(Node::Server(server)) => ("Redis server", of_server(world, server)),
-        Some(Node::Sentinel(sentinel)) => ("Monitors the master", of_sentinel(sentinel)),
+        Some(Node::Server(server)) => ("Redis server", server_fields(world, server)),
+        Some(Node::Sentinel(sentinel)) => ("Monitors the master", sentinel_fields(sentinel)),
         Some(Node::Storage(_, storage)) => {
-            ("The resource that the lock protects", of_storage(world, storage))
+            ("The resource that the lock protects", storage_fields(world, storage))
         }
         Some(Node::Client(client)) => {
-            ("A worker and a redis-cli console", of_client(world, client))
+            ("A worker and a redis-cli console", client_fields(world, client))
         }
     };
-    let groups = [facts("In memory", memory), facts("On disk", of_disk(world, id))];
+    let groups = [facts("In memory", memory), facts("On disk", disk_fields(world, id))];
     (subtitle.to_owned(), groups.into_iter().filter(|group| !group.facts.is_empty()).collect())
 }
 
@@ -33,10 +33,10 @@ fn or_none(value: Option<impl ToString>) -> String {
     value.map_or("none".to_owned(), |value| value.to_string())
 }
 
-fn of_disk(world: &World<Cluster>, id: NodeId) -> Fields {
+fn disk_fields(world: &World<Cluster>, id: NodeId) -> Fields {
     let (config, disk) = (world.redis(), world.disk(id));
     if config.server_ids().contains(id) {
-        of_dataset(&disk.data)
+        dataset_fields(&disk.data)
     } else if config.sentinel_ids().contains(id) {
         let vote =
             disk.sentinel.vote.map(|(epoch, it)| format!("{} in epoch {epoch}", world.name(it)));
@@ -47,13 +47,13 @@ fn of_disk(world: &World<Cluster>, id: NodeId) -> Fields {
             ("Vote", or_none(vote)),
         ]
     } else if id == config.storage_id() {
-        of_storage(world, &disk.storage)
+        storage_fields(world, &disk.storage)
     } else {
         Fields::new()
     }
 }
 
-fn of_dataset(data: &Dataset) -> Fields {
+fn dataset_fields(data: &Dataset) -> Fields {
     vec![
         ("Lock", or_none(data.keys.lock().map(|lock| &lock.value))),
         ("Keys", data.keys.entries().len().to_string()),
@@ -61,8 +61,8 @@ fn of_dataset(data: &Dataset) -> Fields {
     ]
 }
 
-fn of_server(world: &World<Cluster>, server: &Server) -> Fields {
-    let mut fields = of_dataset(server.data());
+fn server_fields(world: &World<Cluster>, server: &Server) -> Fields {
+    let mut fields = dataset_fields(server.data());
     if let Some((master, link)) = server.upstream() {
         let link = if link == Upstream::Up { "up" } else { "down" };
         fields.extend([("Master", world.name(master)), ("Master link", link.to_owned())]);
@@ -70,7 +70,7 @@ fn of_server(world: &World<Cluster>, server: &Server) -> Fields {
     fields
 }
 
-fn of_sentinel(sentinel: &Sentinel) -> Fields {
+fn sentinel_fields(sentinel: &Sentinel) -> Fields {
     let status = match (sentinel.is_sdown(), sentinel.is_odown()) {
         (_, true) => "ODOWN",
         (true, false) => "SDOWN",
@@ -86,14 +86,14 @@ fn of_sentinel(sentinel: &Sentinel) -> Fields {
     vec![("Master status", status.to_owned()), ("Failover", failover.to_owned())]
 }
 
-fn of_storage(world: &World<Cluster>, storage: &Storage) -> Fields {
+fn storage_fields(world: &World<Cluster>, storage: &Storage) -> Fields {
     vec![
         ("Last writer", or_none(storage.last().map(|write| world.name(write.client)))),
         ("Fencing token", or_none(storage.last().and_then(|write| write.fence))),
     ]
 }
 
-fn of_client(world: &World<Cluster>, client: &Client) -> Fields {
+fn client_fields(world: &World<Cluster>, client: &Client) -> Fields {
     let attempt = client.attempt();
     let worker = match client.phase() {
         Phase::Idle => "idle",
@@ -111,7 +111,7 @@ fn of_client(world: &World<Cluster>, client: &Client) -> Fields {
             "Confirmed by",
             world.config().roster.names(attempt.iter().flat_map(|it| it.granted.iter())),
         ),
-        ("Last result", or_none(client.ending().map(|it| ending(it).0))),
+        ("Last result", or_none(client.end_reason().map(|it| end_reason_texts(it).0))),
     ]
 }
 
@@ -122,11 +122,9 @@ pub(crate) fn keys(world: &World<Cluster>) -> TablePanel {
     let keys: BTreeSet<&Bytes> = servers.iter().flat_map(entries).map(|(key, _)| key).collect();
     let row = |id: NodeId| {
         let mut entries = entries(id).peekable();
-        let cells = keys.iter().map(|key| entries.next_if(|(own, _)| own == key));
-        (
-            id.0,
-            cells.map(|cell| cell.map_or(String::new(), |(_, it)| it.value.to_string())).collect(),
-        )
+        let cells = keys.iter().map(|key| entries.next_if(|(stored, _)| stored == key));
+        let values = cells.map(|cell| cell.map_or(String::new(), |(_, it)| it.value.to_string()));
+        (id.0, values.collect())
     };
     TablePanel {
         title: "Keys".to_owned(),

@@ -76,8 +76,8 @@ impl Fuzzing for Redis {
         &FUZZ
     }
 
-    /// Recovery may have to wait for a TTL, a restart delay and a repeated failover. Sentinels
-    /// take over 30 s to give up a master that has become a replica, whatever their settings.
+    /// Recovery may have to wait for a TTL, a restart delay and a repeated failover. Sentinels take
+    /// over 30 s to replace a master that has become a replica, whatever their settings.
     fn election_timeout(&self, config: &kit::Config) -> Span {
         let config = nodes::config(config);
         let min = config.timeout.min(config.ttl).min(config.down_after);

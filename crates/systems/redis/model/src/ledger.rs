@@ -1,9 +1,9 @@
-//! Follows each attempt to acquire the lock in true time, which no node knows.
+//! Tracks each attempt to acquire the lock in global simulated time, which no node can observe.
 //!
 //! A violation is expected only if an assumption failed for one of the two acquisitions involved.
-//! A fault elsewhere in the run excuses nothing, so the fuzzer still finds bugs in such runs.
+//! An unrelated fault does not count, so the fuzzer still finds bugs in runs with faults.
 //!
-//! Invariant: it keeps only each client's latest attempt, and those with a write in flight.
+//! Invariant: the ledger keeps only each client's latest attempt, and those with a write in flight.
 
 mod cause;
 mod grant;
@@ -28,23 +28,23 @@ use crate::nodes::Nodes;
 pub(crate) struct Finding {
     invariant: &'static str,
     pub(crate) text: String,
-    /// The broken assumption; none if only a bug explains it.
+    /// The broken assumption, or `None` if only a bug explains the violation.
     pub(crate) cause: Option<Cause>,
 }
 
 #[derive(Clone, Default, Hash)]
 pub(crate) struct Ledger {
-    /// In the order of client and attempt.
+    /// Sorted by client and attempt.
     leases: Vec<Lease>,
-    /// The last rank given: see [`Lease::rank`].
+    /// The last rank assigned: see [`Lease::rank`].
     rank: u64,
     pub(crate) writes: Writes,
     /// How many writes each server discarded in its last full resynchronisation.
     pub(crate) discarded: SortedMap<NodeId, u64>,
-    /// The servers on which a client last changed another one's lock, each with that client.
+    /// For each server on which a client last changed another client's lock, the offending client.
     pub(crate) tampered: SortedMap<NodeId, NodeId>,
-    /// The owners of keys without a TTL: the boot in which each set its key, and the client that
-    /// left it without one.
+    /// For each owner of a key without a TTL: the incarnation in which it set the key, and the
+    /// client that removed or omitted the TTL.
     without_ttl: SortedMap<NodeId, (u32, NodeId)>,
     findings: Vec<Finding>,
 }
@@ -59,13 +59,13 @@ impl Memory for Ledger {
         }
         for (node, note) in kit::notes(events) {
             match note {
-                Note::Server(note) => self.server_noted(world, node, note),
+                Note::Server(note) => self.on_server_note(world, node, note),
                 Note::Client(ClientNote::Attempting(number, token)) => {
-                    self.open(world, node, *number, token);
+                    self.start_lease(world, node, *number, token);
                 }
-                Note::Client(note) => self.client_noted(world, node, note),
+                Note::Client(note) => self.on_client_note(world, node, note),
                 Note::Storage(write, Outcome::Accepted) => {
-                    let lease = self.leases.iter().find(|lease| lease.made(write));
+                    let lease = self.leases.iter().find(|lease| lease.issued(write));
                     let lease = lease.expect("a lease is kept while its write is in flight");
                     self.findings.extend(self.writes.accept(world, *write, lease));
                 }
@@ -79,7 +79,7 @@ impl Memory for Ledger {
 }
 
 impl Ledger {
-    /// The violation of this invariant in the latest step; an unexpected one if there are several.
+    /// The violation of this invariant in the latest step, preferring an unexpected one.
     pub(crate) fn finding(&self, invariant: &str) -> Option<&Finding> {
         self.findings
             .iter()
@@ -91,7 +91,7 @@ impl Ledger {
         self.leases.iter().rposition(|lease| lease.client == client)
     }
 
-    /// The grants of this server: all, or the one behind this key.
+    /// The grants of this server: all of them, or only the one for `key`.
     fn grants(&mut self, server: NodeId, key: Option<&Entry>) -> impl Iterator<Item = &mut Grant> {
         let leases =
             self.leases.iter_mut().filter(move |it| key.is_none_or(|key| it.token == key.value));
@@ -107,19 +107,19 @@ impl Ledger {
         }
     }
 
-    fn open(&mut self, world: &World<Cluster>, client: NodeId, number: u64, token: &Bytes) {
+    fn start_lease(&mut self, world: &World<Cluster>, client: NodeId, number: u64, token: &Bytes) {
         let is_writing = |lease: &Lease| {
             world.packets().any(
-                |(_, it)| matches!(it.message.get(), Message::Write(write) if lease.made(write)),
+                |(_, it)| matches!(it.message.get(), Message::Write(write) if lease.issued(write)),
             )
         };
         self.leases.retain(|lease| lease.client != client || is_writing(lease));
-        let place = self.leases.partition_point(|lease| lease.client <= client);
-        self.leases.insert(place, Lease::new(world, client, number, token.clone()));
+        let index = self.leases.partition_point(|lease| lease.client <= client);
+        self.leases.insert(index, Lease::new(world, client, number, token.clone()));
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the other notes affect no lease")]
-    fn server_noted(&mut self, world: &World<Cluster>, server: NodeId, note: &ServerNote) {
+    fn on_server_note(&mut self, world: &World<Cluster>, server: NodeId, note: &ServerNote) {
         match note {
             ServerNote::Granted(key) => {
                 self.tampered.remove(server);
@@ -178,7 +178,7 @@ impl Ledger {
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "the other notes affect no lease")]
-    fn client_noted(&mut self, world: &World<Cluster>, client: NodeId, note: &ClientNote) {
+    fn on_client_note(&mut self, world: &World<Cluster>, client: NodeId, note: &ClientNote) {
         let Some(at) = self.latest(client) else { return };
         let lease = &mut self.leases[at];
         match note {
@@ -212,7 +212,8 @@ impl Ledger {
         }
     }
 
-    /// A key has blocked a worker. Without a TTL, it does so for ever once its owner has crashed.
+    /// Checks a key that has blocked a worker. Without a TTL, it blocks for ever once its owner has
+    /// crashed.
     fn check_orphan(&mut self, world: &World<Cluster>, server: NodeId, key: &Entry) {
         let Some(&(boots, client)) = self.without_ttl.get(key.writer) else { return };
         let owner = world.machine(key.writer);
@@ -226,7 +227,8 @@ impl Ledger {
         }
     }
 
-    /// The second lease begins while the client of the first is still in its critical section.
+    /// Records that the second lease began while the client of the first was in its critical
+    /// section.
     fn overlap(&mut self, world: &World<Cluster>, first: usize, second: usize) {
         let cause = self.leases[first].explain_overlap(world, &self.leases[second]);
         self.leases[first].late_write = cause;

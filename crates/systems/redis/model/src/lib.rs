@@ -1,18 +1,19 @@
-//! The Redis lock lab: settings, console, captions, picture, invariants and scenarios, described
-//! with [`lab::kit`]. Start at `system.rs`; `ledger.rs` tells a bug from a broken assumption.
+//! The model of Redis locks: settings, console, captions, picture, invariants and scenarios,
+//! described with [`lab::kit`]. Start at `system.rs`; `ledger.rs` distinguishes a bug from a broken
+//! assumption.
 
 mod bugs;
 mod commands;
 mod config_file;
 mod console_output;
 mod counters;
-mod depict;
 mod facts;
 mod fuzz;
 mod invariants;
 mod ledger;
 mod messages;
 mod model_check;
+mod node_view;
 mod nodes;
 mod notes;
 mod replay;

@@ -1,4 +1,4 @@
-//! The kind, the look and the fields of each message.
+//! The kind, appearance and trace fields of each message.
 
 use fenced_storage::Outcome;
 use lab::kit::{Data, Datum};
@@ -10,7 +10,7 @@ use scene::Tone;
 
 use crate::tags;
 
-/// The kinds of messages, as a person types them: `lose replicate 1000`.
+/// The message kinds, as named in commands such as `lose replicate 1000`.
 pub(crate) const KINDS: &[&str] = &[
     "command",
     "reply",
@@ -74,23 +74,24 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
 
 /// Requests that concern the lock are coloured; monitoring stays plain.
 pub(crate) fn view(message: &Message) -> MessageView {
-    let verdict = |is_yes| if is_yes { (Granted, Tone::Good) } else { (Refused, Tone::Bad) };
-    let (request, routine, answer) =
+    let success_style =
+        |is_success| if is_success { (Granted, Tone::Good) } else { (Refused, Tone::Bad) };
+    let (request, routine, response) =
         ((Request, Tone::Doubt), (Request, Tone::Plain), (Granted, Tone::Plain));
     let (label, (kind, tone)) = match message {
         Message::Command(tag, args) => (command(tag.purpose, args), request),
         Message::Reply(_, reply) => {
-            let is_no = matches!(
+            let is_failure = matches!(
                 reply,
                 Reply::Nil | Reply::Integer(0) | Reply::Error(_) | Reply::Disconnected
             );
-            (reply.one_line(), verdict(!is_no))
+            (reply.one_line(), success_style(!is_failure))
         }
         Message::Write(write) => {
             (write.fence.map_or("Write".into(), |it| format!("Write, token {it}")), request)
         }
-        Message::Written(_, Outcome::Accepted) => ("Write accepted".into(), verdict(true)),
-        Message::Written(..) => ("Write rejected".into(), verdict(false)),
+        Message::Written(_, Outcome::Accepted) => ("Write accepted".into(), success_style(true)),
+        Message::Written(..) => ("Write rejected".into(), success_style(false)),
         Message::Sync => ("PSYNC".into(), routine),
         Message::FullResync(data) => {
             (format!("FULLRESYNC, offset {}", data.history.offset()), request)
@@ -99,40 +100,35 @@ pub(crate) fn view(message: &Message) -> MessageView {
             (changes.iter().map(effect).collect::<Vec<_>>().join("; "), request)
         }
         Message::Replicate { .. } | Message::Ping => ("PING".into(), routine),
-        Message::Ack(offset) => (format!("REPLCONF ACK {offset}"), answer),
+        Message::Ack(offset) => (format!("REPLCONF ACK {offset}"), response),
         Message::Disconnect | Message::Pong(None) => {
             ("Connection closed".into(), (Refused, Tone::Plain))
         }
-        Message::Pong(Some(_)) => ("PONG".into(), answer),
+        Message::Pong(Some(_)) => ("PONG".into(), response),
         Message::ReplicaOf(None) => ("REPLICAOF NO ONE".into(), request),
         Message::ReplicaOf(Some(_)) => ("REPLICAOF".into(), request),
         Message::Hello { config_epoch, .. } => {
             (format!("Hello, config epoch {config_epoch}"), routine)
         }
-        Message::HelloReply => ("Hello received".into(), answer),
+        Message::HelloReply => ("Hello received".into(), response),
         Message::IsMasterDown { epoch: None, .. } => ("Is the master down?".into(), request),
         Message::IsMasterDown { epoch: Some(epoch), .. } => {
             (format!("Vote request, epoch {epoch}"), request)
         }
         Message::MasterState { vote: Some((epoch, _)), .. } => {
-            (format!("Voted in epoch {epoch}"), answer)
+            (format!("Voted in epoch {epoch}"), response)
         }
         Message::MasterState { is_down, .. } => {
-            (if *is_down { "Down" } else { "Not down" }.into(), verdict(*is_down))
+            (if *is_down { "Down" } else { "Not down" }.into(), success_style(*is_down))
         }
         Message::GetMaster => ("Get master address".into(), routine),
-        Message::Master(_) => ("Master address".into(), answer),
+        Message::Master(_) => ("Master address".into(), response),
     };
-    MessageView {
-        letter: label.chars().next().unwrap_or('?'),
-        kind,
-        tone,
-        label,
-        tag: tags::of(message),
-    }
+    let letter = label.chars().next().unwrap_or('?');
+    MessageView { letter, kind, tone, label, tag: tags::message_tag(message) }
 }
 
-/// A worker's scripts are named, not spelled out.
+/// The label of a command. A worker's Lua scripts are summarised.
 fn command(purpose: Purpose, args: &[Bytes]) -> String {
     match (purpose, args) {
         (Purpose::Release, [_, _, _, _, token]) => format!("DEL lock if it is {token}"),

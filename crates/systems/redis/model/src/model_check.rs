@@ -1,5 +1,5 @@
-//! The default model checks. Time stands still in them, so a key may expire at any step: they check
-//! what holds without timing assumptions.
+//! The default model checks. Time does not advance in them, so a key may expire at any step: they
+//! check what holds without timing assumptions.
 
 use lab::kit::{ModelChecking, Search};
 

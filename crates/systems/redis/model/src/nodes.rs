@@ -15,13 +15,13 @@ pub(crate) fn config(config: &kit::Config) -> &Config {
     config.nodes::<Rc<Config>>()
 }
 
-/// A world of this system. A node that is down has no process.
+/// Accessors for a world of this system. A node that is down has no process.
 pub(crate) trait Nodes {
     fn redis(&self) -> &Config;
     fn machine(&self, id: NodeId) -> &Host<kit::Node>;
     fn clocks(&self, id: NodeId) -> Now;
-    /// The monotonic clock minus true time. Only its changes within one boot mean anything.
-    fn gain_us(&self, id: NodeId) -> i64;
+    /// The monotonic clock minus global time. Only its changes within one boot are meaningful.
+    fn drift_us(&self, id: NodeId) -> i64;
 
     fn node(&self, id: NodeId) -> Option<&Node> {
         self.machine(id).process.as_deref().map(kit::Value::get)
@@ -43,7 +43,7 @@ pub(crate) trait Nodes {
         if let Node::Client(client) = self.node(id)? { Some(client) } else { None }
     }
 
-    /// The state of the storage; while it is down, that on its disk.
+    /// The state of the storage, read from its disk while it is down.
     fn storage(&self) -> Storage {
         let id = self.redis().storage_id();
         if let Some(Node::Storage(_, storage)) = self.node(id) {
@@ -61,8 +61,8 @@ pub(crate) trait Nodes {
 
     /// The TTL of an entry of this server, in milliseconds.
     fn ttl_ms(&self, id: NodeId, entry: &Entry) -> Option<u64> {
-        let left = entry.expires_ms? - self.server(id)?.time_ms(self.clocks(id));
-        Some(left.max(0).cast_unsigned())
+        let remaining = entry.expires_ms? - self.server(id)?.time_ms(self.clocks(id));
+        Some(remaining.max(0).cast_unsigned())
     }
 
     /// When this timer of a node fires, if it is set.
@@ -91,7 +91,7 @@ impl Nodes for World<Cluster> {
         self.machine(id).clocks.at(self.now())
     }
 
-    fn gain_us(&self, id: NodeId) -> i64 {
+    fn drift_us(&self, id: NodeId) -> i64 {
         self.clocks(id).monotonic.0.cast_signed() - self.now().0.cast_signed()
     }
 }

@@ -3,11 +3,11 @@
 use fenced_storage::Outcome;
 use lab::kit::{Config, Data, Datum, NoteData};
 use lab::{MarkKind, data};
-use redis::{ClientNote, Ending, Entry, Note, SentinelNote, ServerNote, join_line};
+use redis::{ClientNote, EndReason, Entry, Note, SentinelNote, ServerNote, join_line};
 
 use crate::nodes;
 
-/// A duration for people, rounded down: `9.8 s`, `250 ms`.
+/// Formats a duration, rounded down: `9.8 s`, `250 ms`.
 pub(crate) fn duration(us: u64) -> String {
     match (us / 1_000_000, us / 100_000 % 10) {
         (0, _) => format!("{} ms", us / 1_000),
@@ -18,9 +18,9 @@ pub(crate) fn duration(us: u64) -> String {
 
 pub(crate) fn data(config: &Config, note: &Note) -> NoteData {
     let (code, fields) = match note {
-        Note::Server(note) => of_server(note),
-        Note::Sentinel(note) => of_sentinel(*note),
-        Note::Client(note) => of_client(note),
+        Note::Server(note) => server_note(note),
+        Note::Sentinel(note) => sentinel_note(*note),
+        Note::Client(note) => client_note(note),
         Note::Storage(write, Outcome::Accepted) => {
             ("write-accepted", data! { client: write.client, fence: write.fence })
         }
@@ -43,11 +43,11 @@ fn key(entry: &Entry) -> Data {
     data! { holder: entry.writer, token: entry.value.to_string() }
 }
 
-fn of_server(note: &ServerNote) -> (&'static str, Data) {
-    let asked = |client, entry| [data! { client: client }, key(entry)].concat();
+fn server_note(note: &ServerNote) -> (&'static str, Data) {
+    let with_client = |client, entry| [data! { client: client }, key(entry)].concat();
     match note {
         ServerNote::Granted(entry) => ("granted", key(entry)),
-        ServerNote::Denied(client, entry) => ("denied", asked(*client, entry)),
+        ServerNote::Denied(client, entry) => ("denied", with_client(*client, entry)),
         ServerNote::Changed { client, old, new, compared, .. } => {
             let code = match (new, compared) {
                 (None, true) => "released",
@@ -55,9 +55,9 @@ fn of_server(note: &ServerNote) -> (&'static str, Data) {
                 (Some(_), true) => "renewed",
                 (Some(_), false) => "changed",
             };
-            (code, asked(*client, old))
+            (code, with_client(*client, old))
         }
-        ServerNote::TokenMismatch(client, entry) => ("token-mismatch", asked(*client, entry)),
+        ServerNote::TokenMismatch(client, entry) => ("token-mismatch", with_client(*client, entry)),
         ServerNote::Expired(entry) => ("expired", key(entry)),
         ServerNote::FenceIssued(client, fence) => {
             ("fence-issued", data! { client: *client, fence: *fence })
@@ -84,7 +84,7 @@ fn of_server(note: &ServerNote) -> (&'static str, Data) {
     }
 }
 
-fn of_sentinel(note: SentinelNote) -> (&'static str, Data) {
+fn sentinel_note(note: SentinelNote) -> (&'static str, Data) {
     match note {
         SentinelNote::Sdown(master) => ("sdown", data! { master: master }),
         SentinelNote::Reachable(master) => ("reachable", data! { master: master }),
@@ -105,7 +105,7 @@ fn of_sentinel(note: SentinelNote) -> (&'static str, Data) {
     }
 }
 
-fn of_client(note: &ClientNote) -> (&'static str, Data) {
+fn client_note(note: &ClientNote) -> (&'static str, Data) {
     match note {
         ClientNote::Attempting(_, token) => ("attempting", data! { token: token.to_string() }),
         ClientNote::Acquired { servers, validity, fence } => {
@@ -115,7 +115,7 @@ fn of_client(note: &ClientNote) -> (&'static str, Data) {
         ClientNote::Extended(validity) => ("extended", data! { duration_us: validity.0 }),
         ClientNote::NotExtended => ("not-extended", Data::new()),
         ClientNote::Writing(fence) => ("writing", data! { fence: *fence }),
-        ClientNote::Ended(why) => ("ended", data! { why: ending(*why).0 }),
+        ClientNote::Ended(reason) => ("ended", data! { why: end_reason_texts(*reason).0 }),
         ClientNote::Redirected(master) => ("redirected", data! { master: *master }),
         ClientNote::Printed(args, reply) => {
             let name = join_line(&args[..args.len().min(1)]);
@@ -124,20 +124,20 @@ fn of_client(note: &ClientNote) -> (&'static str, Data) {
     }
 }
 
-/// Its code in traces, and its label in the picture.
-pub(crate) const fn ending(ending: Ending) -> (&'static str, &'static str) {
-    match ending {
-        Ending::Released => ("released", "lock released"),
-        Ending::Busy => ("busy", "lock was taken"),
-        Ending::Unavailable => ("unavailable", "Redis unavailable"),
-        Ending::Unreplicated => ("unreplicated", "too few replicas"),
-        Ending::TooSlow => ("too-slow", "no validity left"),
-        Ending::TimedOut => ("timed-out", "timed out"),
-        Ending::Expired => ("expired", "validity ended"),
-        Ending::Lost => ("lost", "lock was lost"),
-        Ending::Fenced => ("fenced", "write rejected"),
-        Ending::WriteTimedOut => ("write-timed-out", "write timed out"),
-        Ending::Interrupted => ("interrupted", "interrupted"),
+/// The code of an end reason in traces, and its label in the picture.
+pub(crate) const fn end_reason_texts(end_reason_texts: EndReason) -> (&'static str, &'static str) {
+    match end_reason_texts {
+        EndReason::Released => ("released", "lock released"),
+        EndReason::Busy => ("busy", "lock was taken"),
+        EndReason::Unavailable => ("unavailable", "Redis unavailable"),
+        EndReason::Unreplicated => ("unreplicated", "too few replicas"),
+        EndReason::TooSlow => ("too-slow", "no validity left"),
+        EndReason::TimedOut => ("timed-out", "timed out"),
+        EndReason::Expired => ("expired", "validity ended"),
+        EndReason::Lost => ("lost", "lock was lost"),
+        EndReason::Fenced => ("fenced", "write rejected"),
+        EndReason::WriteTimedOut => ("write-timed-out", "write timed out"),
+        EndReason::Interrupted => ("interrupted", "interrupted"),
     }
 }
 

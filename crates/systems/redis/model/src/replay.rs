@@ -20,15 +20,20 @@ impl Terminal for RedisCli {
     }
 
     fn run(&mut self, recorded: Recorded<'_>) -> Result<Comparison, String> {
-        let was = recorded.output.map_err(|_| "errors of Redis belong in “out”")?;
-        let was = was.trim_end_matches(['\r', '\n']).to_owned();
+        let expected = recorded.output.map_err(|_| "errors of Redis belong in “out”")?;
+        let expected = expected.trim_end_matches(['\r', '\n']).to_owned();
         let args = recorded.args.iter().cloned().map(Bytes::from).collect();
         self.0.command(self.0.world.config().command(Action::Console { server: None, args }));
         let reply = self.0.play_until(|Session { world, client, .. }| {
             Some(world.client(*client)?.console().next_back()?.reply.as_ref()?.to_string())
         });
-        let is = reply.unwrap_or_else(|| "(no reply)".to_owned());
-        Ok(if is == was { Comparison::Same } else { Comparison::Differs { is, was } })
+        let actual = reply.unwrap_or_else(|| "(no reply)".to_owned());
+        let is_same = actual == expected;
+        Ok(if is_same {
+            Comparison::Same
+        } else {
+            Comparison::Differs { is: actual, was: expected }
+        })
     }
 
     fn sleep(&mut self, ms: u64) -> Result<(), &'static str> {

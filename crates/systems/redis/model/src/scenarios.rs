@@ -1,4 +1,4 @@
-//! The entry of this lab in the catalog, and its scenario files.
+//! This system's entry in the catalog, and its scenario files.
 
 use lab::fuzz::Fuzzer;
 use lab::kit::AsFacts;
@@ -6,19 +6,19 @@ use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
 use run_format::{Action, SavedRun, Setting, Trigger};
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
 use crate::replay::RedisCli;
 use crate::system::{Redis, SPEC};
 
-/// This lab in the catalog.
+/// This system's entry in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
     name: SPEC.name,
     title: SPEC.title,
     open: lab::open::<Redis>,
     first,
     scenarios: SCENARIOS,
-    flaws: FLAWS,
+    flaws: BUGS,
     sentences: SPEC.sentences,
     has_tree: false,
     has_leader: false,

@@ -1,4 +1,4 @@
-//! The settings, and the nodes that follow from them.
+//! The settings, and the cluster that they describe.
 
 use fenced_storage::Fencing;
 use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
@@ -197,7 +197,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(bugs::FLAWS),
+        Values::Flaw(bugs::BUGS),
         "none",
         "Disables one safeguard of the lock to show why it is needed",
     ),
@@ -210,16 +210,16 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         "redlock" => (Deployment::Redlock, 5),
         _ => (Deployment::Single, 1),
     };
-    let small = |number| u8::try_from(number).expect("its limit is lower");
+    let to_u8 = |number| u8::try_from(number).expect("its limit is lower");
     let sentinel_only =
-        |key| if deployment == Deployment::Sentinel { small(settings.number(key)) } else { 0 };
+        |key| if deployment == Deployment::Sentinel { to_u8(settings.number(key)) } else { 0 };
     let optional = |key| settings.us(key).map(Micros);
     let duration = |key| optional(key).expect("it is never off");
     let config = Config {
         deployment,
-        servers: settings.count("servers").map_or(servers, small),
+        servers: settings.count("servers").map_or(servers, to_u8),
         sentinels: sentinel_only("sentinels"),
-        clients: small(settings.number("clients")),
+        clients: to_u8(settings.number("clients")),
         persistence: match settings.text("persistence") {
             "off" => Persistence::Off,
             "always" => Persistence::Always,
@@ -247,9 +247,9 @@ pub(crate) fn read(settings: &Settings) -> Result<Config, String> {
         max_renewals: settings.count("max-renewals"),
         wait_replicas: sentinel_only("wait-replicas"),
         fencing: if settings.is_on("fencing") { Fencing::On } else { Fencing::Off },
-        flaw: settings.flaw().map(bugs::kind),
+        bug: settings.flaw().map(bugs::kind),
     };
-    conflict(&config).map_or(Ok(config), |(key, why)| Err(format!("Setting “{key}”: {why}")))
+    conflict(&config).map_or(Ok(config), |(key, reason)| Err(format!("Setting “{key}”: {reason}")))
 }
 
 fn conflict(config: &Config) -> Option<(&'static str, &'static str)> {
@@ -276,7 +276,7 @@ fn conflict(config: &Config) -> Option<(&'static str, &'static str)> {
     })
 }
 
-/// The groups in the order of their numbers. On the stage, clients stand between Redis and storage.
+/// The node groups in id order. On the stage, clients are drawn between Redis and the storage.
 pub(crate) fn roster(config: &Config) -> Roster {
     let tier = |column, prefix, title, count| NodeGroup {
         prefix,

@@ -1,5 +1,5 @@
-//! Why no client acquires the lock although a quorum is healthy. An obstacle excuses a stall only
-//! if it was observed until shortly before the time limit.
+//! Diagnoses why no client acquires the lock although a quorum is healthy. An obstacle makes a
+//! stall expected only if it was observed shortly before the time limit.
 
 use lab::fuzz::{Diagnosis, Expected, StallCause};
 use lab::kit::Cluster;
@@ -78,7 +78,8 @@ impl Obstacles {
     }
 }
 
-/// Whether a server's key has more time left than it was given, and more than a whole TTL.
+/// Whether a server's key has more time left than its original TTL, and more than the configured
+/// TTL.
 fn has_prolonged_key(world: &World<Cluster>, server: NodeId) -> bool {
     world.lock(server).is_some_and(|key| {
         let given_ms = key.expires_ms.map_or(0, |at| at.abs_diff(key.since_ms));
@@ -87,7 +88,7 @@ fn has_prolonged_key(world: &World<Cluster>, server: NodeId) -> bool {
     })
 }
 
-/// Whether such keys are on the master of every client, which may be a deposed one, or in Redlock
+/// Whether prolonged keys are on every client's master, which may be a deposed one, or in Redlock
 /// leave no majority of healthy masters.
 fn prolonged_keys_block(world: &World<Cluster>, core: NodeSet) -> bool {
     if world.redis().deployment != Deployment::Redlock {
@@ -99,7 +100,7 @@ fn prolonged_keys_block(world: &World<Cluster>, core: NodeSet) -> bool {
     (free.count() as u64) < majority(servers.count())
 }
 
-/// Whether a healthy Sentinel has just heard from its master, which is not healthy.
+/// Whether a healthy Sentinel has just received a message from its master, which is not healthy.
 fn outside_master_answers(world: &World<Cluster>, core: NodeSet) -> bool {
     world.arrived().is_some_and(|id| {
         core.contains(id.to())
@@ -109,7 +110,7 @@ fn outside_master_answers(world: &World<Cluster>, core: NodeSet) -> bool {
 }
 
 /// Whether a contender holds some healthy masters, is denied by others that its rivals hold, and
-/// waits for one outside. A retry delay as long as that wait would separate the contenders.
+/// waits for an unhealthy one. A retry delay as long as that wait would separate the contenders.
 fn is_split(world: &World<Cluster>, core: NodeSet) -> bool {
     let config = world.redis();
     if config.deployment != Deployment::Redlock || config.timeout <= config.retry_delay {

@@ -1,4 +1,4 @@
-//! The typed status of each node, the role words, and the facts that scripts wait for.
+//! The typed status of each node, and the role names and conditions that scripts can use.
 
 use lab::kit::{self, Cluster, Fields, RoleWord};
 use lab::{Epoch, Role, Status};
@@ -37,7 +37,7 @@ pub(crate) const SCRIPT_FACTS: &[&str] = &[
     "written c1",
 ];
 
-pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Status {
+pub(crate) fn node_status(world: &World<Cluster>, id: NodeId) -> Status {
     let (role, epoch) = match world.node(id) {
         _ if world.redis().client_ids().contains(id) => (Role::Client, None),
         None => (Role::Down, None),
@@ -58,12 +58,12 @@ pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Status {
     Status { epoch: epoch.filter(|epoch| 0 < *epoch).map(Epoch::new), ..Status::new(role) }
 }
 
-/// The configuration of a Sentinel; while it is down, that on its disk.
+/// The configuration of a Sentinel, read from its disk while it is down.
 pub(crate) fn sentinel_config(world: &World<Cluster>, id: NodeId) -> SentinelConfig {
     world.sentinel(id).map_or_else(|| world.disk(id).sentinel, Sentinel::state)
 }
 
-/// The highest epoch in which a Sentinel takes this server for the master, or is promoting it.
+/// The highest epoch in which a Sentinel considers this server the master, or is promoting it.
 fn config_epoch(world: &World<Cluster>, server: NodeId) -> Option<u64> {
     let epoch = |id| match (world.sentinel(id).map(Sentinel::failover), sentinel_config(world, id))
     {
@@ -73,15 +73,16 @@ fn config_epoch(world: &World<Cluster>, server: NodeId) -> Option<u64> {
     world.redis().sentinel_ids().iter().filter_map(epoch).max()
 }
 
-/// Whether a master accepts writes and is in use: a client that it can reach takes it for the master,
-/// or a majority of the Sentinels does. Clients never find one that merely calls itself master.
+/// Whether a master accepts writes and is in use: a client that can reach it considers it the
+/// master, or a majority of the Sentinels does. Clients never discover a master that only claims
+/// the role.
 pub(crate) fn accepts_writes(world: &World<Cluster>, master: NodeId) -> bool {
     let is_writable = world.server(master).is_some_and(|server| {
         !server.is_delayed() && server.write_error(world.clocks(master)).is_none()
     });
     let uses = |id: &NodeId| {
-        let of_sentinel = || world.sentinel(*id).map(|it| it.state().master);
-        world.client(*id).map(Client::master).or_else(of_sentinel) == Some(master)
+        let sentinel_master = || world.sentinel(*id).map(|it| it.state().master);
+        world.client(*id).map(Client::master).or_else(sentinel_master) == Some(master)
             && kit::outage(world, *id, [master].into_iter().collect()).is_none()
     };
     let (clients, sentinels) = (world.redis().client_ids(), world.redis().sentinel_ids());

@@ -1,4 +1,5 @@
-//! Lines of `redis-cli` as tutorials have them: the address in the prompt, or in `-h` and `-p`.
+//! Accepts `redis-cli` lines as tutorials print them, with the address in the prompt or in `-h` and
+//! `-p`.
 
 use lab::kit::{Config, Layout, PastedLine, Syntax, is_dash};
 use redis::{Bytes, Command, SENTINEL_PORT, SERVER_PORT, join_line, split_line};
@@ -18,7 +19,7 @@ fn layout(line: &str) -> Layout {
     if is_eval { Layout::Script } else { Layout::Line }
 }
 
-/// Only options stand before the command. After it, a dash is data unless it is a minus sign.
+/// Only options precede the command. After it, a dash is data unless it is a minus sign.
 fn is_data(before: &str, word: &str, _after: &str) -> bool {
     let is_number = word.chars().skip(1).all(|c| c.is_ascii_digit()) && 1 < word.chars().count();
     word.starts_with(is_dash)
@@ -33,7 +34,7 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
                 .to_owned(),
         );
     }
-    // The parser explains bad quotes.
+    // The command parser reports unbalanced quotes.
     let Some(args) = split_line(line.text) else { return Ok(line.text.to_owned()) };
     let (mut host, mut port, mut args) = (None, None, &args[..]);
     while let [flag, value, rest @ ..] = args {
@@ -67,7 +68,7 @@ fn rewrite(config: &Config, line: PastedLine<'_>) -> Result<String, String> {
     Ok(option + &join_line(&with_master_name(&name, args)?))
 }
 
-/// The node that a prompt such as `127.0.0.1:6380>` names. None if there is no choice.
+/// The node that a prompt such as `127.0.0.1:6380>` names. `None` selects the default server.
 fn prompt_node(config: &redis::Config, prompt: &str) -> Result<Option<String>, String> {
     let address = prompt.strip_suffix('>').and_then(|it| it.rsplit(' ').next()).unwrap_or_default();
     if address.ends_with("(TX)") || address.ends_with(']') && !address.ends_with("[0]") {
@@ -85,7 +86,8 @@ fn prompt_node(config: &redis::Config, prompt: &str) -> Result<Option<String>, S
     Ok((1 < config.servers || is_other_name).then_some(node))
 }
 
-/// The name of the node at an address. An unknown host stays as it is, for the parser to refuse.
+/// The name of the node at an address. An unknown host is returned unchanged, for the parser to
+/// reject.
 fn node_at(host: &str, port: Option<&str>) -> Result<String, String> {
     let number = port.map_or(Some(SERVER_PORT), |port| port.parse().ok());
     let group =
@@ -109,7 +111,7 @@ fn number_of(host: &str) -> Option<u16> {
     host.strip_prefix("sen").or_else(|| host.strip_prefix('s'))?.parse().ok()
 }
 
-/// `REPLICAOF 127.0.0.1 6380` is `REPLICAOF s2 6379`.
+/// Rewrites `REPLICAOF 127.0.0.1 6380` as `REPLICAOF s2 6379`.
 fn with_master_name(name: &str, args: &[Bytes]) -> Result<Vec<Bytes>, String> {
     match (name, args) {
         ("replicaof" | "slaveof", [command, host, port])

@@ -1,4 +1,4 @@
-//! Redis locks in the traits of the kit.
+//! Connects Redis locks to the engine by implementing the system interface.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -18,7 +18,8 @@ use verify::{Monitor, Named};
 use crate::ledger::Ledger;
 use crate::nodes::{self, Nodes};
 use crate::{
-    bugs, commands, counters, depict, facts, invariants, messages, notes, settings, status, waits,
+    bugs, commands, counters, facts, invariants, messages, node_view, notes, settings, status,
+    waits,
 };
 
 /// Clients that take a lock in Redis before they write to a storage node.
@@ -103,7 +104,7 @@ impl Description for Redis {
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
-        status::of(world, node)
+        status::node_status(world, node)
     }
 
     fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
@@ -166,11 +167,11 @@ impl Description for Redis {
     fn count(
         &self,
         _: &World<Cluster>,
-        seen: &Seen,
+        observed: &Seen,
         events: &[Event<kit::Node>],
         totals: &mut [u64],
     ) {
-        counters::count(seen.own.get(), events, totals);
+        counters::count(observed.own.get(), events, totals);
     }
 
     fn leader(&self, config: &Config) -> Option<&dyn LeaderElection> {
@@ -217,16 +218,16 @@ impl Presentation for Redis {
         notes::mark(note.get())
     }
 
-    fn watch(&self, own: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
-        own.change::<Ledger>().take_in(world, events);
+    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+        memo.change::<Ledger>().take_in(world, events);
     }
 
-    fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView {
-        depict::node_view(world, seen.own.get().unwrap_or(&Ledger::default()), node)
+    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {
+        node_view::node_view(world, observed.own.get().unwrap_or(&Ledger::default()), node)
     }
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        facts::of_node(world, node)
+        facts::node_facts(world, node)
     }
 
     fn console_output(
@@ -235,7 +236,7 @@ impl Presentation for Redis {
         _: &Seen,
         events: &[Event<kit::Node>],
     ) -> Vec<lab::ConsoleOutput> {
-        crate::console_output::of(world, events)
+        crate::console_output::collect(world, events)
     }
 
     fn panels(&self, world: &World<Cluster>, _: &Seen, _: Window) -> Vec<Panel> {
@@ -244,7 +245,7 @@ impl Presentation for Redis {
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
-        waits::of(world, node)
+        waits::node_wait(world, node)
     }
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {
@@ -252,7 +253,7 @@ impl Presentation for Redis {
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {
-        depict::narrate(world)
+        node_view::narrate(world)
     }
 
     fn focus(&self, world: &World<Cluster>) -> NodeId {

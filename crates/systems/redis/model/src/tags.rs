@@ -8,7 +8,7 @@ use redis::{Bytes, Message, Purpose, Reply, join_line};
 const TAG_MAX: usize = 24;
 
 /// The tag of a message; empty for periodic monitoring and replication traffic.
-pub(crate) fn of(message: &Message) -> String {
+pub(crate) fn message_tag(message: &Message) -> String {
     let tag = match message {
         Message::Command(tag, args) => command(tag.purpose, args),
         Message::Reply(_, Reply::Error(error)) => {
@@ -44,13 +44,10 @@ pub(crate) fn of(message: &Message) -> String {
         | Message::Hello { .. }
         | Message::HelloReply => String::new(),
     };
-    if tag.chars().count() <= TAG_MAX {
-        return tag;
-    }
-    tag.chars().take(TAG_MAX - 1).chain(['…']).collect()
+    scene::measure::clip(tag, TAG_MAX)
 }
 
-/// A worker's commands lose their token and timeouts, and its scripts are named.
+/// The tag of a command. A worker's commands omit their token and timeouts, and name their scripts.
 fn command(purpose: Purpose, args: &[Bytes]) -> String {
     match (purpose, args) {
         (Purpose::Acquire, _) => "SET lock NX PX".to_owned(),

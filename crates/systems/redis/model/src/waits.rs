@@ -1,4 +1,4 @@
-//! What clients, replicas and Sentinels wait for, and why nobody can get the lock.
+//! What clients, replicas and Sentinels wait for, and why no client can acquire the lock.
 
 use lab::kit::{Cluster, Exchange, Quorum, Requirement, Wait, outage};
 use protocol::{NodeId, NodeSet, majority};
@@ -19,25 +19,21 @@ const POLL: Exchange =
 const PROMOTE: Exchange =
     Exchange { request: ("REPLICAOF", &["replicaof"]), reply: ("role report", &["pong"]) };
 
-pub(crate) fn of(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
+pub(crate) fn node_wait(world: &World<Cluster>, id: NodeId) -> Option<Wait> {
     match world.node(id)? {
-        Node::Client(client) => of_client(world, id, client),
-        Node::Sentinel(sentinel) => of_sentinel(world, id, sentinel),
+        Node::Client(client) => client_wait(world, id, client),
+        Node::Sentinel(sentinel) => sentinel_wait(world, id, sentinel),
         Node::Server(server) => {
             let (master, _) =
                 server.upstream().filter(|(_, link)| !matches!(link, Upstream::Up))?;
-            Some(Wait::on(
-                world,
-                format!("Why is {} not replicating?", world.name(id)),
-                master,
-                SYNC,
-            ))
+            let question = format!("Why is {} not replicating?", world.name(id));
+            Some(Wait::on(world, question, master, SYNC))
         }
         Node::Storage(..) => None,
     }
 }
 
-fn of_client(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wait> {
+fn client_wait(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wait> {
     let config = world.redis();
     let remark = match client.phase() {
         Phase::Acquiring => None,
@@ -62,10 +58,10 @@ fn of_client(world: &World<Cluster>, id: NodeId, client: &Client) -> Option<Wait
     Some(Wait::new(question, Requirement { remark, ..requirement.unless(&refuses) }))
 }
 
-fn of_sentinel(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Option<Wait> {
+fn sentinel_wait(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Option<Wait> {
     let config = world.redis();
     let question = format!("Why has {} not replaced the master?", world.name(id));
-    let (what, need, have) = match sentinel.failover() {
+    let (label, need, have) = match sentinel.failover() {
         Failover::Promoting(_, replica) => {
             return Some(Wait::on(world, question, replica, PROMOTE));
         }
@@ -74,14 +70,14 @@ fn of_sentinel(world: &World<Cluster>, id: NodeId, sentinel: &Sentinel) -> Optio
         }
         _ if !sentinel.is_sdown() => return None,
         Failover::Idle | Failover::Scheduled | Failover::BackingOff => {
-            let what = "Sentinels that report the master down".to_owned();
-            (what, config.quorum.into(), sentinel.reporters())
+            let label = "Sentinels that report the master down".to_owned();
+            (label, config.quorum.into(), sentinel.reporters())
         }
     };
     let disagrees = |other| {
         (!world.sentinel(other)?.is_sdown()).then(|| "does not consider its master down".to_owned())
     };
-    let requirement = Requirement::quorum(what, (config.sentinel_ids(), need), have, POLL);
+    let requirement = Requirement::quorum(label, (config.sentinel_ids(), need), have, POLL);
     Some(Wait::new(question, requirement.unless(&disagrees)))
 }
 
@@ -100,10 +96,8 @@ pub(crate) fn diagnosis(world: &World<Cluster>) -> Option<String> {
     if config.deployment != Deployment::Sentinel {
         let server = config.server_ids().first()?;
         let state = outage(world, server, clients)?;
-        return Some(format!(
-            "No locks: {} is {state}, and there is no failover",
-            world.name(server)
-        ));
+        let name = world.name(server);
+        return Some(format!("No locks: {name} is {state}, and there is no failover"));
     }
     if status::masters(world).any(|master| outage(world, master, clients).is_none()) {
         return None;

@@ -1,33 +1,32 @@
-//! Typed commands and settings: good ones survive in links and files, bad ones change nothing.
+//! Console commands and settings: valid ones survive in links and files, and invalid ones are
+//! rejected.
 
 use lab::OpensAt;
 use run_format::{file, link, normalize};
 use synod_redis_model::ENTRY;
 
-use crate::harness::{Lab, saved};
+use crate::harness::{TestRun, saved_run};
 
 #[test]
-fn quoted_text_reaches_the_server_and_survives_a_link_and_a_file() {
-    let mut lab = Lab::new("");
-    assert_eq!(lab.cli(r#"redis-cli set Key "to  leader\n<é>""#), "OK");
-    assert_eq!(lab.cli("get Key"), r#""to  leader\n<\xc3\xa9>""#);
-    let mut run = lab.0.saved(OpensAt::Start);
-    run.until_us = lab.0.position().at_us;
+fn quoted_value_survives_save_and_load() {
+    let mut sim = TestRun::new("");
+    assert_eq!(sim.cli(r#"redis-cli set Key "to  leader\n<é>""#), "OK");
+    assert_eq!(sim.cli("get Key"), r#""to  leader\n<\xc3\xa9>""#);
+    let mut run = sim.0.saved(OpensAt::Start);
+    run.until_us = sim.0.position().at_us;
     for copy in
         [link::decode(&link::encode(&run)).unwrap(), file::read(&file::write(&run)).unwrap()]
     {
-        assert_eq!(
-            Lab::at_end(&normalize::run(&copy)).0.position().digest,
-            lab.0.position().digest
-        );
+        let loaded = TestRun::at_end(&normalize::run(&copy));
+        assert_eq!(loaded.0.position().digest, sim.0.position().digest);
     }
 }
 
 #[test]
-fn a_bad_command_is_explained_and_leaves_the_run_as_it_was() {
-    let mut lab = Lab::new("");
-    let before = (lab.0.position(), lab.0.saved(OpensAt::Start));
-    for (command, why) in [
+fn invalid_command_leaves_run_unchanged() {
+    let mut sim = TestRun::new("");
+    let before = (sim.0.position(), sim.0.saved(OpensAt::Start));
+    for (command, expected) in [
         ("c1 SET a", "(error) ERR wrong number of arguments for 'set' command"),
         ("c1 SET a 1 NX XX", "(error) ERR syntax error"),
         ("c1 HSET a b c", "Synod simulates SET, SETNX"),
@@ -48,20 +47,20 @@ fn a_bad_command_is_explained_and_leaves_the_run_as_it_was() {
         ("s1 GET a", "Only clients"),
         (&format!("c1 GET {}", "k".repeat(200)), "at most 197 characters"),
     ] {
-        let refused = lab.0.intervene(command).unwrap_err().0;
-        assert!(refused.contains(why), "{command}: {refused}");
-        assert_eq!((lab.0.position(), lab.0.saved(OpensAt::Start)), before);
+        let error = sim.0.intervene(command).unwrap_err().0;
+        assert!(error.contains(expected), "{command}: {error}");
+        assert_eq!((sim.0.position(), sim.0.saved(OpensAt::Start)), before);
     }
 }
 
 #[test]
-fn a_command_to_a_dead_server_ends_with_an_error() {
-    assert_eq!(Lab::new("").act("crash s1").cli("PING"), "Error: Connection reset by peer");
+fn command_to_crashed_server_fails() {
+    assert_eq!(TestRun::new("").inject("crash s1").cli("PING"), "Error: Connection reset by peer");
 }
 
 #[test]
-fn conflicting_settings_are_explained() {
-    for (settings, why) in [
+fn rejects_conflicting_settings() {
+    for (settings, expected) in [
         ("deployment=redlock fencing=on", "Redlock supplies no fencing token"),
         ("servers=3", "set deployment"),
         ("deployment=sentinel servers=1", "at least 2"),
@@ -70,7 +69,7 @@ fn conflicting_settings_are_explained() {
         ("deployment=sentinel min-replicas-to-write=3", "“min-replicas-to-write”"),
         ("ttl=10500us", "whole number of milliseconds"),
     ] {
-        let error = format!("{:?}", (ENTRY.open)(&saved(settings)).err());
-        assert!(error.contains(why), "{settings}: {error}");
+        let error = format!("{:?}", (ENTRY.open)(&saved_run(settings)).err());
+        assert!(error.contains(expected), "{settings}: {error}");
     }
 }

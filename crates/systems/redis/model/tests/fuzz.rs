@@ -5,10 +5,10 @@ use lab::{Stop, Travel};
 use run_format::link;
 use synod_redis_model::ENTRY;
 
-use crate::harness::Lab;
+use crate::harness::TestRun;
 
 #[test]
-fn fuzz_runs_violate_nothing_unexpectedly_and_reach_every_goal() {
+fn fuzz_passes_and_meets_coverage() {
     let fuzzer = ENTRY.fuzz.unwrap();
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in 0..test_tier::pick(300, 20_000) {
@@ -22,18 +22,15 @@ fn fuzz_runs_violate_nothing_unexpectedly_and_reach_every_goal() {
 }
 
 #[test]
-fn a_fuzz_run_replays_from_its_link_rewinds_and_has_complete_sentences() {
+fn fuzz_run_replays_from_link() {
     for seed in 0..20 {
         let outcome = (ENTRY.fuzz.unwrap().play)(seed, None);
-        let mut lab = Lab::at_end(&link::decode(&link::encode(&outcome.run)).unwrap());
-        assert_eq!(lab.logged("{"), 0, "seed {seed}");
+        let mut sim = TestRun::at_end(&link::decode(&link::encode(&outcome.run)).unwrap());
+        assert_eq!(sim.logged("{"), 0, "seed {seed}");
         for step in [outcome.steps / 3, outcome.steps] {
-            while lab.0.travel(Travel::AfterStep(step), u32::MAX).stop == Stop::Violation {}
+            while sim.0.travel(Travel::AfterStep(step), u32::MAX).stop == Stop::Violation {}
         }
-        assert_eq!(
-            lab.frame().position.digest,
-            format!("{:016x}", outcome.digest.value()),
-            "seed {seed}"
-        );
+        let expected = format!("{:016x}", outcome.digest.value());
+        assert_eq!(sim.frame().position.digest, expected, "seed {seed}");
     }
 }

@@ -1,9 +1,9 @@
 //! Under a lasting fault, steps grow linearly and messages do not pile up.
 
-use crate::harness::Lab;
+use crate::harness::TestRun;
 
 #[test]
-fn a_run_ten_times_as_long_has_at_most_twelve_times_the_steps() {
+fn steps_grow_linearly_under_faults() {
     let common = ["pause s1", "crash s1", "clog c1", "pause db1", "flap s1 off 5s on 5s"];
     let single = common.map(|fault| ("single", fault));
     let redlock = common.map(|fault| ("redlock", fault));
@@ -11,9 +11,9 @@ fn a_run_ten_times_as_long_has_at_most_twelve_times_the_steps() {
     for (deployment, fault) in
         sentinel.map(|fault| ("sentinel", fault)).chain(single).chain(redlock)
     {
-        let mut lab = Lab::new(&format!("deployment={deployment} think=1s work=1s"));
-        let short = lab.act(fault).wait(100_000).frame();
-        let long = lab.wait(900_000).frame();
+        let mut sim = TestRun::new(&format!("deployment={deployment} think=1s work=1s"));
+        let short = sim.inject(fault).wait(100_000).frame();
+        let long = sim.wait(900_000).frame();
         assert!(long.position.step <= 12 * short.position.step, "{deployment}: {fault}");
         assert!(long.scene.packets.len() <= 150, "{deployment}: {fault}");
     }

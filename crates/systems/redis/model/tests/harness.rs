@@ -1,4 +1,4 @@
-//! A run that a test drives as a user would.
+//! A test harness that drives a run as a user would.
 
 use lab::{Frame, Simulation, Stop, Travel, Window};
 use run_format::{SavedRun, Setting, file};
@@ -6,11 +6,11 @@ use scene::{Actor, Panel};
 use sim::delay::Delay;
 use synod_redis_model::{ENTRY, SCENARIOS};
 
-pub(crate) struct Lab(pub(crate) Box<dyn Simulation>);
+pub(crate) struct TestRun(pub(crate) Box<dyn Simulation>);
 
-/// A run with these settings, as in `ttl=1s fencing=on`, and 1 ms of latency. Unless they say
-/// otherwise, clients only follow commands.
-pub(crate) fn saved(settings: &str) -> SavedRun {
+/// A run with these settings, as in `ttl=1s fencing=on`, and 1 ms of latency. By default, clients
+/// act only on commands.
+pub(crate) fn saved_run(settings: &str) -> SavedRun {
     let mut run = SavedRun::new("redis");
     run.network.delay = Delay::Constant { us: 1_000 };
     for setting in ["think=off", "work=off"].into_iter().chain(settings.split_whitespace()) {
@@ -21,21 +21,21 @@ pub(crate) fn saved(settings: &str) -> SavedRun {
     run
 }
 
-impl Lab {
+impl TestRun {
     pub(crate) fn new(settings: &str) -> Self {
-        let mut lab = Self((ENTRY.open)(&saved(settings)).expect("the settings are valid"));
-        lab.wait(10);
-        lab
+        let mut sim = Self((ENTRY.open)(&saved_run(settings)).expect("the settings are valid"));
+        sim.wait(10);
+        sim
     }
 
     pub(crate) fn at_end(run: &SavedRun) -> Self {
-        let mut lab = Self((ENTRY.open)(run).expect("the run is valid"));
-        lab.wait(run.until_us.div_ceil(1_000));
-        lab
+        let mut sim = Self((ENTRY.open)(run).expect("the run is valid"));
+        sim.wait(run.until_us.div_ceil(1_000));
+        sim
     }
 
     pub(crate) fn scenario(slug: &str) -> Self {
-        let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("it is listed");
+        let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("the scenario exists");
         Self::at_end(&file::read(scenario.toml).expect("the file is valid"))
     }
 
@@ -45,8 +45,8 @@ impl Lab {
         self
     }
 
-    /// Makes these interventions, separated by semicolons, and waits 10 ms after each.
-    pub(crate) fn act(&mut self, actions: &str) -> &mut Self {
+    /// Applies these interventions, separated by semicolons, and waits 10 ms after each.
+    pub(crate) fn inject(&mut self, actions: &str) -> &mut Self {
         for action in actions.split("; ") {
             assert_eq!(self.0.intervene(action), Ok(()), "{action}");
             self.wait(10);
@@ -58,11 +58,11 @@ impl Lab {
     pub(crate) fn cli(&mut self, command: &str) -> String {
         match self.0.intervene(&format!("c1 {command}")) {
             Ok(()) => self.wait(10).output(),
-            Err(refused) => refused.0,
+            Err(error) => error.0,
         }
     }
 
-    /// The output of c1's last command; empty while it waits.
+    /// The output of c1's last command, or an empty string until the reply arrives.
     pub(crate) fn output(&mut self) -> String {
         let Panel::Console(mut console) = self.frame().scene.panels.remove(0) else {
             panic!("the consoles come first");
@@ -75,7 +75,7 @@ impl Lab {
     }
 
     pub(crate) fn actor(&mut self, name: &str) -> Actor {
-        self.frame().scene.actors.into_iter().find(|it| it.name == name).expect("it exists")
+        self.frame().scene.actors.into_iter().find(|it| it.name == name).expect("the node exists")
     }
 
     /// How many lines of the event log contain this text.

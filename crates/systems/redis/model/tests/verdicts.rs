@@ -1,16 +1,16 @@
-//! An expected violation names the assumption that failed, and nothing else excuses a bug.
+//! An expected violation names the assumption that failed, and unrelated faults do not mask a bug.
 
 use lab::InvariantState;
 
-use crate::harness::Lab;
+use crate::harness::TestRun;
 
-fn assumption(lab: &mut Lab) -> Option<String> {
-    lab.frame().violation.expect("an invariant is violated").broken_assumption
+fn assumption(sim: &mut TestRun) -> Option<String> {
+    sim.frame().violation.expect("an invariant is violated").broken_assumption
 }
 
 #[test]
-fn each_failure_of_a_correct_lock_names_its_assumption() {
-    for (slug, why) in [
+fn expected_violation_names_broken_assumption() {
+    for (slug, expected) in [
         ("paused-holder", "c1 was paused"),
         ("redlock-pause", "c1 was paused"),
         ("redlock-clock-jump", "s3's clock jumped"),
@@ -19,74 +19,74 @@ fn each_failure_of_a_correct_lock_names_its_assumption() {
         ("failover-loses-lock", "no failover"),
         ("fence-goes-back", "INCR returned 33 to c2 after it had returned 33 to c1"),
     ] {
-        let invariants = Lab::scenario(slug).frame().invariants;
-        let named: String = invariants.into_iter().filter_map(|it| it.broken_assumption).collect();
-        assert!(named.contains(why), "{slug}: {named}");
+        let invariants = TestRun::scenario(slug).frame().invariants;
+        let broken: String = invariants.into_iter().filter_map(|it| it.broken_assumption).collect();
+        assert!(broken.contains(expected), "{slug}: {broken}");
     }
 }
 
 #[test]
-fn drift_matters_only_beyond_the_allowance() {
+fn tolerates_drift_within_allowance() {
     let contend = |ppm: i32| {
-        let mut lab = Lab::new("retry-delay=10ms");
-        lab.act(&format!("drift c1 {ppm}; c1 acquire; c2 acquire")).wait(12_000);
-        lab
+        let mut sim = TestRun::new("retry-delay=10ms");
+        sim.inject(&format!("drift c1 {ppm}; c1 acquire; c2 acquire")).wait(12_000);
+        sim
     };
     assert_eq!(contend(-10_000).frame().violation, None);
     assert!(assumption(&mut contend(-50_000)).unwrap().contains("c1's clock ran slow"));
 }
 
 #[test]
-fn a_constant_clock_offset_does_no_harm() {
-    let mut lab = Lab::new("deployment=redlock servers=3 retry-delay=50ms");
-    lab.act("skew s1 10min; skew s2 -10min; c1 acquire; c2 acquire").wait(12_000);
-    assert_eq!((lab.logged("acquires the lock"), lab.frame().violation), (2, None));
+fn tolerates_constant_clock_offset() {
+    let mut sim = TestRun::new("deployment=redlock servers=3 retry-delay=50ms");
+    sim.inject("skew s1 10min; skew s2 -10min; c1 acquire; c2 acquire").wait(12_000);
+    assert_eq!((sim.logged("acquires the lock"), sim.frame().violation), (2, None));
 }
 
 #[test]
-fn an_earlier_fault_does_not_excuse_a_bug() {
-    let mut lab = Lab::new("persistence=off restart-delay=11s flaw=no-restart-delay");
-    lab.act("c1 acquire; jump s1 1min; c2 acquire");
-    assert!(assumption(&mut lab).is_some());
-    lab.act("c1 release; crash s1; restart s1; c1 acquire");
-    assert_eq!(assumption(&mut lab), None);
+fn earlier_fault_does_not_mask_bug() {
+    let mut sim = TestRun::new("persistence=off restart-delay=11s flaw=no-restart-delay");
+    sim.inject("c1 acquire; jump s1 1min; c2 acquire");
+    assert!(assumption(&mut sim).is_some());
+    sim.inject("c1 release; crash s1; restart s1; c1 acquire");
+    assert_eq!(assumption(&mut sim), None);
 }
 
 #[test]
-fn a_typed_del_violates_ownership_only_for_another_client() {
-    assert_eq!(Lab::new("").act("c1 acquire; c1 DEL lock").frame().violation, None);
-    let named = assumption(Lab::new("").act("c1 acquire; c2 DEL lock"));
-    assert!(named.unwrap().contains("c2 changed the key from its console"));
+fn del_by_other_client_violates_ownership() {
+    assert_eq!(TestRun::new("").inject("c1 acquire; c1 DEL lock").frame().violation, None);
+    let broken = assumption(TestRun::new("").inject("c1 acquire; c2 DEL lock"));
+    assert!(broken.unwrap().contains("c2 changed the key from its console"));
 }
 
 #[test]
-fn a_delayed_write_is_stale_without_fencing_even_if_holders_never_overlap() {
+fn fencing_rejects_delayed_write() {
     for (fencing, expected) in [("off", &["No Stale Write"][..]), ("on", &[])] {
-        let mut lab = Lab::new(&format!("fencing={fencing}"));
-        lab.act("c1 acquire; clog c1 db1; c1 write").wait(1_000);
-        let invariants = lab.act("c2 acquire; c2 write; unclog c1 db1").frame().invariants;
+        let mut sim = TestRun::new(&format!("fencing={fencing}"));
+        sim.inject("c1 acquire; clog c1 db1; c1 write").wait(1_000);
+        let invariants = sim.inject("c2 acquire; c2 write; unclog c1 db1").frame().invariants;
         let violated = invariants.iter().filter(|it| it.state == InvariantState::Violated);
         assert_eq!(violated.map(|it| &it.name).collect::<Vec<_>>(), expected);
     }
 }
 
 #[test]
-fn the_picture_shows_two_holders_and_the_stale_write() {
-    let mut lab = Lab::scenario("redlock-clock-jump");
-    assert_eq!(["c1", "c2"].map(|name| lab.actor(name).alert), ["two holders"; 2]);
-    assert_eq!(Lab::scenario("paused-holder").actor("db1").alert, "stale write");
-    let frame = Lab::scenario("paused-holder").frame();
+fn scene_shows_lock_violations() {
+    let mut sim = TestRun::scenario("redlock-clock-jump");
+    assert_eq!(["c1", "c2"].map(|name| sim.actor(name).alert), ["two holders"; 2]);
+    assert_eq!(TestRun::scenario("paused-holder").actor("db1").alert, "stale write");
+    let frame = TestRun::scenario("paused-holder").frame();
     assert_eq!(
         [frame.violation, frame.announced].map(|it| it.unwrap().invariant),
         ["Mutual Exclusion", "No Stale Write"]
     );
-    let fenced = Lab::scenario("fencing-token").actor("db1");
+    let fenced = TestRun::scenario("fencing-token").actor("db1");
     assert_eq!([fenced.headline, fenced.alert], ["last write: c2", ""]);
 }
 
 #[test]
-fn the_verdict_names_the_fault_that_let_the_second_client_in() {
-    for (settings, faults, why) in [
+fn overlap_is_attributed_to_fault() {
+    for (settings, faults, expected) in [
         ("", "wipe db1; return db1; jump s1 1min", "s1's clock jumped"),
         ("", "c1 PEXPIRE lock 20000; jump s1 1min", "s1's clock jumped"),
         ("", "c1 PEXPIRE lock 1", "c1 changed the key"),
@@ -105,16 +105,16 @@ fn the_verdict_names_the_fault_that_let_the_second_client_in() {
         ),
         ("deployment=sentinel", "skew s2 1min; crash s1", "s2's clock was ahead"),
     ] {
-        let mut lab = Lab::new(settings);
-        lab.act("c1 acquire").act(faults).act("c2 acquire").wait(9_000);
-        let named = assumption(&mut lab).unwrap_or_default();
-        assert!(named.contains(why), "{faults}: {named}");
+        let mut sim = TestRun::new(settings);
+        sim.inject("c1 acquire").inject(faults).inject("c2 acquire").wait(9_000);
+        let broken = assumption(&mut sim).unwrap_or_default();
+        assert!(broken.contains(expected), "{faults}: {broken}");
     }
 }
 
 #[test]
-fn a_failover_that_kept_the_lock_is_not_blamed_for_a_later_restart() {
-    let mut lab = Lab::new("deployment=sentinel persistence=off ttl=1min");
-    lab.act("c1 acquire; crash s1").wait(10_000).act("crash s2; restart s2; c2 acquire");
-    assert!(assumption(lab.wait(5_000)).unwrap().contains("s2 lost a write"));
+fn blames_restart_not_earlier_failover() {
+    let mut sim = TestRun::new("deployment=sentinel persistence=off ttl=1min");
+    sim.inject("c1 acquire; crash s1").wait(10_000).inject("crash s2; restart s2; c2 acquire");
+    assert!(assumption(sim.wait(5_000)).unwrap().contains("s2 lost a write"));
 }

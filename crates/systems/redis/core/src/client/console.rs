@@ -9,18 +9,18 @@ use crate::node::Node;
 use crate::note::ClientNote;
 use crate::reply::Reply;
 
-/// How many answered commands a console keeps.
+/// How many completed commands a console keeps.
 const SCROLLBACK: usize = 20;
 const QUEUE_MAX: usize = 32;
 
 /// A typed command and its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Exchange {
-    /// The server that it went to.
+    /// The server that the command was sent to.
     pub server: NodeId,
     /// The command and its arguments.
     pub args: Vec<Bytes>,
-    /// None while the console waits for it.
+    /// `None` until the reply arrives.
     pub reply: Option<Reply>,
     serial: u64,
 }
@@ -31,18 +31,18 @@ impl Client {
         self.console.iter()
     }
 
-    pub(super) fn queue_refusal(&self, action: &Action) -> Option<&'static str> {
+    pub(super) fn queue_rejection(&self, action: &Action) -> Option<&'static str> {
         let is_full = self.queue.len() == QUEUE_MAX;
-        is_full.then_some("cannot queue more than 32 commands").or_else(|| self.refusal(action))
+        is_full.then_some("cannot queue more than 32 commands").or_else(|| self.rejection(action))
     }
 
-    /// Starts the queued commands whose turn has come.
+    /// Starts each queued command once all earlier ones have their replies.
     pub(super) fn run_queued(&mut self, now: Micros, out: &mut impl Effects<Node>) {
-        while self.queue.front().is_some_and(|next| self.refusal(next).is_none())
+        while self.queue.front().is_some_and(|next| self.rejection(next).is_none())
             && self.console.iter().all(|exchange| exchange.reply.is_some())
             && let Some(action) = self.queue.pop_front()
         {
-            self.act(now, action, out);
+            self.execute(now, action, out);
         }
     }
 

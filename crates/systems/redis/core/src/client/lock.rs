@@ -6,10 +6,10 @@
 use fenced_storage::Fencing;
 use protocol::{Effects, Micros, NodeId, NodeSet, Span, majority};
 
-use super::{Attempt, Client, Ending, Phase};
+use super::{Attempt, Client, EndReason, Phase};
 use crate::bytes::Bytes;
 use crate::command::Script;
-use crate::config::{Deployment, FENCE_KEY, Flaw, LOCK_KEY};
+use crate::config::{Bug, Deployment, FENCE_KEY, LOCK_KEY};
 use crate::message::{Message, Purpose, Tag};
 use crate::node::{Node, Timer};
 use crate::note::ClientNote;
@@ -31,18 +31,18 @@ impl Client {
             denied: NodeSet::default(),
             failed: NodeSet::default(),
             renewals: 0,
-            asked: self.masters(),
+            targets: self.masters(),
             tag: Tag { purpose: Purpose::Acquire, serial: number },
             started: Some(now),
         });
         let ttl = millis(self.config.ttl);
-        self.ask(Purpose::Acquire, &["SET", LOCK_KEY, &token, "NX", "PX", &ttl], out);
+        self.request(Purpose::Acquire, &["SET", LOCK_KEY, &token, "NX", "PX", &ttl], out);
     }
 
-    /// The watchdog's turn.
+    /// Extends the lock when the watchdog fires, unless the renewal limit is reached.
     pub(super) fn renew(&mut self, now: Micros, out: &mut impl Effects<Node>) {
         let Some(attempt) = &mut self.attempt else { return };
-        if self.config.max_renewals.is_none_or(|most| attempt.renewals < most) {
+        if self.config.max_renewals.is_none_or(|max| attempt.renewals < max) {
             attempt.renewals += 1;
             self.extend(now, out);
         }
@@ -51,37 +51,33 @@ impl Client {
     pub(super) fn extend(&mut self, now: Micros, out: &mut impl Effects<Node>) {
         let (serial, masters) = (self.next_serial(), self.masters());
         let Some(attempt) = &mut self.attempt else { return };
-        (attempt.tag.serial, attempt.asked, attempt.started) = (serial, masters, Some(now));
+        (attempt.tag.serial, attempt.targets, attempt.started) = (serial, masters, Some(now));
         out.note(ClientNote::Extending.into());
         let (token, ttl) = (attempt.token.text(), millis(self.config.ttl));
         let script = Script::CompareAndExtend.source();
-        self.ask(Purpose::Extend, &["EVAL", script, "1", LOCK_KEY, &token, &ttl], out);
+        self.request(Purpose::Extend, &["EVAL", script, "1", LOCK_KEY, &token, &ttl], out);
     }
 
     /// Releases on all masters, since one that seemed to fail may have set the key.
-    pub(super) fn unlock(&mut self, ending: Ending, out: &mut impl Effects<Node>) {
+    pub(super) fn unlock(&mut self, reason: EndReason, out: &mut impl Effects<Node>) {
         let Some(attempt) = self.attempt.take() else { return };
         [Timer::Reply, Timer::Validity, Timer::Watchdog]
             .into_iter()
             .for_each(|it| out.cancel_timer(it));
-        if ending == Ending::Busy && attempt.asked.count() == 1 {
+        if reason == EndReason::Busy && attempt.targets.count() == 1 {
             return;
         }
         let token = attempt.token.text();
-        let (purpose, args): (_, &[&str]) = match self.config.flaw {
-            Some(Flaw::PlainDel) => (Purpose::Release, &["DEL", LOCK_KEY]),
-            Some(Flaw::GetThenDel) => (Purpose::Check, &["GET", LOCK_KEY]),
+        let (purpose, args): (_, &[&str]) = match self.config.bug {
+            Some(Bug::PlainDel) => (Purpose::Release, &["DEL", LOCK_KEY]),
+            Some(Bug::GetThenDel) => (Purpose::Check, &["GET", LOCK_KEY]),
             _ => (
                 Purpose::Release,
                 &["EVAL", Script::CompareAndDelete.source(), "1", LOCK_KEY, &token],
             ),
         };
-        self.send(
-            attempt.asked.union(self.masters()),
-            Tag { purpose, serial: attempt.number },
-            args,
-            out,
-        );
+        let tag = Tag { purpose, serial: attempt.number };
+        self.send(attempt.targets.union(self.masters()), tag, args, out);
     }
 
     pub(super) fn connection_lost(
@@ -113,12 +109,12 @@ impl Client {
             return;
         };
         let answered = attempt.granted.union(attempt.denied).union(attempt.failed);
-        if !attempt.asked.without(answered).contains(from) {
+        if !attempt.targets.without(answered).contains(from) {
             return;
         }
         let replicas =
-            if self.config.has(Flaw::WaitIgnored) { 0 } else { self.config.wait_replicas };
-        let answers = match (tag.purpose, reply) {
+            if self.config.has(Bug::WaitIgnored) { 0 } else { self.config.wait_replicas };
+        let replies = match (tag.purpose, reply) {
             (Purpose::Acquire, Reply::Status(_)) | (Purpose::Extend, Reply::Integer(1)) => {
                 &mut attempt.granted
             }
@@ -133,51 +129,49 @@ impl Client {
             | (Purpose::Extend | Purpose::Wait, Reply::Integer(_)) => &mut attempt.denied,
             _ => &mut attempt.failed,
         };
-        answers.insert(from);
+        replies.insert(from);
         self.decide(now, out);
     }
 
     /// Continues once a majority has confirmed, or no longer can.
     fn decide(&mut self, now: Micros, out: &mut impl Effects<Node>) {
-        let Some(Attempt { started: Some(started), asked, granted, denied, failed, tag, .. }) =
+        let Some(Attempt { started: Some(started), targets, granted, denied, failed, tag, .. }) =
             self.attempt
         else {
             return;
         };
-        let needed = majority(asked.count());
-        let prevents = |servers: NodeSet| asked.without(servers).count() < needed;
+        let needed = majority(targets.count());
+        let prevents = |servers: NodeSet| targets.without(servers).count() < needed;
         if needed <= granted.count() {
             if tag.purpose == Purpose::Acquire && self.config.fencing == Fencing::On {
-                self.ask(Purpose::Fence, &["INCR", FENCE_KEY], out);
+                self.request(Purpose::Fence, &["INCR", FENCE_KEY], out);
             } else if tag.purpose != Purpose::Wait && 0 < self.config.wait_replicas {
                 let timeout = millis(Micros(self.config.timeout.0 / 2));
-                self.ask(
-                    Purpose::Wait,
-                    &["WAIT", &self.config.wait_replicas.to_string(), &timeout],
-                    out,
-                );
+                let replicas = self.config.wait_replicas.to_string();
+                self.request(Purpose::Wait, &["WAIT", &replicas, &timeout], out);
             } else {
                 self.round_succeeded(now, started, out);
             }
         } else if tag.purpose == Purpose::Extend && prevents(denied) {
-            self.finish(Ending::Lost, out);
+            self.finish(EndReason::Lost, out);
         } else if prevents(failed) {
-            self.round_failed(Ending::Unavailable, out);
+            self.round_failed(EndReason::Unavailable, out);
         } else if prevents(denied.union(failed)) {
             let is_wait = tag.purpose == Purpose::Wait;
-            self.round_failed(if is_wait { Ending::Unreplicated } else { Ending::Busy }, out);
+            self.round_failed(if is_wait { EndReason::Unreplicated } else { EndReason::Busy }, out);
         }
     }
 
-    /// validity = TTL - elapsed time - drift allowance, and it must be positive.
+    /// Takes the lock for the TTL minus the elapsed time and the drift allowance, if that is
+    /// positive.
     fn round_succeeded(&mut self, now: Micros, started: Micros, out: &mut impl Effects<Node>) {
         let mut validity = self.config.ttl;
-        if !self.config.has(Flaw::FullValidity) {
+        if !self.config.has(Bug::FullValidity) {
             validity.0 =
                 validity.0.saturating_sub(now.0 - started.0 + self.config.drift_allowance().0);
         }
         let Some(attempt) = self.attempt.as_mut().filter(|_| 0 < validity.0) else {
-            return self.round_failed(Ending::TooSlow, out);
+            return self.round_failed(EndReason::TooSlow, out);
         };
         (attempt.started, attempt.is_overdue) = (None, false);
         out.cancel_timer(Timer::Reply);
@@ -192,8 +186,8 @@ impl Client {
         self.arm_watchdog(out);
     }
 
-    pub(super) fn round_failed(&mut self, ending: Ending, out: &mut impl Effects<Node>) {
-        if matches!(ending, Ending::Unavailable | Ending::Unreplicated) {
+    pub(super) fn round_failed(&mut self, reason: EndReason, out: &mut impl Effects<Node>) {
+        if matches!(reason, EndReason::Unavailable | EndReason::Unreplicated) {
             self.find_master(out);
         }
         match &mut self.attempt {
@@ -203,7 +197,7 @@ impl Client {
                 out.note(ClientNote::NotExtended.into());
                 self.arm_watchdog(out);
             }
-            _ => self.attempt_failed(ending, out),
+            _ => self.attempt_failed(reason, out),
         }
     }
 
@@ -218,11 +212,11 @@ impl Client {
             let tag = Tag { purpose: Purpose::Release, ..tag };
             self.send([from].into_iter().collect(), tag, &["DEL", LOCK_KEY], out);
         } else if *reply == Reply::Integer(0)
-            && self.ending == Some(Ending::Released)
+            && self.end_reason == Some(EndReason::Released)
             && self.config.deployment != Deployment::Redlock
         {
-            self.ending = Some(Ending::Lost);
-            out.note(ClientNote::Ended(Ending::Lost).into());
+            self.end_reason = Some(EndReason::Lost);
+            out.note(ClientNote::Ended(EndReason::Lost).into());
         }
     }
 
@@ -233,11 +227,11 @@ impl Client {
     }
 
     /// Sends the next command of the round.
-    fn ask(&mut self, purpose: Purpose, args: &[&str], out: &mut impl Effects<Node>) {
+    fn request(&mut self, purpose: Purpose, args: &[&str], out: &mut impl Effects<Node>) {
         let Some(attempt) = &mut self.attempt else { return };
         attempt.tag.purpose = purpose;
         (attempt.granted, attempt.denied, attempt.failed) = Default::default();
-        let (servers, tag) = (attempt.asked, attempt.tag);
+        let (servers, tag) = (attempt.targets, attempt.tag);
         self.send(servers, tag, args, out);
         out.set_timer(Timer::Reply, Span::exactly(self.config.timeout));
     }
@@ -254,7 +248,7 @@ impl Client {
         }
     }
 
-    /// Stands in for the random string of a real client.
+    /// A deterministic substitute for the random token of a real client.
     fn token(&self, attempt: u64) -> String {
         format!("c{}-{attempt:x}", self.config.client_number(self.id))
     }

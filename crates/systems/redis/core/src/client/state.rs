@@ -20,43 +20,45 @@ pub enum Action {
     Interrupt,
     /// Send a Redis command, as `redis-cli` does.
     Console {
-        /// The server or Sentinel; none for the master.
+        /// The server or Sentinel; `None` for the master.
         server: Option<NodeId>,
         /// The command and its arguments.
         args: Vec<Bytes>,
     },
-    /// Do this once the earlier commands have their replies, as the next line of a script.
+    /// Execute this action once the earlier commands have their replies, like the next line of a
+    /// script.
     Queued(Box<Self>),
 }
 
 /// The progress of the acquire call with this number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Output {
-    /// It started.
+    /// The call started.
     Requested(u64),
-    /// It returned with the lock.
+    /// The call returned with the lock.
     Acquired(u64),
-    /// It returned without the lock.
+    /// The call returned without the lock.
     Failed(u64),
 }
 
 /// The state of a worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It does not want the lock.
+    /// The worker does not want the lock.
     Idle,
     /// An attempt is in flight.
     Acquiring,
-    /// It waits to try again.
+    /// The worker waits to try again.
     Waiting,
-    /// It works under the lock.
+    /// The worker is in its critical section.
     Holding,
-    /// It waits for the storage, still under the lock.
+    /// The worker waits for the storage, still under the lock.
     Writing {
-        /// Whether it releases the lock afterwards.
+        /// Whether the worker releases the lock afterwards.
         is_last: bool,
     },
-    /// It is gone, but its attempt and its watchdog continue. Only an injected bug leads here.
+    /// The worker has stopped, but its attempt and watchdog continue. Only an injected bug causes
+    /// this.
     Orphaned,
 }
 
@@ -69,10 +71,10 @@ impl Phase {
 
 /// How an attempt ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Ending {
+pub enum EndReason {
     /// The worker released the lock.
     Released,
-    /// The lock was taken.
+    /// Another client holds the lock.
     Busy,
     /// Too many servers failed or timed out.
     Unavailable,
@@ -84,7 +86,7 @@ pub enum Ending {
     TimedOut,
     /// The validity time ended.
     Expired,
-    /// An extension or the release found the token gone.
+    /// An extension or the release found that the key no longer has the token.
     Lost,
     /// The storage rejected the fencing token.
     Fenced,
@@ -97,26 +99,27 @@ pub enum Ending {
 /// An attempt to acquire the lock, and the lock once it succeeds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Attempt {
-    /// Its number, unique for this client.
+    /// The attempt's number, unique for this client.
     pub number: u64,
-    /// The value of the lock key. Unique, but not ordered across clients: it is no fencing token.
+    /// The value of the lock key. It is unique but not ordered, so it cannot serve as a fencing
+    /// token.
     pub token: Bytes,
     /// The fencing token.
     pub fence: Option<u64>,
-    /// When the validity time ends, by the client's monotonic clock; none until it is acquired.
+    /// When the validity time ends, by the client's monotonic clock; `None` until it is acquired.
     pub valid_until: Option<Micros>,
     /// Whether the validity time ended while a write was in flight.
     pub is_overdue: bool,
     /// The servers that confirmed the latest command.
     pub granted: NodeSet,
-    /// The servers that refused it.
+    /// The servers that refused the latest command.
     pub denied: NodeSet,
-    /// The servers that failed it, with an error or a lost connection.
+    /// The servers that returned an error or lost the connection.
     pub failed: NodeSet,
-    /// How often the watchdog has extended it.
+    /// How many times the watchdog has extended the lock.
     pub renewals: u64,
     /// The receivers of the latest command.
-    pub(super) asked: NodeSet,
+    pub(super) targets: NodeSet,
     pub(super) tag: Tag,
     /// When the undecided `SET` or extension was sent.
     pub(super) started: Option<Micros>,

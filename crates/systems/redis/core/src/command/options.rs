@@ -11,10 +11,10 @@ pub(crate) enum Unit {
     Millis,
 }
 
-/// An expiry time as a command gives it.
+/// An expiry time as specified in a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Deadline {
-    /// The command, which errors name.
+    /// The name of the command, for error messages.
     command: &'static str,
     ms: i64,
     is_absolute: bool,
@@ -36,7 +36,7 @@ impl Deadline {
         if 0 < deadline.ms { Ok(deadline) } else { Err(invalid(command)) }
     }
 
-    /// As Unix time in milliseconds.
+    /// Converts the deadline to Unix time in milliseconds.
     pub(crate) fn resolve(self, now_ms: i64) -> Result<i64, String> {
         let base = if self.is_absolute { 0 } else { now_ms };
         base.checked_add(self.ms).ok_or_else(|| invalid(self.command))

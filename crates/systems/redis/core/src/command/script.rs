@@ -14,7 +14,7 @@ pub enum Script {
 }
 
 impl Script {
-    /// Its Lua source.
+    /// The Lua source.
     pub const fn source(self) -> &'static str {
         match self {
             Self::CompareAndDelete => {
@@ -28,7 +28,8 @@ impl Script {
         }
     }
 
-    /// Spacing, semicolons, the kind of quotes and the case of Redis commands do not matter.
+    /// Identifies a script, ignoring spacing, semicolons, quote style and the case of Redis
+    /// commands.
     pub(crate) fn recognize(source: &str) -> Option<Self> {
         let all = [Self::CompareAndDelete, Self::CompareAndExtend];
         let exact = all.into_iter().find(|script| script.source() == source);
@@ -54,8 +55,8 @@ fn tokens(source: &str) -> Vec<String> {
         } else {
             let spaced = ["(", ")", "[", "]", ",", "=="]
                 .iter()
-                .fold(part.replace(';', " "), |text, sign| {
-                    text.replace(sign, &format!(" {sign} "))
+                .fold(part.replace(';', " "), |text, symbol| {
+                    text.replace(symbol, &format!(" {symbol} "))
                 });
             tokens.extend(spaced.split_whitespace().map(str::to_owned));
         }
@@ -68,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn formatting_does_not_matter_but_meaning_does() {
+    fn recognition_ignores_only_formatting() {
         let source = Script::CompareAndDelete.source();
         let loose =
             source.replace("'get',", "\"GET\", ").replace(" == ", "==").replace(" e", ";\ne");

@@ -1,4 +1,4 @@
-//! The commands that a console sends to a Sentinel. Replies have the fields that the model has.
+//! The commands that a console sends to a Sentinel. Replies have only the simulated fields.
 
 use protocol::{Effects, NodeId, Span};
 
@@ -142,7 +142,7 @@ impl Sentinel {
     }
 }
 
-/// The description of an instance: names and values in turn.
+/// The description of an instance, as a flat array of field names and values.
 fn fields<const N: usize>(name: &str, host: &str, port: u16, others: [(&str, String); N]) -> Reply {
     let address = [("name", name.to_owned()), ("ip", host.to_owned()), ("port", port.to_string())];
     let pairs = address.into_iter().chain(others);

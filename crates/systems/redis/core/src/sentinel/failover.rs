@@ -21,15 +21,15 @@ const SILENT_TICKS_MAX: u8 = 2;
 /// A Sentinel's part in a failover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Failover {
-    /// None.
+    /// No failover is in progress.
     Idle,
-    /// It starts an election in its next timer tick.
+    /// The Sentinel starts an election in its next timer tick.
     Scheduled,
-    /// It is a candidate in this epoch, and has these votes.
+    /// The Sentinel is a candidate in this epoch, and has these votes.
     Electing(u64, NodeSet),
-    /// It leads this epoch, and waits for this replica to report that it is a master.
+    /// The Sentinel leads this epoch, and waits for this replica to report that it is a master.
     Promoting(u64, NodeId),
-    /// It has failed or voted for another Sentinel, and starts no election for now.
+    /// The Sentinel delays its next election, after a failed attempt or a vote for a peer.
     BackingOff,
 }
 
@@ -79,11 +79,11 @@ impl Sentinel {
     pub(super) fn ask_peers(&mut self, out: &mut impl Effects<Node>) {
         let epoch =
             if let Failover::Electing(epoch, _) = self.failover { Some(epoch) } else { None };
-        let question = Message::IsMasterDown { master: self.state.master, epoch };
-        self.broadcast(self.config.sentinel_ids(), &question, out);
+        let query = Message::IsMasterDown { master: self.state.master, epoch };
+        self.broadcast(self.config.sentinel_ids(), &query, out);
     }
 
-    /// Votes for the first candidate of an epoch, and returns its latest vote.
+    /// Votes for the first candidate of an epoch, and returns the latest vote.
     pub(super) fn vote(
         &mut self,
         epoch: u64,

@@ -1,7 +1,7 @@
 //! The roles that the servers report in `INFO`.
 //!
-//! `PING` and `INFO` are one message here. So that a change is noticed no sooner than by a real
-//! Sentinel, only one reply in each period counts as `INFO`.
+//! `PING` and `INFO` are one message here. Only one reply in each period counts as `INFO`, so that
+//! a role change is detected no sooner than by a real Sentinel.
 
 use protocol::{Micros, NodeId, SortedMap};
 
@@ -11,9 +11,9 @@ const DEMOTION_GRACE: Micros = Micros(2 * INFO_PERIOD.0);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Report {
-    /// The server's master; none if it is one.
+    /// The server's master, or `None` if the server is a master.
     master: Option<NodeId>,
-    /// The first and the last `INFO` that said so.
+    /// The times of the first and the last `INFO` that reported this role.
     first: Micros,
     last: Micros,
 }
@@ -23,7 +23,7 @@ struct Report {
 pub(super) struct Roles(SortedMap<NodeId, Report>);
 
 impl Roles {
-    /// Takes a reply as `INFO` if one is due, and then returns for how long the role has lasted.
+    /// Records a reply as `INFO` if one is due, and if so returns how long the role has lasted.
     pub(super) fn refresh(
         &mut self,
         server: NodeId,

@@ -19,8 +19,8 @@ impl Dataset {
     }
 }
 
-/// The replication IDs of the latest masters, each with the offset of its last write. An offset
-/// counts writes, including expiries; that of Redis counts bytes.
+/// The replication IDs of the latest masters, each with the offset of its last write. Here an
+/// offset counts writes, including expiries, whereas Redis counts bytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History(pub(crate) Vec<(u64, u64)>);
 
@@ -41,7 +41,7 @@ impl History {
         }
     }
 
-    /// How many of its writes the other history lacks.
+    /// How many writes of this history `other` lacks.
     pub(super) fn missing_from(&self, other: &Self) -> u64 {
         let shared = self.0.iter().rev().find_map(|(id, offset)| {
             let (_, theirs) = other.0.iter().find(|(theirs, _)| theirs == id)?;
@@ -56,14 +56,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn writes_after_a_fork_are_missing_from_the_other_branch() {
-        let of = |ids: &[u64]| {
+    fn counts_writes_after_divergence() {
+        let history_of = |ids: &[u64]| {
             let mut history = History::default();
             ids.iter().for_each(|id| history.extend(*id));
             history
         };
-        assert_eq!(of(&[1, 1, 1, 1, 1]).missing_from(&of(&[1, 1, 2])), 3);
-        assert_eq!(of(&[1]).missing_from(&of(&[1, 1, 2])), 0);
-        assert_eq!(of(&[1, 2]).missing_from(&of(&[])), 2);
+        assert_eq!(history_of(&[1, 1, 1, 1, 1]).missing_from(&history_of(&[1, 1, 2])), 3);
+        assert_eq!(history_of(&[1]).missing_from(&history_of(&[1, 1, 2])), 0);
+        assert_eq!(history_of(&[1, 2]).missing_from(&history_of(&[])), 2);
     }
 }

@@ -1,4 +1,4 @@
-//! The replies to `ROLE` and `INFO replication`, with the fields that the model has.
+//! The replies to `ROLE` and `INFO replication`, with only the simulated fields.
 
 use protocol::{NodeId, Now};
 
@@ -11,11 +11,8 @@ impl Server {
         let offset = Reply::Integer(self.data.history.offset().cast_signed());
         let Some((master, link)) = self.upstream else {
             let replica = |(id, offset, _)| {
-                Reply::texts([
-                    &self.config.host(id),
-                    &SERVER_PORT.to_string(),
-                    &format!("{offset}"),
-                ])
+                let (host, port) = (self.config.host(id), SERVER_PORT.to_string());
+                Reply::texts([&host, &port, &format!("{offset}")])
             };
             let replicas = Reply::Array(self.online_replicas().map(replica).collect());
             return Reply::Array(vec![Reply::text("master"), offset, replicas]);

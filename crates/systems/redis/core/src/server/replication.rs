@@ -9,18 +9,18 @@ use crate::message::Message;
 use crate::node::{Node, Record};
 use crate::note::ServerNote;
 
-/// A replica with this many unacknowledged messages is dropped. It stands in for `repl-timeout` and
-/// the output buffer limit.
+/// A replica with this many unacknowledged messages is dropped. This models `repl-timeout` and the
+/// output buffer limit.
 const UNACKNOWLEDGED_MAX: u8 = 60;
 
 /// A replica's link to its master.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Upstream {
-    /// It connects at the next ping interval.
+    /// The replica connects at the next ping interval.
     Down,
-    /// It waits for the dataset.
+    /// The replica waits for the dataset.
     Syncing,
-    /// It receives the master's writes.
+    /// The replica receives the master's writes.
     Up,
 }
 
@@ -33,7 +33,7 @@ pub(super) struct Replica {
 }
 
 impl Server {
-    /// Its master; none if it is one.
+    /// The server's master, or `None` if the server is a master.
     pub fn master(&self) -> Option<NodeId> {
         self.upstream.map(|(master, _)| master)
     }
@@ -103,7 +103,7 @@ impl Server {
         if let Some(replica) = self.replicas.get_mut(from) {
             replica.acknowledged = Some((offset, now.monotonic));
             replica.unacknowledged = replica.unacknowledged.saturating_sub(1);
-            self.answer_waiters(now, None, out);
+            self.reply_to_waiters(now, None, out);
         }
     }
 

@@ -1,4 +1,5 @@
-//! `WAIT`: it reports how many replicas have the writes so far, and undoes none of them.
+//! `WAIT`, which reports how many replicas have acknowledged the writes so far, and never rolls
+//! back.
 
 use protocol::{Effects, Micros, NodeId, Now, Span};
 
@@ -11,12 +12,12 @@ use crate::reply::Reply;
 /// A blocked `WAIT`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Waiter {
-    /// None once the connection is closed.
+    /// `None` once the connection is closed.
     client: Option<NodeId>,
     tag: Tag,
     offset: u64,
     replicas: i64,
-    /// By the monotonic clock; none if it blocks for ever.
+    /// The deadline on the monotonic clock, or `None` to block indefinitely.
     deadline: Option<Micros>,
 }
 
@@ -41,24 +42,24 @@ impl Server {
             let deadline = (0 < timeout_ms).then_some(deadline);
             let offset = self.data.history.offset();
             self.waiters.push(Waiter { client: Some(client), tag, offset, replicas, deadline });
-            return self.answer_waiters(now, None, out);
+            return self.reply_to_waiters(now, None, out);
         };
         self.send(client, Message::Reply(tag, Reply::Error(error.into())), out);
     }
 
     pub(super) fn wait_timed_out(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        self.answer_waiters(now, self.next_deadline(), out);
+        self.reply_to_waiters(now, self.next_deadline(), out);
     }
 
     fn next_deadline(&self) -> Option<Micros> {
         self.waiters.iter().filter_map(|waiter| waiter.deadline).min()
     }
 
-    /// Answers those that have enough replicas, and those with the deadline that has `passed`.
-    pub(super) fn answer_waiters(
+    /// Replies to the waiters that have enough replicas, and to those with the expired deadline.
+    pub(super) fn reply_to_waiters(
         &mut self,
         now: Now,
-        passed: Option<Micros>,
+        expired_deadline: Option<Micros>,
         out: &mut impl Effects<Node>,
     ) {
         for waiter in std::mem::take(&mut self.waiters) {
@@ -66,14 +67,11 @@ impl Server {
             let acknowledged = self.replicas.values().filter_map(|replica| replica.acknowledged);
             let count = acknowledged.filter(|(offset, _)| waiter.offset <= *offset).count() as u64;
             if waiter.replicas <= count.cast_signed()
-                || passed.is_some() && waiter.deadline == passed
+                || expired_deadline.is_some() && waiter.deadline == expired_deadline
             {
                 out.note(ServerNote::Waited(client, count).into());
-                self.send(
-                    client,
-                    Message::Reply(waiter.tag, Reply::Integer(count.cast_signed())),
-                    out,
-                );
+                let reply = Reply::Integer(count.cast_signed());
+                self.send(client, Message::Reply(waiter.tag, reply), out);
             } else {
                 self.waiters.push(waiter);
             }
@@ -84,7 +82,8 @@ impl Server {
         }
     }
 
-    /// They stay in the list for now, because the timer may be set for one of them.
+    /// Detaches the waiters of a disconnected client. They stay in the list, because the timer may
+    /// be set for one of them.
     pub(super) fn abandon_waiters(&mut self, client: NodeId) {
         for waiter in &mut self.waiters {
             waiter.client.take_if(|waiting| *waiting == client);

@@ -1,4 +1,4 @@
-//! The assumptions that a run can break, in words.
+//! The assumptions that a run can break, and their explanations.
 
 use lab::kit::Cluster;
 use protocol::NodeId;
@@ -13,7 +13,7 @@ pub(crate) enum Cause {
     SlowClock(NodeId),
     ClockJump(NodeId),
     ClockOffset(NodeId),
-    /// The server's monotonic clock ran fast, or a timer was made to fire.
+    /// The server's monotonic clock ran fast, or a timer was forced to fire.
     EarlyTimer(NodeId),
     Restart(NodeId),
     /// The master that granted the lock has been replaced.
@@ -21,7 +21,7 @@ pub(crate) enum Cause {
     Console(NodeId),
     /// This client left the key without a TTL.
     NoTtl(NodeId),
-    /// The client that got a fencing token first, and the one that got a token later, with these.
+    /// The earlier and the later recipient of a fencing token, each with its token.
     TokenRegressed((NodeId, u64), (NodeId, u64)),
 }
 

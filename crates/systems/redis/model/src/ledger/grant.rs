@@ -1,5 +1,5 @@
-//! A server's latest `SET` or extension of a lock. It should last for one TTL of true time; this
-//! records why it did not.
+//! A server's latest `SET` or extension of a lock. It should last for one TTL of global time, and
+//! records the cause if it does not.
 
 use lab::kit::Cluster;
 use protocol::{Clock, Micros, NodeId};
@@ -14,18 +14,18 @@ pub(super) struct Grant {
     server: NodeId,
     key: Entry,
     until: Micros,
-    /// The errors of the server's wall clock and monotonic clock when it took the key.
+    /// The errors of the server's wall clock and monotonic clock when it set the key.
     skew_us: i64,
-    gain_us: i64,
-    /// Why the key ends early on a server that knows it.
+    drift_us: i64,
+    /// Why the key was expired or deleted early, if it was.
     pub(super) dropped: Option<Cause>,
-    /// Whether a restart lost it.
+    /// Whether a restart lost the key.
     is_forgotten: bool,
     is_delay_over: bool,
     /// Whether the server has since copied another master's dataset.
     pub(super) is_replaced: bool,
     /// With `appendfsync always`, the versions back to the durable one. A power loss may undo a
-    /// change that no client has seen, and then one of these counts again.
+    /// change that no client has observed, and so restore one of these.
     earlier: Vec<Self>,
 }
 
@@ -36,7 +36,7 @@ impl Grant {
             key: key.clone(),
             until: Micros(world.now().0 + world.redis().ttl.0),
             skew_us: world.machine(server).clocks.skew_us,
-            gain_us: world.gain_us(server),
+            drift_us: world.drift_us(server),
             dropped: None,
             is_forgotten: false,
             is_delay_over: false,
@@ -82,19 +82,20 @@ impl Grant {
         world.server(self.server).and_then(|it| it.data().keys.lock()) == Some(&self.key)
     }
 
-    /// Whether the key will expire too soon by the server's clock as it stands.
+    /// Whether the key will expire too soon by the server's current clock.
     fn ends_early(&self, world: &World<Cluster>) -> bool {
-        let owed_ms = self.until.0.saturating_sub(world.now().0) / 1_000;
-        world.ttl_ms(self.server, &self.key).is_some_and(|ttl_ms| ttl_ms < owed_ms)
+        let remaining_ms = self.until.0.saturating_sub(world.now().0) / 1_000;
+        world.ttl_ms(self.server, &self.key).is_some_and(|ttl_ms| ttl_ms < remaining_ms)
     }
 
-    /// A typed command has changed the key. `kept` is the result, if it still has the token.
+    /// Records that a console command changed the key. `kept` is the new entry, if it still has the
+    /// token.
     pub(super) fn edited(&mut self, world: &World<Cluster>, client: NodeId, kept: Option<&Entry>) {
         if let Some(key) = kept {
             self.earlier = self.versions(world);
             self.key = key.clone();
             self.skew_us = world.machine(self.server).clocks.skew_us;
-            self.gain_us = world.gain_us(self.server);
+            self.drift_us = world.drift_us(self.server);
         }
         if self.is_in_force(world) && (kept.is_none() || self.ends_early(world)) {
             self.dropped = Some(Cause::Console(client));
@@ -108,17 +109,19 @@ impl Grant {
         self.dropped = match world.redis().expiry_clock {
             _ if !key.is_expired(server.time_ms(world.clocks(id))) => Some(Cause::EarlyTimer(id)),
             Clock::Wall => has_jumped.then_some(Cause::ClockJump(id)),
-            Clock::Monotonic => (self.gain_us < world.gain_us(id)).then_some(Cause::EarlyTimer(id)),
+            Clock::Monotonic => {
+                (self.drift_us < world.drift_us(id)).then_some(Cause::EarlyTimer(id))
+            }
         };
     }
 
-    /// Even with monotonic expiry, a boot reads the wall clock.
+    /// Records a restart. Even with monotonic expiry, a boot reads the wall clock.
     pub(super) fn restarted(&mut self, world: &World<Cluster>) {
         if let Some(recovered) = self.earlier.iter().rfind(|it| it.is_stored(world)) {
             *self = recovered.clone();
         }
         if self.is_in_force(world) {
-            self.gain_us = world.gain_us(self.server);
+            self.drift_us = world.drift_us(self.server);
             self.is_forgotten = !self.is_stored(world);
             if !self.is_forgotten && self.ends_early(world) {
                 self.dropped = Some(Cause::ClockJump(self.server));
@@ -131,8 +134,8 @@ impl Grant {
     }
 
     /// The assumption that failed, given that the same server also made the rival grant. A restart
-    /// excuses nothing where `appendfsync always` or a restart delay should have covered it.
-    pub(super) fn lost_to(&self, world: &World<Cluster>, rival: &Self) -> Option<Cause> {
+    /// is not a valid cause if `appendfsync always` or a restart delay should have covered it.
+    pub(super) fn explain_loss(&self, world: &World<Cluster>, rival: &Self) -> Option<Cause> {
         let config = world.redis();
         let is_durable =
             config.persistence == Persistence::Always && !world.machine(self.server).returned;

@@ -13,8 +13,8 @@ use crate::nodes::Nodes;
 /// A client's request for a new TTL.
 #[derive(Clone, Copy, Hash)]
 struct Round {
-    /// The gain of the client's monotonic clock at the start.
-    gain_us: i64,
+    /// The accumulated drift of the client's monotonic clock at the start.
+    drift_us: i64,
     /// The highest count that `WAIT` returned.
     replicas: u64,
 }
@@ -24,24 +24,24 @@ pub(super) struct Lease {
     pub(super) client: NodeId,
     number: u64,
     pub(super) token: Bytes,
-    /// Its place among all acquisitions: by the time when its fencing token was issued, or without
-    /// one, by the time when the client took the lock.
+    /// The position in the order of all acquisitions: by when the fencing token was issued, or
+    /// without one, by when the client acquired the lock.
     pub(super) rank: u64,
-    /// The fencing tokens issued to the client meanwhile, each with its rank.
+    /// The fencing tokens issued to the client during this attempt, each with its rank.
     pub(super) fences: SortedMap<u64, u64>,
-    /// When its worker stopped.
+    /// When the worker stopped.
     pub(super) abandoned: Option<Micros>,
-    /// The assumption to blame if its write arrives after that of a later holder.
+    /// The assumption to blame if this lease's write arrives after that of a later holder.
     pub(super) late_write: Option<Cause>,
     pub(super) grants: SortedMap<NodeId, Grant>,
     round: Round,
-    /// The round that the validity time rests on.
+    /// The round from which the validity time was computed.
     confirmed: Round,
 }
 
 impl Lease {
     pub(super) fn new(world: &World<Cluster>, client: NodeId, number: u64, token: Bytes) -> Self {
-        let round = Round { gain_us: world.gain_us(client), replicas: 0 };
+        let round = Round { drift_us: world.drift_us(client), replicas: 0 };
         Self {
             client,
             number,
@@ -56,12 +56,12 @@ impl Lease {
         }
     }
 
-    pub(super) fn made(&self, write: &Write) -> bool {
+    pub(super) fn issued(&self, write: &Write) -> bool {
         (self.client, self.number) == (write.client, write.acquisition)
     }
 
     pub(super) fn start_round(&mut self, world: &World<Cluster>) {
-        self.round = Round { gain_us: world.gain_us(self.client), replicas: 0 };
+        self.round = Round { drift_us: world.drift_us(self.client), replicas: 0 };
     }
 
     pub(super) fn replicated(&mut self, replicas: u64) {
@@ -93,18 +93,18 @@ impl Lease {
         causes.into_iter().flatten().next()
     }
 
-    /// Why this lease's key did not keep the other one out. In Redlock, only a master that granted
-    /// both is to blame; elsewhere, a deletion is replicated too.
+    /// Why this lease's key did not exclude the other lease. In Redlock, only a master that granted
+    /// both is to blame; in other deployments, a deletion is also replicated.
     fn lost(&self, world: &World<Cluster>, other: &Self) -> Option<Cause> {
         let is_redlock = world.redis().deployment == Deployment::Redlock;
         self.grants.iter().find_map(|(server, grant)| match other.grants.get(server) {
-            Some(rival) => grant.lost_to(world, rival),
+            Some(rival) => grant.explain_loss(world, rival),
             None => grant.dropped.filter(|_| !is_redlock),
         })
     }
 
-    /// An overrun excuses only a worker that could not stop: its write is in flight, or it has not
-    /// yet run since its validity time ended.
+    /// An overrun is a valid cause only if the worker could not stop: its write is in flight, or it
+    /// has not run since its validity time ended.
     fn overrun(&self, world: &World<Cluster>) -> Option<Cause> {
         let attempt = world.client(self.client).and_then(Client::attempt)?;
         let is_unaware = attempt.valid_until? <= world.clocks(self.client).monotonic
@@ -115,12 +115,13 @@ impl Lease {
     }
 
     fn slow_clock(&self, world: &World<Cluster>) -> Option<Cause> {
-        let lag_us = self.confirmed.gain_us - world.gain_us(self.client);
+        let lag_us = self.confirmed.drift_us - world.drift_us(self.client);
         (world.redis().drift_allowance().0.cast_signed() <= lag_us)
             .then_some(Cause::SlowClock(self.client))
     }
 
-    /// A failover excuses no client that took the lock with fewer replicas than it requires.
+    /// A failover is not a valid cause if a client took the lock with fewer replicas than
+    /// configured.
     fn failover(&self, world: &World<Cluster>, later: &Self) -> Option<Cause> {
         let config = world.redis();
         let replicas = self.confirmed.replicas.min(later.confirmed.replicas);

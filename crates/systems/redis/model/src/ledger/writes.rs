@@ -36,7 +36,7 @@ impl Writes {
         self.accepted.iter().rposition(|accepted| accepted.write == durable)
     }
 
-    /// The storage has restarted from its disk.
+    /// Discards the writes that a restart of the storage has lost.
     pub(super) fn recover(&mut self, world: &World<Cluster>) {
         self.accepted.truncate(self.durable(world).map_or(0, |at| at + 1));
     }

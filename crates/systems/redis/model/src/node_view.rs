@@ -1,4 +1,4 @@
-//! How nodes look. Each client has a colour, which its lock has too.
+//! The appearance of each node. Each client has a colour, which its lock shares.
 
 use fenced_storage::Fencing;
 use lab::kit::Cluster;
@@ -13,16 +13,16 @@ use sim::World;
 
 use crate::ledger::Ledger;
 use crate::nodes::Nodes;
-use crate::notes::{duration, ending};
+use crate::notes::{duration, end_reason_texts};
 use crate::status;
 
 pub(crate) fn node_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId) -> NodeView {
     let config = world.redis();
     let view = match world.node(id) {
-        Some(Node::Server(server)) => of_server(world, ledger, id, server),
-        Some(Node::Sentinel(sentinel)) => of_sentinel(world, sentinel),
-        Some(Node::Client(client)) => of_client(world, id, client),
-        Some(Node::Storage(fencing, _)) => of_storage(world, ledger, *fencing),
+        Some(Node::Server(server)) => server_view(world, ledger, id, server),
+        Some(Node::Sentinel(sentinel)) => sentinel_view(world, sentinel),
+        Some(Node::Client(client)) => client_view(world, id, client),
+        Some(Node::Storage(fencing, _)) => storage_view(world, ledger, *fencing),
         None => NodeView::plain(if world.machine(id).boots == 0 { "Starting" } else { "Down" }),
     };
     if config.client_ids().contains(id) {
@@ -47,7 +47,7 @@ fn joined(parts: impl IntoIterator<Item = Option<String>>) -> String {
     parts.into_iter().flatten().collect::<Vec<_>>().join(" · ")
 }
 
-fn of_server(world: &World<Cluster>, ledger: &Ledger, id: NodeId, server: &Server) -> NodeView {
+fn server_view(world: &World<Cluster>, ledger: &Ledger, id: NodeId, server: &Server) -> NodeView {
     let role =
         server.master().map_or("Master".to_owned(), |it| format!("Replica of {}", world.name(it)));
     if let Some((due, delay)) = world.due(id, Timer::RestartDelay).zip(world.redis().restart_delay)
@@ -112,7 +112,7 @@ fn tally(label: &'static str, have: u64, need: u64) -> Option<Tally> {
     Some(Tally { label, have: have.min(need).try_into().ok()?, need: need.try_into().ok()? })
 }
 
-fn of_sentinel(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
+fn sentinel_view(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
     let (config, state) = (world.redis(), sentinel.state());
     let master = world.name(state.master);
     let reports = tally("agree", sentinel.down_reports(), config.quorum.into());
@@ -136,7 +136,7 @@ fn of_sentinel(world: &World<Cluster>, sentinel: &Sentinel) -> NodeView {
     }
 }
 
-fn of_client(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView {
+fn client_view(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView {
     let (config, attempt) = (world.redis(), client.attempt());
     let role = match client.phase() {
         Phase::Idle => "idle",
@@ -147,7 +147,7 @@ fn of_client(world: &World<Cluster>, id: NodeId, client: &Client) -> NodeView {
         Phase::Holding | Phase::Writing { .. } => "holds the lock",
     };
     let Some(attempt) = attempt else {
-        let caption = client.ending().map_or("", |it| ending(it).1).to_owned();
+        let caption = client.end_reason().map_or("", |it| end_reason_texts(it).1).to_owned();
         return NodeView { caption, ..NodeView::plain(role) };
     };
     let is_redlock = config.deployment == Deployment::Redlock;
@@ -194,7 +194,7 @@ fn is_lost(world: &World<Cluster>, attempt: &Attempt) -> bool {
     }
 }
 
-fn of_storage(world: &World<Cluster>, ledger: &Ledger, fencing: Fencing) -> NodeView {
+fn storage_view(world: &World<Cluster>, ledger: &Ledger, fencing: Fencing) -> NodeView {
     let last = world.storage().last();
     let rejected = ledger.writes.rejected.and_then(|write| write.fence);
     let caption = match (fencing, last.and_then(|write| write.fence), rejected) {
