@@ -1,4 +1,4 @@
-//! The caption row: one sentence, the report of a violation, and the way on.
+//! The caption row: one sentence, the report of a violation, and the Continue button.
 //!
 //! Invariant: its height is fixed, so the picture keeps its size whatever the row shows.
 
@@ -10,16 +10,15 @@ use run_format::Arrangement;
 use yew::{AttrValue, Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent, row_of};
-use crate::look::{paper, seconds, verdict};
+use crate::look::{citation, seconds, verdict};
 
-/// The text of the caption.
 #[derive(Clone, PartialEq)]
 pub(crate) enum Sentences {
     /// The latest event, with its reason and rule.
     Event(Narration),
-    /// A sentence of the scenario, and the scenario's source.
+    /// A caption from the scenario's script, and the scenario's source.
     Planned(AttrValue, AttrValue),
-    /// The title and the description of a slide that has not begun.
+    /// The title and the description of a slide that has not started.
     Opening(AttrValue, AttrValue),
     /// A question or a task of the scenario.
     Question(AttrValue),
@@ -33,7 +32,7 @@ impl Sentences {
         match self {
             Self::Event(narration) => narration.headline.clone(),
             Self::Planned(text, _) | Self::Question(text) => text.to_string(),
-            Self::Opening(title, about) => format!("{title}. {about}"),
+            Self::Opening(title, description) => format!("{title}. {description}"),
             Self::Pair(both) => {
                 both.each_ref().map(|(name, text)| format!("{name}: {text}")).join(" ")
             }
@@ -48,36 +47,30 @@ pub(crate) struct Violation {
     pub(crate) report: ViolationReport,
     /// In a comparison, the name of its run.
     pub(crate) run: Option<AttrValue>,
-    /// Is the playhead at its step?
+    /// Whether the playhead is at the violating step.
     pub(crate) is_now: bool,
-    /// Acts on its run.
+    /// Sends intents to the run that has the violation.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// See [`Caption`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct CaptionProps {
-    /// The text.
     pub(crate) sentences: Sentences,
     /// A violation whose report the user has not closed.
     pub(crate) violation: Option<Violation>,
-    /// What decides the buttons.
     pub(crate) guide: Guide,
-    /// What the picture shows.
     pub(crate) arrangement: Arrangement,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The row.
 #[function_component]
 pub(crate) fn Caption(props: &CaptionProps) -> Html {
     let is_question = matches!(props.sentences, Sentences::Question(_));
-    let is_planned = is_question || matches!(props.sentences, Sentences::Planned(..));
+    let is_scripted = is_question || matches!(props.sentences, Sentences::Planned(..));
     html! {
-        <div class={classes!("caption-row", is_question.then_some("question"), is_planned.then_some("is-planned"), props.violation.is_some().then_some("has-violation"))}>
-            <div class="narration">{ sentences(&props.sentences, &props.intent) }</div>
-            if let Some(it) = &props.violation { { violation(it, &props.intent) } }
+        <div class={classes!("caption-row", is_question.then_some("question"), is_scripted.then_some("is-planned"), props.violation.is_some().then_some("has-violation"))}>
+            <div class="narration">{ content(&props.sentences, &props.intent) }</div>
+            if let Some(report) = &props.violation { { violation(report, &props.intent) } }
             <div class="caption-side">
                 { crate::sequence_view::switch(props.arrangement, &props.intent) }
                 { props.guide.buttons(&props.intent) }
@@ -86,16 +79,16 @@ pub(crate) fn Caption(props: &CaptionProps) -> Html {
     }
 }
 
-fn sentences(sentences: &Sentences, intent: &Callback<Intent>) -> Html {
-    match sentences {
+fn content(content: &Sentences, intent: &Callback<Intent>) -> Html {
+    match content {
         Sentences::Event(Narration { headline: text, detail: reason, rule }) => {
             html! { <>{ headline(text) }{ detail(reason, rule, intent) }</> }
         }
         Sentences::Planned(text, source) => {
             html! { <>{ headline(text) }{ detail("", source, intent) }</> }
         }
-        Sentences::Opening(title, about) => html! {
-            <div class="opening"><h2>{ title.clone() }</h2><p title={about.clone()}>{ about.clone() }</p></div>
+        Sentences::Opening(title, description) => html! {
+            <div class="opening"><h2>{ title.clone() }</h2><p title={description.clone()}>{ description.clone() }</p></div>
         },
         Sentences::Question(text) => headline(text),
         Sentences::Pair(both) => html! {
@@ -106,7 +99,7 @@ fn sentences(sentences: &Sentences, intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// The sentence. A longer one is set smaller.
+/// The main sentence. A longer one gets a smaller font.
 fn headline(text: &str) -> Html {
     let size = match text.chars().count() {
         0..=75 => None,
@@ -121,18 +114,18 @@ fn detail(reason: &str, source: &str, intent: &Callback<Intent>) -> Html {
         <p class="detail" title={format!("{source} {reason}")}>
             <button type="button" id="do-why" class="why-link" title={row_of(Action::Why).title()}
                 onclick={intent.reform(|_| Intent::Do(Action::Why))}>{ "Why?" }</button>
-            if !source.is_empty() { <cite class="rule" title={paper(source)}>{ source.to_owned() }</cite> }
+            if !source.is_empty() { <cite class="rule" title={citation(source)}>{ source.to_owned() }</cite> }
             if !source.is_empty() && !reason.is_empty() { { " · " } }
             { reason.to_owned() }
         </p>
     }
 }
 
-/// The open badge of invariants. It shares the row, so that it hides no part of the picture.
+/// The report of a violation. It shares the caption row, so that it covers no part of the picture.
 fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
     let Violation { report, run, is_now, .. } = violation;
     let step = report.step;
-    let go = violation.intent.reform(move |_| Intent::AfterStep(step));
+    let jump = violation.intent.reform(move |_| Intent::AfterStep(step));
     let why = violation.intent.reform(move |_| Intent::Explain(step));
     let close = intent.reform(|_| Intent::CloseViolation);
     let run = run.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
@@ -147,7 +140,7 @@ fn violation(violation: &Violation, intent: &Callback<Intent>) -> Html {
             <div class="violation-buttons">
                 <button type="button" id="close-violation" class="button quiet small" aria-label="Close the report" title="Close the report" onclick={close}>{ "✕" }</button>
                 if !is_now {
-                    <button type="button" id="go-violation" class="button quiet small" aria-label="Go to the violation" title="Go to the violation" onclick={go}>{ "↩" }</button>
+                    <button type="button" id="go-violation" class="button quiet small" aria-label="Go to the violation" title="Go to the violation" onclick={jump}>{ "↩" }</button>
                 }
             </div>
         </div>

@@ -1,4 +1,4 @@
-//! The actions for the selected thing as a list, for the console, the context menu and the inspector.
+//! Lists the actions for the selection, in the fault console, the context menu and the inspector.
 
 use lab::{MenuAction, MenuGroup};
 use yew::{Callback, Html, classes, html};
@@ -6,50 +6,50 @@ use yew::{Callback, Html, classes, html};
 use crate::intent::Intent;
 use crate::look::Usable;
 
-/// Groups of offers, each under its title.
+/// Groups of actions, each under its title.
 pub(crate) fn groups(groups: &[MenuGroup], intent: &Callback<Intent>) -> Html {
     html! { <>{ for groups.iter().map(|group| section(&group.title, &group.offers, intent)) }</> }
 }
 
-/// Offers under a title.
-pub(crate) fn section(title: &str, offers: &[MenuAction], intent: &Callback<Intent>) -> Html {
+/// A list of actions under a title.
+pub(crate) fn section(title: &str, actions: &[MenuAction], intent: &Callback<Intent>) -> Html {
     html! {
         <section class="offers">
             <h3 class="panel-title">{ title.to_owned() }</h3>
-            <ul>{ for offers.iter().map(|it| offer(it, intent)) }</ul>
+            <ul>{ for actions.iter().map(|it| action(it, intent)) }</ul>
         </section>
     }
 }
 
-fn offer(offer: &MenuAction, intent: &Callback<Intent>) -> Html {
-    let cannot = offer.disabled.is_some();
-    let class = if offer.active { "is-on" } else { "" };
+fn action(action: &MenuAction, intent: &Callback<Intent>) -> Html {
+    let is_disabled = action.disabled.is_some();
+    let class = if action.active { "is-on" } else { "" };
     html! {
-        <li class={classes!("offer", cannot.then_some("is-disabled"))}>
+        <li class={classes!("offer", is_disabled.then_some("is-disabled"))}>
             <span class="offer-buttons">
-                { say(&offer.label, &offer.label, &offer.words, class, Usable::from(!cannot), intent) }
-                { for offer.steps.iter().filter(|_| !cannot).map(|(label, words)| {
-                    say(label, &format!("{}: {label}", offer.label), words, "step", Usable::Yes, intent)
+                { command_button(&action.label, &action.label, &action.words, class, Usable::from(!is_disabled), intent) }
+                { for action.steps.iter().filter(|_| !is_disabled).map(|(label, command)| {
+                    command_button(label, &format!("{}: {label}", action.label), command, "step", Usable::Yes, intent)
                 }) }
             </span>
-            <span class="offer-help">{ offer.disabled.as_ref().unwrap_or(&offer.help).clone() }</span>
+            <span class="offer-help">{ action.disabled.as_ref().unwrap_or(&action.help).clone() }</span>
         </li>
     }
 }
 
 /// A button that sends this command to the run.
-fn say(
+fn command_button(
     label: &str,
     name: &str,
-    words: &str,
+    command: &str,
     class: &'static str,
-    usable: Usable,
+    enabled: Usable,
     intent: &Callback<Intent>,
 ) -> Html {
-    let (said, intent) = (words.to_owned(), intent.clone());
-    let onclick = move |_| intent.emit(Intent::Intervene(said.clone()));
+    let to_send = command.to_owned();
+    let onclick = intent.reform(move |_| Intent::Intervene(to_send.clone()));
     html! {
         <button type="button" class={classes!("button", "small", class)} aria-label={name.to_owned()}
-            title={words.to_owned()} disabled={usable == Usable::No} {onclick}>{ label.to_owned() }</button>
+            title={command.to_owned()} disabled={enabled == Usable::No} {onclick}>{ label.to_owned() }</button>
     }
 }

@@ -13,29 +13,24 @@ use crate::look::{ByAddress, button};
 use crate::menu::{item, switch, use_menu};
 use crate::ports::events;
 
-/// The id of the list of systems.
+/// The id of the system selector.
 pub(crate) const SYSTEM_FIELD: &str = "system-field";
 
-/// See [`Header`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct HeaderProps {
     /// The name of the system.
     pub(crate) system: &'static str,
-    /// The title of the run.
     pub(crate) title: AttrValue,
-    /// The frame that is shown.
     pub(crate) frame: ByAddress<Frame>,
-    /// The settings that the user or a link has changed; none in a built-in scenario.
+    /// The settings that the user or a link has changed. `None` in a built-in scenario.
     pub(crate) changed: Option<ByAddress<Vec<SettingForm>>>,
-    /// In a comparison: do faults go to both runs?
+    /// In a comparison, whether faults are applied to both runs.
     pub(crate) to_both: Option<bool>,
-    /// Is the Details drawer open?
+    /// Whether the Details drawer is open.
     pub(crate) details: bool,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The header.
 #[function_component]
 pub(crate) fn Header(props: &HeaderProps) -> Html {
     let HeaderProps { system, title, frame, changed, to_both, details, intent } = props;
@@ -74,21 +69,20 @@ pub(crate) fn bug_badge(bug: Option<&Flaw>) -> Html {
 }
 
 fn settings_badge(changed: &[SettingForm], intent: &Callback<Intent>) -> Html {
-    let all: Vec<String> = changed.iter().map(spoken).collect();
-    let label = match &all[..] {
+    let descriptions: Vec<String> = changed.iter().map(spoken).collect();
+    let label = match &descriptions[..] {
         [] => return Html::default(),
         [one] => one.clone(),
-        _ => format!("{} changed settings", all.len()),
+        _ => format!("{} changed settings", descriptions.len()),
     };
     let onclick = intent.reform(|_| Intent::Do(Action::Settings));
-    html! { <button type="button" class="button settings-badge wide-only" title={all.join("\n")} {onclick}>{ label }</button> }
+    html! { <button type="button" class="button settings-badge wide-only" title={descriptions.join("\n")} {onclick}>{ label }</button> }
 }
 
-/// The list of systems.
-fn systems(now: &str, intent: &Callback<Intent>) -> Html {
+fn systems(current: &str, intent: &Callback<Intent>) -> Html {
     let onchange = intent.reform(|event: Event| Intent::System(events::chosen(&event)));
     let option = |system: &SystemEntry| {
-        html! { <option value={system.name} selected={system.name == now}>{ system.title }</option> }
+        html! { <option value={system.name} selected={system.name == current}>{ system.title }</option> }
     };
     html! {
         <select class="crumb-lab" id={SYSTEM_FIELD} aria-label="System" title={row_of(Action::System).title()} {onchange}>

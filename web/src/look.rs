@@ -1,5 +1,5 @@
-//! Helpers for every part of the page: values compared by address, tones as classes, times as text,
-//! buttons of the intent table.
+//! Helpers shared by all components: values compared by address, colour classes, time formats, and
+//! buttons for the actions of the intent table.
 
 use std::ops::Deref;
 use std::rc::Rc;
@@ -17,7 +17,6 @@ use crate::ports::events;
 pub(crate) struct ByAddress<T>(Rc<T>);
 
 impl<T> ByAddress<T> {
-    /// Takes the value.
     pub(crate) fn new(value: T) -> Self {
         Self(Rc::new(value))
     }
@@ -43,7 +42,8 @@ impl<T> Deref for ByAddress<T> {
     }
 }
 
-/// The class that sets the colour `--tone`. Six colours repeat, so the number is shown as well.
+/// The class that sets the CSS variable `--tone`. Six colours repeat, so callers also show the
+/// number.
 pub(crate) fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Value(value) => term_class(value + 1),
@@ -67,8 +67,8 @@ pub(crate) fn term_class(term: u64) -> &'static str {
     }
 }
 
-/// The sign and the word of a mark on the timeline.
-pub(crate) fn mark_sign(kind: MarkKind) -> (&'static str, &'static str) {
+/// The symbol and the label of a mark on the timeline.
+pub(crate) fn mark_symbol(kind: MarkKind) -> (&'static str, &'static str) {
     match kind {
         MarkKind::Violation => ("!", "Violation"),
         MarkKind::Fault => ("✕", "Fault"),
@@ -85,24 +85,23 @@ pub(crate) const fn verdict(violation: &lab::ViolationReport) -> &'static str {
     if violation.broken_assumption.is_some() { "Expected violation" } else { "Invariant violated" }
 }
 
-/// A time as the page's clock shows it: `4.182 s`.
+/// Formats a time as the page's clock shows it: `4.182 s`.
 pub(crate) fn seconds(us: u64) -> String {
     format!("{}.{:03} s", us / 1_000_000, us / 1000 % 1000)
 }
 
-/// A number of microseconds as a length.
-#[expect(clippy::cast_precision_loss, reason = "a picture needs no microsecond of a long time")]
+#[expect(clippy::cast_precision_loss, reason = "drawing needs no microsecond precision")]
 pub(crate) fn real(us: u64) -> f64 {
     us as f64
 }
 
-/// A length as a number of microseconds.
+/// Rounds to the nearest integer. Negative values become 0.
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "rounded, above zero")]
 pub(crate) fn whole(us: f64) -> u64 {
     us.round().max(0.0) as u64
 }
 
-/// A button whose words, title and key come from the intent table.
+/// A button whose label, tooltip and shortcut come from the intent table.
 pub(crate) fn button(action: Action, class: &'static str, intent: &Callback<Intent>) -> Html {
     button_while(Usable::Yes, action, class, intent)
 }
@@ -123,61 +122,56 @@ pub(crate) fn field(
     }
 }
 
-/// Can a button be used now?
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Usable {
-    /// It can.
     Yes,
-    /// It is disabled.
     No,
 }
 
 impl From<bool> for Usable {
-    fn from(usable: bool) -> Self {
-        if usable { Self::Yes } else { Self::No }
+    fn from(enabled: bool) -> Self {
+        if enabled { Self::Yes } else { Self::No }
     }
 }
 
-/// The same button, disabled if it cannot be used now.
+/// Like [`button`], but possibly disabled.
 pub(crate) fn button_while(
-    usable: Usable,
+    enabled: Usable,
     action: Action,
     class: &'static str,
     intent: &Callback<Intent>,
 ) -> Html {
-    let (row, intent) = (row_of(action), intent.clone());
-    let onclick = move |_| intent.emit(Intent::Do(action));
+    let (row, onclick) = (row_of(action), intent.reform(move |_| Intent::Do(action)));
     html! {
         <button type="button" id={format!("do-{}", row.id)} class={classes!("button", class)}
-            title={row.title()} disabled={usable == Usable::No} {onclick}>{ row.label }</button>
+            title={row.title()} disabled={enabled == Usable::No} {onclick}>{ row.label }</button>
     }
 }
 
-/// The same button without its id, for a second place on the page.
-pub(crate) fn button_again(usable: Usable, action: Action, intent: &Callback<Intent>) -> Html {
-    let (row, intent) = (row_of(action), intent.clone());
-    let onclick = move |_| intent.emit(Intent::Do(action));
+/// A small button without an id, for an action that appears twice on the page.
+pub(crate) fn button_again(enabled: Usable, action: Action, intent: &Callback<Intent>) -> Html {
+    let (row, onclick) = (row_of(action), intent.reform(move |_| Intent::Do(action)));
     html! {
-        <button type="button" class="button small" title={row.title()} disabled={usable == Usable::No} {onclick}>
+        <button type="button" class="button small" title={row.title()} disabled={enabled == Usable::No} {onclick}>
             { row.label }
         </button>
     }
 }
 
-/// The paper that a source is in: `Raft 5.2` is in Ongaro's and Ousterhout's.
-pub(crate) fn paper(source: &str) -> Option<String> {
+/// The full citation for a short source such as `Raft §5.2`.
+pub(crate) fn citation(source: &str) -> Option<String> {
     let paper = glossary::paper(source)?;
     Some(format!("{source}: {} {}", paper.sentence, paper.source))
 }
 
-/// A technical word: a click looks it up in the glossary.
-pub(crate) fn word(shown: &str, word: &str, intent: &Callback<Intent>) -> Html {
-    let (word, intent) = (word.to_owned(), intent.clone());
-    let onclick = move |_| intent.emit(Intent::Word(word.clone()));
-    html! { <button type="button" class="word" title="Look up in the glossary" {onclick}>{ shown.to_owned() }</button> }
+/// A technical term, which opens the glossary when clicked.
+pub(crate) fn glossary_term(label: &str, term: &str, intent: &Callback<Intent>) -> Html {
+    let term = term.to_owned();
+    let onclick = intent.reform(move |_| Intent::Word(term.clone()));
+    html! { <button type="button" class="word" title="Look up in the glossary" {onclick}>{ label.to_owned() }</button> }
 }
 
-/// The submit handler of a form that opens the link in the field of this id.
+/// The submit handler of a form that opens the link in the field with this id.
 pub(crate) fn opens_field(id: &'static str, intent: &Callback<Intent>) -> Callback<SubmitEvent> {
     let intent = intent.clone();
     Callback::from(move |event: SubmitEvent| {
@@ -186,19 +180,18 @@ pub(crate) fn opens_field(id: &'static str, intent: &Callback<Intent>) -> Callba
     })
 }
 
-/// A button with a sign instead of words.
+/// A button with an icon instead of a label.
 pub(crate) fn sign_button(
     action: Action,
     label: &'static str,
     class: &'static str,
-    sign: Html,
+    icon: Html,
     intent: &Callback<Intent>,
 ) -> Html {
-    let (row, intent) = (row_of(action), intent.clone());
-    let onclick = move |_| intent.emit(Intent::Do(action));
+    let (row, onclick) = (row_of(action), intent.reform(move |_| Intent::Do(action)));
     html! {
         <button type="button" id={format!("do-{}", row.id)} class={classes!("button", class)}
-            title={row.title()} aria-label={label} {onclick}>{ sign }</button>
+            title={row.title()} aria-label={label} {onclick}>{ icon }</button>
     }
 }
 
@@ -207,7 +200,7 @@ mod tests {
     use super::seconds;
 
     #[test]
-    fn the_clock_shows_milliseconds() {
+    fn formats_seconds_with_milliseconds() {
         for (us, text) in [(0, "0.000 s"), (4_182_499, "4.182 s"), (61_000_000, "61.000 s")] {
             assert_eq!(seconds(us), text);
         }

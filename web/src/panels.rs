@@ -1,20 +1,20 @@
-//! The panels around the stage: the Details drawer with its tabs, key tables, notices.
+//! The panels around the stage: the Details drawer with its tabs, logs, trees and notices.
 
-mod ask;
 mod charts;
+mod client_form;
+mod command_line;
 mod console;
 mod drawer;
 mod event_log;
 mod grid;
 mod inspect;
 mod legend;
-mod line;
 mod logs;
 mod metrics;
 mod notices;
 mod outcomes;
-mod plan;
 mod quorum;
+mod script;
 mod state;
 mod tree;
 mod why;
@@ -24,7 +24,7 @@ pub(crate) use event_log::EVENT_LOG_ID;
 pub(crate) use logs::Logs;
 pub(crate) use metrics::{Compared, ManySeeds};
 pub(crate) use notices::{Notices, Warnings};
-pub(crate) use plan::NOW_ID;
+pub(crate) use script::NOW_ID;
 pub(crate) use tree::{
     Tree, TreeProps, card_gauge_ids, room_within, sign_id, thumbnail as tree_thumbnail,
 };

@@ -1,4 +1,4 @@
-//! The sequence diagram: its canvas, its controls and its text equivalent; and the switch that shows it.
+//! The sequence diagram: its canvas, its controls, its text alternative, and the view switch.
 
 use std::rc::Rc;
 
@@ -12,81 +12,75 @@ use crate::intent::{Action, DiagramIntent, DiagramOption, Intent, Turn, row_of};
 use crate::ports::events;
 use crate::stage::Slot;
 
-/// The factor of one step of the zoom.
+/// The factor of one zoom step.
 const ZOOM: f64 = 1.5;
-/// A pointer that moves further than this drags the diagram.
-const STILL: f64 = 6.0;
+/// A pressed pointer that moves farther than this drags the diagram.
+const DRAG_THRESHOLD: f64 = 6.0;
 
 const HELP: &str = "Sequence diagram. Up and down arrows select an event, Enter goes to it, \
     Shift+F10 opens the menu of a message, and plus and minus zoom";
 
-/// An option of the filter.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Choice {
-    /// The heading above it.
+    /// The heading of the option's group.
     pub(crate) group: &'static str,
-    /// Its name.
     pub(crate) label: String,
-    /// What it switches.
     pub(crate) option: DiagramOption,
-    /// Whether it is on.
     pub(crate) is_on: bool,
 }
 
-/// See [`Sequence`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct SequenceProps {
-    /// The place of its run.
+    /// The run that the diagram belongs to.
     pub(crate) slot: Slot,
-    /// The element whose size the drawing takes.
+    /// The element that determines the size of the drawing.
     pub(crate) room: NodeRef,
-    /// The canvas.
     pub(crate) canvas: NodeRef,
     /// The latest events as text.
     pub(crate) events: Vec<String>,
     /// The selected event as text, and whether it is a message.
     pub(crate) picked: Option<(String, bool)>,
-    /// The options of the filter.
     pub(crate) choices: Rc<[Choice]>,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The diagram.
 #[function_component]
 pub(crate) fn Sequence(props: &SequenceProps) -> Html {
-    let act = props.intent.reform(Intent::Diagram);
+    let dispatch = props.intent.reform(Intent::Diagram);
     // The last position of a pressed pointer, and whether it has dragged.
     let drag = use_mut_ref(|| (0.0, false));
     let [down, moved, clicked] = [(); 3].map(|()| drag.clone());
     let onpointerdown =
-        move |event: PointerEvent| *down.borrow_mut() = (events::seen(&event).0, false);
-    let onpointermove = forward(&act, move |event: PointerEvent| {
-        let (x, (last, has_dragged)) = (events::seen(&event).0, *moved.borrow());
-        (event.buttons() & 1 == 1 && (has_dragged || STILL < (x - last).abs())).then(|| {
+        move |event: PointerEvent| *down.borrow_mut() = (events::window_position(&event).0, false);
+    let onpointermove = forward(&dispatch, move |event: PointerEvent| {
+        let (x, (last, has_dragged)) = (events::window_position(&event).0, *moved.borrow());
+        let is_drag = has_dragged || DRAG_THRESHOLD < (x - last).abs();
+        (event.buttons() & 1 == 1 && is_drag).then(|| {
             *moved.borrow_mut() = (x, true);
             DiagramIntent::Pan(x - last)
         })
     });
-    let onclick = forward(&act, move |event: MouseEvent| {
-        events::place_in_target(&event).filter(|_| !clicked.borrow().1).map(DiagramIntent::Click)
+    let onclick = forward(&dispatch, move |event: MouseEvent| {
+        events::target_position(&event).filter(|_| !clicked.borrow().1).map(DiagramIntent::Click)
     });
-    let oncontextmenu = forward(&act, |event: MouseEvent| {
+    let oncontextmenu = forward(&dispatch, |event: MouseEvent| {
         event.prevent_default();
-        Some(DiagramIntent::MenuAt(events::place_in_target(&event)?, events::seen(&event)))
+        let at = events::target_position(&event)?;
+        Some(DiagramIntent::MenuAt(at, events::window_position(&event)))
     });
-    let onwheel = act.reform(|event: WheelEvent| {
+    let onwheel = dispatch.reform(|event: WheelEvent| {
         if event.delta_y().abs() < event.delta_x().abs() {
             DiagramIntent::Pan(-event.delta_x())
         } else {
             DiagramIntent::Zoom(ZOOM.powf(-event.delta_y() / 200.0))
         }
     });
-    let onkeydown =
-        forward(&act, |event: KeyboardEvent| of_key(&event).inspect(|_| event.prevent_default()));
-    let button = |sign: &'static str, name: &'static str, intent: DiagramIntent| {
+    let onkeydown = forward(&dispatch, |event: KeyboardEvent| {
+        key_intent(&event).inspect(|_| event.prevent_default())
+    });
+    let button = |icon: &'static str, name: &'static str, intent: DiagramIntent| {
         html! {
-            <button type="button" class="button quiet small" aria-label={name} title={name} onclick={act.reform(move |_| intent)}>{ sign }</button>
+            <button type="button" class="button quiet small" aria-label={name} title={name} onclick={dispatch.reform(move |_| intent)}>{ icon }</button>
         }
     };
     html! {
@@ -102,7 +96,7 @@ pub(crate) fn Sequence(props: &SequenceProps) -> Html {
                 { button("+", "Zoom in", DiagramIntent::Zoom(ZOOM)) }
                 <details class="sequence-filter">
                     <summary class="button quiet small has-arrow">{ "Filter" }</summary>
-                    <Filter choices={props.choices.clone()} intent={props.intent.clone()} />
+                    <Filter options={props.choices.clone()} intent={props.intent.clone()} />
                 </details>
             </div>
             <ol class="unseen sequence-events">{ for props.events.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
@@ -110,16 +104,16 @@ pub(crate) fn Sequence(props: &SequenceProps) -> Html {
     }
 }
 
-/// A handler for events of which only some ask for something.
+/// An event handler that emits an intent only if `read` returns one.
 fn forward<E: 'static>(
-    act: &Callback<DiagramIntent>,
+    dispatch: &Callback<DiagramIntent>,
     read: impl Fn(E) -> Option<DiagramIntent> + 'static,
 ) -> Callback<E> {
-    let act = act.clone();
-    Callback::from(move |event| read(event).into_iter().for_each(|intent| act.emit(intent)))
+    let dispatch = dispatch.clone();
+    Callback::from(move |event| read(event).into_iter().for_each(|intent| dispatch.emit(intent)))
 }
 
-fn of_key(event: &KeyboardEvent) -> Option<DiagramIntent> {
+fn key_intent(event: &KeyboardEvent) -> Option<DiagramIntent> {
     match event.key().as_str() {
         _ if event.ctrl_key() || event.meta_key() || event.alt_key() => None,
         "ArrowDown" => Some(DiagramIntent::Neighbour(Turn::On)),
@@ -135,7 +129,7 @@ fn of_key(event: &KeyboardEvent) -> Option<DiagramIntent> {
 
 #[derive(Properties, PartialEq)]
 struct FilterProps {
-    choices: Rc<[Choice]>,
+    options: Rc<[Choice]>,
     intent: Callback<Intent>,
 }
 
@@ -148,7 +142,7 @@ fn Filter(props: &FilterProps) -> Html {
     };
     html! {
         <div class="sequence-choices">
-            { for props.choices.chunk_by(|a, b| a.group == b.group).map(|group| html! {
+            { for props.options.chunk_by(|a, b| a.group == b.group).map(|group| html! {
                 <fieldset><legend>{ group[0].group }</legend>{ for group.iter().map(choice) }</fieldset>
             }) }
         </div>
@@ -156,10 +150,10 @@ fn Filter(props: &FilterProps) -> Html {
 }
 
 /// The switch between the cluster, the diagram and both.
-pub(crate) fn switch(now: Arrangement, intent: &Callback<Intent>) -> Html {
+pub(crate) fn switch(current: Arrangement, intent: &Callback<Intent>) -> Html {
     let choice = |(it, label): (Arrangement, &'static str)| {
         html! {
-            <label><input type="radio" name="arrangement" id={format!("show-{}", it.name())} checked={it == now}
+            <label><input type="radio" name="arrangement" id={format!("show-{}", it.name())} checked={it == current}
                 onchange={intent.reform(move |_| Intent::Arrange(it))} />{ label }</label>
         }
     };

@@ -1,4 +1,4 @@
-//! The title card of a deck, which takes the place of the caption and the picture.
+//! The title card of a deck, which replaces the caption and the picture.
 
 use run_format::deck::Card;
 use yew::{Callback, Html, classes, html};
@@ -19,17 +19,17 @@ pub(crate) fn card_text(card: &Card) -> Html {
     }
 }
 
-/// A card with the buttons to leave it. `way_on` is the action of the main button.
-pub(crate) fn card(card: &Card, way_on: Action, intent: &Callback<Intent>) -> Html {
+/// A card with its navigation buttons. `next` is the action of the main button.
+pub(crate) fn card(card: &Card, next: Action, intent: &Callback<Intent>) -> Html {
     let length: usize = card.points.iter().map(|point| point.chars().count().max(60)).sum();
-    let label = if way_on == Action::Gallery { "More lessons" } else { "Continue" };
+    let label = if next == Action::Gallery { "More lessons" } else { "Continue" };
     html! {
         <section class={classes!("slide", (520 < length).then_some("is-full"))} aria-label="Slide">
             <div class="slide-text" tabindex="0">{ card_text(card) }</div>
             <div class="guide">
                 { sign_button(Action::PreviousPausePoint, "Previous slide", "quiet sign", html! { "‹" }, intent) }
-                <button type="button" id="do-continue" class="button large primary" title={row_of(way_on).title()}
-                    onclick={intent.reform(move |_| Intent::Do(way_on))}>{ label }</button>
+                <button type="button" id="do-continue" class="button large primary" title={row_of(next).title()}
+                    onclick={intent.reform(move |_| Intent::Do(next))}>{ label }</button>
             </div>
         </section>
     }

@@ -25,13 +25,13 @@ use crate::intent::Intent;
 use crate::look::ByAddress;
 use crate::ports::events;
 
-/// The place of a stage: in a comparison there are two, and each has elements of its own.
+/// Which of the two runs of a comparison a stage shows. Each has its own element ids.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Slot {
-    /// The only one, or the left or upper one.
+    /// The only run, or the left or upper one.
     #[default]
     First,
-    /// The right or lower one.
+    /// The right or lower run.
     Second,
 }
 
@@ -58,90 +58,80 @@ pub(crate) fn actor_id(slot: Slot, id: ActorId) -> String {
     slot.id(format_args!("actor-{id}"))
 }
 
-/// The id of the arc of one of its dials.
-pub(crate) fn dial_id(slot: Slot, id: ActorId, place: usize) -> String {
-    slot.id(format_args!("dial-{id}-{place}"))
+/// The id of one of an actor's timer arcs.
+pub(crate) fn dial_id(slot: Slot, id: ActorId, index: usize) -> String {
+    slot.id(format_args!("dial-{id}-{index}"))
 }
 
-/// The ids of the bar and of the reading of its gauge.
+/// The ids of the bar and the text of a gauge.
 pub(crate) fn gauge_ids(slot: Slot, id: impl Display) -> [String; 2] {
     ["gauge", "reading"].map(|part| slot.id(format_args!("{part}-{id}")))
 }
 
-/// The id of the bar of an entry in its list.
-pub(crate) fn bar_id(slot: Slot, id: ActorId, place: usize) -> String {
-    slot.id(format_args!("bar-{id}-{place}"))
+/// The id of the TTL bar of an entry in an actor's list.
+pub(crate) fn bar_id(slot: Slot, id: ActorId, index: usize) -> String {
+    slot.id(format_args!("bar-{id}-{index}"))
 }
 
-/// The line that a person draws around servers: its id is that of [`Slot::id`].
+/// The name, for [`Slot::id`], of the line that the user draws around nodes.
 pub(crate) const LASSO: &str = "lasso";
 
 /// A pointer event on the stage, with its position on the stage, and in the window where needed.
 pub(crate) enum Pointed {
     /// A click that hit no server or client.
     Click((f64, f64)),
-    /// It asks for the context menu.
+    /// A request for the context menu.
     Menu((f64, f64), (f64, f64)),
-    /// It is pressed. True for a finger.
+    /// A press. The flag is true for touch input.
     Down((f64, f64), (f64, f64), bool),
-    /// A long press of a finger.
+    /// A long press by touch.
     Rests(Point, (f64, f64)),
-    /// It moves while it is pressed.
+    /// A move while pressed.
     Move((f64, f64)),
-    /// It is released.
+    /// A release.
     Up,
-    /// The browser has cancelled it.
+    /// The browser cancelled the gesture.
     Gone,
 }
 
 impl Pointed {
-    /// Does it begin something, rather than go on with it?
+    /// Whether this event starts a gesture rather than continuing one.
     pub(crate) const fn begins(&self) -> bool {
         matches!(self, Self::Click(_) | Self::Menu(..) | Self::Down(..))
     }
 }
 
-/// The data of the drawing.
+/// Everything that the drawing of a cluster depends on.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Picture {
-    /// Where it stands.
     pub(crate) slot: Slot,
-    /// The frame that is shown.
     pub(crate) frame: ByAddress<Frame>,
-    /// The layout of the frame.
     pub(crate) layout: ByAddress<Layout>,
-    /// What is selected.
     pub(crate) selection: Option<Selection>,
-    /// Is it a thumbnail, without animation and controls?
+    /// Whether this is a thumbnail, without animation or controls.
     pub(crate) still: bool,
 }
 
-/// See [`Stage`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct StageProps {
-    /// The data of the drawing.
     pub(crate) picture: Picture,
-    /// The drawing in words.
+    /// The text alternative of the drawing.
     pub(crate) reading: ByAddress<String>,
-    /// The element of the canvas.
     pub(crate) canvas: NodeRef,
-    /// Called with each pointer event on the stage.
     pub(crate) pointed: Callback<Pointed>,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The stage.
 #[function_component]
 pub(crate) fn Stage(props: &StageProps) -> Html {
-    let [label, in_words] = ["Cluster", "Cluster as text"].map(|it| props.picture.slot.label(it));
+    let [label, text_label] = ["Cluster", "Cluster as text"].map(|it| props.picture.slot.label(it));
     html! {
         <section class="stage" aria-label={label}>
             <div class="drawing">
                 { drawing(props, &props.picture.layout) }
                 <canvas ref={props.canvas.clone()} class="packets" aria-hidden="true"></canvas>
             </div>
-            <div class="unseen" role="region" aria-label={in_words} tabindex="-1">
+            <div class="unseen" role="region" aria-label={text_label} tabindex="-1">
                 { for props.reading.lines().map(|line| html! { <p>{ line.to_owned() }</p> }) }
             </div>
         </section>
@@ -166,42 +156,44 @@ pub(crate) fn cluster(props: &Picture, intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// The transform from the positions of a layout to pixels of the stage.
+/// The transform from layout coordinates to pixels of the stage.
 pub(crate) fn zoom(layout: &Layout) -> String {
     format!("scale({})", decimal(layout.zoom, 4))
 }
 
 fn drawing(stage: &StageProps, layout: &Layout) -> Html {
     let scale = layout.zoom;
-    let place = move |event: &MouseEvent| events::place(event).map(|(x, y)| (x / scale, y / scale));
-    let on = |what: fn(&PointerEvent, (f64, f64)) -> Option<Pointed>| {
-        let pointed = stage.pointed.clone();
+    let position = move |event: &MouseEvent| {
+        events::stage_position(event).map(|(x, y)| (x / scale, y / scale))
+    };
+    let on = |convert: fn(&PointerEvent, (f64, f64)) -> Option<Pointed>| {
+        let on_pointer = stage.pointed.clone();
         move |event: PointerEvent| {
-            let at = place(&event).and_then(|at| what(&event, at));
-            at.into_iter().for_each(|at| pointed.emit(at));
+            let at = position(&event).and_then(|at| convert(&event, at));
+            at.into_iter().for_each(|at| on_pointer.emit(at));
         }
     };
-    let pointed = stage.pointed.clone();
+    let on_pointer = stage.pointed.clone();
     let onclick = move |event: MouseEvent| {
-        if let Some(at) = place(&event) {
-            pointed.emit(Pointed::Click(at));
+        if let Some(at) = position(&event) {
+            on_pointer.emit(Pointed::Click(at));
         }
     };
-    let pointed = stage.pointed.clone();
+    let on_pointer = stage.pointed.clone();
     let oncontextmenu = move |event: MouseEvent| {
         event.prevent_default();
-        if let Some(at) = place(&event) {
-            pointed.emit(Pointed::Menu(at, events::seen(&event)));
+        if let Some(at) = position(&event) {
+            on_pointer.emit(Pointed::Menu(at, events::window_position(&event)));
         }
     };
     let onpointerdown = on(|event, at| {
         let main = event.button() == 0 && event.is_primary();
-        main.then(|| Pointed::Down(at, events::seen(event), events::is_touch(event)))
+        main.then(|| Pointed::Down(at, events::window_position(event), events::is_touch(event)))
     });
     let onpointermove = on(|event, at| {
         let pressed = event.buttons() & 1 == 1;
         if pressed {
-            events::grab(event);
+            events::capture_pointer(event);
         }
         pressed.then_some(Pointed::Move(at))
     });

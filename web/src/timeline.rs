@@ -24,25 +24,21 @@ pub(crate) const CLOCK_ID: &str = "clock";
 /// The id of the playhead, which is moved in every frame.
 pub(crate) const PLAYHEAD_ID: &str = "playhead";
 
-/// How the run is played.
+/// The state of playback.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Playback {
-    /// Is the run playing?
     pub(crate) playing: bool,
-    /// The index of the speed in the list.
+    /// The index into [`SPEEDS`].
     pub(crate) speed: usize,
-    /// Does it stop at pause points?
+    /// Whether playback stops at pause points.
     pub(crate) pauses: bool,
-    /// Did this run replace another one?
+    /// Whether this run replaced another one, to which the user can return.
     pub(crate) can_return: bool,
 }
 
-/// See [`Footer`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct FooterProps {
-    /// The frame that is shown.
     pub(crate) frame: ByAddress<Frame>,
-    /// The timeline of the run.
     pub(crate) timeline: ByAddress<Timeline>,
     /// The times of the pause points that the run has reached.
     pub(crate) pause_points_us: ByAddress<Vec<u64>>,
@@ -50,7 +46,6 @@ pub(crate) struct FooterProps {
     pub(crate) series: ByAddress<Series>,
     /// The common faults for the selection, or for the leader.
     pub(crate) offers: ByAddress<Vec<MenuAction>>,
-    /// How it is played.
     pub(crate) playback: Playback,
     /// In the lecture view, which has no header: the title of the run.
     pub(crate) lecture: Option<AttrValue>,
@@ -60,11 +55,9 @@ pub(crate) struct FooterProps {
     pub(crate) width: f64,
     /// The element around the timeline.
     pub(crate) track: NodeRef,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The player row.
 #[function_component]
 pub(crate) fn Footer(props: &FooterProps) -> Html {
     let (intent, menu) = (&props.intent, use_menu());
@@ -107,10 +100,9 @@ fn play_button(footer: &FooterProps) -> Html {
     round(Action::PlayPause, label, path, &footer.intent)
 }
 
-/// A round button with a drawn sign.
+/// A round button with an icon.
 fn round(action: Action, label: &'static str, d: &'static str, intent: &Callback<Intent>) -> Html {
-    let (row, intent) = (row_of(action), intent.clone());
-    let onclick = move |_| intent.emit(Intent::Do(action));
+    let (row, onclick) = (row_of(action), intent.reform(move |_| Intent::Do(action)));
     let main = (action == Action::PlayPause).then_some("primary play");
     html! {
         <button type="button" id={format!("do-{}", row.id)} class={classes!("button", "round", main)}
@@ -123,14 +115,14 @@ fn round(action: Action, label: &'static str, d: &'static str, intent: &Callback
 fn speeds(footer: &FooterProps) -> Html {
     let intent = footer.intent.clone();
     let onchange = move |event: Event| {
-        if let Ok(place) = events::chosen(&event).parse() {
-            intent.emit(Intent::Speed(place));
+        if let Ok(index) = events::chosen(&event).parse() {
+            intent.emit(Intent::Speed(index));
         }
     };
     html! {
         <select class="speeds" aria-label="Speed" title="Playback speed; Auto slows down for each event that matters" {onchange}>
-            { for SPEEDS.iter().enumerate().map(|(place, (label, _))| html! {
-                <option value={place.to_string()} selected={place == footer.playback.speed}>{ *label }</option>
+            { for SPEEDS.iter().enumerate().map(|(index, (label, _))| html! {
+                <option value={index.to_string()} selected={index == footer.playback.speed}>{ *label }</option>
             }) }
         </select>
     }

@@ -7,20 +7,18 @@ use yew::{AttrValue, Callback, Html, classes, html};
 use crate::intent::{Action, Intent, row_of};
 use crate::look::{ByAddress, button, sign_button};
 
-/// What decides the buttons.
+/// The state that determines which buttons are shown.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Guide {
-    /// The frame that is shown.
     pub(crate) frame: ByAddress<Frame>,
-    /// Is the run playing?
     pub(crate) playing: bool,
-    /// Has the user left the script by changing the run?
+    /// Whether the user has left the script by changing the run.
     pub(crate) off_plan: bool,
     /// The title of the next scenario in the gallery.
     pub(crate) next: Option<AttrValue>,
     /// In a deck, the action after the last pause point of the slide.
     pub(crate) after_slide: Option<Action>,
-    /// If the introduction is offered: is it highlighted?
+    /// If the Introduction button is shown, whether it is highlighted.
     pub(crate) introduction: Option<bool>,
     /// The name of the selection, while the inspector is closed.
     pub(crate) selected: Option<AttrValue>,
@@ -47,10 +45,10 @@ impl Guide {
                     <div class="pause-points" role="group" aria-label="Pause points">
                         { sign_button(Action::PreviousPausePoint, row_of(Action::PreviousPausePoint).label, "quiet sign", html! { "‹" }, intent) }
                         <span class="pause-number"><span class="unseen">{ "Pause point " }</span>{ format!("{reached}/{count}") }</span>
-                        { self.way_on(count - reached, intent) }
+                        { self.main_button(count - reached, intent) }
                     </div>
                 } else if self.after_slide.is_some() {
-                    { self.way_on(0, intent) }
+                    { self.main_button(0, intent) }
                 } else if let Some(highlighted) = self.introduction {
                     { button(Action::Introduction, if highlighted { "large primary" } else { "large" }, intent) }
                 }
@@ -58,8 +56,8 @@ impl Guide {
         }
     }
 
-    /// One button whose job changes along the scenario, so that it keeps the focus.
-    fn way_on(&self, pause_points_left: usize, intent: &Callback<Intent>) -> Html {
+    /// The main button. It stays one element while its action changes, so that it keeps the focus.
+    fn main_button(&self, pause_points_left: usize, intent: &Callback<Intent>) -> Html {
         let is_asking = question(&self.frame).is_some() && !self.playing;
         let (action, label) = match (open_task(&self.frame), 0 < pause_points_left || is_asking) {
             (Some(_), _) if self.playing => (Action::PlayPause, "Pause"),
@@ -86,13 +84,12 @@ pub(crate) fn question(frame: &Frame) -> Option<&str> {
     frame.pause_point.map(|at| frame.plan[at].ask.as_str()).filter(|ask| !ask.is_empty())
 }
 
-/// The task that the user is solving: it was set, and the pause point after it is still ahead.
+/// The task that the user is solving: that of the last pause point reached, if it sets one.
 pub(crate) fn open_task(frame: &Frame) -> Option<&str> {
-    let last =
-        frame.plan.iter().filter(|plan| plan.pause_point).take_while(|it| is_done(it)).last()?;
+    let last = frame.plan.iter().filter(|it| it.pause_point).take_while(|it| is_done(it)).last()?;
     last.ask.starts_with(run_format::Action::TASK).then_some(&last.ask)
 }
 
-const fn is_done(plan: &Plan) -> bool {
-    matches!(plan.state, PlanState::Done(_))
+const fn is_done(action: &Plan) -> bool {
+    matches!(action.state, PlanState::Done(_))
 }

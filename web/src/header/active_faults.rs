@@ -1,4 +1,4 @@
-//! The badge of active faults, which opens a list of them with buttons that heal.
+//! The badge of active faults, which opens a list of them with Heal buttons.
 
 use lab::{FaultLine, Frame};
 use yew::{Callback, Html, html};
@@ -9,7 +9,7 @@ use crate::menu::{Menu, item};
 /// The longest description of a single fault that fits the badge.
 const NAMED_MAX: usize = 16;
 
-/// The badge; nothing if no fault is active.
+/// The badge, which is hidden if no fault is active.
 pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let count = frame.faults.len();
     let summary = match &frame.faults[..] {
@@ -33,8 +33,8 @@ pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Ht
 }
 
 fn fault(fault: &FaultLine, intent: &Callback<Intent>) -> Html {
-    let words = fault.heal.clone();
-    let onclick = intent.reform(move |_| Intent::Intervene(words.clone()));
+    let command = fault.heal.clone();
+    let onclick = intent.reform(move |_| Intent::Intervene(command.clone()));
     html! {
         <li class="fault">
             <span>{ fault.text.clone() }</span>

@@ -4,28 +4,27 @@ use lab::{Frame, InvariantState, InvariantStatus};
 use yew::{Callback, Html, html};
 
 use crate::intent::Intent;
-use crate::look::word as explained;
+use crate::look::glossary_term as explained;
 use crate::menu::Menu;
 
-/// The badge.
 pub(super) fn badge(menu: &Menu, frame: &Frame, intent: &Callback<Intent>) -> Html {
     let all = &frame.invariants;
     let violated: Vec<&InvariantStatus> =
         all.iter().filter(|it| it.state == InvariantState::Violated).collect();
-    let (class, sign, text) = match violated[..] {
+    let (class, icon, text) = match violated[..] {
         [] => ("badge is-good", "✓", format!("{} invariants hold", all.len())),
         [one] => ("badge is-bad", "✗", format!("{} violated", one.name)),
         _ => ("badge is-bad", "✗", format!("{} invariants violated", violated.len())),
     };
-    let label = html! { <><span aria-hidden="true">{ sign }</span><span class="badge-text">{ text }</span></> };
+    let label = html! { <><span aria-hidden="true">{ icon }</span><span class="badge-text">{ text }</span></> };
     menu.view("invariants", class, label, || invariants(frame, intent))
 }
 
-/// All invariants, violated ones first, so that they are seen without scrolling.
+/// Lists all invariants, violated ones first, so that they are visible without scrolling.
 fn invariants(frame: &Frame, intent: &Callback<Intent>) -> Html {
     let invariants = &frame.invariants;
-    let of = |state: InvariantState| invariants.iter().filter(move |it| it.state == state);
-    let sorted = of(InvariantState::Violated).chain(of(InvariantState::Holds));
+    let in_state = |state: InvariantState| invariants.iter().filter(move |it| it.state == state);
+    let sorted = in_state(InvariantState::Violated).chain(in_state(InvariantState::Holds));
     let mut shared = invariants.first().map(|first| first.assumptions.clone()).unwrap_or_default();
     shared.retain(|assumption| invariants.iter().all(|it| it.assumptions.contains(assumption)));
     html! {
@@ -39,23 +38,23 @@ fn invariants(frame: &Frame, intent: &Callback<Intent>) -> Html {
 }
 
 fn invariant(invariant: &InvariantStatus, shared: &[&str], intent: &Callback<Intent>) -> Html {
-    let (class, sign, word) = match invariant.state {
+    let (class, icon, status) = match invariant.state {
         InvariantState::Holds => ("invariant", "✓", "holds: "),
         InvariantState::Violated => ("invariant is-violated", "!", "violated: "),
     };
-    let own: Vec<&str> =
+    let specific: Vec<&str> =
         invariant.assumptions.iter().copied().filter(|it| !shared.contains(it)).collect();
     html! {
         <li {class} title={invariant.source.clone()}>
-            <i class="invariant-sign" aria-hidden="true">{ sign }</i>
+            <i class="invariant-sign" aria-hidden="true">{ icon }</i>
             <div>
-                <span class="unseen">{ word }</span>
+                <span class="unseen">{ status }</span>
                 { explained(&invariant.name, &invariant.name, intent) }
                 <p class="invariant-words">{ &invariant.words }</p>
                 if let Some(broken) = &invariant.broken_assumption {
                     <p class="assumptions"><b>{ "Expected violation. " }</b>{ broken }</p>
                 }
-                if !own.is_empty() { { assumptions("Assumptions", &own) } }
+                if !specific.is_empty() { { assumptions("Assumptions", &specific) } }
             </div>
         </li>
     }

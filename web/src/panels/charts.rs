@@ -11,14 +11,13 @@ use yew::{Callback, Html, MouseEvent, Properties, classes, function_component, h
 
 use crate::app::line_end_us;
 use crate::intent::Intent;
-use crate::look::{ByAddress, mark_sign, real, whole};
+use crate::look::{ByAddress, mark_symbol, real, whole};
 use crate::ports::{events, files};
 use plot::{Context, Figure, MARKS, Plot};
 
 /// The width of a chart in its own coordinates. The style sheet scales it to the panel.
 const WIDTH: f64 = 350.0;
 
-/// See [`Charts`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct ChartsProps {
     /// The metrics, read while the playhead was at `at_us`.
@@ -27,11 +26,10 @@ pub(crate) struct ChartsProps {
     pub(crate) timeline: ByAddress<Timeline>,
     /// The time of the playhead.
     pub(crate) at_us: u64,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// One chart per metric. A click on a chart seeks to that time.
+/// One chart for each metric. A click on a chart seeks to that time.
 #[function_component]
 pub(crate) fn Charts(props: &ChartsProps) -> Html {
     let failed = use_state(|| false);
@@ -51,8 +49,8 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
     let (end_us, tip_us) = (context.end_us, props.timeline.tip_us);
     let intent = props.intent.clone();
     let seek = Callback::from(move |event: MouseEvent| {
-        if let Some(across) = events::across_target(&event) {
-            intent.emit(Intent::Seek(whole(across * real(end_us)).min(tip_us)));
+        if let Some(fraction) = events::target_fraction(&event) {
+            intent.emit(Intent::Seek(whole(fraction * real(end_us)).min(tip_us)));
         }
     });
     html! {
@@ -60,7 +58,7 @@ pub(crate) fn Charts(props: &ChartsProps) -> Html {
             <div class="charts-bar">
                 <p class="charts-legend" aria-hidden="true">
                     { for MARKS.iter().map(|(kind, ink, label)| html! {
-                        <span><b class={ink.class()}>{ mark_sign(*kind).0 }</b>{ " " }{ *label }</span>
+                        <span><b class={ink.class()}>{ mark_symbol(*kind).0 }</b>{ " " }{ *label }</span>
                     }) }
                 </p>
                 <div class="charts-export">

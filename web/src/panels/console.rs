@@ -11,7 +11,6 @@ use crate::intent::{Action, Intent};
 use crate::look::{Usable, button_again};
 use crate::ports::events;
 
-/// The console.
 pub(super) fn console(drawer: &DrawerProps) -> Html {
     let DrawerProps { frame, intent, selected, .. } = drawer;
     html! {
@@ -34,10 +33,9 @@ pub(super) fn console(drawer: &DrawerProps) -> Html {
 
 /// Buttons that choose the target of the faults: the cluster, or one server or client.
 fn targets(scene: &Scene, selected: Option<&Selection>, intent: &Callback<Intent>) -> Html {
-    let target = |label: &str, what: Option<Selection>| {
-        let pressed = if what.as_ref() == selected { "true" } else { "false" };
-        let intent = intent.clone();
-        let onclick = move |_| intent.emit(Intent::Select(what.clone()));
+    let target = |label: &str, selection: Option<Selection>| {
+        let pressed = if selection.as_ref() == selected { "true" } else { "false" };
+        let onclick = intent.reform(move |_| Intent::Select(selection.clone()));
         html! {
             <button type="button" class="button small target" aria-pressed={pressed} {onclick}>{ label.to_owned() }</button>
         }
@@ -54,7 +52,7 @@ fn partition(scene: &Scene, intent: &Callback<Intent>) -> Html {
     let intent = intent.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        intent.emit(Intent::Partition(events::ticked_values(&event)));
+        intent.emit(Intent::Partition(events::checked_values(&event)));
     };
     html! {
         <form class="partition" {onsubmit}>

@@ -11,7 +11,7 @@ use super::event_log::event_log;
 use super::inspect::inspect;
 use super::legend::legend;
 use super::metrics::{Compared, metrics};
-use super::plan::plan;
+use super::script::script;
 use super::state::state;
 use crate::dialogs::Settings;
 use crate::faults;
@@ -32,15 +32,12 @@ const TABS: [(Tab, &str, &str); 9] = [
     (Tab::Legend, "tab-legend", "Legend"),
 ];
 
-/// The id of the panel below the tabs, which may be scrolled.
+/// The id of the scrollable panel below the tabs.
 pub(crate) const PANEL_ID: &str = "tab-panel";
 
-/// See [`Drawer`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct DrawerProps {
-    /// Which tab is open.
     pub(crate) tab: Tab,
-    /// The frame that is shown.
     pub(crate) frame: ByAddress<Frame>,
     /// The metrics over time.
     pub(crate) series: ByAddress<Series>,
@@ -50,36 +47,32 @@ pub(crate) struct DrawerProps {
     pub(crate) compared: Option<Compared>,
     /// The settings of the run.
     pub(crate) settings: ByAddress<Vec<SettingForm>>,
-    /// The key of a setting that was refused, and why.
+    /// The key of a rejected setting, and the error message.
     pub(crate) refused_setting: Option<(AttrValue, AttrValue)>,
     /// The common faults for the selection.
     pub(crate) offers: ByAddress<Vec<MenuAction>>,
-    /// The events so far, as sentences.
     pub(crate) story: ByAddress<Story>,
-    /// Are they only those of the selected node?
+    /// Whether the event log shows only the selected node's events.
     pub(crate) story_of_one: bool,
-    /// The selected thing, if something is selected.
+    /// The details of the selection, if there is one.
     pub(crate) inspection: Option<ByAddress<Inspection>>,
-    /// All faults for it or for the cluster, read while their tab is open.
+    /// All faults for the selection or the cluster, loaded while their tab is open.
     pub(crate) console: ByAddress<Vec<MenuGroup>>,
     /// The events that can happen next, if the clock is stopped.
     pub(crate) inbox: Option<ByAddress<Vec<MenuGroup>>>,
     /// The run as it was opened, with its questions and its source.
     pub(crate) lesson: ByAddress<SavedRun>,
-    /// What is selected.
     pub(crate) selected: Option<Selection>,
-    /// Why the last command to a client was refused.
+    /// Why the last client command was rejected.
     pub(crate) refused: Option<AttrValue>,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The drawer.
 #[function_component]
 pub(crate) fn Drawer(props: &DrawerProps) -> Html {
     let DrawerProps { frame, intent, .. } = props;
     let panel = match props.tab {
-        Tab::Events => html! { <>{ of_one(props) }{ event_log(&props.story, intent) }</> },
+        Tab::Events => html! { <>{ node_filter(props) }{ event_log(&props.story, intent) }</> },
         Tab::Inspect => html! {
             <>
                 if matches!(props.selected, Some(Selection::Actor(_))) {
@@ -92,7 +85,7 @@ pub(crate) fn Drawer(props: &DrawerProps) -> Html {
         Tab::Faults => console(props),
         Tab::State => state(&frame.scene),
         Tab::Metrics => metrics(props),
-        Tab::Plan => plan(frame, &props.lesson, intent),
+        Tab::Plan => script(frame, &props.lesson, intent),
         Tab::Settings => settings(props),
         Tab::Legend => legend(&frame.scene, intent),
     };
@@ -113,7 +106,7 @@ pub(crate) fn tab_id(tab: Tab) -> &'static str {
     TABS.iter().find(|(it, ..)| *it == tab).map_or("", |(_, id, _)| id)
 }
 
-/// The form of settings. Its key discards what was typed when another run opens.
+/// The settings form. Its key changes when another run opens, which discards pending input.
 fn settings(drawer: &DrawerProps) -> Html {
     let key: String =
         drawer.settings.iter().flat_map(|it| [&it.key, "=", &it.value, "\n"]).collect();
@@ -124,15 +117,15 @@ fn settings(drawer: &DrawerProps) -> Html {
     }
 }
 
-/// Narrows the story to the selected node.
-fn of_one(drawer: &DrawerProps) -> Html {
+/// The switch that filters the event log by the selected node.
+fn node_filter(drawer: &DrawerProps) -> Html {
     let Some(Selection::Actor(_)) = drawer.selected else { return Html::default() };
     let name = drawer.inspection.as_ref().map(|inspection| inspection.title.clone());
-    let (intent, of_one) = (drawer.intent.clone(), drawer.story_of_one);
+    let (intent, is_filtered) = (drawer.intent.clone(), drawer.story_of_one);
     let onchange = move |_| intent.emit(Intent::StoryOfOne);
     html! {
         <label class="switch story-of-one">
-            <input type="checkbox" checked={of_one} {onchange} />
+            <input type="checkbox" checked={is_filtered} {onchange} />
             <span>{ "Only " }{ name }</span>
         </label>
     }
@@ -141,12 +134,12 @@ fn of_one(drawer: &DrawerProps) -> Html {
 fn tabs(drawer: &DrawerProps) -> Html {
     html! {
         <div class="tabs" role="tablist" aria-label="Details">
-            { for shown(drawer).enumerate().map(|(place, (tab, id, label))| {
+            { for visible_tabs(drawer).iter().enumerate().map(|(index, (tab, id, label))| {
                 let (open, tab) = (*tab == drawer.tab, *tab);
                 let onclick = drawer.intent.reform(move |_| Intent::Tab(tab));
                 let intent = drawer.intent.clone();
-                let first = usize::from(drawer.inbox.is_none());
-                let onkeydown = move |event: KeyboardEvent| turn(&event, &TABS[first..], place, &intent);
+                let tabs = visible_tabs(drawer);
+                let onkeydown = move |event: KeyboardEvent| on_tab_key(&event, tabs, index, &intent);
                 html! {
                     <button key={*id} type="button" role="tab" id={*id} class="tab" aria-controls={PANEL_ID}
                         aria-selected={open.to_string()} tabindex={if open { "0" } else { "-1" }}
@@ -158,8 +151,8 @@ fn tabs(drawer: &DrawerProps) -> Html {
 }
 
 /// The tabs of this run. Only a run with a stopped clock has inboxes.
-fn shown(drawer: &DrawerProps) -> impl Iterator<Item = &'static (Tab, &'static str, &'static str)> {
-    TABS.iter().skip(usize::from(drawer.inbox.is_none()))
+fn visible_tabs(drawer: &DrawerProps) -> &'static [(Tab, &'static str, &'static str)] {
+    &TABS[usize::from(drawer.inbox.is_none())..]
 }
 
 /// The inbox of each node.
@@ -175,20 +168,20 @@ fn inbox(drawer: &DrawerProps) -> Html {
 }
 
 /// Moves between the tabs with the arrow keys.
-fn turn(
+fn on_tab_key(
     event: &KeyboardEvent,
     tabs: &[(Tab, &'static str, &'static str)],
-    place: usize,
+    index: usize,
     intent: &Callback<Intent>,
 ) {
-    let there = match event.key().as_str() {
-        "ArrowRight" => (place + 1) % tabs.len(),
-        "ArrowLeft" => (place + tabs.len() - 1) % tabs.len(),
+    let target = match event.key().as_str() {
+        "ArrowRight" => (index + 1) % tabs.len(),
+        "ArrowLeft" => (index + tabs.len() - 1) % tabs.len(),
         "Home" => 0,
         "End" => tabs.len() - 1,
         _ => return,
     };
-    let (tab, id, _) = tabs[there];
+    let (tab, id, _) = tabs[target];
     intent.emit(Intent::Tab(tab));
     document::focus(id);
     event.prevent_default();

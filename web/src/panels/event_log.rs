@@ -4,29 +4,28 @@ use lab::{Story, StoryLine};
 use yew::{Callback, Html, KeyboardEvent, classes, html};
 
 use crate::intent::Intent;
-use crate::look::{paper, seconds};
+use crate::look::{citation, seconds};
 use crate::ports::document;
 
 /// The id of the list, which scrolls to its end as it grows.
 pub(crate) const EVENT_LOG_ID: &str = "story";
 
-/// The list.
-pub(super) fn event_log(story: &Story, intent: &Callback<Intent>) -> Html {
+pub(super) fn event_log(log: &Story, intent: &Callback<Intent>) -> Html {
     html! {
         <ol class="story" id={EVENT_LOG_ID} tabindex="0" aria-label="Event log: use the up and down arrow keys to move between events"
             onkeydown={|event: KeyboardEvent| document::walk(&event, LINES)}>
-            if story.lines.is_empty() {
+            if log.lines.is_empty() {
                 <li class="empty">{ "No events yet. Press Play." }</li>
             }
-            <>{ for numbered(&story.lines).map(|(nth, line)| item(nth, line, intent)) }</>
+            <>{ for numbered(&log.lines).map(|(nth, line)| item(nth, line, intent)) }</>
         </ol>
     }
 }
 
-/// The lines that the arrow keys move among: the list is one stop of the Tab key, not eighty.
+/// The selector of the lines that the arrow keys move among. The whole list is a single tab stop.
 const LINES: &str = "#story .story-line";
 
-/// Each line, and how many lines of the same step stand before it.
+/// Pairs each line with its index among the lines of the same step.
 fn numbered(lines: &[StoryLine]) -> impl Iterator<Item = (usize, &StoryLine)> {
     lines.chunk_by(|one, next| one.step == next.step).flat_map(|lines| lines.iter().enumerate())
 }
@@ -47,7 +46,7 @@ fn item(nth: usize, line: &StoryLine, intent: &Callback<Intent>) -> Html {
                 <span class="story-words">
                     if !line.who.is_empty() { <b>{ line.who.clone() }</b>{ " " } }
                     { line.text.clone() }
-                    if !line.rule.is_empty() { <span class="story-rule" title={paper(&line.rule)}>{ line.rule.clone() }</span> }
+                    if !line.rule.is_empty() { <span class="story-rule" title={citation(&line.rule)}>{ line.rule.clone() }</span> }
                 </span>
             </button>
         </li>

@@ -1,11 +1,12 @@
-//! A table below the stage whose rows are not actors: what is certain is solid, the rest dashed.
+//! A table below the stage whose rows are not nodes. Decided cells are solid, and tentative ones
+//! dashed.
 
 use scene::{GridCell, GridPanel, GridRow};
 use yew::{Html, classes, html};
 
 use crate::look::tone_class;
 
-/// The panel. Rows that are still to come take their space already.
+/// Renders the table, with space reserved for future rows.
 pub(super) fn grid(panel: &GridPanel, label: String) -> Html {
     let missing = panel.rows_max.saturating_sub(panel.rows.len());
     html! {
@@ -38,7 +39,7 @@ fn cell(cell: &GridCell) -> Html {
     if cell.text.is_empty() {
         return Html::default();
     }
-    let look = if cell.is_solid { "is-committed" } else { "is-open" };
+    let state = if cell.is_solid { "is-committed" } else { "is-open" };
     let text = cell.text.clone();
-    html! { <span class={classes!("cell", look, tone_class(cell.tone))} title={text.clone()}>{ text }</span> }
+    html! { <span class={classes!("cell", state, tone_class(cell.tone))} title={text.clone()}>{ text }</span> }
 }

@@ -6,20 +6,19 @@ use scene::{Actor, Scene};
 use yew::{Callback, Html, classes, html};
 
 use super::DrawerProps;
-use super::ask::ask;
+use super::client_form::client_input;
 use crate::faults;
 use crate::intent::Intent;
-use crate::look::word;
+use crate::look::glossary_term;
 
-/// The most messages in the list: a longer one helps nobody.
+/// The maximum number of messages listed.
 const PACKETS_MAX: usize = 24;
 
-/// The inspector.
 pub(super) fn inspect(drawer: &DrawerProps) -> Html {
     let scene = &drawer.frame.scene;
     let Some(inspection) = &drawer.inspection else { return choices(drawer) };
     let actor = match &drawer.selected {
-        Some(Selection::Actor(id)) => scene.actors.iter().find(|actor| actor.id == *id),
+        Some(Selection::Actor(id)) => scene.actor(*id),
         _ => None,
     };
     html! {
@@ -28,8 +27,9 @@ pub(super) fn inspect(drawer: &DrawerProps) -> Html {
                 <h2 class="inspect-title">{ inspection.title.clone() }</h2>
                 <p class="inspect-subtitle">{ inspection.subtitle.clone() }</p>
             </div>
-            if let (Some(actor), Some(asks)) = (actor, &inspection.asks) { { ask(actor, asks, drawer) } }
-            // A single child for any number of groups. Otherwise the text typed above them is lost.
+            if let (Some(actor), Some(input)) = (actor, &inspection.asks) { { client_input(actor, input, drawer) } }
+            // A fragment is one child for any number of groups, so Yew keeps the input typed above
+            // it.
             <>{ for inspection.groups.iter().map(|it| group(it, &drawer.intent)) }</>
             if !inspection.offers.is_empty() {
                 { faults::section("Actions", &inspection.offers, &drawer.intent) }
@@ -51,7 +51,7 @@ fn group(group: &FactGroup, intent: &Callback<Intent>) -> Html {
 fn fact(fact: &Fact, intent: &Callback<Intent>) -> Html {
     html! {
         <div class={classes!("fact", fact.changed.then_some("is-changed"))}>
-            <dt>{ word(&fact.label, &fact.label, intent) }</dt>
+            <dt>{ glossary_term(&fact.label, &fact.label, intent) }</dt>
             <dd>
                 { fact.value.clone() }
                 if fact.changed { <span class="changed-sign" title="Changed by the last event">{ "● changed" }</span> }
@@ -60,9 +60,8 @@ fn fact(fact: &Fact, intent: &Callback<Intent>) -> Html {
     }
 }
 
-fn select(what: Selection, label: String, intent: &Callback<Intent>) -> Html {
-    let intent = intent.clone();
-    let onclick = move |_| intent.emit(Intent::Select(Some(what.clone())));
+fn select(selection: Selection, label: String, intent: &Callback<Intent>) -> Html {
+    let onclick = intent.reform(move |_| Intent::Select(Some(selection.clone())));
     html! { <li><button type="button" class="button small" {onclick}>{ label }</button></li> }
 }
 
@@ -86,10 +85,7 @@ fn links_of(actor: &Actor, scene: &Scene, intent: &Callback<Intent>) -> Html {
 /// A list of everything that can be selected.
 fn choices(drawer: &DrawerProps) -> Html {
     let scene = &drawer.frame.scene;
-    let name = |id| {
-        let actor = scene.actors.iter().find(|actor| actor.id == id);
-        actor.map_or("?", |actor| actor.name.as_str())
-    };
+    let name = |id| scene.actor(id).map_or("?", |actor| actor.name.as_str());
     html! {
         <div class="inspect">
             <p class="empty">{ "Select a node, link or message in the picture or below." }</p>
@@ -105,8 +101,8 @@ fn choices(drawer: &DrawerProps) -> Html {
                 <h2 class="panel-title">{ format!("Messages in flight: {}", scene.message_count()) }</h2>
                 <ul class="choice-list">
                     { for scene.packets.iter().take(PACKETS_MAX).map(|it| {
-                        let what = if it.tag.is_empty() { &it.label } else { &it.tag };
-                        let label = format!("{} → {}: {what}", name(it.from), name(it.to));
+                        let text = if it.tag.is_empty() { &it.label } else { &it.tag };
+                        let label = format!("{} → {}: {text}", name(it.from), name(it.to));
                         select(Selection::Packet(it.id.clone()), label, &drawer.intent)
                     }) }
                 </ul>

@@ -1,5 +1,5 @@
-//! The Legend tab: the meaning of the shapes and marks of the picture and the timeline. Its signs
-//! have the outlines and classes of the picture itself.
+//! The Legend tab: the meaning of the shapes and marks of the picture and the timeline. Its symbols
+//! use the same outlines and classes as the picture.
 
 use lab::MarkKind;
 use scene::shapes::{Outline, outline};
@@ -8,7 +8,7 @@ use yew::{Callback, Classes, Html, classes, html};
 
 use super::logs::has_logs;
 use crate::intent::Intent;
-use crate::look::{mark_sign, word};
+use crate::look::{glossary_term, mark_symbol};
 use crate::stage::{rounded, shape_class};
 
 const CENTRE: Point = Point::new(18.0, 12.0);
@@ -24,7 +24,6 @@ const MARKS: [MarkKind; 7] = [
     MarkKind::Answer,
 ];
 
-/// The tab.
 pub(super) fn legend(scene: &Scene, intent: &Callback<Intent>) -> Html {
     html! {
         <div class="legend">
@@ -41,21 +40,21 @@ fn section(title: &'static str, rows: Html) -> Html {
     html! { <><h2 class="panel-title">{ title }</h2><ul class="legend-list">{ rows }</ul></> }
 }
 
-/// A drawn sign and its meaning.
-fn row(class: impl Into<Classes>, sign: Html, meaning: impl Into<Html>) -> Html {
+/// A drawn symbol and its meaning.
+fn row(class: impl Into<Classes>, symbol: Html, meaning: impl Into<Html>) -> Html {
     html! {
         <li>
             <svg class="legend-sign" width="36" height="24" aria-hidden="true" focusable="false">
-                <g class={classes!("tone-1", class.into())}>{ sign }</g>
+                <g class={classes!("tone-1", class.into())}>{ symbol }</g>
             </svg>
             { meaning.into() }
         </li>
     }
 }
 
-/// A sign that is a character, and its meaning.
-fn text_row(sign: &'static str, meaning: &str) -> Html {
-    html! { <li><span class="legend-sign" aria-hidden="true">{ sign }</span>{ meaning.to_owned() }</li> }
+/// A symbol that is a character, and its meaning.
+fn text_row(symbol: &'static str, meaning: &str) -> Html {
+    html! { <li><span class="legend-sign" aria-hidden="true">{ symbol }</span>{ meaning.to_owned() }</li> }
 }
 
 fn body(shape: Shape) -> Html {
@@ -69,7 +68,7 @@ fn body(shape: Shape) -> Html {
 fn nodes(scene: &Scene, intent: &Callback<Intent>) -> Html {
     let any = |has: fn(&Actor) -> bool| scene.actors.iter().any(has);
     let role = |(shape, role): &(Shape, &str)| {
-        row(classes!("actor", shape_class(*shape)), body(*shape), word(role, role, intent))
+        row(classes!("actor", shape_class(*shape)), body(*shape), glossary_term(role, role, intent))
     };
     let pips = html! {
         <><circle class="pip is-filled" cx="11" cy="12" r="5" /><circle class="pip" cx="25" cy="12" r="5" /></>
@@ -146,7 +145,7 @@ fn logs(epoch_name: &str) -> Html {
 fn timeline() -> Html {
     html! {
         <>
-            { for MARKS.map(mark_sign).map(|(sign, meaning)| text_row(sign, meaning)) }
+            { for MARKS.map(mark_symbol).map(|(symbol, meaning)| text_row(symbol, meaning)) }
             { text_row("○", "Pause point") }
             { row("", html! { <rect class="timeline-alert" y="11" width="36" height="3" /> }, "A metric is above its alert threshold") }
         </>

@@ -1,5 +1,5 @@
-//! Logs side by side: term by colour and number, committed entries solid, others dashed, and the
-//! leader's progress with each log.
+//! Logs side by side. An entry shows its term as a colour and a number, and is dashed until
+//! committed. Marks show the leader's replication progress.
 
 mod columns;
 
@@ -16,58 +16,51 @@ use crate::ports::events;
 use crate::stage::Slot;
 
 /// The width of the names and the padding beside the columns, as in `tables.css`.
-const BESIDE: f64 = 52.0 + 2.0 * 14.0;
+const NON_COLUMN_WIDTH: f64 = 52.0 + 2.0 * 14.0;
 
-/// See [`Logs`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct LogsProps {
-    /// The run that they belong to.
+    /// The run that the logs belong to.
     pub(crate) slot: Slot,
-    /// The frame that is shown.
     pub(crate) frame: ByAddress<Frame>,
     /// The available width, in CSS pixels.
     pub(crate) width: f64,
-    /// The first column, if the user chose one; none for the newest.
+    /// The first column if the user chose one, or `None` to show the newest entries.
     pub(crate) first: Option<u64>,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// All logs, tables and charts that stand below the stage.
+/// All logs, tables and charts below the stage.
 #[function_component]
 pub(crate) fn Logs(props: &LogsProps) -> Html {
     let scene = &props.frame.scene;
     let has_logs = has_logs(scene);
     html! {
-        { for scene.panels.iter().filter_map(|panel| {
-            if let Panel::Log(panel) = panel {
-                Some(log(panel, scene, props))
-            } else if let Panel::Grid(panel) = panel {
-                (!has_logs).then(|| grid(panel, props.slot.label(&panel.title)))
-            } else if let Panel::Chart(chart) = panel {
-                Some(outcomes(chart, props.slot.label(chart.subject)))
-            } else {
-                None
-            }
+        { for scene.panels.iter().filter_map(|panel| match panel {
+            Panel::Log(panel) => Some(log(panel, scene, props)),
+            Panel::Grid(panel) => (!has_logs).then(|| grid(panel, props.slot.label(&panel.title))),
+            Panel::Chart(chart) => Some(outcomes(chart, props.slot.label(chart.subject))),
+            Panel::Table(_) | Panel::Quorum(_) | Panel::Tree(_) | Panel::Console(_) => None,
         }) }
     }
 }
 
-/// Where logs stand below the stage, there is no room for a table of rounds; it is in the state tab.
+/// Whether the scene has logs. They displace a table of rounds to the State tab.
 pub(super) fn has_logs(scene: &Scene) -> bool {
     scene.panels.iter().any(|panel| matches!(panel, Panel::Log(_)))
 }
 
 fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
-    let planned = logs.frame.pause_point.map(|at| &logs.frame.plan[at]);
-    let named = planned.and_then(|it| first_named(panel, &format!("{} {}", it.caption, it.ask)));
-    let columns = Columns::new(panel, logs.first.or(named), logs.width - BESIDE);
+    let pause_point = logs.frame.pause_point.map(|at| &logs.frame.plan[at]);
+    let named =
+        pause_point.and_then(|it| first_named(panel, &format!("{} {}", it.caption, it.ask)));
+    let columns = Columns::new(panel, logs.first.or(named), logs.width - NON_COLUMN_WIDTH);
     html! {
         <section class="logs" aria-label={logs.slot.label(&panel.title)} tabindex="0">
             <div class="log-row log-head">
                 <span class="log-title">{ "Log" }</span>
                 <span class="log-cells" aria-hidden="true">
-                    { for columns.shown.iter().map(|(index, width)| html! { <span class={classes!("log-index", *width)}>{ panel.head(*index) }</span> }) }
+                    { for columns.shown.iter().map(|(index, width)| html! { <span class={classes!("log-index", *width)}>{ panel.header(*index) }</span> }) }
                 </span>
             </div>
             { for panel.rows.iter().map(|it| row(it, panel, &columns, scene)) }
@@ -76,8 +69,8 @@ fn log(panel: &LogPanel, scene: &Scene, logs: &LogsProps) -> Html {
     }
 }
 
-/// A slider over a log that is longer than its window. Its space is there before, so that nothing
-/// moves when it comes.
+/// A slider for a log that is longer than its window. Its space is always reserved, so that the
+/// layout does not shift when it appears.
 fn scroll(columns: &Columns, logs: &LogsProps) -> Html {
     let newest = columns.newest_first;
     if newest == 1 {
@@ -96,11 +89,11 @@ fn scroll(columns: &Columns, logs: &LogsProps) -> Html {
 }
 
 fn row(row: &LogRow, panel: &LogPanel, columns: &Columns, scene: &Scene) -> Html {
-    let actor = scene.actors.iter().find(|actor| actor.id == row.actor);
+    let actor = scene.actor(row.actor);
     html! {
         <div class="log-row">
-            <span class="log-who" title={who_title(row)}>
-                { actor.map(role_sign) }
+            <span class="log-who" title={row_tooltip(row)}>
+                { actor.map(role_icon) }
                 <b>{ actor.map(|actor| actor.name.clone()) }</b>
             </span>
             <span class="log-cells">
@@ -110,14 +103,14 @@ fn row(row: &LogRow, panel: &LogPanel, columns: &Columns, scene: &Scene) -> Html
     }
 }
 
-fn who_title(row: &LogRow) -> String {
+fn row_tooltip(row: &LogRow) -> String {
     format!(
         "{} entries, {} committed, {} durable; last applied: {}",
         row.length, row.commit, row.durable, row.applied_name
     )
 }
 
-fn role_sign(actor: &Actor) -> Html {
+fn role_icon(actor: &Actor) -> Html {
     let body = match actor.shape {
         Shape::Hexagon => {
             html! { <polygon class="is-full" points="11.5,6 8.8,11 3.2,11 0.5,6 3.2,1 8.8,1" /> }
@@ -140,14 +133,14 @@ fn cell(index: u64, row: &LogRow, panel: &LogPanel, epoch_name: &str) -> Html {
             html! { <span class="cell is-compacted" {title}>{ if index == row.compacted { "snap." } else { "" } }{ marks }</span> }
         }
         None => html! { <span class="cell is-none">{ marks }</span> },
-        Some(cell) => full(cell, panel, row, epoch_name, marks),
+        Some(cell) => entry_cell(cell, panel, row, epoch_name, marks),
     }
 }
 
-fn full(cell: &Cell, panel: &LogPanel, row: &LogRow, epoch_name: &str, marks: Html) -> Html {
+fn entry_cell(cell: &Cell, panel: &LogPanel, row: &LogRow, epoch_name: &str, marks: Html) -> Html {
     let text = panel.text(cell);
     // The heading already shows the entry's name, so only screen readers get it in the cell.
-    let spoken = !panel.heads.is_empty() && panel.head(cell.index) == cell.name;
+    let announces_name = !panel.heads.is_empty() && panel.header(cell.index) == cell.name;
     let durable = cell.index <= row.durable;
     let class = classes!(
         "cell",
@@ -166,7 +159,7 @@ fn full(cell: &Cell, panel: &LogPanel, row: &LogRow, epoch_name: &str, marks: Ht
     );
     html! {
         <span {class} {title}>
-            if spoken { <span class="unseen">{ format!("{}: ", cell.name) }</span> }
+            if announces_name { <span class="unseen">{ format!("{}: ", cell.name) }</span> }
             <sup>{ cell.term_name.clone() }</sup><span class="cell-text">{ text }</span>{ marks }
         </span>
     }

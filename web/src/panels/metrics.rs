@@ -26,21 +26,19 @@ pub(crate) struct Compared {
 
 /// The metrics of two runs at one time, over many seeds.
 pub(crate) struct ManySeeds {
-    /// That time, in microseconds.
+    /// The simulated time at which the metrics were read, in microseconds.
     pub(crate) until_us: u64,
-    /// The seeds that were played.
+    /// The progress of the batch of seeds.
     pub(crate) progress: BatchProgress<Seeds>,
     spreads: Vec<Vec<MetricSpread>>,
 }
 
 impl ManySeeds {
-    /// The results of these seeds.
     pub(crate) fn new(until_us: u64, progress: BatchProgress<Seeds>) -> Self {
         Self { until_us, spreads: progress.batch.spreads(&progress.outcomes), progress }
     }
 }
 
-/// The tab.
 pub(super) fn metrics(drawer: &DrawerProps) -> Html {
     let frame = &drawer.frame;
     html! {
@@ -78,7 +76,7 @@ fn comparison(compared: &Compared, at_us: u64, intent: &Callback<Intent>) -> Htm
             { match differences.as_deref() {
                 None => Html::default(),
                 Some([]) => html! { <p class="difference" id="no-differences">{ "Both runs have the same common settings and the same faults." }</p> },
-                Some(lines) => both("differences", "Differences", &table.names, lines, &[]),
+                Some(lines) => comparison_table("differences", "Differences", &table.names, lines, &[]),
             } }
             <p class="difference many-seeds">
                 if let Some(seeds) = seeds {
@@ -91,14 +89,14 @@ fn comparison(compared: &Compared, at_us: u64, intent: &Callback<Intent>) -> Htm
             if seeds.is_some() {
                 <p class="hint">{ "Below each total: the median over the seeds, with p10 to p90. A fault that names a node hits that node with every seed, whatever its role." }</p>
             }
-            { both("compared", "Totals", &table.names, &table.main, spreads) }
-            { both("compared", "Messages by type", &table.names, &table.kinds, &[]) }
+            { comparison_table("compared", "Totals", &table.names, &table.main, spreads) }
+            { comparison_table("compared", "Messages by type", &table.names, &table.kinds, &[]) }
         </>
     }
 }
 
-/// A table with a column for each run. `spreads` has those of each run, or is empty.
-fn both(
+/// A table with a column for each run. `spreads` has each run's spreads over seeds, or is empty.
+fn comparison_table(
     class: &'static str,
     title: &'static str,
     names: &[String; 2],
@@ -122,7 +120,7 @@ fn both(
     }
 }
 
-/// The median, and the range, which wraps as a whole.
+/// The median and the range. The range is never split across lines.
 fn over_seeds(metric: &MetricSpread) -> Html {
     let text = metric.spread.shown(metric.unit);
     let (median, range) = text.split_at(text.find('(').unwrap_or(text.len()));
@@ -132,7 +130,7 @@ fn over_seeds(metric: &MetricSpread) -> Html {
 fn divergence(difference: &Difference, intent: &Callback<Intent>) -> Html {
     let Difference { step, at_us, sentences: [one, other] } = difference;
     let (step, at) = (*step, seconds(*at_us));
-    let words = if one == other {
+    let text = if one == other {
         format!("The runs diverge at {at}, in the time or effect of this event: {one}")
     } else {
         format!("The runs diverge at {at}. First run: {one} Second run: {other}")
@@ -140,7 +138,7 @@ fn divergence(difference: &Difference, intent: &Callback<Intent>) -> Html {
     let onclick = intent.reform(move |_| Intent::AfterStep(step));
     html! {
         <p class="difference">
-            <span>{ words }</span>
+            <span>{ text }</span>
             <button type="button" id="go-difference" class="button small" {onclick}>{ "Jump" }</button>
         </p>
     }

@@ -1,5 +1,5 @@
-//! Notices. Passing ones float above the player, so that the picture keeps its size; a link that
-//! did not open or replays differently gets a banner, and so does a run with warnings.
+//! Notices. Toasts float above the player, so that the picture keeps its size. A link that fails to
+//! open or replays differently gets a banner, as does a run with warnings.
 
 use run_format::SavedRun;
 use yew::{AttrValue, Callback, Html, Properties, function_component, html, use_state};
@@ -8,22 +8,17 @@ use crate::app::{Notice, Trouble, TroubleKind};
 use crate::intent::{Action, Intent};
 use crate::look::{ByAddress, Usable, button_again, opens_field};
 
-/// See [`Notices`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct NoticesProps {
-    /// The last notice.
     pub(crate) notice: Option<Notice>,
-    /// Where this build first plays the run differently, if it does.
+    /// Where this build's replay first diverges from the recorded run, if it does.
     pub(crate) drift: Option<String>,
     /// The banner of [`Warnings`], if there are any.
     pub(crate) warnings: Html,
-    /// Is a seek in progress?
     pub(crate) travelling: bool,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The notices to show.
 #[function_component]
 pub(crate) fn Notices(props: &NoticesProps) -> Html {
     let intent = &props.intent;
@@ -35,23 +30,21 @@ pub(crate) fn Notices(props: &NoticesProps) -> Html {
             }
             { props.warnings.clone() }
             { match &props.notice {
-                // A refused setting is told beside its field.
+                // A rejected setting shows its error beside its field.
                 None | Some(Notice::Setting(..)) => Html::default(),
-                Some(Notice::Text(words)) => toast(words, intent),
-                Some(Notice::Foreign(note)) => foreign(note, intent),
+                Some(Notice::Text(text)) => toast(text, intent),
+                Some(Notice::Foreign(note)) => author_note(note, intent),
                 Some(Notice::Diverged(sentence)) => diverged(sentence, intent),
-                Some(Notice::Trouble(trouble)) => bad_link(trouble, intent),
+                Some(Notice::Trouble(error)) => open_error(error, intent),
             } }
         </div>
     }
 }
 
-/// See [`Warnings`].
 #[derive(Clone, Properties, PartialEq)]
 pub(crate) struct WarningsProps {
     /// The run. Opening it again shows dismissed warnings again.
     pub(crate) run: ByAddress<SavedRun>,
-    /// The warnings.
     pub(crate) messages: Vec<AttrValue>,
 }
 
@@ -73,17 +66,16 @@ pub(crate) fn Warnings(props: &WarningsProps) -> Html {
 }
 
 fn dismiss(intent: &Callback<Intent>) -> Html {
-    let intent = intent.clone();
-    let onclick = move |_| intent.emit(Intent::Dismiss);
+    let onclick = intent.reform(|_| Intent::Dismiss);
     html! { <button type="button" class="button small" {onclick}>{ "Dismiss" }</button> }
 }
 
-fn toast(words: &AttrValue, intent: &Callback<Intent>) -> Html {
-    html! { <div class="notice toast"><p>{ words.clone() }</p>{ dismiss(intent) }</div> }
+fn toast(text: &AttrValue, intent: &Callback<Intent>) -> Html {
+    html! { <div class="notice toast"><p>{ text.clone() }</p>{ dismiss(intent) }</div> }
 }
 
-/// The note of a link or file. It is marked as a quotation, since anybody can write one.
-fn foreign(note: &AttrValue, intent: &Callback<Intent>) -> Html {
+/// The note in a link or file. It is marked as a quotation, because it is untrusted.
+fn author_note(note: &AttrValue, intent: &Callback<Intent>) -> Html {
     html! {
         <div class="notice toast is-note">
             <p>{ "From the author of this run: " }<q>{ note.clone() }</q></p>
@@ -92,7 +84,7 @@ fn foreign(note: &AttrValue, intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// A link whose runs this version plays differently.
+/// The banner for a link that this version replays differently.
 fn diverged(sentence: &AttrValue, intent: &Callback<Intent>) -> Html {
     html! {
         <div class="notice is-doubt">
@@ -102,16 +94,16 @@ fn diverged(sentence: &AttrValue, intent: &Callback<Intent>) -> Html {
     }
 }
 
-/// The field for a whole link.
+/// The id of the field for pasting a complete link.
 const LINK_FIELD: &str = "notice-link";
 
-/// A link or file that did not open: why, and what to do.
-fn bad_link(trouble: &Trouble, intent: &Callback<Intent>) -> Html {
-    let what = match trouble.kind {
+/// The banner for a link or file that failed to open, with the cause and a remedy.
+fn open_error(error: &Trouble, intent: &Callback<Intent>) -> Html {
+    let heading = match error.kind {
         TroubleKind::Link => "This link could not be opened",
         TroubleKind::File => "This file could not be opened",
     };
-    let (cause, scenario) = trouble.cause.split_once("\n\n").unwrap_or((&trouble.cause, ""));
+    let (cause, scenario) = error.cause.split_once("\n\n").unwrap_or((&error.cause, ""));
     if !scenario.is_empty() {
         let file = format!("{scenario}\n");
         let onclick = intent.reform(move |_| Intent::Open(file.clone()));
@@ -126,7 +118,7 @@ fn bad_link(trouble: &Trouble, intent: &Callback<Intent>) -> Html {
     }
     html! {
         <div class="notice is-bad bad-link" role="alert">
-            <p><b>{ what }{ ". " }</b>{ cause.to_owned() }</p>
+            <p><b>{ heading }{ ". " }</b>{ cause.to_owned() }</p>
             <form class="bad-link-form" onsubmit={opens_field(LINK_FIELD, intent)}>
                 <label for={LINK_FIELD}>{ "Paste the complete link" }</label>
                 <input type="text" class="field" id={LINK_FIELD} autocomplete="off" spellcheck="false" />

@@ -3,7 +3,7 @@
 use scene::{ChartPanel, Rect};
 use yew::{Html, html};
 
-/// The panel. Its bars stretch to any size, so its texts are outside the drawing.
+/// Renders the chart. Its bars stretch to any size, so its text is outside the SVG.
 pub(super) fn outcomes(chart: &ChartPanel, label: String) -> Html {
     let [succeeded, failed] = chart.paths(Rect::new(0.0, 0.0, 1000.0, 100.0));
     let [successes, failures] = chart.legend();

@@ -11,16 +11,11 @@ use super::quorum::quorum;
 pub(super) fn state(scene: &Scene) -> Html {
     html! {
         <div class="contents">
-            { for scene.panels.iter().map(|panel| {
-                if let Panel::Table(panel) = panel {
-                    table(panel, scene)
-                } else if let Panel::Quorum(panel) = panel {
-                    quorum(panel, scene)
-                } else if let Panel::Grid(panel) = panel {
-                    if has_logs(scene) { grid(panel, panel.title.clone()) } else { Html::default() }
-                } else {
-                    Html::default()
-                }
+            { for scene.panels.iter().map(|panel| match panel {
+                Panel::Table(panel) => table(panel, scene),
+                Panel::Quorum(panel) => quorum(panel, scene),
+                Panel::Grid(panel) if has_logs(scene) => grid(panel, panel.title.clone()),
+                Panel::Grid(_) | Panel::Log(_) | Panel::Tree(_) | Panel::Console(_) | Panel::Chart(_) => Html::default(),
             }) }
             <p class="empty when-alone">{ "The picture shows the state of this system. Select a node for its details." }</p>
         </div>
@@ -28,7 +23,6 @@ pub(super) fn state(scene: &Scene) -> Html {
 }
 
 fn table(panel: &TablePanel, scene: &Scene) -> Html {
-    let name = |id| scene.actors.iter().find(|actor| actor.id == id).map(|it| it.name.clone());
     html! {
         <>
             <h2 class="panel-title">{ panel.title.clone() }</h2>
@@ -44,7 +38,7 @@ fn table(panel: &TablePanel, scene: &Scene) -> Html {
                         <tbody>
                             { for panel.rows.iter().map(|(id, texts)| html! {
                                 <tr>
-                                    <th scope="row">{ name(*id).unwrap_or_default() }</th>
+                                    <th scope="row">{ scene.actor_name(*id) }</th>
                                     { for texts.iter().map(|text| html! { <td>{ text.clone() }</td> }) }
                                 </tr>
                             }) }

@@ -1,59 +1,54 @@
-//! The tree of names beside the servers. Outlines show how long a node stays, rings mark the
-//! nodes that matter, arrows show who watches which node. The legend explains each.
+//! The tree panel beside the servers. Outlines show a node's lifetime, rings the highlighted path,
+//! and arrows the watches. The legend explains each.
 //!
-//! Left out: layout and texts, which `scene::tree` decides.
+//! `scene::tree` computes the layout and the text.
 
 use lab::{Frame, Selection, TreeView};
-use scene::layout::Line;
+use scene::layout::TextLine;
 use scene::measure::Face;
 use scene::shapes::number;
 use scene::{
-    ActorId, Folding, Point, TreeChange, TreeDrawing, TreeHandle, TreeLine, TreeOutline, TreeShape,
-    TreeSign, TreeThing,
+    ActorId, Folding, Point, TreeCard, TreeChange, TreeDrawing, TreeItem, TreeLine,
+    TreeNotification, TreeOutline, TreeShape,
 };
 use yew::{Callback, Classes, Html, Properties, classes, function_component, html};
 
 use crate::intent::Intent;
 use crate::look::{ByAddress, tone_class};
-use crate::ports::gauges::moved;
+use crate::ports::gauges::translation;
 use crate::stage::{Slot, gauge, gauge_ids};
 
 /// The height of the heading and the legend, in CSS pixels.
-const AROUND: f64 = 96.0;
-/// The drawing is enlarged in a room that exceeds this size both ways.
+const CHROME_HEIGHT: f64 = 96.0;
+/// The drawing is enlarged if the panel exceeds this size in both dimensions.
 const NATURAL: (f64, f64) = (500.0, 430.0);
 const ZOOM_MAX: f64 = 1.4;
 
-/// See [`Tree`].
 #[derive(Properties, Clone, PartialEq)]
 pub(crate) struct TreeProps {
-    /// The run that it belongs to.
+    /// The run that the tree belongs to.
     pub(crate) slot: Slot,
     /// The frame, which holds the names of servers and clients.
     pub(crate) frame: ByAddress<Frame>,
-    /// The tree.
     pub(crate) view: ByAddress<TreeView>,
-    /// Which node is selected.
+    /// The id of the selected tree node.
     pub(crate) node: Option<u64>,
-    /// Which server or client is selected.
+    /// The selected server or client.
     pub(crate) actor: Option<ActorId>,
-    /// The server whose tree the user chose; none for the newest tree.
+    /// The server whose tree the user chose, or `None` for the most up-to-date tree.
     pub(crate) of: Option<ActorId>,
-    /// Are long lists of siblings folded?
     pub(crate) folding: Folding,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
 /// The size at which the tree is laid out in a panel of this size. The style sheet scales it to the
 /// width of the panel.
 pub(crate) fn room_within((width, height): (f64, f64)) -> (f64, f64) {
-    let height = height - AROUND;
+    let height = height - CHROME_HEIGHT;
     let zoom = scene::within((width / NATURAL.0).min(height / NATURAL.1), 1.0, ZOOM_MAX);
     (width / zoom, height / zoom)
 }
 
-/// The tree of the run.
 #[function_component]
 pub(crate) fn Tree(props: &TreeProps) -> Html {
     let tree = &props.view.drawing;
@@ -62,95 +57,85 @@ pub(crate) fn Tree(props: &TreeProps) -> Html {
         <section class="tree" aria-label={props.slot.label(&tree.title)}>
             <div class="tree-head">
                 <h2 class="tree-title">{ tree.title.clone() }</h2>
-                { props.holders(tree) }
+                { props.server_buttons(tree) }
                 <p class="tree-about">
-                    <b>{ tree.about.clone() }</b>
-                    if 0 < tree.told {
-                        <span class="tree-notifications" title="Sent to clients so far">{ format!("watch {}s: {}", tree.style.news, tree.told) }</span>
+                    <b>{ tree.summary.clone() }</b>
+                    if 0 < tree.notification_count {
+                        <span class="tree-notifications" title="Sent to clients so far">{ format!("watch {}s: {}", tree.style.news, tree.notification_count) }</span>
                     }
                 </p>
             </div>
             <div class="tree-room">
                 <svg class="tree-drawing" viewBox={view_box} role="group"
                     aria-label="Tree nodes and their watchers; use the up and down arrow keys to move">
-                    { drawing(tree, |it| props.handle(it)) }
-                    { for (0..).zip(&tree.signs).map(|(place, it)| sign(it, props.frame.scene.at_us, Some(props.slot.id(sign_id(place))))) }
+                    { drawing(tree, |it| props.card_button(it)) }
+                    { for (0..).zip(&tree.signs).map(|(index, it)| notification(it, props.frame.scene.at_us, Some(props.slot.id(sign_id(index))))) }
                 </svg>
             </div>
-            <p class="tree-legend"><span>{ tree.legend.clone() }</span>{ props.folded_again() }</p>
+            <p class="tree-legend"><span>{ tree.legend.clone() }</span>{ props.collapse_button() }</p>
         </section>
     }
 }
 
 impl TreeProps {
     /// Buttons that choose whose tree is shown.
-    fn holders(&self, tree: &TreeDrawing) -> Html {
-        let name = |id: ActorId| {
-            let actor = self.frame.scene.actors.iter().find(|actor| actor.id == id);
-            actor.map(|actor| actor.name.clone()).unwrap_or_default()
-        };
-        let choice = |of: Option<ActorId>, label: String, which: &str| {
-            let title = format!("Show the tree of {which} {}", tree.style.holder);
-            let intent = self.intent.clone();
-            let onclick = move |_| intent.emit(Intent::TreeOf(of));
+    fn server_buttons(&self, tree: &TreeDrawing) -> Html {
+        let name = |id| self.frame.scene.actor_name(id).to_owned();
+        let choice = |server: Option<ActorId>, label: String, qualifier: &str| {
+            let title = format!("Show the tree of {qualifier} {}", tree.style.holder);
+            let onclick = self.intent.reform(move |_| Intent::TreeOf(server));
             html! {
                 <button type="button" class="button small" {title} {onclick}
-                    aria-pressed={if self.of == of { "true" } else { "false" }}>{ label }</button>
+                    aria-pressed={if self.of == server { "true" } else { "false" }}>{ label }</button>
             }
         };
         html! {
             <div class="tree-holders" role="group" aria-label="Server whose tree is shown">
                 { choice(None, "Newest".to_owned(), "the most up-to-date") }
-                { for tree.holders.iter().map(|id| choice(Some(*id), name(*id), "this")) }
+                { for tree.servers.iter().map(|id| choice(Some(*id), name(*id), "this")) }
             </div>
         }
     }
 
     /// A card, which is a button.
-    fn handle(&self, it: &TreeHandle) -> Html {
-        let Target { key, class, chosen, intent } = self.target(it);
-        let fold = matches!(it.what, TreeThing::Fold(_));
-        let stop = chosen || (it.first && (fold || self.node.is_none()));
-        let on_focus = !fold;
-        let sender = self.intent.clone();
-        let ask = Callback::from(move |()| sender.emit(intent.clone()));
-        let focused = ask.clone();
-        let onfocus = move |_| {
-            if on_focus {
-                focused.emit(());
-            }
-        };
+    fn card_button(&self, tree_card: &TreeCard) -> Html {
+        let Target { key, class, is_selected, intent } = self.target(tree_card);
+        let fold = matches!(tree_card.item, TreeItem::Fold(_));
+        let is_tab_stop = is_selected || (tree_card.is_tab_stop && (fold || self.node.is_none()));
+        let activate = self.intent.reform(move |()| intent.clone());
+        let on_focus = if fold { Callback::noop() } else { activate.clone() };
+        let onfocus = move |_| on_focus.emit(());
         html! {
-            <g {key} {class} role="button" {onfocus} onclick={move |_| ask.emit(())}
-                transform={place(it)}
-                tabindex={if stop { "0" } else { "-1" }} aria-pressed={if chosen { "true" } else { "false" }}>
-                <title>{ it.hint.clone() }</title>
-                { card(it, self.slot, None) }
+            <g {key} {class} role="button" {onfocus} onclick={move |_| activate.emit(())}
+                transform={card_transform(tree_card)}
+                tabindex={if is_tab_stop { "0" } else { "-1" }} aria-pressed={if is_selected { "true" } else { "false" }}>
+                <title>{ tree_card.tooltip.clone() }</title>
+                { card(tree_card, self.slot, None) }
             </g>
         }
     }
 
-    /// The thing that a card stands for, and whether it is selected.
-    fn target(&self, it: &TreeHandle) -> Target {
-        let (kind, key, chosen, intent) = match it.what {
-            TreeThing::Node(id) => {
+    /// The key, classes and selection state of a card.
+    fn target(&self, tree_card: &TreeCard) -> Target {
+        let (kind, key, is_selected, intent) = match tree_card.item {
+            TreeItem::Node(id) => {
                 ("tree-node", id.to_string(), self.node == Some(id), Intent::TreeNode(id))
             }
-            TreeThing::Watcher(id) => {
+            TreeItem::Watcher(id) => {
                 let intent = Intent::Select(Some(Selection::Actor(id)));
                 ("tree-watcher", format!("w{id}"), self.actor == Some(id), intent)
             }
-            TreeThing::Fold(id) => {
+            TreeItem::Fold(id) => {
                 ("tree-fold", format!("f{id}"), false, Intent::Folding(Folding::Never))
             }
         };
-        let chosen_class = if chosen { "handle is-chosen" } else { "handle" };
-        Target { key, class: classes!(chosen_class, kind, look(it)), chosen, intent }
+        let state_class = if is_selected { "handle is-chosen" } else { "handle" };
+        let class = classes!(state_class, kind, card_classes(tree_card));
+        Target { key, class, is_selected, intent }
     }
 
-    fn folded_again(&self) -> Html {
-        let intent = self.intent.clone();
-        let onclick = move |_| intent.emit(Intent::Folding(Folding::Long));
+    fn collapse_button(&self) -> Html {
+        let onclick = self.intent.reform(|_| Intent::Folding(Folding::Long));
         html! {
             if self.folding == Folding::Never {
                 <button type="button" class="button small" {onclick}>{ "Collapse long lists" }</button>
@@ -163,7 +148,7 @@ impl TreeProps {
 struct Target {
     key: String,
     class: Classes,
-    chosen: bool,
+    is_selected: bool,
     /// Sent on a click, and also on focus unless the card is a fold.
     intent: Intent,
 }
@@ -172,48 +157,48 @@ struct Target {
 pub(crate) fn thumbnail(tree: &TreeDrawing, at_us: u64) -> Html {
     let cards = drawing(tree, |it| {
         let kind =
-            if matches!(it.what, TreeThing::Watcher(_)) { "tree-watcher" } else { "tree-node" };
-        html! { <g class={classes!(kind, look(it))} transform={place(it)}>{ card(it, Slot::First, Some(at_us)) }</g> }
+            if matches!(it.item, TreeItem::Watcher(_)) { "tree-watcher" } else { "tree-node" };
+        html! { <g class={classes!(kind, card_classes(it))} transform={card_transform(it)}>{ card(it, Slot::First, Some(at_us)) }</g> }
     });
-    html! { <>{ cards }{ for tree.signs.iter().map(|it| sign(it, at_us, None)) }</> }
+    html! { <>{ cards }{ for tree.signs.iter().map(|it| notification(it, at_us, None)) }</> }
 }
 
 /// The lines, then the cards.
-fn drawing(tree: &TreeDrawing, handle: impl Fn(&TreeHandle) -> Html) -> Html {
+fn drawing(tree: &TreeDrawing, card_button: impl Fn(&TreeCard) -> Html) -> Html {
     html! {
         <>
             <g aria-hidden="true">{ for tree.lines.iter().map(line) }</g>
-            { for tree.handles.iter().map(handle) }
+            { for tree.handles.iter().map(card_button) }
         </>
     }
 }
 
-/// The transform that puts a card in its place.
-fn place(it: &TreeHandle) -> String {
-    moved(Point::new(it.at.x, it.at.y))
+/// The transform that positions a card.
+fn card_transform(tree_card: &TreeCard) -> String {
+    translation(Point::new(tree_card.bounds.x, tree_card.bounds.y))
 }
 
 /// The classes of a card, on the stage and in thumbnails.
-fn look(it: &TreeHandle) -> Classes {
-    let differs = it.differs.then_some("is-different");
-    classes!(tone_class(it.tone), shape_class(it.shape), change_class(it.change), differs)
+fn card_classes(card: &TreeCard) -> Classes {
+    let differs = card.differs.then_some("is-different");
+    classes!(tone_class(card.tone), shape_class(card.shape), change_class(card.change), differs)
 }
 
-/// The ids of the bar and of the reading of a card's gauge.
-pub(crate) fn card_gauge_ids(slot: Slot, it: &TreeHandle) -> [String; 2] {
-    let id = match it.what {
-        TreeThing::Node(id) | TreeThing::Fold(id) => id,
-        TreeThing::Watcher(id) => id.into(),
+/// The ids of the bar and the text of a card's gauge.
+pub(crate) fn card_gauge_ids(slot: Slot, tree_card: &TreeCard) -> [String; 2] {
+    let id = match tree_card.item {
+        TreeItem::Node(id) | TreeItem::Fold(id) => id,
+        TreeItem::Watcher(id) => id.into(),
     };
     gauge_ids(slot, format_args!("tree-{id}"))
 }
 
-fn card(it: &TreeHandle, slot: Slot, still_us: Option<u64>) -> Html {
+fn card(tree_card: &TreeCard, slot: Slot, still_us: Option<u64>) -> Html {
     html! {
         <>
-            { for it.outlines.iter().map(outline) }
-            { for it.lines.iter().map(text) }
-            if let Some(bar) = &it.gauge { { gauge(bar, card_gauge_ids(slot, it), still_us) } }
+            { for tree_card.outlines.iter().map(outline) }
+            { for tree_card.lines.iter().map(text) }
+            if let Some(bar) = &tree_card.gauge { { gauge(bar, card_gauge_ids(slot, tree_card), still_us) } }
         </>
     }
 }
@@ -227,7 +212,7 @@ fn outline((kind, d): &(TreeOutline, String)) -> Html {
     html! { <path {class} d={d.clone()} /> }
 }
 
-fn text(line: &Line) -> Html {
+fn text(line: &TextLine) -> Html {
     let class = match line.face {
         Face::Name => "tree-name",
         Face::Role | Face::Caption => "tree-role",
@@ -242,24 +227,24 @@ fn line((kind, d): &(TreeLine, String)) -> Html {
     let class = match kind {
         TreeLine::Owner => "tree-owner",
         TreeLine::Branch => "tree-branch",
-        TreeLine::RingedBranch => "tree-branch is-ringed",
+        TreeLine::HighlightedBranch => "tree-branch is-ringed",
         TreeLine::Watch => "tree-watch",
-        TreeLine::Tip => "tree-tip",
+        TreeLine::Arrowhead => "tree-tip",
         TreeLine::FiredWatch => "tree-watch has-fired",
-        TreeLine::FiredTip => "tree-tip has-fired",
+        TreeLine::FiredArrowhead => "tree-tip has-fired",
     };
     html! { <path {class} d={d.clone()} /> }
 }
 
-/// The id of a sign, which each frame moves on.
-pub(crate) fn sign_id(place: usize) -> String {
-    format!("sign-{place}")
+/// The id of a notification's icon, which is moved in every frame.
+pub(crate) fn sign_id(index: usize) -> String {
+    format!("sign-{index}")
 }
 
-/// The sign of a fired watch, which travels to the client that watches.
-fn sign(sign: &TreeSign, at_us: u64, id: Option<String>) -> Html {
+/// The icon of a watch notification, which travels to the watcher.
+fn notification(notification: &TreeNotification, at_us: u64, id: Option<String>) -> Html {
     html! {
-        <g class="tree-sign" aria-hidden="true" {id} transform={moved(sign.at(at_us))}>
+        <g class="tree-sign" aria-hidden="true" {id} transform={translation(notification.at(at_us))}>
             <circle r="9" /><text y="4.5">{ "!" }</text>
         </g>
     }

@@ -1,4 +1,4 @@
-//! The card beside the picture: why the last event happened, and what a waiting node still needs.
+//! The Why card: the causes of the last event, and what a waiting node still needs.
 
 use lab::{Need, Selection, Waiting};
 use run_format::Arrangement;
@@ -7,41 +7,37 @@ use sequence_diagram::{Explanation, Reason};
 use yew::{Callback, Html, Properties, classes, function_component, html};
 
 use crate::intent::{Action, Intent};
-use crate::look::{ByAddress, paper};
+use crate::look::{ByAddress, citation};
 
-/// The explanation of a moment.
 #[derive(Default)]
 pub(crate) struct Explained {
-    /// The causes of the last event. None while the run plays.
+    /// The causes of the last event. `None` while the run plays.
     pub(crate) why: Option<Explanation>,
     /// The nodes that wait, with their names.
     pub(crate) waiting: Vec<(ActorId, String, Waiting)>,
-    /// The index of the selected one among them.
+    /// The index of the selected node in `waiting`.
     pub(crate) shown: Option<usize>,
 }
 
-/// See [`Why`].
 #[derive(Properties, PartialEq)]
 pub(crate) struct WhyProps {
-    /// Its content.
     pub(crate) explained: ByAddress<Explained>,
     /// Whether the sequence diagram is shown.
     pub(crate) has_diagram: bool,
-    /// Called with what the user asks for.
     pub(crate) intent: Callback<Intent>,
 }
 
-/// The card. The question about a selected node that waits takes the place of the causes.
+/// The card. If a waiting node is selected, its needs replace the causes.
 #[function_component]
 pub(crate) fn Why(props: &WhyProps) -> Html {
-    let (Explained { why, waiting, shown }, intent) = (&*props.explained, &props.intent);
+    let (Explained { why, waiting, shown: selected }, intent) = (&*props.explained, &props.intent);
     let node = |(at, (id, name, _)): (usize, &(ActorId, String, Waiting))| {
-        let (id, is_shown) = (*id, *shown == Some(at));
+        let (id, is_shown) = (*id, *selected == Some(at));
         let onclick =
             intent.reform(move |_| Intent::Select((!is_shown).then_some(Selection::Actor(id))));
         html! { <button type="button" class="button small" aria-pressed={is_shown.to_string()} {onclick}>{ name.clone() }</button> }
     };
-    let body = match (shown.map(|at| &waiting[at].2), why) {
+    let body = match (selected.map(|at| &waiting[at].2), why) {
         (Some(it), _) => {
             html! { <><h2>{ it.question.clone() }</h2><ul class="needs">{ for it.needs.iter().map(need) }</ul></> }
         }
@@ -75,17 +71,17 @@ fn reason(reason: &Reason, intent: &Callback<Intent>) -> Html {
     html! {
         <li>
             <button type="button" class="reason" title="Go to this step" onclick={intent.reform(move |_| Intent::AfterStep(step))}>{ reason.text.clone() }</button>
-            if !reason.rule.is_empty() { <p class="hint" title={paper(&reason.rule)}>{ reason.rule.clone() }</p> }
+            if !reason.rule.is_empty() { <p class="hint" title={citation(&reason.rule)}>{ reason.rule.clone() }</p> }
         </li>
     }
 }
 
 fn need(need: &Need) -> Html {
-    let (class, sign, name) =
+    let (class, icon, name) =
         if need.is_met { ("is-met", "✓ ", "Has: ") } else { ("is-missing", "✗ ", "Needs: ") };
     html! {
         <li>
-            <b class={classes!(class)}><span aria-hidden="true">{ sign }</span><span class="unseen">{ name }</span>{ need.text.clone() }</b>
+            <b class={classes!(class)}><span aria-hidden="true">{ icon }</span><span class="unseen">{ name }</span>{ need.text.clone() }</b>
             { for need.details.iter().map(|it| html! { <p class="hint">{ it.clone() }</p> }) }
         </li>
     }

@@ -1,4 +1,4 @@
-//! `window.synod`: the page's controls for tests, benches and the console.
+//! `window.synod`: the page's scripting interface for tests, benchmarks and the console.
 //!
 //! `state()` and `digest()` return at once; every other function returns a promise. That of
 //! `settled()` resolves after all earlier keys and clicks have had their effect.
@@ -17,50 +17,35 @@ use super::window;
 pub(crate) enum Request {
     /// Opens a link, a fragment or the text of a file.
     Open(String),
-    /// Answers once everything that came before is done.
+    /// Resolves once all earlier input has been handled.
     Settled,
-    /// Plays on.
+    /// Starts playback.
     Play,
-    /// Pauses.
+    /// Pauses playback.
     Pause,
-    /// One event forward.
+    /// Steps one event forward.
     Step,
-    /// One event back.
+    /// Steps one event back.
     Back,
-    /// To a time in microseconds.
+    /// Seeks to a time in microseconds.
     Seek(u64),
     /// Applies a fault or command to the run: `crash s1`.
     Inject(String),
-    /// The fragment of the run's link, with this very moment or from the start.
+    /// Returns the fragment of the run's link, opening at the playhead (true) or at the start.
     Link(bool),
-    /// Paints an artificial scene, and returns how long that took.
-    Crowd {
-        /// How many servers.
-        servers: u8,
-        /// How many messages.
-        packets: u32,
-        /// When, in microseconds.
-        at_us: u64,
-    },
-    /// Plays exact frames.
-    Frames {
-        /// Frames per second.
-        rate_hz: f64,
-        /// For how long.
-        seconds: f64,
-        /// At which speed.
-        speed: f64,
-    },
+    /// Paints a synthetic scene of this size, and returns how long that took.
+    Crowd { servers: u8, packets: u32, at_us: u64 },
+    /// Plays frames at a fixed rate, independently of the display.
+    Frames { rate_hz: f64, seconds: f64, speed: f64 },
 }
 
 /// Resolves the promise of a call. If it is dropped unanswered, the promise stays pending.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Reply(Function);
 
-/// The answer to a request that may fail.
+/// The result of a request that may fail.
 #[derive(Serialize)]
 pub(crate) struct Outcome {
-    /// Did it work?
     pub(crate) ok: bool,
     /// The error, as a message for the user.
     pub(crate) error: Option<String>,
@@ -73,13 +58,13 @@ impl From<Result<(), String>> for Outcome {
 }
 
 impl Reply {
-    /// Answers.
+    /// Resolves the promise with this value.
     pub(crate) fn answer(&self, value: &impl Serialize) {
-        self.0.call1(&JsValue::NULL, &to_js(value)).expect("a promise takes any answer");
+        self.0.call1(&JsValue::NULL, &to_js(value)).expect("resolving a promise cannot fail");
     }
 }
 
-/// A function of the object: up to three arguments, and an answer.
+/// A method of `window.synod`, with up to three arguments.
 type Call = dyn FnMut(JsValue, JsValue, JsValue) -> JsValue;
 
 /// The object `window.synod`, whose functions work as long as this value lives.
@@ -87,7 +72,7 @@ pub(crate) struct Api {
     _calls: Vec<Closure<Call>>,
 }
 
-/// The functions that return at once.
+/// The methods that return synchronously.
 pub(crate) struct Reads<S> {
     /// The state of the page.
     pub(crate) state: Callback<(), Option<S>>,
@@ -96,49 +81,49 @@ pub(crate) struct Reads<S> {
 }
 
 impl Api {
-    /// Puts the object on the window.
+    /// Defines `window.synod`.
     pub(crate) fn offer<S: Serialize + 'static>(
-        asked: &Callback<(Request, Reply)>,
-        reads: Reads<S>,
+        on_request: &Callback<(Request, Reply)>,
+        getters: Reads<S>,
     ) -> Self {
         let object = Object::new();
         let mut calls = Vec::new();
         let mut add = |name: &str, call: Box<Call>| {
             let call = Closure::wrap(call);
             Reflect::set(&object, &JsValue::from_str(name), call.as_ref())
-                .expect("a new object takes properties");
+                .expect("a new object is extensible");
             calls.push(call);
         };
-        for (name, read) in REQUESTS {
-            let asked = asked.clone();
-            add(name, Box::new(move |a, b, c| promise(&asked, read(&a, &b, &c))));
+        for (name, parse) in REQUESTS {
+            let on_request = on_request.clone();
+            add(name, Box::new(move |a, b, c| promise(&on_request, parse(&a, &b, &c))));
         }
-        let Reads { state, digest } = reads;
+        let Reads { state, digest } = getters;
         add("state", Box::new(move |_, _, _| to_js(&state.emit(()))));
         add("digest", Box::new(move |_, _, _| to_js(&digest.emit(()))));
         Reflect::set(&window(), &JsValue::from_str("synod"), &object)
-            .expect("a window takes properties");
+            .expect("the window is extensible");
         Self { _calls: calls }
     }
 }
 
-type Read = fn(&JsValue, &JsValue, &JsValue) -> Request;
+type ParseArgs = fn(&JsValue, &JsValue, &JsValue) -> Request;
 
-/// Each request and how its arguments are read.
-const REQUESTS: [(&str, Read); 11] = [
+/// The name of each asynchronous method, and the parser of its arguments.
+const REQUESTS: [(&str, ParseArgs); 11] = [
     ("settled", |_, _, _| Request::Settled),
     ("open", |text, _, _| Request::Open(text.as_string().unwrap_or_default())),
     ("play", |_, _, _| Request::Play),
     ("pause", |_, _, _| Request::Pause),
     ("step", |_, _, _| Request::Step),
     ("back", |_, _, _| Request::Back),
-    ("seek", |at, _, _| Request::Seek(whole(at))),
-    ("inject", |words, _, _| Request::Inject(words.as_string().unwrap_or_default())),
+    ("seek", |at, _, _| Request::Seek(to_u64(at))),
+    ("inject", |command, _, _| Request::Inject(command.as_string().unwrap_or_default())),
     ("link", |moment, _, _| Request::Link(moment.is_truthy())),
     ("crowd", |servers, packets, at| Request::Crowd {
-        servers: u8::try_from(whole(servers)).unwrap_or(u8::MAX).clamp(2, 127),
-        packets: u32::try_from(whole(packets)).unwrap_or(u32::MAX).min(100_000),
-        at_us: whole(at),
+        servers: u8::try_from(to_u64(servers)).unwrap_or(u8::MAX).clamp(2, 127),
+        packets: u32::try_from(to_u64(packets)).unwrap_or(u32::MAX).min(100_000),
+        at_us: to_u64(at),
     }),
     ("frames", |rate, seconds, speed| Request::Frames {
         rate_hz: within(rate.as_f64().unwrap_or(60.0), 1.0, 1000.0),
@@ -147,22 +132,22 @@ const REQUESTS: [(&str, Read); 11] = [
     }),
 ];
 
-fn promise(asked: &Callback<(Request, Reply)>, request: Request) -> JsValue {
+fn promise(on_request: &Callback<(Request, Reply)>, request: Request) -> JsValue {
     let mut request = Some(request);
     Promise::new(&mut |resolve, _| {
         if let Some(request) = request.take() {
-            asked.emit((request, Reply(resolve)));
+            on_request.emit((request, Reply(resolve)));
         }
     })
     .unchecked_into()
 }
 
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "clamped to 24 hours")]
-fn whole(value: &JsValue) -> u64 {
+fn to_u64(value: &JsValue) -> u64 {
     within(value.as_f64().unwrap_or(0.0), 0.0, 86_400_000_000.0) as u64
 }
 
-/// A value as JavaScript sees it: numbers as numbers, missing things as null.
+/// Converts a value to JavaScript, with maps as objects and `None` as null.
 fn to_js(value: &impl Serialize) -> JsValue {
     let serializer = serde_wasm_bindgen::Serializer::new()
         .serialize_missing_as_null(true)

@@ -1,4 +1,4 @@
-//! The canvas above the stage: each frame paints the messages in flight on it.
+//! The canvas above the stage, on which the messages in flight are painted in every frame.
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 
@@ -10,24 +10,21 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement};
 
 use super::{bounds, page, window};
 
-/// The content of one frame.
 pub(crate) struct Painting<'a> {
-    /// The layout of the stage.
     pub(crate) layout: &'a Layout,
-    /// The messages of the scene.
     pub(crate) packets: &'a [Packet],
-    /// Their positions and labels.
+    /// The positions and labels of the messages.
     pub(crate) traffic: &'a Traffic,
     /// The index of the selected message.
     pub(crate) selected: Option<usize>,
-    /// Whether the link of each message is coloured, in place of motion.
+    /// Whether the link of each message is coloured, as a substitute for motion.
     pub(crate) has_trails: bool,
 }
 
-/// From this number of messages on, each is drawn as a plain square.
-const CROWD: usize = 1_500;
+/// With at least this many messages, each is drawn as a plain square.
+const SIMPLIFY_FROM: usize = 1_500;
 
-/// The colours of the theme in force, read from its tokens.
+/// The colours of the current theme, read from its CSS variables.
 #[derive(Default)]
 struct Palette {
     terms: [String; 6],
@@ -51,60 +48,57 @@ pub(crate) struct Canvas {
 }
 
 impl Canvas {
-    /// Takes hold of a canvas; none if the browser gives no drawing context.
+    /// Wraps a canvas element. `None` if the browser provides no 2D context.
     pub(crate) fn new(element: HtmlCanvasElement) -> Option<Self> {
         let context = element.get_context("2d").ok()??.dyn_into().ok()?;
         let palette = Palette::read();
         Some(Self { element, context, palette, size: (0.0, 0.0), ratio: 1.0, zoom: 1.0 })
     }
 
-    /// Reads the colours again: the theme changed.
+    /// Reloads the colours after a change of theme.
     pub(crate) fn recolour(&mut self) {
         self.palette = Palette::read();
         self.size = (0.0, 0.0);
     }
 
     /// Clears the canvas and paints the messages: first the dots, then the labels.
-    pub(crate) fn paint(&mut self, painting: &Painting<'_>) {
-        let Layout { width, height, zoom, .. } = *painting.layout;
-        self.fit((width, height));
+    pub(crate) fn paint(&mut self, frame: &Painting<'_>) {
+        let Layout { width, height, zoom, .. } = *frame.layout;
+        self.resize((width, height));
         let context = &self.context;
-        context.set_transform(self.ratio, 0.0, 0.0, self.ratio, 0.0, 0.0).expect("six numbers");
+        context.set_transform(self.ratio, 0.0, 0.0, self.ratio, 0.0, 0.0).expect("a valid matrix");
         context.clear_rect(0.0, 0.0, width, height);
-        context.scale(zoom, zoom).expect("two numbers");
-        let tokens = painting.traffic.tokens();
-        if tokens.len() < CROWD {
-            for ends in painting.traffic.pills().iter().filter_map(Pill::tether) {
+        context.scale(zoom, zoom).expect("a valid scale");
+        let markers = frame.traffic.tokens();
+        if markers.len() < SIMPLIFY_FROM {
+            for ends in frame.traffic.pills().iter().filter_map(Pill::leader_line) {
                 self.line(&<[Point; 2]>::from(ends), &self.palette.soft, 1.0);
             }
-            tokens.iter().for_each(|token| self.dot(token, painting));
-            painting.traffic.pills().iter().for_each(|pill| self.pill(pill, painting));
+            markers.iter().for_each(|marker| self.dot(marker, frame));
+            frame.traffic.pills().iter().for_each(|pill| self.pill(pill, frame));
         } else {
-            self.crowd(painting);
+            self.paint_simplified(frame);
         }
         context.set_global_alpha(1.0);
     }
 
-    /// Draws squares, one colour after the other: there are too many messages to read any.
-    fn crowd(&self, painting: &Painting<'_>) {
+    /// Draws plain squares, batched by colour, when there are too many messages to read.
+    fn paint_simplified(&self, frame: &Painting<'_>) {
         let Palette { terms, tones, soft, .. } = &self.palette;
         for colour in terms.iter().chain(tones).chain([soft]) {
             self.context.set_fill_style_str(colour);
-            let alike = |token: &&Token| {
-                std::ptr::eq(
-                    self.palette.tone(painting.packets[token.packet].tone),
-                    colour.as_str(),
-                )
+            let has_colour = |marker: &&Token| {
+                std::ptr::eq(self.palette.tone(frame.packets[marker.packet].tone), colour.as_str())
             };
-            for token in painting.traffic.tokens().iter().filter(alike) {
-                let area = Rect::square(token.pose.point, token.radius);
+            for marker in frame.traffic.tokens().iter().filter(has_colour) {
+                let area = Rect::square(marker.pose.point, marker.radius);
                 self.context.fill_rect(area.x, area.y, area.width, area.height);
             }
         }
     }
 
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a screen's size")]
-    fn fit(&mut self, size: (f64, f64)) {
+    fn resize(&mut self, size: (f64, f64)) {
         if self.size != size {
             self.zoom = within(bounds::zoom(&self.element), 1.0, 3.0);
         }
@@ -126,20 +120,20 @@ impl Canvas {
         self.context.set_line_cap("round");
     }
 
-    fn dot(&self, token: &Token, painting: &Painting<'_>) {
-        let (Token { pose, radius, .. }, packet) = (*token, &painting.packets[token.packet]);
+    fn dot(&self, marker: &Token, frame: &Painting<'_>) {
+        let (Token { pose, radius, .. }, packet) = (*marker, &frame.packets[marker.packet]);
         let opacity = pose.opacity * if packet.tag.is_empty() { FAINT_OPACITY } else { 1.0 };
         if packet.fate.moves() {
             let colour = self.palette.tone(packet.tone);
             self.context.set_global_alpha(0.5 * opacity);
-            let trail = painting.has_trails.then(|| painting.layout.route(packet.from, packet.to));
+            let trail = frame.has_trails.then(|| frame.layout.route(packet.from, packet.to));
             match trail.flatten() {
                 Some(route) => self.line(route.points(), colour, radius * 0.5),
                 None => self.line(&[pose.tail, pose.point], colour, radius * 0.6),
             }
         }
         self.context.set_global_alpha(opacity);
-        self.body(Rect::square(pose.point, radius), token, painting);
+        self.body(Rect::square(pose.point, radius), marker, frame);
         if packet.kind == PacketKind::Refused {
             let (at, arm) = (pose.point, radius * 0.42);
             for down in [arm, -arm] {
@@ -148,11 +142,11 @@ impl Canvas {
         }
     }
 
-    fn pill(&self, pill: &Pill, painting: &Painting<'_>) {
+    fn pill(&self, pill: &Pill, frame: &Painting<'_>) {
         let (context, palette) = (&self.context, &self.palette);
-        let packet = &painting.packets[pill.token.packet];
+        let packet = &frame.packets[pill.token.packet];
         context.set_global_alpha(pill.token.pose.opacity);
-        self.body(pill.area, &pill.token, painting);
+        self.body(pill.area, &pill.token, frame);
         context.set_fill_style_str(match (packet.kind, packet.tone) {
             (PacketKind::Granted, _) => &palette.ink,
             (PacketKind::Refused, _) => palette.bad(),
@@ -160,29 +154,29 @@ impl Canvas {
             (PacketKind::Request, _) => &palette.panel,
         });
         let at = pill.baseline();
-        context.fill_text(&pill.text, at.x, at.y).expect("a text at a point");
+        context.fill_text(&pill.text, at.x, at.y).expect("drawing text cannot fail");
         self.path(&pill.arrow());
         context.fill();
     }
 
-    /// A dot or a pill. A request is filled, a reply hollow, and a refusal red.
-    fn body(&self, area: Rect, token: &Token, painting: &Painting<'_>) {
+    /// Draws a dot or a pill. A request is filled, a reply hollow, and a refusal red.
+    fn body(&self, area: Rect, marker: &Token, frame: &Painting<'_>) {
         let (context, palette) = (&self.context, &self.palette);
-        let packet = &painting.packets[token.packet];
-        if painting.selected == Some(token.packet) {
+        let packet = &frame.packets[marker.packet];
+        if frame.selected == Some(marker.packet) {
             self.capsule(area.grown(4.0));
             self.stroke(&palette.accent, 3.0);
         }
         if !packet.fate.moves() {
-            context.set_line_dash(&js_sys::Array::of1(&3.0.into())).expect("one length");
+            context.set_line_dash(&js_sys::Array::of1(&3.0.into())).expect("a valid dash pattern");
             self.capsule(area.grown(3.0));
             self.stroke(&palette.soft, 1.2);
-            context.set_line_dash(&js_sys::Array::new()).expect("no dashes");
+            context.set_line_dash(&js_sys::Array::new()).expect("a valid dash pattern");
         }
         let colour = palette.tone(packet.tone);
         let (fill, edge, width) = match packet.kind {
             PacketKind::Request => (colour, &*palette.ink, 1.0),
-            PacketKind::Granted => (&*palette.panel, colour, token.radius * 0.38),
+            PacketKind::Granted => (&*palette.panel, colour, marker.radius * 0.38),
             PacketKind::Refused => (&*palette.panel, palette.bad(), 1.6),
         };
         self.capsule(area);
@@ -191,7 +185,7 @@ impl Canvas {
         self.stroke(edge, width);
     }
 
-    /// Begins the path of a box with round ends. That of a square is a circle.
+    /// Begins the path of a box with rounded ends. A square becomes a circle.
     fn capsule(&self, area: Rect) {
         let (radius, y) = (area.height / 2.0, area.centre().y);
         let arc =
@@ -229,7 +223,7 @@ impl Palette {
             .document_element()
             .and_then(|root| root.dyn_into::<HtmlElement>().ok())
             .and_then(|root| window().get_computed_style(&root).ok().flatten());
-        let token = |name: &str| {
+        let css_variable = |name: &str| {
             style
                 .as_ref()
                 .and_then(|style| style.get_property_value(name).ok())
@@ -238,14 +232,14 @@ impl Palette {
                 .unwrap_or_default()
         };
         Self {
-            terms: ["--t1", "--t2", "--t3", "--t4", "--t5", "--t6"].map(token),
-            ink: token("--ink"),
-            on_tone: token("--on-tone"),
-            panel: token("--panel"),
-            soft: token("--soft"),
-            accent: token("--accent"),
-            tones: ["--good", "--warn", "--bad"].map(token),
-            font: token("--sans"),
+            terms: ["--t1", "--t2", "--t3", "--t4", "--t5", "--t6"].map(css_variable),
+            ink: css_variable("--ink"),
+            on_tone: css_variable("--on-tone"),
+            panel: css_variable("--panel"),
+            soft: css_variable("--soft"),
+            accent: css_variable("--accent"),
+            tones: ["--good", "--warn", "--bad"].map(css_variable),
+            font: css_variable("--sans"),
         }
     }
 
@@ -257,8 +251,8 @@ impl Palette {
         match tone {
             Tone::Value(value) => self.tone(Tone::Term(value + 1)),
             Tone::Term(term) => {
-                let place = term.saturating_sub(1) % 6;
-                &self.terms[usize::try_from(place).expect("less than six")]
+                let index = term.saturating_sub(1) % 6;
+                &self.terms[usize::try_from(index).expect("less than six")]
             }
             Tone::Plain => &self.soft,
             Tone::Good => &self.tones[0],

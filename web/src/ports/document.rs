@@ -1,4 +1,4 @@
-//! Small requests to the document: focus, theme, title, full screen, scrolling, dialogs.
+//! Small operations on the document: focus, theme, title, full screen, scrolling and dialogs.
 
 use js_sys::Array;
 use scene::within;
@@ -14,26 +14,25 @@ use super::{bounds, page, promise, window};
 use crate::intent::Turn;
 use crate::look::whole;
 
-/// Moves the keyboard focus to the element of this id, if it is there.
+/// Focuses the element with this id, if it exists.
 pub(crate) fn focus(id: &str) {
     if let Some(element) = page().get_element_by_id(id) {
-        give_focus(&element);
+        focus_element(&element);
     }
 }
 
-/// Takes the focus off a drop-down list, which uses keys while it has it. Returns whether one had
-/// it.
+/// Blurs a focused `<select>`, which would consume key presses. Returns whether one was focused.
 pub(crate) fn leave_choice() -> bool {
     let active = page().active_element().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok());
-    active.is_some_and(|choice| choice.blur().is_ok())
+    active.is_some_and(|select| select.blur().is_ok())
 }
 
-fn give_focus(element: &Element) {
+fn focus_element(element: &Element) {
     let focused = match element.dyn_ref::<HtmlElement>() {
         Some(element) => element.focus(),
         None => element.unchecked_ref::<SvgElement>().focus(),
     };
-    focused.expect("an element can be asked for focus");
+    focused.expect("focus() does not throw");
 }
 
 /// Sets the theme for every style sheet.
@@ -43,12 +42,10 @@ pub(crate) fn set_theme(theme: Theme) {
     }
 }
 
-/// Sets the title of the page.
 pub(crate) fn set_title(title: &str) {
     page().set_title(title);
 }
 
-/// Does the page fill the screen?
 pub(crate) fn is_full_screen() -> bool {
     page().fullscreen_element().is_some()
 }
@@ -58,15 +55,16 @@ pub(crate) fn print() {
     drop(super::window().print());
 }
 
-/// Calls `printing` with true before the browser lays the page out for paper, and with false after.
+/// Calls `printing` with true before the browser lays out the page for printing, and with false
+/// afterwards.
 pub(crate) fn on_print(printing: &Callback<bool>) -> [Listener; 2] {
     [("beforeprint", true), ("afterprint", false)].map(|(kind, begins)| {
         let printing = printing.clone();
-        Listener::on(&super::window(), kind, move |_| printing.emit(begins))
+        Listener::new(&super::window(), kind, move |_| printing.emit(begins))
     })
 }
 
-/// Goes to full screen or back, and calls `done` with whether the browser allowed it.
+/// Enters or leaves full screen, and calls `done` with whether the browser allowed it.
 pub(crate) fn toggle_full_screen(done: &Callback<bool>) {
     let (target, method): (JsValue, _) = match page().fullscreen_element() {
         Some(_) => (page().into(), "exitFullscreen"),
@@ -75,29 +73,29 @@ pub(crate) fn toggle_full_screen(done: &Callback<bool>) {
     promise::call(&target, method, &Array::new(), done);
 }
 
-/// A list scrolled this far from its end, in CSS pixels, is being read: it is not moved.
-const READING: i32 = 400;
+/// A list that the user has scrolled this far from its end, in CSS pixels, does not auto-scroll.
+const FOLLOW_DISTANCE_MAX: i32 = 400;
 
 /// Scrolls a list to its end, unless the user has scrolled away, and returns its position.
-/// `left_at` is the position after the last call: a list that is still there was not moved by the
-/// user.
-pub(crate) fn follow_end(list_id: &str, left_at: Option<i32>) -> Option<i32> {
+/// `last_position` is the result of the previous call: if the list is still there, the user has not
+/// scrolled.
+pub(crate) fn follow_end(list_id: &str, last_position: Option<i32>) -> Option<i32> {
     let list = page().get_element_by_id(list_id)?;
     let top = list.scroll_top();
-    let away = list.scroll_height() - list.client_height() - top;
-    if away < READING || left_at.is_none_or(|left| left == top) {
+    let distance = list.scroll_height() - list.client_height() - top;
+    if distance < FOLLOW_DISTANCE_MAX || last_position.is_none_or(|last| last == top) {
         list.set_scroll_top(list.scroll_height());
         return Some(list.scroll_top());
     }
-    left_at
+    last_position
 }
 
-/// The element that the page fills.
+/// The element in which the app is mounted.
 pub(crate) fn root() -> Option<Element> {
     page().get_element_by_id("app")
 }
 
-/// Presses a button or opens a field's own dialog, as a person would.
+/// Clicks the element with this id, such as a button or a file input.
 pub(crate) fn click(id: &str) {
     if let Some(element) = page().get_element_by_id(id).and_then(|found| found.dyn_into().ok()) {
         HtmlElement::click(&element);
@@ -116,11 +114,11 @@ pub(crate) fn select_line(id: &str, line: usize) {
     }
     focus(id);
     text.set_selection_range(start, end.max(1) - 1).expect("a text can be selected");
-    // The text field is as high as its lines; the element around it scrolls.
+    // The text field is as tall as its content, so its parent scrolls.
     let (lines, before) = (value.split('\n').count(), line.saturating_sub(4));
-    let share = |part: usize| i32::try_from(part).unwrap_or(i32::MAX);
-    if let Some(around) = element.parent_element() {
-        around.set_scroll_top(text.client_height() / share(lines).max(1) * share(before));
+    let to_i32 = |part: usize| i32::try_from(part).unwrap_or(i32::MAX);
+    if let Some(parent) = element.parent_element() {
+        parent.set_scroll_top(text.client_height() / to_i32(lines).max(1) * to_i32(before));
     }
 }
 
@@ -130,59 +128,60 @@ pub(crate) struct OpenDialog {
 }
 
 impl OpenDialog {
-    /// Opens it, and calls `closed` when its button or Escape has closed it.
+    /// Shows the dialog, and calls `closed` when its button or Escape closes it.
     pub(crate) fn new(element: &Element, closed: Callback<()>) -> Option<Self> {
         let dialog = element.dyn_ref::<HtmlDialogElement>()?;
         if !dialog.open() {
             dialog.show_modal().expect("a dialog in the page can be shown");
         }
-        Some(Self { _closed: Listener::on(dialog, "close", move |_| closed.emit(())) })
+        Some(Self { _closed: Listener::new(dialog, "close", move |_| closed.emit(())) })
     }
 }
 
-/// Puts the open dialog at a position in the window, as far as it fits there.
+/// Moves the open dialog to a position, keeping it inside the window.
 pub(crate) fn place_dialog((x, y): (f64, f64)) {
     let Ok(Some(element)) = page().query_selector("dialog[open]") else { return };
     let Some(dialog) = element.dyn_ref::<HtmlElement>() else { return };
-    let (bounds, zoom) = (bounds::of(&element), bounds::zoom(&element));
-    let put = |name: &str, at: f64, room: Result<JsValue, JsValue>, size: f64| {
-        let room = room.ok().and_then(|room| room.as_f64()).unwrap_or(0.0);
-        let at = within(at + 4.0, 8.0, (room - size - 8.0).max(8.0)) / zoom;
+    let (bounds, zoom) = (bounds::in_window(&element), bounds::zoom(&element));
+    let put = |name: &str, at: f64, viewport: Result<JsValue, JsValue>, size: f64| {
+        let viewport = viewport.ok().and_then(|viewport| viewport.as_f64()).unwrap_or(0.0);
+        let at = within(at + 4.0, 8.0, (viewport - size - 8.0).max(8.0)) / zoom;
         dialog.style().set_property(name, &format!("{}px", scene::shapes::number(at)))
     };
     let placed = put("left", x, window().inner_width(), bounds.width)
         .and_then(|()| put("top", y, window().inner_height(), bounds.height));
-    placed.expect("a length is a place");
+    placed.expect("a pixel length is a valid style");
 }
 
-/// The centre of the element of this id, in the window.
+/// The centre of the element with this id, in window coordinates.
 pub(crate) fn middle_of(id: &str) -> Option<(f64, f64)> {
-    let centre = bounds::of(&page().get_element_by_id(id)?).centre();
+    let centre = bounds::in_window(&page().get_element_by_id(id)?).centre();
     Some((centre.x, centre.y))
 }
 
-/// The buttons of the open dialog.
+/// The selector of the enabled buttons of the open dialog.
 pub(crate) const MENU_BUTTONS: &str = "dialog[open] .dialog-body button:not(:disabled)";
 
 /// Moves the focus among these buttons with the up and down arrow keys.
 pub(crate) fn walk(event: &KeyboardEvent, buttons: &str) {
-    let turn = match event.key().as_str() {
+    let direction = match event.key().as_str() {
         "ArrowDown" => Turn::On,
         "ArrowUp" => Turn::Back,
         _ => return,
     };
     event.prevent_default();
-    focus_next(buttons, turn);
+    focus_next(buttons, direction);
 }
 
-/// Scrolls the element `around_id` until the element `id` in it is seen, unless it is already.
-pub(crate) fn bring_into(around_id: &str, id: &str) {
-    let [around, element] = [around_id, id].map(|id| page().get_element_by_id(id));
-    let (Some(around), Some(element)) = (around, element) else { return };
-    let (room, wanted) = (bounds::of(&around), bounds::of(&element));
-    if wanted.y < room.y || room.bottom() < wanted.bottom() {
-        let way = f64::from(around.scroll_top()) + (wanted.y - room.y) / bounds::zoom(&around);
-        around.set_scroll_top(i32::try_from(whole(way)).unwrap_or(i32::MAX));
+/// Scrolls the container until the element `id` is visible.
+pub(crate) fn bring_into(container_id: &str, id: &str) {
+    let [container, element] = [container_id, id].map(|id| page().get_element_by_id(id));
+    let (Some(container), Some(element)) = (container, element) else { return };
+    let (viewport, target) = (bounds::in_window(&container), bounds::in_window(&element));
+    if target.y < viewport.y || viewport.bottom() < target.bottom() {
+        let scroll_top =
+            f64::from(container.scroll_top()) + (target.y - viewport.y) / bounds::zoom(&container);
+        container.set_scroll_top(i32::try_from(whole(scroll_top)).unwrap_or(i32::MAX));
     }
 }
 
@@ -193,20 +192,20 @@ pub(crate) fn scroll_up(ids: &[&str]) {
     }
 }
 
-/// Moves the focus to the next of these buttons that is visible, or to the one before.
-pub(crate) fn focus_next(buttons: &str, turn: Turn) {
+/// Focuses the next or the previous visible button that matches the selector.
+pub(crate) fn focus_next(buttons: &str, direction: Turn) {
     let Ok(found) = page().query_selector_all(buttons) else { return };
     let mut buttons: Vec<Element> = (0..found.length())
-        .filter_map(|place| found.get(place)?.dyn_into::<Element>().ok())
+        .filter_map(|index| found.get(index)?.dyn_into::<Element>().ok())
         .filter(|button| 0.0 < button.get_bounding_client_rect().width())
         .collect();
-    if turn == Turn::Back {
+    if direction == Turn::Back {
         buttons.reverse();
     }
-    let here = page().active_element();
-    let at = buttons.iter().position(|button| Some(button) == here.as_ref());
+    let focused = page().active_element();
+    let at = buttons.iter().position(|button| Some(button) == focused.as_ref());
     if let Some(next) = buttons.iter().cycle().nth(at.map_or(0, |at| at + 1)) {
-        give_focus(next);
+        focus_element(next);
     }
 }
 

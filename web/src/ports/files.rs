@@ -1,7 +1,8 @@
-//! Saves a text or a picture as a file, and opens a file that the user chose.
+//! Saves text or a picture as a file, and reads a file that the user chose.
 
 use std::cell::Cell;
 
+use gloo_events::EventListenerOptions;
 use js_sys::{Array, Uint8Array};
 use run_format::text;
 use wasm_bindgen::{JsCast, JsValue};
@@ -14,60 +15,61 @@ use yew::Callback;
 use super::listener::Listener;
 use super::page;
 
-/// No file larger than this is read: a saved run is a few kilobytes.
+/// Larger files are rejected: a saved run is a few kilobytes.
 const BYTES_MAX: f64 = 1_000_000.0;
 
-/// Offers the text as a download of this type; returns whether the browser took it.
-pub(crate) fn save(name: &str, kind: &str, text: &str) -> bool {
-    try_save(name, kind, text).is_ok()
+/// Downloads the text as a file. Returns whether the browser allowed it.
+pub(crate) fn save(name: &str, mime_type: &str, text: &str) -> bool {
+    try_save(name, mime_type, text).is_ok()
 }
 
-fn try_save(name: &str, kind: &str, text: &str) -> Result<(), JsValue> {
+fn try_save(name: &str, mime_type: &str, text: &str) -> Result<(), JsValue> {
     let parts = Array::of1(&JsValue::from_str(text));
     let options = BlobPropertyBag::new();
-    options.set_type(kind);
+    options.set_type(mime_type);
     let blob = Blob::new_with_str_sequence_and_options(&parts, &options)?;
-    let address = Url::create_object_url_with_blob(&blob)?;
-    download(name, &address)?;
-    Url::revoke_object_url(&address)
+    let url = Url::create_object_url_with_blob(&blob)?;
+    download(name, &url)?;
+    Url::revoke_object_url(&url)
 }
 
-fn download(name: &str, address: &str) -> Result<(), JsValue> {
+fn download(name: &str, url: &str) -> Result<(), JsValue> {
     let anchor: HtmlAnchorElement = page().create_element("a")?.unchecked_into();
-    anchor.set_href(address);
+    anchor.set_href(url);
     anchor.set_download(name);
     anchor.click();
     Ok(())
 }
 
-/// An SVG document that is being turned into a PNG file.
+/// A pending conversion of an SVG document to a PNG file.
 pub(crate) struct Painting {
     _loaded: Listener,
 }
 
 impl Painting {
-    /// How many pixels of the file stand for one of the drawing.
+    /// The number of PNG pixels for each SVG pixel.
     const SCALE: u32 = 2;
 
-    /// Offers the picture as a download as soon as the browser has drawn it. None if it cannot.
+    /// Downloads the PNG once the browser has rendered the SVG. `None` if it cannot create an
+    /// image.
     pub(crate) fn start(name: String, svg: &str) -> Option<Self> {
         let image = HtmlImageElement::new().ok()?;
         let drawn = image.clone();
-        let loaded = Listener::on(&image, "load", move |_| {
-            // A picture that the browser refuses is no loss: the SVG file is offered beside it.
-            drop(save_drawn(&name, &drawn));
+        let loaded = Listener::new(&image, "load", move |_| {
+            // A failure is tolerable, because the SVG export remains available.
+            drop(save_png(&name, &drawn));
         });
         image.set_src(&image_url(svg));
         Some(Self { _loaded: loaded })
     }
 }
 
-/// The address of an image with this content. An image runs no script and loads nothing.
+/// A data URL for this SVG. As an image, it runs no script and loads nothing.
 pub(crate) fn image_url(svg: &str) -> String {
     format!("data:image/svg+xml,{}", js_sys::encode_uri_component(svg))
 }
 
-fn save_drawn(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
+fn save_png(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
     let canvas: HtmlCanvasElement = page().create_element("canvas")?.unchecked_into();
     // Browsers refuse a larger canvas.
     let scaled = |side: u32| (side * Painting::SCALE).min(side * 16_384 / image.width().max(1));
@@ -86,16 +88,16 @@ fn save_drawn(name: &str, image: &HtmlImageElement) -> Result<(), JsValue> {
     download(name, &canvas.to_data_url()?)
 }
 
-/// Reads the file chosen in a file field, and empties the field.
+/// A pending read of a file that the user chose or dropped.
 pub(crate) struct Opening {
     _listeners: Vec<Listener>,
 }
 
 impl Opening {
-    const UNREAD: &str = "The browser could not read this file";
+    const READ_ERROR: &str = "The browser could not read this file";
 
-    /// Starts to read the file chosen in the field of this id. `done` receives its text or an error
-    /// message. None if no file is chosen, or it cannot be read.
+    /// Starts to read the file chosen in the field with this id, and clears the field. `done`
+    /// receives the text or an error message. `None` if no file is chosen, or it cannot be read.
     pub(crate) fn start(field_id: &str, done: Callback<Result<String, String>>) -> Option<Self> {
         let field: HtmlInputElement = page().get_element_by_id(field_id)?.dyn_into().ok()?;
         let file: File = field.files()?.get(0)?;
@@ -108,13 +110,14 @@ impl Opening {
         let has_files = |event: &DragEvent| {
             event.data_transfer().is_some_and(|data| data.types().includes(&"Files".into(), 0))
         };
-        let over = Listener::on(&page(), "dragover", move |event| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let over = Listener::new_with_options(&page(), "dragover", options, move |event| {
             if has_files(event.unchecked_ref()) {
                 event.prevent_default();
             }
         });
         let reading = Cell::new(None);
-        let dropped = Listener::on(&page(), "drop", move |event| {
+        let dropped = Listener::new_with_options(&page(), "drop", options, move |event| {
             let data = event.unchecked_ref::<DragEvent>().data_transfer();
             if let Some(file) = data.and_then(|data| data.files()?.get(0)) {
                 event.prevent_default();
@@ -131,19 +134,20 @@ impl Opening {
             ));
             return None;
         }
-        let begun = FileReader::new().and_then(|it| it.read_as_array_buffer(file).map(|()| it));
-        let Ok(reader) = begun else {
-            done.emit(Err(Self::UNREAD.to_owned()));
+        let started = FileReader::new().and_then(|it| it.read_as_array_buffer(file).map(|()| it));
+        let Ok(reader) = started else {
+            done.emit(Err(Self::READ_ERROR.to_owned()));
             return None;
         };
         let (finished, failed) = (done.clone(), done);
         let source = reader.clone();
-        let loaded = Listener::on(&reader, "load", move |_| {
+        let loaded = Listener::new(&reader, "load", move |_| {
             let bytes = source.result().map(|buffer| Uint8Array::new(&buffer).to_vec());
-            finished.emit(text::decode(bytes.unwrap_or_default()).map_err(|why| why.to_string()));
+            finished
+                .emit(text::decode(bytes.unwrap_or_default()).map_err(|error| error.to_string()));
         });
-        let broken = Listener::on(&reader, "error", move |_| {
-            failed.emit(Err(Self::UNREAD.to_owned()));
+        let broken = Listener::new(&reader, "error", move |_| {
+            failed.emit(Err(Self::READ_ERROR.to_owned()));
         });
         Some(Self { _listeners: vec![loaded, broken] })
     }

@@ -1,20 +1,20 @@
-//! Parts that change in every frame without a step: arcs, bars, the clock, the playhead, and the
-//! signs that travel through a tree. Each is one attribute or text, set without the virtual DOM,
-//! which leaves it empty or, for a sign, sets only where it begins.
+//! Direct DOM updates for the parts that change in every frame: timer arcs, bars, the clock, the
+//! playhead, and watch notifications. Each sets one attribute or text, bypassing the virtual DOM,
+//! which leaves it empty or sets only a notification's initial position.
 
 use scene::{Point, within};
 use web_sys::Element;
 
 use super::page;
 
-/// Shows how much of a dial is left, from 0 to 1.
-pub(crate) fn arc(id: &str, left: f64) {
-    set(id, "stroke-dasharray", &arc_of(left));
+/// Sets the remaining fraction of a timer arc, from 0 to 1.
+pub(crate) fn arc(id: &str, remaining: f64) {
+    set(id, "stroke-dasharray", &arc_dashes(remaining));
 }
 
-/// The dashes of an arc with this much left, on a circle whose path length is 100.
-pub(crate) fn arc_of(left: f64) -> String {
-    format!("{} 100", scene::shapes::number(within(left, 0.0, 1.0) * 100.0))
+/// The `stroke-dasharray` for this fraction of a circle whose path length is 100.
+pub(crate) fn arc_dashes(remaining: f64) -> String {
+    format!("{} 100", scene::shapes::number(within(remaining, 0.0, 1.0) * 100.0))
 }
 
 /// Sets the length of a bar.
@@ -22,22 +22,22 @@ pub(crate) fn width(id: &str, width: f64) {
     set(id, "width", &scene::shapes::number(width));
 }
 
-/// Moves a part of a drawing to this place.
+/// Moves an SVG element to this position.
 pub(crate) fn place(id: &str, at: Point) {
-    set(id, "transform", &moved(at));
+    set(id, "transform", &translation(at));
 }
 
-/// The transform that moves a part of a drawing to this place.
-pub(crate) fn moved(at: Point) -> String {
+/// The SVG transform that moves an element to this position.
+pub(crate) fn translation(at: Point) -> String {
     format!("translate({} {})", scene::shapes::number(at.x), scene::shapes::number(at.y))
 }
 
-/// Draws a closed line through these points; an empty text hides it.
+/// Sets the points of a polygon. An empty string hides it.
 pub(crate) fn outline(id: &str, points: &str) {
     set(id, "points", points);
 }
 
-/// Writes a short text.
+/// Sets the text content of an element.
 pub(crate) fn text(id: &str, text: &str) {
     if let Some(element) = find(id) {
         element.set_text_content(Some(text));

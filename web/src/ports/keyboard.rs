@@ -1,5 +1,6 @@
-//! The keyboard of the whole page.
+//! Keyboard handling for the whole page.
 
+use gloo_events::EventListenerOptions;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, HtmlSelectElement, KeyboardEvent, MouseEvent};
 use yew::Callback;
@@ -7,61 +8,57 @@ use yew::Callback;
 use super::listener::Listener;
 use super::page;
 
-/// The kind of element that has the focus: some use some keys themselves.
+/// The kind of the focused element. Some kinds handle certain keys themselves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Focus {
     /// Anything else.
     Page,
     /// A server or client on the stage.
     Stage,
-    /// A button, link or summary: Space and Enter are its own.
+    /// A button, link or summary, which handles Space and Enter.
     Button,
-    /// A tab: the arrows are its own.
+    /// A tab, which handles the arrow keys.
     Tab,
-    /// A drop-down list: arrows are its own, and Space and Enter, which open it.
+    /// A drop-down list, which handles the arrow keys, Space and Enter.
     Choice,
-    /// A panel that is wider than its room: the arrows scroll it.
+    /// An overflowing panel, which the arrow keys scroll.
     Scroller,
-    /// A field to type in.
+    /// A text field.
     Field,
 }
 
-/// One key press.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "any of them can be held with any other")]
+#[expect(clippy::struct_excessive_bools, reason = "the modifiers are independent")]
 pub(crate) struct Press {
     /// The key's name: `x`, `ArrowLeft`, `?`.
     pub(crate) key: String,
-    /// With Shift.
     pub(crate) shift: bool,
-    /// With Ctrl, or Command on a Mac.
+    /// Ctrl, or Command on a Mac.
     pub(crate) control: bool,
-    /// With Alt.
     pub(crate) alt: bool,
-    /// Repeated because the key is held down.
+    /// Whether the key is auto-repeating.
     pub(crate) repeat: bool,
-    /// The element that has the focus.
     pub(crate) focus: Focus,
 }
 
-/// Listens to every key press. `wanted` returns whether the page uses it; only then the browser's
-/// own reaction is prevented.
-pub(crate) fn listen(wanted: Callback<Press, bool>) -> Listener {
-    listen_in(&page(), wanted)
+/// Listens to every key press. If `handle` returns true, the browser's default action is prevented.
+pub(crate) fn listen(handle: Callback<Press, bool>) -> Listener {
+    listen_in(&page(), handle)
 }
 
-/// The same in any document. That of another window has classes of its own, so no cast is checked.
-pub(super) fn listen_in(document: &Document, wanted: Callback<Press, bool>) -> Listener {
-    Listener::on(document, "keydown", move |event| {
-        let event: KeyboardEvent = event.unchecked_into();
+/// Like [`listen`], in any document. Casts are unchecked, because `instanceof` fails across
+/// windows.
+pub(super) fn listen_in(document: &Document, handle: Callback<Press, bool>) -> Listener {
+    let options = EventListenerOptions::enable_prevent_default();
+    Listener::new_with_options(document, "keydown", options, move |event| {
+        let event: &KeyboardEvent = event.unchecked_ref();
         // Autofill sends an event without a key.
-        if event.default_prevented()
-            || !js_sys::Reflect::has(&event, &"key".into()).unwrap_or(false)
+        if event.default_prevented() || !js_sys::Reflect::has(event, &"key".into()).unwrap_or(false)
         {
             return;
         }
         let press = Press {
-            key: latin(&event.key(), &event.code()).unwrap_or_else(|| event.key()),
+            key: latin_equivalent(&event.key(), &event.code()).unwrap_or_else(|| event.key()),
             shift: event.shift_key(),
             control: event.ctrl_key() || event.meta_key(),
             alt: event.alt_key(),
@@ -72,50 +69,53 @@ pub(super) fn listen_in(document: &Document, wanted: Callback<Press, bool>) -> L
                 .map(JsCast::unchecked_into)
                 .map_or(Focus::Page, |element: Element| focus_of(&element)),
         };
-        if wanted.emit(press) {
+        if handle.emit(press) {
             event.prevent_default();
         }
     })
 }
 
-/// Takes the focus off a button that a pointer has pressed. Space then plays or pauses, as
-/// elsewhere on the page, and Tab goes on from there. A click by key or by assistive technology
-/// counts no presses and keeps the focus. This runs first, before a dialog opens and remembers
-/// which element had the focus.
+/// Blurs a button after a pointer click, so that Space plays or pauses as elsewhere on the page,
+/// and Tab continues from there. A click by keyboard or assistive technology has a `detail` of 0,
+/// and keeps the focus. This runs in the capture phase, before a dialog opens and records the
+/// focused element.
 pub(crate) fn release_after_pointer() -> Listener {
-    Listener::first(&page(), "click", |event| {
+    let options = EventListenerOptions::run_in_capture_phase();
+    Listener::new_with_options(&page(), "click", options, |event| {
         let Some(event) = event.dyn_ref::<MouseEvent>().filter(|event| event.detail() > 0) else {
             return;
         };
-        let Some(hit) = event.target().and_then(|target| target.dyn_into::<Element>().ok()) else {
+        let Some(target) = event.target().and_then(|it| it.dyn_into::<Element>().ok()) else {
             return;
         };
-        let pressed =
-            hit.closest("button, summary, input[type=checkbox], input[type=radio]").ok().flatten();
+        let pressed = target
+            .closest("button, summary, input[type=checkbox], input[type=radio]")
+            .ok()
+            .flatten();
         let outside = |element: &Element| matches!(element.closest("dialog"), Ok(None));
         if let Some(pressed) = pressed.filter(outside) {
             let element: &HtmlElement = pressed.unchecked_ref();
-            element.blur().expect("an element can give up the focus");
+            element.blur().expect("blur() does not throw");
         }
     })
 }
 
-/// Takes the focus off a drop-down list once a pointer has chosen in it.
+/// Blurs a drop-down list after a selection by pointer.
 pub(crate) fn release_after_choice() -> Listener {
-    Listener::on(&page(), "change", |event| {
-        let Some(hit) = event.target().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok())
+    Listener::new(&page(), "change", |event| {
+        let Some(target) = event.target().and_then(|it| it.dyn_into::<HtmlSelectElement>().ok())
         else {
             return;
         };
-        // A keyboard user sees the focus, and goes on from there.
-        if matches!(hit.matches(":focus-visible"), Ok(false)) {
-            hit.blur().expect("an element can give up the focus");
+        // A keyboard user keeps the focus, to continue from there.
+        if matches!(target.matches(":focus-visible"), Ok(false)) {
+            target.blur().expect("blur() does not throw");
         }
     })
 }
 
-/// The character at the same position of a US keyboard, if the key types one of another script.
-fn latin(key: &str, code: &str) -> Option<String> {
+/// The character at the same position on a US keyboard, if the key types a non-Latin one.
+fn latin_equivalent(key: &str, code: &str) -> Option<String> {
     const LAST_LATIN: char = '\u{24f}';
     key.parse::<char>().ok().filter(|typed| LAST_LATIN < *typed)?;
     let name = match code {

@@ -3,7 +3,7 @@
 use gloo_timers::callback::Timeout;
 use yew::Callback;
 
-/// A call that is still to come.
+/// A pending timeout.
 pub(crate) struct Later {
     _timeout: Timeout,
 }

@@ -1,4 +1,4 @@
-//! Preferences of the system and the state of the page: reduced motion, dark mode, visibility.
+//! The user's system preferences and the page's state: reduced motion, dark mode and visibility.
 
 use wasm_bindgen::JsCast;
 use web_sys::{EventTarget, MediaQueryList, VisibilityState};
@@ -12,14 +12,13 @@ const DARK: &str = "(prefers-color-scheme: dark)";
 /// The layout for phones, as in `phone.css`.
 const NARROW: &str = "(max-width: 760px)";
 
-/// A theme of the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Theme {
     /// Dark on light.
     Light,
     /// Light on dark.
     Dark,
-    /// White background, thick lines, large words: for a hall.
+    /// White background, thick lines and large text, for a lecture hall.
     Projector,
 }
 
@@ -27,7 +26,7 @@ impl Theme {
     /// In the order in which the theme button switches them.
     pub(crate) const ALL: [Self; 3] = [Self::Light, Self::Dark, Self::Projector];
 
-    /// Its name in the style sheet and in storage.
+    /// The name in the style sheet and in storage.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Light => "light",
@@ -36,7 +35,6 @@ impl Theme {
         }
     }
 
-    /// The next theme.
     pub(crate) fn next(self) -> Self {
         match self {
             Self::Light => Self::Dark,
@@ -46,12 +44,11 @@ impl Theme {
     }
 }
 
-/// Does the user want reduced motion?
 pub(crate) fn reduced_motion() -> bool {
     matches(REDUCED)
 }
 
-/// Does the page have the layout for phones?
+/// Whether the page uses the phone layout.
 pub(crate) fn is_narrow() -> bool {
     matches(NARROW)
 }
@@ -68,7 +65,7 @@ pub(crate) fn on_change(changed: &Callback<()>) -> Vec<Listener> {
         .filter_map(query)
         .map(|query| {
             let changed = changed.clone();
-            Listener::on(query.unchecked_ref::<EventTarget>(), "change", move |_| changed.emit(()))
+            Listener::new(query.unchecked_ref::<EventTarget>(), "change", move |_| changed.emit(()))
         })
         .collect()
 }
@@ -76,12 +73,12 @@ pub(crate) fn on_change(changed: &Callback<()>) -> Vec<Listener> {
 /// Calls `hidden` with true when the page is hidden or left, and with false when it is visible
 /// again.
 pub(crate) fn on_hidden(hidden: &Callback<bool>) -> Vec<Listener> {
-    let (turned, left) = (hidden.clone(), hidden.clone());
+    let (on_visibility, on_leave) = (hidden.clone(), hidden.clone());
     vec![
-        Listener::on(&page(), "visibilitychange", move |_| {
-            turned.emit(page().visibility_state() == VisibilityState::Hidden);
+        Listener::new(&page(), "visibilitychange", move |_| {
+            on_visibility.emit(page().visibility_state() == VisibilityState::Hidden);
         }),
-        Listener::on(&window(), "pagehide", move |_| left.emit(true)),
+        Listener::new(&window(), "pagehide", move |_| on_leave.emit(true)),
     ]
 }
 

@@ -1,7 +1,7 @@
-//! Everything that touches the browser: the rest of the page is functions of values.
+//! Everything that touches the browser. The rest of the page consists of functions of plain values.
 //!
-//! Invariant: only modules below this one name `web_sys`, `js_sys` and `wasm_bindgen`. Everything
-//! that a port starts ends with its `Drop`.
+//! Invariant: only these modules use `web_sys`, `js_sys`, `wasm_bindgen` and `gloo`. Dropping a
+//! port's value stops whatever it started.
 
 pub(crate) mod address;
 pub(crate) mod api;
@@ -28,12 +28,14 @@ pub(crate) mod storage;
 pub(crate) mod visibility;
 mod worker;
 
-/// Does this program run in a page? Otherwise it runs in a worker, as the model checker.
+use gloo_utils::{document as page, window};
+
+/// Whether this module runs in a page rather than in a worker.
 pub(crate) fn is_page() -> bool {
     web_sys::window().is_some()
 }
 
-/// The memory that this program has taken, in megabytes. A program gives none back.
+/// The size of the Wasm memory, in megabytes. It never shrinks.
 pub(crate) fn memory_taken_mb() -> usize {
     #[cfg(target_arch = "wasm32")]
     {
@@ -42,14 +44,4 @@ pub(crate) fn memory_taken_mb() -> usize {
     }
     #[cfg(not(target_arch = "wasm32"))]
     unreachable!("only unit tests are built natively, and they call no port")
-}
-
-/// The window: there is always one where this program runs.
-fn window() -> web_sys::Window {
-    web_sys::window().expect("the page runs in a window")
-}
-
-/// The document of that window.
-fn page() -> web_sys::Document {
-    window().document().expect("a window of a page has a document")
 }

@@ -1,6 +1,6 @@
-//! A second window with sections of text and a row of buttons, which this page fills and listens to.
+//! A second window with sections of text and a row of buttons, controlled by this page.
 //!
-//! It has no address and no script of its own, so it also works for a page from a disk.
+//! It has no URL or script of its own, so it also works when the page is opened from a file.
 
 use gloo_timers::callback::Interval;
 use wasm_bindgen::{JsCast, JsValue};
@@ -19,7 +19,7 @@ pub(crate) struct Section {
     pub(crate) heading: &'static str,
 }
 
-/// A button: its name in the id, its label, and what it calls.
+/// A button: the suffix of its id, its label, and its click handler.
 pub(crate) type Button = (&'static str, &'static str, Callback<()>);
 
 /// An open window. It closes when this is dropped, or when the page is left.
@@ -47,12 +47,12 @@ impl Popup {
         let mut listeners = fill(&document, sections, buttons).ok()?;
         listeners.push(keyboard::listen_in(&document, keys));
         let closing = popup.clone();
-        listeners.push(Listener::on(&window(), "pagehide", move |_| drop(closing.close())));
+        listeners.push(Listener::new(&window(), "pagehide", move |_| drop(closing.close())));
         let ticks = Interval::new(TICK_MS, move || tick.emit(()));
         Some(Self { window: popup, document, _listeners: listeners, _ticks: ticks })
     }
 
-    /// Has the user closed it?
+    /// Whether the user has closed the window.
     pub(crate) fn is_closed(&self) -> bool {
         self.window.closed().unwrap_or(true)
     }
@@ -105,7 +105,7 @@ fn fill(
         let id = format!("do-{name}");
         let button = append(&row, "button", &[("class", "button large"), ("id", &id)])?;
         button.set_text_content(Some(label));
-        Ok(Listener::on(&button, "click", move |_| pressed.emit(())))
+        Ok(Listener::new(&button, "click", move |_| pressed.emit(())))
     };
     buttons.into_iter().map(button).collect()
 }

@@ -1,4 +1,4 @@
-//! Browser calls that report a refusal through a promise. An unhandled rejection would look like a
+//! Browser calls that report failure through a promise. An unhandled rejection would look like a
 //! crash to the shell.
 
 use js_sys::{Array, Function, Reflect};
@@ -7,7 +7,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use yew::Callback;
 
 /// Calls a method that returns a promise, and then `done` with whether it succeeded. A missing
-/// target or method counts as a refusal.
+/// target or method counts as a failure.
 pub(super) fn call(target: &JsValue, name: &str, arguments: &Array, done: &Callback<bool>) {
     let settled = |worked: bool| {
         let done = done.clone();

@@ -1,4 +1,4 @@
-//! Paints the drawing of a sequence diagram on a canvas.
+//! Paints a sequence diagram on a canvas.
 
 use js_sys::Array;
 use scene::Point;
@@ -10,28 +10,28 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use super::{bounds, window};
 
-/// A canvas.
 pub(crate) struct Sheet {
     element: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    /// The size and the page's zoom at the last painting. Reading the zoom recalculates styles.
-    fitted: ((f64, f64), f64),
+    /// The size and the page's zoom at the last paint, cached because reading the zoom recalculates
+    /// styles.
+    viewport: ((f64, f64), f64),
     font: String,
-    /// The state of the context, because each change is a call into the browser.
+    /// The cached state of the context, because each change is a call into the browser.
     face: Option<Face>,
     stroke: Option<Pen>,
 }
 
 impl Sheet {
-    /// Takes hold of a canvas; none if the browser gives no drawing context.
+    /// Wraps a canvas element. `None` if the browser provides no 2D context.
     pub(crate) fn new(element: HtmlCanvasElement) -> Option<Self> {
         let context = element.get_context("2d").ok()??.dyn_into().ok()?;
         let font =
             window().get_computed_style(&element).ok()??.get_property_value("font-family").ok()?;
-        Some(Self { element, context, fitted: ((0.0, 0.0), 1.0), font, face: None, stroke: None })
+        Some(Self { element, context, viewport: ((0.0, 0.0), 1.0), font, face: None, stroke: None })
     }
 
-    /// Replaces what it shows.
+    /// Clears the canvas and paints the drawing.
     pub(crate) fn paint(&mut self, drawing: &Drawing) {
         self.clear(drawing.size);
         for item in &drawing.items {
@@ -66,17 +66,17 @@ impl Sheet {
 
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a screen's size")]
     fn clear(&mut self, size: (f64, f64)) {
-        if self.fitted.0 != size {
-            self.fitted = (size, bounds::zoom(&self.element));
+        if self.viewport.0 != size {
+            self.viewport = (size, bounds::zoom(&self.element));
         }
-        let ratio = scene::within(window().device_pixel_ratio() * self.fitted.1, 1.0, 4.0);
+        let ratio = scene::within(window().device_pixel_ratio() * self.viewport.1, 1.0, 4.0);
         let pixels = ((size.0 * ratio).max(1.0) as u32, (size.1 * ratio).max(1.0) as u32);
         if (self.element.width(), self.element.height()) != pixels {
             self.element.set_width(pixels.0);
             self.element.set_height(pixels.1);
             (self.face, self.stroke) = (None, None);
         }
-        self.context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0).expect("six numbers");
+        self.context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0).expect("a valid matrix");
         self.context.clear_rect(0.0, 0.0, size.0, size.1);
     }
 
@@ -93,7 +93,7 @@ impl Sheet {
     fn stroke(&mut self, pen: &Pen) {
         if self.stroke.replace(*pen) != Some(*pen) {
             let dashes = if 0.0 < pen.dash { Array::of1(&pen.dash.into()) } else { Array::new() };
-            self.context.set_line_dash(&dashes).expect("lengths");
+            self.context.set_line_dash(&dashes).expect("a valid dash pattern");
             self.context.set_stroke_style_str(intern(pen.colour));
             self.context.set_line_width(pen.width);
         }
@@ -117,6 +117,6 @@ impl Sheet {
         }));
         self.context.set_global_alpha(1.0);
         self.context.set_fill_style_str(intern(colour));
-        self.context.fill_text(text, at.x, at.y).expect("a text at a point");
+        self.context.fill_text(text, at.x, at.y).expect("drawing text cannot fail");
     }
 }

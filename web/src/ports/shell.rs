@@ -1,5 +1,5 @@
-//! The bridge to the shell: the few lines of JavaScript around this program that show a message
-//! when it cannot. The shell may be absent (an embedding, a test); then calls do nothing.
+//! The bridge to the shell, the JavaScript that loads this module and reports its crashes. If the
+//! shell is absent, as in an embedding or a test, calls do nothing.
 
 use std::panic;
 
@@ -8,22 +8,22 @@ use wasm_bindgen::{JsCast, JsValue};
 
 use super::window;
 
-/// Gives the current run to the shell, so that it can offer it after a failure.
+/// Passes the current run to the shell, which offers to reopen it after a crash.
 pub(crate) fn run(fragment: &str) {
     call("run", &JsValue::from_str(fragment));
 }
 
-/// Tells the shell where the playhead is.
+/// Passes the playhead's time to the shell.
 #[expect(clippy::cast_precision_loss, reason = "exact up to 285 simulated years")]
 pub(crate) fn position(at_us: u64) {
     call("position", &JsValue::from_f64(at_us as f64));
 }
 
-/// The simulated time just before a failure, if the shell has reopened the run after it.
+/// The simulated time just before a crash, if the shell has reopened the run after one.
 #[expect(
     clippy::cast_possible_truncation,
     clippy::cast_sign_loss,
-    reason = "the shell gives back what it was given"
+    reason = "the value came from `position`"
 )]
 pub(crate) fn reopen_at_us() -> Option<u64> {
     let shell = Reflect::get(&window(), &JsValue::from_str("synodShell")).ok()?;
@@ -31,13 +31,13 @@ pub(crate) fn reopen_at_us() -> Option<u64> {
     Some(at_us as u64)
 }
 
-/// Does the shell show a failure? It then owns the address.
+/// Whether the shell is showing a crash report, in which case it controls the URL.
 pub(crate) fn has_failed() -> bool {
     let root = super::page().document_element();
     root.and_then(|root| root.get_attribute("data-synod")).is_some_and(|state| state == "failed")
 }
 
-/// Lets the shell show a panic of this program: Yew has stopped by then and shows nothing.
+/// Routes panics to the shell, because Yew renders nothing after a panic.
 pub(crate) fn report_panics() {
     panic::set_hook(Box::new(|info| fail(&info.to_string())));
     yew::set_custom_panic_hook(Box::new(|info| fail(&info.to_string())));
@@ -47,8 +47,7 @@ fn fail(message: &str) {
     call("fail", &JsValue::from_str(message));
 }
 
-/// Calls one of the shell's functions. If the shell is absent or fails, nothing is left to report
-/// that to.
+/// Calls one of the shell's functions. Errors are ignored, because there is nowhere to report them.
 fn call(name: &str, argument: &JsValue) {
     if let Some((shell, function)) = find(name) {
         drop(function.call1(&shell, argument));

@@ -1,5 +1,5 @@
-//! The browser's storage for this page. Storage may be forbidden (a sandbox, a strict setting):
-//! then nothing is kept, and nothing breaks.
+//! Local and session storage. A sandbox or a browser setting may forbid storage; reads then return
+//! nothing, and writes fail without an error. `gloo-storage` would throw instead.
 
 use js_sys::JSON;
 use serde::Serialize;
@@ -10,23 +10,21 @@ use yew::Callback;
 use super::listener::Listener;
 use super::window;
 
-/// Texts under keys: the browser's storage, or a map in tests.
+/// A key-value store of strings: the browser's storage, or a map in tests.
 pub(crate) trait Store {
-    /// The text under this key.
     fn read(&self, key: &str) -> Option<String>;
-    /// Stores a text. Returns whether it is stored.
+    /// Returns whether the write succeeded.
     fn write(&self, key: &str, text: &str) -> bool;
     fn remove(&self, key: &str);
     /// The keys that begin with this prefix, sorted.
     fn keys(&self, prefix: &str) -> Vec<String>;
 }
 
-/// How long something is kept.
 #[derive(Clone, Copy)]
 pub(crate) enum Keep {
-    /// Until the browser's data is cleared: a preference. All tabs share it.
+    /// For preferences. All tabs share it, and it lasts until the browser's data is cleared.
     Always,
-    /// Until this tab is closed: the run it shows.
+    /// For the current run. It lasts until this tab is closed.
     Tab,
 }
 
@@ -59,7 +57,7 @@ impl Keep {
         serde_wasm_bindgen::from_value(JSON::parse(&self.read(key)?).ok()?).ok()
     }
 
-    /// Stores a value as JSON. Returns whether it is stored.
+    /// Stores a value as JSON. Returns whether the write succeeded.
     pub(crate) fn write_json(self, key: &str, value: &impl Serialize) -> bool {
         let json =
             serde_wasm_bindgen::to_value(value).ok().and_then(|it| JSON::stringify(&it).ok());
@@ -77,5 +75,5 @@ impl Keep {
 
 /// Calls `changed` when another tab has written to the storage.
 pub(crate) fn on_change(changed: Callback<()>) -> Listener {
-    Listener::on(&window(), "storage", move |_| changed.emit(()))
+    Listener::new(&window(), "storage", move |_| changed.emit(()))
 }

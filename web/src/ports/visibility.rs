@@ -1,4 +1,4 @@
-//! Watches whether an element is on screen.
+//! Observes whether an element is on screen.
 
 use js_sys::Array;
 use wasm_bindgen::JsCast;
@@ -6,7 +6,6 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry};
 use yew::Callback;
 
-/// Watches one element.
 pub(crate) struct VisibilityWatch {
     observer: IntersectionObserver,
     _callback: Closure<dyn FnMut(Array)>,
@@ -22,7 +21,7 @@ impl VisibilityWatch {
             }
         }) as Box<dyn FnMut(Array)>);
         let observer = IntersectionObserver::new(callback.as_ref().unchecked_ref())
-            .expect("every browser that runs this page has an intersection observer");
+            .expect("all supported browsers have IntersectionObserver");
         observer.observe(element);
         Self { observer, _callback: callback }
     }

@@ -12,25 +12,24 @@ use super::{Slot, bar_id, gauge_ids};
 use crate::intent::Intent;
 use crate::look::tone_class;
 
-/// See [`NodeLabel`].
 #[derive(Properties, PartialEq)]
 pub(super) struct NodeLabelProps {
     pub(super) slot: Slot,
     pub(super) id: ActorId,
     pub(super) label: Label,
-    /// The time of a thumbnail; none on a stage, where each frame paints the gauge.
+    /// The time of a thumbnail. `None` on a live stage, where each frame updates the gauge.
     pub(super) still_us: Option<u64>,
-    /// If given, pointing at a role of the glossary explains it, and a click looks it up.
+    /// If set, a role that is in the glossary gets a tooltip, and a click looks it up.
     pub(super) intent: Option<Callback<Intent>>,
 }
 
-/// A component, so that the many labels that a step leaves as they are cost no rendering.
+/// A separate component, so that unchanged labels are not rendered again.
 #[function_component]
 pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
     let label = &props.label;
     html! {
         <>
-            { for label.lines.iter().map(|it| explained(it, props.intent.as_ref())) }
+            { for label.lines.iter().map(|it| line_with_glossary(it, props.intent.as_ref())) }
             { for label.pips.iter().map(pip) }
             { for label.bars.iter().enumerate().map(|(index, bar)| entry_bar(props, index, bar)) }
             if let Some(bar) = &label.gauge { { gauge(bar, gauge_ids(props.slot, props.id), props.still_us) } }
@@ -38,19 +37,19 @@ pub(super) fn NodeLabel(props: &NodeLabelProps) -> Html {
     }
 }
 
-fn explained(it: &LabelLine, intent: Option<&Callback<Intent>>) -> Html {
-    let intent = intent.filter(|_| it.face == Face::Role);
-    let Some((intent, word)) =
-        intent.and_then(|to| Some((to.clone(), glossary::explain(&it.text)?)))
+fn line_with_glossary(label_line: &LabelLine, intent: Option<&Callback<Intent>>) -> Html {
+    let intent = intent.filter(|_| label_line.face == Face::Role);
+    let Some((intent, entry)) =
+        intent.and_then(|to| Some((to.clone(), glossary::explain(&label_line.text)?)))
     else {
-        return line(it);
+        return line(label_line);
     };
     let onclick = move |event: MouseEvent| {
         event.stop_propagation();
-        intent.emit(Intent::Word(word.term.to_owned()));
+        intent.emit(Intent::Word(entry.term.to_owned()));
     };
     html! {
-        <g class="explained" {onclick}><title>{ format!("{}: {}", word.term, word.sentence) }</title>{ line(it) }</g>
+        <g class="explained" {onclick}><title>{ format!("{}: {}", entry.term, entry.sentence) }</title>{ line(label_line) }</g>
     }
 }
 
@@ -69,7 +68,7 @@ fn line(line: &LabelLine) -> Html {
         Face::Text | Face::Note | Face::Small | Face::Caption => "label",
     };
     let text = html! {
-        <text {class} text-anchor={line.anchor.word()} x={number(line.at.x)} y={number(line.at.y)}
+        <text {class} text-anchor={line.anchor.svg_value()} x={number(line.at.x)} y={number(line.at.y)}
             font-size={number(line.size)}>{ line.text.clone() }</text>
     };
     let Some(emphasis) = emphasis else { return text };
@@ -97,7 +96,7 @@ fn entry_bar(props: &NodeLabelProps, index: usize, bar: &EntryBar) -> Html {
     }
 }
 
-/// A gauge at the time of a thumbnail, or else an empty one that each frame paints by these ids.
+/// A gauge at the time of a thumbnail, or else an empty one that each frame updates through `ids`.
 pub(crate) fn gauge(bar: &GaugeBar, ids: [String; 2], still_us: Option<u64>) -> Html {
     let [fill_id, reading_id] = ids.map(|id| still_us.is_none().then_some(id));
     let filled = still_us.map_or(Rect { width: 0.0, ..bar.track }, |at_us| bar.filled(at_us));
@@ -105,7 +104,7 @@ pub(crate) fn gauge(bar: &GaugeBar, ids: [String; 2], still_us: Option<u64>) -> 
         <g class={classes!("gauge", tone_class(bar.gauge.tone))}>
             { rounded(classes!("gauge-track"), bar.track, 4.0, None) }
             { rounded(classes!("gauge-fill"), filled, 4.0, fill_id) }
-            <text class="label" id={reading_id} text-anchor={bar.anchor.word()} x={number(bar.at.x)} y={number(bar.at.y)}
+            <text class="label" id={reading_id} text-anchor={bar.anchor.svg_value()} x={number(bar.at.x)} y={number(bar.at.y)}
                 font-size={number(Face::Note.size())}>
                 if let Some(at_us) = still_us { { bar.gauge.reading(at_us) } }
             </text>

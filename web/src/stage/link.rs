@@ -1,6 +1,6 @@
-//! Links between actors: faint without a fault, else drawn by the kind of fault.
+//! Draws the links between actors: faint if healthy, otherwise styled by their fault.
 //!
-//! Left out: clicks. The stage resolves them, because a message on a link comes before the link.
+//! The stage handles clicks, because a message on a link takes priority over the link.
 
 use lab::Selection;
 use scene::layout::Route;
@@ -18,28 +18,25 @@ pub(super) fn links(props: &Picture) -> Html {
 
 fn draw(line: Connection, props: &Picture) -> Html {
     let Some(route) = props.layout.route(line.from, line.to) else { return Html::default() };
-    let chosen = matches!(&props.selection, Some(Selection::Link(a, b))
+    let is_selected = matches!(&props.selection, Some(Selection::Link(a, b))
         if (*a, *b) == (line.from, line.to) || (*b, *a) == (line.from, line.to));
-    let sign = line
-        .fault
-        .filter(|_| !line.is_bundled)
-        .map(|fault| sign(fault, &route))
-        .unwrap_or_default();
-    html! { <Wire {line} points={route.outline()} {sign} {chosen} /> }
+    let fault = line.fault.filter(|_| !line.is_bundled);
+    let fault_icon = fault.map(|fault| fault_icon(fault, &route)).unwrap_or_default();
+    html! { <Link {line} points={route.outline()} {fault_icon} {is_selected} /> }
 }
 
 #[derive(Properties, PartialEq)]
-struct WireProps {
+struct LinkProps {
     line: Connection,
     points: AttrValue,
-    sign: Html,
-    chosen: bool,
+    fault_icon: Html,
+    is_selected: bool,
 }
 
-/// A component, so that the many wires that a step leaves as they are cost no rendering.
+/// A separate component, so that unchanged links are not rendered again.
 #[function_component]
-fn Wire(props: &WireProps) -> Html {
-    let WireProps { line, points, sign, chosen } = props;
+fn Link(props: &LinkProps) -> Html {
+    let LinkProps { line, points, fault_icon, is_selected } = props;
     let class = match line.fault {
         None => "link",
         Some(LinkState::Cut) => "link cut",
@@ -52,22 +49,22 @@ fn Wire(props: &WireProps) -> Html {
         Usage::Failures => "is-failures",
     });
     html! {
-        <g class={classes!("link-group", chosen.then_some("is-chosen"))}>
+        <g class={classes!("link-group", is_selected.then_some("is-chosen"))}>
             <polyline class="link-touch" points={points.clone()} />
             <polyline class={classes!(class, usage)} points={points.clone()} />
-            { sign.clone() }
+            { fault_icon.clone() }
         </g>
     }
 }
 
-fn sign(fault: LinkState, route: &Route) -> Html {
+fn fault_icon(fault: LinkState, route: &Route) -> Html {
     let upright = (route.pose(0.5).0, Point::new(1.0, 0.0));
-    let (sign, class, (at, ahead)) = match fault {
+    let (fault_icon, class, (at, ahead)) = match fault {
         LinkState::Cut => ("✕", "link-sign", upright),
         LinkState::CutOneWay => ("⊣", "link-sign", route.pose(0.7)),
         LinkState::Slow => ("◔", "link-sign is-slow", upright),
     };
     let [cos, sin, back] = [ahead.x, ahead.y, -ahead.y].map(|it| decimal(it, 3));
     let transform = format!("matrix({cos} {sin} {back} {cos} {} {})", number(at.x), number(at.y));
-    html! { <text {class} {transform}>{ sign }</text> }
+    html! { <text {class} {transform}>{ fault_icon }</text> }
 }

@@ -1,4 +1,4 @@
-//! Messages in a still picture. Those of a run move, so they are painted on a canvas.
+//! Draws messages in a static picture. On a live stage they move, so they are painted on a canvas.
 
 use scene::layout::{Counter, Layout, Pill, Token, Traffic};
 use scene::shapes::{number, points};
@@ -11,16 +11,16 @@ use crate::look::tone_class;
 /// A dot for each message, and a labelled pill for each broadcast.
 pub(crate) fn messages(scene: &Scene, layout: &Layout) -> Html {
     let traffic = Traffic::of(scene, layout);
-    let class = |token: &Token| class(&scene.packets[token.packet]);
+    let class = |marker: &Token| class(&scene.packets[marker.packet]);
     html! {
         <>
-            { for traffic.tokens().iter().map(|token| dot(token, class(token))) }
+            { for traffic.tokens().iter().map(|marker| dot(marker, class(marker))) }
             { for traffic.pills().iter().map(|it| pill(it, class(&it.token))) }
         </>
     }
 }
 
-/// The count of the messages to a node that are not drawn. It stands still, also during a run.
+/// The count of the messages to a node that are not drawn. It is static even on a live stage.
 pub(super) fn counter(counter: &Counter) -> Html {
     let at = counter.baseline();
     html! {
@@ -40,9 +40,9 @@ fn class(packet: &Packet) -> Classes {
     classes!("packet", kind, tone_class(packet.tone), packet.tag.is_empty().then_some("is-faint"))
 }
 
-fn dot(token: &Token, class: Classes) -> Html {
-    let at = token.pose.point;
-    html! { <g {class}><circle cx={number(at.x)} cy={number(at.y)} r={number(token.radius)} /></g> }
+fn dot(marker: &Token, class: Classes) -> Html {
+    let at = marker.pose.point;
+    html! { <g {class}><circle cx={number(at.x)} cy={number(at.y)} r={number(marker.radius)} /></g> }
 }
 
 fn pill(pill: &Pill, class: Classes) -> Html {

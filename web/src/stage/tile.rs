@@ -1,20 +1,25 @@
-//! Boxes behind nodes: the frame of a node in a tier, and the shade of a partition or a quorum.
+//! Boxes behind nodes: the frame of a node in a tier, and the shading of a partition or a quorum.
 
 use scene::layout::{Body, Place, Region};
 use scene::shapes::number;
 use scene::{Actor, Rect};
 use yew::{Classes, Html, classes, html};
 
-/// The frame around a node and its texts. Of a box it is the body.
-pub(super) fn frame(actor: &Actor, place: &Place) -> Html {
-    let kind = match place.body {
+/// The frame around a node and its label. For a box-shaped node, it is also the body.
+pub(super) fn frame(actor: &Actor, placement: &Place) -> Html {
+    let kind = match placement.body {
         Body::Card(_) => Some("is-box"),
-        Body::Node { .. } => place.is_framed.then_some("is-framed"),
+        Body::Node { .. } => placement.is_framed.then_some("is-framed"),
     };
-    rounded(classes!("tile", kind, actor.is_leader.then_some("is-leader")), place.frame, 10.0, None)
+    rounded(
+        classes!("tile", kind, actor.is_leader.then_some("is-leader")),
+        placement.frame,
+        10.0,
+        None,
+    )
 }
 
-/// The shade behind a group of nodes.
+/// The shading behind a group of nodes.
 pub(super) fn shade(class: &'static str, region: &Region) -> Html {
     html! {
         <g {class}>

@@ -1,4 +1,4 @@
-//! The More menu of the player: further faults, restarts, and moves in time.
+//! The More menu of the player: further faults, restarts, and seeking.
 
 use lab::Branch;
 use yew::{Callback, Html, html};
@@ -11,15 +11,15 @@ use crate::menu::{item, labelled_item, switch};
 
 /// The body of the menu.
 pub(super) fn more(footer: &FooterProps) -> Html {
-    let FooterProps { frame, offers, playback, intent, .. } = footer;
-    let item_if = |action, usable: bool| {
-        labelled_item(action, row_of(action).label, Usable::from(usable), intent)
+    let FooterProps { frame, offers: actions, playback, intent, .. } = footer;
+    let item_if = |action, enabled: bool| {
+        labelled_item(action, row_of(action).label, Usable::from(enabled), intent)
     };
     let faults = VERBS.iter().filter_map(|(verb, action)| {
-        let offer = offers.iter().find(|offer| offer.verb == *verb)?;
-        Some(labelled_item(*action, &offer.label, Usable::Yes, intent))
+        let entry = actions.iter().find(|entry| entry.verb == *verb)?;
+        Some(labelled_item(*action, &entry.label, Usable::Yes, intent))
     });
-    let moves = [
+    let seeks = [
         Action::First,
         Action::PreviousMeaningful,
         Action::NextMeaningful,
@@ -42,8 +42,8 @@ pub(super) fn more(footer: &FooterProps) -> Html {
             <div role="group" aria-label="Playback">
                 <div class="menu-group">
                     <div class="menu-item narrow-only"><span aria-hidden="true">{ "Speed" }</span>{ speeds(footer) }</div>
-                    { for moves.map(|action| item(action, intent)) }
-                    if frame.plan.iter().any(|plan| plan.pause_point) {
+                    { for seeks.map(|action| item(action, intent)) }
+                    if frame.plan.iter().any(|it| it.pause_point) {
                         { switch("pause-points", row_of(Action::PausePoints).label, playback.pauses, &pauses) }
                     }
                 </div>

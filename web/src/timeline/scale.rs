@@ -3,13 +3,13 @@
 use crate::app::line_end_us;
 use crate::look::{real, whole};
 
-/// The least distance between two pause points, as a fraction of the line before stretching.
+/// The minimum distance between two pause points, as a fraction of the line before stretching.
 const GAP_MIN: f64 = 0.08;
 
 /// A piecewise linear map between simulated time and a fraction of the line.
 #[derive(Clone)]
 pub(crate) struct Scale {
-    /// Time in microseconds and fraction, both strictly rising.
+    /// Pairs of time in microseconds and fraction, both strictly increasing.
     knots: Vec<[f64; 2]>,
 }
 
@@ -30,12 +30,12 @@ impl Scale {
         Self { knots }
     }
 
-    /// The place of a time on the line, from 0 to 1.
+    /// The position of a time on the line, from 0 to 1.
     pub(crate) fn fraction(&self, at_us: u64) -> f64 {
         self.interpolate(real(at_us), 0, 1)
     }
 
-    /// The time at a place on the line.
+    /// The time at a position on the line.
     pub(crate) fn time_us(&self, fraction: f64) -> u64 {
         whole(self.interpolate(fraction, 1, 0))
     }
@@ -54,13 +54,13 @@ mod tests {
     use super::Scale;
 
     #[test]
-    fn without_pause_points_the_scale_is_linear() {
+    fn linear_without_pause_points() {
         let scale = Scale::new(500_000, &[]);
         assert_eq!([0.0, 0.25, 1.0].map(|at| scale.time_us(at)), [0, 250_000, 1_000_000]);
     }
 
     #[test]
-    fn early_pause_points_stay_apart_and_can_be_reached() {
+    fn spreads_close_pause_points() {
         let pause_points = [0, 15_000, 25_000, 25_000, 40_000, 900_000];
         let scale = Scale::new(1_200_000, &pause_points);
         assert!(0.05 < scale.fraction(25_000) - scale.fraction(15_000));

@@ -1,4 +1,5 @@
-//! The timeline itself: terms as bands, marks below them, other branches as curves, the playhead.
+//! The timeline's track: terms as bands, marks below them, other branches as curves, and the
+//! playhead.
 
 use lab::{Alert, Band, Branch, Mark, MarkKind};
 use scene::measure::MONO_ADVANCE;
@@ -7,22 +8,22 @@ use yew::{Callback, Html, MouseEvent, PointerEvent, classes, html};
 
 use super::{FooterProps, PLAYHEAD_ID, Scale};
 use crate::intent::Intent;
-use crate::look::{mark_sign, real, seconds, tone_class};
+use crate::look::{mark_symbol, real, seconds, tone_class};
 use crate::ports::events;
 
-/// The height of the drawing and the places in it.
+/// The height of the drawing, and the vertical positions of its parts.
 const HEIGHT: f64 = 48.0;
 const BAND_TOP: f64 = 17.0;
 const BAND_HEIGHT: f64 = 9.0;
 const MARKS: f64 = 38.0;
-/// Marks nearer than this would touch.
-const APART: f64 = 9.0;
-/// Ordinary marks are kept further apart: a row of them would hide the others.
-const ORDINARY_APART: f64 = 30.0;
-/// The width of a letter in the name of a band.
-const LETTER: f64 = 10.0 * MONO_ADVANCE;
+/// Marks closer than this would overlap.
+const MARK_GAP: f64 = 9.0;
+/// Routine marks are kept farther apart, because a row of them would obscure the others.
+const ROUTINE_MARK_GAP: f64 = 30.0;
+/// The width of a character in the label of a band.
+const CHAR_WIDTH: f64 = 10.0 * MONO_ADVANCE;
 
-/// The timeline, as a slider over the whole past.
+/// The timeline, as a slider over everything played so far.
 pub(super) fn track(footer: &FooterProps) -> Html {
     let timeline = &footer.timeline;
     let scale = Scale::new(timeline.tip_us, &footer.pause_points_us);
@@ -30,7 +31,7 @@ pub(super) fn track(footer: &FooterProps) -> Html {
     let width = footer.width.max(40.0);
     let x = |at_us: u64| scale.fraction(at_us) * width;
     let tip_us = timeline.tip_us;
-    let seek = seeker(&footer.intent, scale.clone(), tip_us);
+    let seek = seek_handler(&footer.intent, scale.clone(), tip_us);
     let (pressed, moved) = (seek.clone(), seek);
     html! {
         <svg class="track" width={number(width)} height={number(HEIGHT)} role="slider" tabindex="0"
@@ -45,7 +46,7 @@ pub(super) fn track(footer: &FooterProps) -> Html {
             { for timeline.bands.iter().map(|it| band(it, &x)) }
             { for footer.series.alerts.iter().map(|it| alert(it, &x)) }
             { for timeline.branches.iter().map(|it| branch(it, &x, &footer.intent)) }
-            { for sparse(&timeline.marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
+            { for thin_out(&timeline.marks, &x).into_iter().map(|(at, it)| mark(at, it)) }
             { for footer.pause_points_us.iter().map(|at_us| pause_point(x(*at_us))) }
             <g id={PLAYHEAD_ID} class="playhead">
                 <circle cx="0" cy={number(BAND_TOP + BAND_HEIGHT / 2.0)} r="7" />
@@ -54,12 +55,12 @@ pub(super) fn track(footer: &FooterProps) -> Html {
     }
 }
 
-/// Seeks to where the pointer is, up to the tip.
-fn seeker(intent: &Callback<Intent>, scale: Scale, tip_us: u64) -> Callback<PointerEvent> {
+/// Seeks to the pointer's position, but not beyond the furthest time played.
+fn seek_handler(intent: &Callback<Intent>, scale: Scale, tip_us: u64) -> Callback<PointerEvent> {
     let intent = intent.clone();
     Callback::from(move |event: PointerEvent| {
-        if let Some(along) = events::along(&event) {
-            intent.emit(Intent::Seek(scale.time_us(along).min(tip_us)));
+        if let Some(fraction) = events::timeline_fraction(&event) {
+            intent.emit(Intent::Seek(scale.time_us(fraction).min(tip_us)));
         }
     })
 }
@@ -75,16 +76,16 @@ fn band(band: &Band, x: &impl Fn(u64) -> f64) -> Html {
         <g class={classes!("band", tone_class(band.tone))}>
             <rect x={number(left)} y={number(BAND_TOP)} width={number(width)}
                 height={number(BAND_HEIGHT)} rx="3"><title>{ band.label.clone() }</title></rect>
-            if let Some(name) = fitting(&band.label, width) {
+            if let Some(name) = label_that_fits(&band.label, width) {
                 <text x={number(left + 2.0)} y="11">{ name.to_owned() }</text>
             }
         </g>
     }
 }
 
-/// The label or its last word, if it leaves a space before the next one.
-fn fitting(label: &str, width: f64) -> Option<&str> {
-    let fits = |name: &&str| real(name.chars().count() as u64 + 1) * LETTER <= width;
+/// The label or its last word, if that fits with a gap before the next label.
+fn label_that_fits(label: &str, width: f64) -> Option<&str> {
+    let fits = |name: &&str| real(name.chars().count() as u64 + 1) * CHAR_WIDTH <= width;
     [label, label.rsplit(' ').next()?].into_iter().find(fits)
 }
 
@@ -99,13 +100,13 @@ fn alert(alert: &Alert, x: &impl Fn(u64) -> f64) -> Html {
     }
 }
 
-/// The marks that have room: of those that would touch, the more important one.
-fn sparse<'a>(marks: &'a [Mark], x: &impl Fn(u64) -> f64) -> Vec<(f64, &'a Mark)> {
+/// Selects the marks to draw. Of two that would overlap, the more important one is kept.
+fn thin_out<'a>(marks: &'a [Mark], x: &impl Fn(u64) -> f64) -> Vec<(f64, &'a Mark)> {
     let mut kept: Vec<(f64, &Mark)> = Vec::new();
     for mark in marks {
         let at = x(mark.at_us);
         match kept.last_mut() {
-            Some(last) if at - last.0 < apart(last.1.kind, mark.kind) => {
+            Some(last) if at - last.0 < min_gap(last.1.kind, mark.kind) => {
                 if mark.kind < last.1.kind {
                     *last = (last.0, mark);
                 }
@@ -116,13 +117,13 @@ fn sparse<'a>(marks: &'a [Mark], x: &impl Fn(u64) -> f64) -> Vec<(f64, &'a Mark)
     kept
 }
 
-fn apart(one: MarkKind, other: MarkKind) -> f64 {
-    let ordinary = |kind| matches!(kind, MarkKind::Request | MarkKind::Commit | MarkKind::Answer);
-    if ordinary(one) && ordinary(other) { ORDINARY_APART } else { APART }
+fn min_gap(one: MarkKind, other: MarkKind) -> f64 {
+    let is_routine = |kind| matches!(kind, MarkKind::Request | MarkKind::Commit | MarkKind::Answer);
+    if is_routine(one) && is_routine(other) { ROUTINE_MARK_GAP } else { MARK_GAP }
 }
 
 fn mark(at: f64, mark: &Mark) -> Html {
-    let (sign, word) = mark_sign(mark.kind);
+    let (symbol, label) = mark_symbol(mark.kind);
     let kind = match mark.kind {
         MarkKind::Violation => "is-violation",
         MarkKind::Fault => "is-fault",
@@ -134,13 +135,13 @@ fn mark(at: f64, mark: &Mark) -> Html {
     };
     html! {
         <text class={classes!("timeline-mark", kind)} x={number(at)} y={number(MARKS)}>
-            { sign }<title>{ format!("{word} at {}", seconds(mark.at_us)) }</title>
+            { symbol }<title>{ format!("{label} at {}", seconds(mark.at_us)) }</title>
         </text>
     }
 }
 
 fn branch(branch: &Branch, x: &impl Fn(u64) -> f64, intent: &Callback<Intent>) -> Html {
-    let (which, intent) = (branch.number, intent.clone());
+    let (branch_number, intent) = (branch.number, intent.clone());
     let left = x(branch.from_us);
     let right = x(branch.to_us).max(left + 26.0);
     let bend = left + 12.0;
@@ -156,7 +157,7 @@ fn branch(branch: &Branch, x: &impl Fn(u64) -> f64, intent: &Callback<Intent>) -
     let onpointerdown = |event: PointerEvent| event.stop_propagation();
     let onclick = move |event: MouseEvent| {
         event.stop_propagation();
-        intent.emit(Intent::Branch(which));
+        intent.emit(Intent::Branch(branch_number));
     };
     html! {
         <g class="branch" {onpointerdown} {onclick}>
@@ -170,10 +171,10 @@ fn branch(branch: &Branch, x: &impl Fn(u64) -> f64, intent: &Callback<Intent>) -
 mod tests {
     use lab::{Mark, MarkKind};
 
-    use super::sparse;
+    use super::thin_out;
 
     #[test]
-    fn of_marks_that_would_touch_the_more_important_one_is_kept() {
+    fn keeps_more_important_overlapping_mark() {
         let mark = |at_us, kind| Mark { at_us, step: at_us, kind };
         let marks = [
             mark(10, MarkKind::Answer),
@@ -181,7 +182,7 @@ mod tests {
             mark(14, MarkKind::Commit),
             mark(40, MarkKind::Commit),
         ];
-        let kept = sparse(&marks, &|at_us| crate::look::real(at_us));
+        let kept = thin_out(&marks, &|at_us| crate::look::real(at_us));
         let kinds: Vec<MarkKind> = kept.iter().map(|(_, mark)| mark.kind).collect();
         assert_eq!(kinds, [MarkKind::Violation, MarkKind::Commit]);
     }

@@ -1,19 +1,19 @@
-//! A bar chart of successes and failures over time, and its outlines for every painter.
+//! A bar chart of successes and failures over time, and its geometry.
 
 use std::fmt::Write as _;
 
 use serde::Serialize;
 
-use crate::geometry::{Rect, real};
+use crate::geometry::{Rect, to_f64};
 use crate::shapes::number;
 
-/// The part of its slot that a bar fills.
+/// The width of a bar as a fraction of its slot.
 const BAR_WIDTH: f64 = 0.8;
 
 /// Successes and failures in equal intervals of time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ChartPanel {
-    /// The things counted, in the plural: `Requests`.
+    /// What is counted, in the plural: `Requests`.
     pub subject: &'static str,
     /// The start of the first interval, in seconds.
     pub from_s: u64,
@@ -27,7 +27,7 @@ pub struct ChartPanel {
     pub total: Outcomes,
 }
 
-/// How many things succeeded, and how many failed.
+/// Counts of successes and failures.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Outcomes {
     /// The successes.
@@ -44,7 +44,7 @@ impl std::ops::AddAssign for Outcomes {
 }
 
 impl ChartPanel {
-    /// Its heading: `Requests per 2 s`.
+    /// The heading: `Requests per 2 s`.
     pub fn title(&self) -> String {
         match self.interval_s {
             1 => format!("{} per second", self.subject),
@@ -67,13 +67,14 @@ impl ChartPanel {
         [0, self.slots / 2, self.slots].map(|slot| format!("{} s", self.start_s(slot)))
     }
 
-    /// The values of `d=` for the successes, and for the failures stacked on them.
+    /// The SVG paths of the successes, and of the failures stacked on them.
     pub fn paths(&self, area: Rect) -> [String; 2] {
-        let (pitch, unit) = (area.width / real(self.slots), area.height / f64::from(self.peak()));
-        let width = number(pitch * BAR_WIDTH);
+        let (slot_width, unit) =
+            (area.width / to_f64(self.slots), area.height / f64::from(self.peak()));
+        let width = number(slot_width * BAR_WIDTH);
         let mut paths = [String::new(), String::new()];
         for (slot, bar) in self.bars.iter().enumerate() {
-            let (x, mut y) = (number(area.x + real(slot) * pitch), area.bottom());
+            let (x, mut y) = (number(area.x + to_f64(slot) * slot_width), area.bottom());
             let parts = paths.iter_mut().zip([bar.succeeded, bar.failed]);
             for (path, count) in parts.filter(|(_, count)| 0 < *count) {
                 let [base, top] = [y, y - f64::from(count) * unit].map(number);
@@ -84,7 +85,7 @@ impl ChartPanel {
         paths
     }
 
-    /// The chart in words: the totals, and the span of the failures that it shows.
+    /// Describes the chart as text: the totals, and the time range of the visible failures.
     pub fn reading(&self) -> String {
         let has_failures = |bar: &Outcomes| 0 < bar.failed;
         let first = self.bars.iter().position(has_failures);
@@ -104,7 +105,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn failures_are_stacked_on_successes_and_named_with_their_times() {
+    fn stacks_and_describes_failures() {
         let bars =
             [(4, 0), (1, 3), (0, 0)].map(|(succeeded, failed)| Outcomes { succeeded, failed });
         let chart = ChartPanel {

@@ -1,29 +1,30 @@
-//! The forms of a directory: nodes that keep lists of other nodes, and the links that they use.
+//! Service directories: nodes that keep lists of other nodes, and the links that they use.
 //!
-//! A scene is a directory if it has three tiers and the nodes of the middle one have lists.
+//! A scene is a directory if it has three tiers and the nodes of the middle tier have lists.
 
 use serde::Serialize;
 
-use crate::form::{Actor, ActorId, Gauge, Scene, Tone};
+use crate::model::{Actor, ActorId, Gauge, Scene, Tone};
 
-/// What one node believes about another.
+/// One node's record of another node, which may be out of date.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
     /// The name of the other node.
     pub name: String,
-    /// The belief, in a word: `passing`. May be empty.
+    /// The recorded status: `passing`. May be empty.
+    #[serde(rename = "word")]
     pub word: &'static str,
-    /// The meaning of its colour. Where room is short, only a word that is not good is shown.
+    /// The colour of the status. Where space is short, a [`Tone::Good`] status is omitted.
     pub tone: Tone,
-    /// Whether the belief is no longer true. The name is filled then.
+    /// Whether the entry is no longer true. The name of a stale entry is drawn on a filled chip.
     pub is_stale: bool,
-    /// When the belief expires, drawn as a draining bar.
+    /// The time until the entry expires, drawn as a draining bar.
     pub gauge: Option<Gauge>,
 }
 
 impl Entry {
-    /// It in words: `i3 passing (stale)`.
-    pub fn reading(&self) -> String {
+    /// Describes the entry: `i3 passing (stale)`.
+    pub fn describe(&self) -> String {
         let parts = [self.name.as_str(), self.word, if self.is_stale { "(stale)" } else { "" }];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     }
@@ -41,9 +42,9 @@ pub enum Usage {
 }
 
 impl Actor {
-    /// Its list and the receivers of its requests, in words.
-    pub fn directory_in_words(&self, scene: &Scene) -> Vec<String> {
-        let entries = self.list.iter().flatten().map(Entry::reading).collect();
+    /// Describes the node's list and the receivers of its requests.
+    pub fn describe_directory(&self, scene: &Scene) -> Vec<String> {
+        let entries = self.list.iter().flatten().map(Entry::describe).collect();
         let receivers = |wanted| {
             let ids = self.uses.iter().filter(|(_, usage)| *usage == wanted);
             ids.filter_map(|(id, _)| Some(scene.actor(*id)?.name.clone())).collect()
@@ -57,16 +58,17 @@ impl Actor {
         filled.map(|(verb, items)| format!("{verb} {}", items.join(" / "))).collect()
     }
 
-    /// What it uses its link to this actor for.
+    /// What this node uses its link to `other` for.
     pub(crate) fn usage(&self, other: ActorId) -> Option<Usage> {
         self.uses.iter().find(|(id, _)| *id == other).map(|(_, usage)| *usage)
     }
 }
 
 impl Scene {
-    /// Whether it is drawn as a directory.
+    /// Whether the scene is drawn as a directory.
     pub fn is_directory(&self) -> bool {
-        let [_, keepers, _] = &self.tiers[..] else { return false };
-        keepers.actors.first().and_then(|id| self.actor(*id)).is_some_and(|it| !it.list.is_empty())
+        let [_, registries, _] = &self.tiers[..] else { return false };
+        let first = registries.actors.first().and_then(|id| self.actor(*id));
+        first.is_some_and(|it| !it.list.is_empty())
     }
 }

@@ -1,74 +1,74 @@
-//! The layout of a tree of names, as plain data that a page draws without changes.
+//! A laid-out tree of keys or znodes, as plain data that the page draws unchanged.
 //!
-//! The module `tree` makes it, for systems that have a tree. Drawing it needs only this module.
+//! The `tree` module computes it.
 
 use serde::Serialize;
 
-use crate::form::{ActorId, Tone, TreeChange, TreeShape, TreeStyle};
 use crate::geometry::{Point, Rect, elapsed};
-use crate::layout::{GaugeBar, Line};
+use crate::layout::{GaugeBar, TextLine};
+use crate::model::{ActorId, Tone, TreeChange, TreeShape, TreeStyle};
 
-/// A tree of names with its layout.
+/// A tree panel with its layout.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct TreeDrawing {
     /// See [`crate::TreePanel::style`].
     pub style: &'static TreeStyle,
     /// See [`crate::TreePanel::title`].
     pub title: String,
-    /// See [`crate::TreePanel::about`].
-    pub about: String,
-    /// See [`crate::TreePanel::told`].
-    pub told: u64,
-    /// See [`crate::TreePanel::holders`].
-    pub holders: Vec<ActorId>,
-    /// How wide it is, in CSS pixels.
+    /// See [`crate::TreePanel::summary`].
+    pub summary: String,
+    /// See [`crate::TreePanel::notification_count`].
+    pub notification_count: u64,
+    /// See [`crate::TreePanel::servers`].
+    pub servers: Vec<ActorId>,
+    /// The width, in CSS pixels.
     pub width: f64,
-    /// How high it is, in CSS pixels.
+    /// The height, in CSS pixels.
     pub height: f64,
-    /// The lines between cards, joined into one path for each kind, for `d=`.
+    /// The lines between cards, as one SVG path for each kind of line.
     pub lines: Vec<(TreeLine, String)>,
-    /// All cards, in the order in which they are read.
-    pub handles: Vec<TreeHandle>,
-    /// Notifications on their way to watchers.
-    pub signs: Vec<TreeSign>,
-    /// The legend of its signs.
+    /// All cards, in reading order.
+    pub handles: Vec<TreeCard>,
+    /// The watch notifications in flight.
+    pub signs: Vec<TreeNotification>,
+    /// The text of the legend.
     pub legend: String,
 }
 
-/// The notification of a watch that has fired. It travels from the watched node to the watcher.
+/// A watch notification in flight from the watched node to the watcher.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct TreeSign {
+pub struct TreeNotification {
     /// The arrow: its start, the two ends of its horizontal part, and its end.
-    pub way: [Point; 4],
-    /// When it left, in microseconds of simulated time.
+    pub waypoints: [Point; 4],
+    /// The send time, in microseconds of simulated time.
     pub sent_us: u64,
-    /// When it arrives.
+    /// The arrival time.
     pub due_us: u64,
 }
 
-impl TreeSign {
-    /// Its position at this time.
+impl TreeNotification {
+    /// The position at this time.
     pub fn at(&self, at_us: u64) -> Point {
-        let [start, bend, turn, end] = self.way;
-        let parts = [(start, bend), (bend, turn), (turn, end)];
-        let whole: f64 = parts.iter().map(|(from, to)| from.distance(*to)).sum();
-        let mut left = whole * (1.0 - elapsed(self.sent_us, self.due_us, at_us));
-        for (from, to) in parts {
+        let [start, bend, turn, end] = self.waypoints;
+        let segments = [(start, bend), (bend, turn), (turn, end)];
+        let total_length: f64 = segments.iter().map(|(from, to)| from.distance(*to)).sum();
+        let mut remaining = total_length * (1.0 - elapsed(self.sent_us, self.due_us, at_us));
+        for (from, to) in segments {
             let length = from.distance(to);
-            if left <= length && 0.0 < length {
-                return bent(from, to, left / length);
+            if remaining <= length && 0.0 < length {
+                return point_on_curve(from, to, remaining / length);
             }
-            left -= length;
+            remaining -= length;
         }
         end
     }
 }
 
-/// The point at `part` of the way along a curve with horizontal ends.
-fn bent(from: Point, to: Point, part: f64) -> Point {
-    let rest = 1.0 - part;
-    let (near, far) = (3.0 * rest * rest * part, 3.0 * rest * part * part);
-    let ends = (rest * rest * rest, part * part * part);
+/// The point at `fraction` along a cubic Bézier curve with horizontal ends.
+fn point_on_curve(from: Point, to: Point, fraction: f64) -> Point {
+    let rest = 1.0 - fraction;
+    let (near, far) = (3.0 * rest * rest * fraction, 3.0 * rest * fraction * fraction);
+    let ends = (rest * rest * rest, fraction * fraction * fraction);
     let middle = f64::midpoint(from.x, to.x);
     Point::new(
         ends.0 * from.x + (near + far) * middle + ends.1 * to.x,
@@ -83,43 +83,43 @@ pub enum TreeLine {
     Owner,
     /// From a parent to its child.
     Branch,
-    /// The same, on the highlighted path.
-    RingedBranch,
+    /// A branch on the highlighted path.
+    HighlightedBranch,
     /// From a watcher to the node that it watches.
     Watch,
-    /// The heads of those arrows.
-    Tip,
+    /// The heads of watch arrows.
+    Arrowhead,
     /// From a watcher to a node whose watch has fired.
     FiredWatch,
-    /// The heads of those arrows.
-    FiredTip,
+    /// The heads of the arrows of fired watches.
+    FiredArrowhead,
 }
 
-/// A card of a tree, which can be selected.
+/// A selectable card of a tree.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct TreeHandle {
-    /// The thing that it stands for.
-    pub what: TreeThing,
-    /// Its box.
-    pub at: Rect,
-    /// Its outlines for `d=`, the outermost first. Coordinates count from the corner of the box.
+pub struct TreeCard {
+    /// The item that the card represents.
+    pub item: TreeItem,
+    /// The bounding box.
+    pub bounds: Rect,
+    /// The SVG paths of the outlines, outermost first, relative to the top left corner of the box.
     pub outlines: Vec<(TreeOutline, String)>,
     /// See [`crate::TreeNode::shape`].
     pub shape: TreeShape,
     /// See [`crate::TreeNode::change`].
     pub change: TreeChange,
-    /// Whether another server has it differently.
+    /// Whether the node differs on another server.
     pub differs: bool,
-    /// The meaning of its colour.
+    /// The semantic colour.
     pub tone: Tone,
-    /// Its text. Coordinates count from the corner of the box.
-    pub lines: Vec<Line>,
-    /// Its gauge, with coordinates like those of its text.
+    /// The text, positioned relative to the top left corner of the box.
+    pub lines: Vec<TextLine>,
+    /// The gauge, positioned like the text.
     pub gauge: Option<GaugeBar>,
     /// The tooltip, which screen readers read too.
-    pub hint: String,
-    /// Whether it is a tab stop by default.
-    pub first: bool,
+    pub tooltip: String,
+    /// Whether the card is a tab stop by default.
+    pub is_tab_stop: bool,
 }
 
 /// An outline of a card.
@@ -133,24 +133,24 @@ pub enum TreeOutline {
     Inner,
 }
 
-/// The thing that a card of a tree stands for.
+/// The item that a card represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub enum TreeThing {
-    /// The node of this id.
+pub enum TreeItem {
+    /// The node with this id.
     Node(u64),
     /// A watcher.
     Watcher(ActorId),
-    /// Siblings that are folded away below this node.
+    /// The folded children of the node with this id.
     Fold(u64),
 }
 
 /// Whether long lists of siblings are folded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Folding {
-    /// Lists that are too long to read in full.
+    /// Fold lists that are too long to read.
     #[default]
     Long,
-    /// None.
+    /// Show all nodes.
     Never,
 }
 
@@ -159,13 +159,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_notification_travels_from_the_node_to_its_watcher() {
+    fn notification_travels_to_watcher() {
         let [start, end] = [Point::new(300.0, 80.0), Point::new(100.0, 20.0)];
-        let way = [start, Point::new(240.0, 20.0), Point::new(160.0, 20.0), end];
-        let sign = TreeSign { way, sent_us: 1_000, due_us: 11_000 };
-        assert_eq!((sign.at(1_000), sign.at(11_000)), (end, start));
-        let xs: Vec<f64> = (1..=11).map(|ms| sign.at(ms * 1_000).x).collect();
+        let waypoints = [start, Point::new(240.0, 20.0), Point::new(160.0, 20.0), end];
+        let notification = TreeNotification { waypoints, sent_us: 1_000, due_us: 11_000 };
+        assert_eq!((notification.at(1_000), notification.at(11_000)), (end, start));
+        let xs: Vec<f64> = (1..=11).map(|ms| notification.at(ms * 1_000).x).collect();
         assert!(xs.is_sorted() && xs.windows(2).all(|pair| pair[0] < pair[1]), "{xs:?}");
-        assert!((sign.at(6_000).y - 20.0).abs() < 1e-6, "half of it is level");
+        assert!((notification.at(6_000).y - 20.0).abs() < 1e-6, "the middle is horizontal");
     }
 }

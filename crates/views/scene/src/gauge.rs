@@ -1,10 +1,10 @@
-//! The reading of a gauge at a moment.
+//! The fill level and remaining time of a gauge.
 
-use crate::form::Gauge;
 use crate::geometry::{Rect, elapsed};
+use crate::model::Gauge;
 
 impl Gauge {
-    /// How full it is, from 1 to 0.
+    /// The fill level, which falls from 1 to 0.
     pub fn fraction(&self, at_us: u64) -> f64 {
         elapsed(0, self.full_us.max(1), self.due_us.saturating_sub(at_us))
     }
@@ -14,7 +14,7 @@ impl Gauge {
         Rect { width: track.width * self.fraction(at_us), ..track }
     }
 
-    /// Its label and the remaining time: `expires in 6.5 s`. The time is rounded up, so that it is
+    /// The label and the remaining time: `expires in 6.5 s`. The time is rounded up, so that it is
     /// zero only when the gauge is empty.
     pub fn reading(&self, at_us: u64) -> String {
         let ms = self.due_us.saturating_sub(at_us).div_ceil(1_000);
@@ -31,10 +31,10 @@ impl Gauge {
 
 #[cfg(test)]
 mod tests {
-    use crate::form::{Gauge, Tone};
+    use crate::model::{Gauge, Tone};
 
     #[test]
-    fn a_gauge_drains_and_stays_between_full_and_empty() {
+    fn gauge_drains_within_bounds() {
         let gauge =
             Gauge { label: "for", full_us: 10_000_000, due_us: 200_000_000, tone: Tone::Plain };
         for (at_us, fraction, reading) in [

@@ -1,10 +1,10 @@
-//! Points and boxes of the drawing, in CSS pixels, y downwards.
+//! Points and rectangles in CSS pixels, with y pointing down.
 //!
-//! Left out: everything recorded. Floats are allowed here, because pictures are no state.
+//! Floats are allowed here, because geometry never affects the state or the digest of a run.
 
 use serde::Serialize;
 
-/// A place on the stage.
+/// A position or a vector.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 pub struct Point {
     /// From the left edge.
@@ -19,37 +19,37 @@ impl Point {
         Self { x, y }
     }
 
-    /// How far it is to `other`.
+    /// The distance to `other`.
     pub fn distance(self, other: Self) -> f64 {
         let (x, y) = (other.x - self.x, other.y - self.y);
         (x * x + y * y).sqrt()
     }
 
-    /// The point at a fraction of the way to `other`.
+    /// Interpolates linearly between this point and `other`.
     #[must_use]
     pub fn toward(self, other: Self, fraction: f64) -> Self {
         self.moved((other.x - self.x) * fraction, (other.y - self.y) * fraction)
     }
 
-    /// This point moved.
+    /// This point translated by an offset.
     #[must_use]
     pub fn moved(self, right: f64, down: f64) -> Self {
         Self::new(self.x + right, self.y + down)
     }
 
-    /// This point moved by a multiple of a unit step.
+    /// This point translated by `distance` along a unit vector.
     #[must_use]
-    pub fn stepped(self, step: Self, distance: f64) -> Self {
-        self.moved(step.x * distance, step.y * distance)
+    pub fn stepped(self, direction: Self, distance: f64) -> Self {
+        self.moved(direction.x * distance, direction.y * distance)
     }
 
-    /// This step turned to the right.
+    /// This vector rotated clockwise by 90°.
     #[must_use]
     pub fn turned(self) -> Self {
         Self::new(-self.y, self.x)
     }
 
-    /// The unit step towards `other`; to the right if they are the same point.
+    /// The unit vector towards `other`. It points right if the points coincide.
     #[must_use]
     pub fn heading(self, other: Self) -> Self {
         let distance = self.distance(other);
@@ -60,28 +60,28 @@ impl Point {
     }
 }
 
-/// A box with horizontal and vertical sides.
+/// An axis-aligned rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 pub struct Rect {
-    /// Its left side.
+    /// The left edge.
     pub x: f64,
-    /// Its top.
+    /// The top edge.
     pub y: f64,
-    /// How wide it is.
+    /// The width.
     pub width: f64,
-    /// How high it is.
+    /// The height.
     pub height: f64,
 }
 
 impl Rect {
-    /// The box with its top left corner at `x`, `y`.
+    /// The rectangle with its top left corner at `x`, `y`.
     pub const fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
         Self { x, y, width, height }
     }
 
-    /// The box that extends by `reach` from its centre.
-    pub fn around(centre: Point, reach: Point) -> Self {
-        Self::new(centre.x - reach.x, centre.y - reach.y, reach.x * 2.0, reach.y * 2.0)
+    /// The rectangle that extends by `half` from its centre in each direction.
+    pub fn around(centre: Point, half: Point) -> Self {
+        Self::new(centre.x - half.x, centre.y - half.y, half.x * 2.0, half.y * 2.0)
     }
 
     /// The square around a circle.
@@ -89,35 +89,35 @@ impl Rect {
         Self::around(centre, Point::new(radius, radius))
     }
 
-    /// The smallest box that holds both.
+    /// The smallest rectangle that encloses both.
     #[must_use]
     pub fn joined(&self, other: &Self) -> Self {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
         Self::new(x, y, self.right().max(other.right()) - x, self.bottom().max(other.bottom()) - y)
     }
 
-    /// Its right side.
+    /// The right edge.
     pub fn right(&self) -> f64 {
         self.x + self.width
     }
 
-    /// Its lower side.
+    /// The bottom edge.
     pub fn bottom(&self) -> f64 {
         self.y + self.height
     }
 
-    /// Its middle.
+    /// The centre.
     pub fn centre(&self) -> Point {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 
-    /// The box grown on all four sides.
+    /// The rectangle grown on all four sides.
     #[must_use]
     pub fn grown(&self, by: f64) -> Self {
         Self::new(self.x - by, self.y - by, self.width + 2.0 * by, self.height + 2.0 * by)
     }
 
-    /// Do they share more than a side?
+    /// Whether the interiors intersect. Sharing an edge does not count.
     pub fn overlaps(&self, other: &Self) -> bool {
         self.x < other.right()
             && other.x < self.right()
@@ -125,12 +125,12 @@ impl Rect {
             && other.y < self.bottom()
     }
 
-    /// Is the point inside?
+    /// Whether the point is inside.
     pub fn contains(&self, at: Point) -> bool {
         (self.x..self.right()).contains(&at.x) && (self.y..self.bottom()).contains(&at.y)
     }
 
-    /// Is `other` wholly inside?
+    /// Whether `other` is entirely inside.
     pub fn holds(&self, other: &Self) -> bool {
         self.x <= other.x
             && other.right() <= self.right()
@@ -138,7 +138,7 @@ impl Rect {
             && other.bottom() <= self.bottom()
     }
 
-    /// Whether the straight line between two points passes through the inside.
+    /// Whether the segment between two points passes through the interior.
     pub fn crosses(&self, from: Point, to: Point) -> bool {
         // Most lines are far from most boxes, and this test is faster than a division.
         if from.x.max(to.x) <= self.x
@@ -166,55 +166,56 @@ impl Rect {
         first < last
     }
 
-    /// The point at which the line from the centre towards `target` leaves the box.
-    pub fn rim(&self, target: Point) -> Point {
+    /// The point at which the ray from the centre towards `target` crosses the edge.
+    pub fn edge_toward(&self, target: Point) -> Point {
         let centre = self.centre();
-        let way = centre.heading(target);
-        let across = if way.x.abs() < 1e-9 { f64::MAX } else { self.width / 2.0 / way.x.abs() };
-        let down = if way.y.abs() < 1e-9 { f64::MAX } else { self.height / 2.0 / way.y.abs() };
-        let length = across.min(down);
-        centre.moved(way.x * length, way.y * length)
+        let direction = centre.heading(target);
+        let to_edge = |side: f64, step: f64| if step < 1e-9 { f64::MAX } else { side / 2.0 / step };
+        let length =
+            to_edge(self.width, direction.x.abs()).min(to_edge(self.height, direction.y.abs()));
+        centre.moved(direction.x * length, direction.y * length)
     }
 }
 
-/// A small count as a length.
-pub(crate) fn real(count: usize) -> f64 {
+/// Converts a small count to a float.
+pub(crate) fn to_f64(count: usize) -> f64 {
     f64::from(u32::try_from(count).unwrap_or(u32::MAX))
 }
 
-/// How much of the time from `start_us` to `end_us` has gone by at `at_us`, from 0 to 1.
+/// The fraction of the interval from `start_us` to `end_us` that has elapsed at `at_us`.
 pub(crate) fn elapsed(start_us: u64, end_us: u64, at_us: u64) -> f64 {
     if end_us <= at_us {
         return 1.0;
     }
-    let whole = span(end_us.saturating_sub(start_us));
-    if whole <= 0.0 { 0.0 } else { (span(at_us.saturating_sub(start_us)) / whole).min(1.0) }
+    let total = micros_to_f64(end_us.saturating_sub(start_us));
+    let passed = micros_to_f64(at_us.saturating_sub(start_us));
+    if total <= 0.0 { 0.0 } else { (passed / total).min(1.0) }
 }
 
-#[expect(clippy::cast_precision_loss, reason = "a picture needs no microsecond of a long time")]
-fn span(duration_us: u64) -> f64 {
+#[expect(clippy::cast_precision_loss, reason = "drawing needs no microsecond precision")]
+fn micros_to_f64(duration_us: u64) -> f64 {
     duration_us as f64
 }
 
-/// Clamps a value to a range. The `clamp` of the standard library would add the code that prints
-/// floats, for a panic message that nobody would read here.
-pub fn within(value: f64, least: f64, most: f64) -> f64 {
-    if value < least {
-        least
-    } else if most < value {
-        most
+/// Clamps a value to a range. The panic message of `f64::clamp` would link float formatting into
+/// the page.
+pub fn within(value: f64, min: f64, max: f64) -> f64 {
+    if value < min {
+        min
+    } else if max < value {
+        max
     } else {
         value
     }
 }
 
-/// The unit vector at an angle in radians, clockwise from the right. The standard sine takes angles
-/// of any size, with tables that every page would load. Here they are a few turns at most.
-pub(crate) fn unit(angle: f64) -> Point {
+/// The unit vector at an angle in radians, clockwise from the right. `f64::sin` would link
+/// range-reduction tables into the page, and these angles are a few turns at most.
+pub(crate) fn unit_vector(angle: f64) -> Point {
     Point::new(sine(angle + std::f64::consts::FRAC_PI_2), sine(angle))
 }
 
-/// The first ten terms of the series around zero, exact to eight decimals within half a turn.
+/// The first ten terms of the Taylor series, accurate to eight decimals within half a turn.
 fn sine(angle: f64) -> f64 {
     let turn = std::f64::consts::TAU;
     let angle = angle - (angle / turn).round() * turn;
@@ -232,7 +233,7 @@ mod tests {
     use super::{Point, Rect, elapsed};
 
     #[test]
-    fn boxes_that_only_touch_do_not_overlap() {
+    fn touching_rects_do_not_overlap() {
         let first = Rect::new(0.0, 0.0, 10.0, 10.0);
         for (second, overlaps) in [
             (Rect::new(10.0, 0.0, 5.0, 5.0), false),
@@ -244,7 +245,7 @@ mod tests {
     }
 
     #[test]
-    fn a_way_crosses_a_box_only_through_its_inside() {
+    fn segment_crosses_only_interior() {
         let area = Rect::new(10.0, 10.0, 10.0, 10.0);
         for (from, to, crosses) in [
             ((0.0, 15.0), (30.0, 15.0), true),
@@ -261,14 +262,14 @@ mod tests {
     }
 
     #[test]
-    fn the_rim_of_a_box_lies_on_its_side() {
+    fn edge_point_lies_on_boundary() {
         let card = Rect::new(0.0, 0.0, 20.0, 10.0);
-        assert_eq!(card.rim(Point::new(100.0, 5.0)), Point::new(20.0, 5.0));
-        assert_eq!(card.rim(Point::new(10.0, -100.0)), Point::new(10.0, 0.0));
+        assert_eq!(card.edge_toward(Point::new(100.0, 5.0)), Point::new(20.0, 5.0));
+        assert_eq!(card.edge_toward(Point::new(10.0, -100.0)), Point::new(10.0, 0.0));
     }
 
     #[test]
-    fn elapsed_stays_between_none_and_all() {
+    fn elapsed_fraction_is_clamped() {
         for (start, end, at, expected) in [
             (10, 20, 5, 0.0),
             (10, 20, 15, 0.5),
@@ -282,11 +283,12 @@ mod tests {
     }
 
     #[test]
-    fn a_unit_vector_is_that_of_the_standard_library() {
+    fn unit_vector_matches_std() {
         for step in -100..=100_i32 {
             let angle = f64::from(step) * 0.1;
-            let (found, known) = (super::unit(angle), Point::new(angle.cos(), angle.sin()));
-            assert!(found.distance(known) < 1e-6, "{angle}: {found:?}, not {known:?}");
+            let (actual, expected) =
+                (super::unit_vector(angle), Point::new(angle.cos(), angle.sin()));
+            assert!(actual.distance(expected) < 1e-6, "{angle}: {actual:?}, not {expected:?}");
         }
     }
 }

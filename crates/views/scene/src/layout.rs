@@ -1,12 +1,10 @@
-//! The positions of everything on the stage: nodes with their labels, links, and messages in flight.
-//! Peers and their clients form a ring; tiers form columns, or rows on an upright stage; a
-//! directory is a row between two columns.
+//! Computes the positions of nodes, labels, links and messages on the stage.
 //!
-//! Invariant: bodies and the room for labels depend on the nodes of a cluster and on the size of the
-//! stage, never on a role or a text, so nothing moves during a run. No link crosses a label or a
-//! third node.
+//! Peers and their clients form a ring. Tiers form columns, or rows in portrait orientation. A
+//! directory is a row between two columns. Panels are laid out elsewhere.
 //!
-//! Left out: panels, which stand beside the stage.
+//! Invariant: node positions and label areas depend only on the cluster's nodes and the size of the
+//! stage, so nothing moves during a run. No link crosses a label or a third node.
 
 mod cell;
 mod counter;
@@ -18,7 +16,7 @@ mod region;
 mod ring;
 mod route;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 mod tiers;
 mod traffic;
 
@@ -27,9 +25,9 @@ use std::rc::Rc;
 
 use serde::Serialize;
 
-use crate::form::{Actor, ActorId, Scene};
 use crate::geometry::{Point, Rect};
 use crate::measure::Face;
+use crate::model::{Actor, ActorId, Scene};
 use crate::shapes;
 
 pub use counter::Counter;
@@ -49,11 +47,11 @@ pub struct Layout {
     pub width: f64,
     /// The height of the stage.
     pub height: f64,
-    /// The scale of the drawing: positions and sizes below, times this, are pixels of the stage.
+    /// The scale factor from layout coordinates to pixels of the stage.
     pub zoom: f64,
     /// The headings of the tiers.
     pub titles: Vec<Title>,
-    /// One place for each actor, in reading order.
+    /// The placement of each actor, in reading order.
     pub places: Vec<Place>,
     /// The smallest side of a partition between tiers.
     pub minority: Option<Region>,
@@ -65,24 +63,24 @@ pub struct Layout {
     queues: motion::Queues,
 }
 
-/// The place of an actor.
+/// The position and label of an actor.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Place {
     /// The actor.
     pub id: ActorId,
-    /// The middle of its body.
+    /// The centre of the body.
     pub centre: Point,
-    /// Its body.
+    /// The body.
     pub body: Body,
     /// The text beside a node or on a card.
     pub label: Label,
-    /// The box around its body and the room for its label.
+    /// The box around the body and the label area.
     pub frame: Rect,
-    /// Whether the frame is always drawn. Links end at the frame then, and else at the body.
+    /// Whether the frame is always drawn. If so, links end at the frame rather than the body.
     pub is_framed: bool,
 }
 
-/// The space an actor takes.
+/// The area that an actor's shape occupies.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Body {
     /// A node with its name inside. Its outline and its timer stay within [`shapes::reach`].
@@ -95,7 +93,7 @@ pub enum Body {
 }
 
 impl Body {
-    /// Whether it is a node without room for a readable mark.
+    /// Whether the node is too small for a legible second line under its name.
     fn is_small(&self) -> bool {
         matches!(self, Self::Node { radius } if *radius < 20.0)
     }
@@ -110,12 +108,12 @@ impl Body {
 
 /// One line of text on a card of a tree.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-pub struct Line {
-    /// Its text, cut to fit.
+pub struct TextLine {
+    /// The text, truncated to fit.
     pub text: String,
-    /// Its place on the baseline.
+    /// The start of the baseline.
     pub at: Point,
-    /// Its font.
+    /// The font.
     pub face: Face,
 }
 
@@ -131,8 +129,8 @@ pub enum Anchor {
 }
 
 impl Anchor {
-    /// The word for `text-anchor=`.
-    pub fn word(self) -> &'static str {
+    /// The value of the SVG attribute `text-anchor`.
+    pub fn svg_value(self) -> &'static str {
         match self {
             Self::Start => "start",
             Self::Middle => "middle",
@@ -141,23 +139,23 @@ impl Anchor {
     }
 }
 
-/// Lays out a scene. A page that draws many scenes of one cluster keeps the [`Plan`], which is the
-/// slow part.
+/// Lays out a scene. To lay out many scenes of one cluster, reuse a [`Plan`], which is the
+/// expensive part.
 pub fn arrange(scene: &Scene, width: f64, height: f64) -> Layout {
     Plan::new(scene, width, height).place(scene)
 }
 
 impl Layout {
-    /// The stage, in the units of the positions.
+    /// The bounds of the stage, in layout coordinates.
     pub fn stage(&self) -> Rect {
         Rect::new(0.0, 0.0, self.width / self.zoom, self.height / self.zoom)
     }
 
-    /// The place of an actor.
+    /// The placement of an actor.
     pub fn place(&self, id: ActorId) -> Option<&Place> {
-        // In most scenes the index of a place is the number of its actor.
-        let known = self.places.get(usize::from(id)).filter(|place| place.id == id);
-        known.or_else(|| self.places.iter().find(|place| place.id == id))
+        // In most scenes an actor's id is also its index.
+        let by_index = self.places.get(usize::from(id)).filter(|placement| placement.id == id);
+        by_index.or_else(|| self.places.iter().find(|placement| placement.id == id))
     }
 
     /// The path of the link from one actor to another.
@@ -168,29 +166,29 @@ impl Layout {
 
     /// The areas that no label of a message may cover: titles, nodes, their labels, and counters.
     fn obstacles(&self) -> impl Iterator<Item = Rect> {
-        let places = self.places.iter().flat_map(|place| match place.is_framed {
-            true => [Some(place.frame), None],
-            false => [Some(place.bounds()), Some(place.label.bounds)],
+        let placements = self.places.iter().flat_map(|placement| match placement.is_framed {
+            true => [Some(placement.frame), None],
+            false => [Some(placement.bounds()), Some(placement.label.bounds)],
         });
         let titles = self.titles.iter().map(|title| title.bounds);
-        titles.chain(places.flatten()).chain(self.counters.iter().map(|counter| counter.area))
+        titles.chain(placements.flatten()).chain(self.counters.iter().map(|counter| counter.area))
     }
 
     /// The straight line between two actors, from the edge of one to the edge of the other.
     fn line(&self, from: ActorId, to: ActorId) -> Option<(Point, Point)> {
         let (from, to) = (self.place(from)?, self.place(to)?);
-        Some((from.rim(to.centre), to.rim(from.centre)))
+        Some((from.edge_toward(to.centre), to.edge_toward(from.centre)))
     }
 }
 
 impl Place {
-    /// The box around its body.
+    /// The bounding box of the body.
     pub fn bounds(&self) -> Rect {
         self.body.bounds(self.centre)
     }
 
     /// Whether the name is alone in the body, without a mark below it.
-    pub fn has_lone_name(&self, actor: &Actor) -> bool {
+    pub fn shows_name_only(&self, actor: &Actor) -> bool {
         self.body.is_small() || actor.mark.is_empty() || actor.life.is_down()
     }
 
@@ -214,11 +212,11 @@ impl Place {
         }
     }
 
-    /// The point at which the line from its centre towards `target` leaves its body.
-    fn rim(&self, target: Point) -> Point {
+    /// The point at which the ray from the centre towards `target` leaves the body.
+    fn edge_toward(&self, target: Point) -> Point {
         match self.body {
             Body::Node { radius } => self.centre.stepped(self.centre.heading(target), radius),
-            Body::Card(card) => card.rim(target),
+            Body::Card(card) => card.edge_toward(target),
         }
     }
 }

@@ -1,18 +1,20 @@
-//! The picture of a run as plain data. A [`Scene`] is one moment, in the words of the page and
-//! without types of a protocol. Layouts and painters need no browser.
+//! What Synod draws, as plain data that needs no browser.
 //!
-//! Invariant: no protocol is named here. A lab describes its picture with the types below.
+//! A system describes one instant of a run as a [`Scene`]. [`layout`] computes its positions,
+//! [`tree`] those of a tree panel, and [`svg`] and [`text`] render it. The page renders the same
+//! layout with the DOM and a canvas.
 //!
-//! Left out: colour. A [`Tone`] carries a meaning, the theme of the page maps it to a colour.
+//! Invariant: this crate knows no protocol, and a scene has no colours. A theme maps each semantic
+//! [`Tone`] to a colour.
 
 mod chart;
 mod directory;
 mod drawing;
-mod form;
 mod gauge;
 mod geometry;
 pub mod layout;
 pub mod measure;
+mod model;
 pub mod shapes;
 pub mod svg;
 pub mod text;
@@ -21,12 +23,14 @@ pub mod tree;
 
 pub use chart::{ChartPanel, Outcomes};
 pub use directory::{Entry, Usage};
-pub use drawing::{Folding, TreeDrawing, TreeHandle, TreeLine, TreeOutline, TreeSign, TreeThing};
-pub use form::{
+pub use drawing::{
+    Folding, TreeCard, TreeDrawing, TreeItem, TreeLine, TreeNotification, TreeOutline,
+};
+pub use geometry::{Point, Rect, within};
+pub use model::{
     Actor, ActorId, Backlog, Cell, ConsolePanel, Dial, Fate, Gauge, GridCell, GridPanel, GridRow,
     Group, Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind, Panel, Progress,
     QuorumPanel, QuorumPart, Scene, Shape, StateLine, TablePanel, Tally, Tier, Tone, TreeChange,
     TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher, VoteMark, Window,
 };
-pub use geometry::{Point, Rect, within};
 pub use topology::Connection;

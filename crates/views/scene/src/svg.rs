@@ -1,7 +1,7 @@
-//! The SVG painter: a scene as a picture that needs no page, for slides and for the README.
+//! Renders a scene as a standalone SVG document, for slides and for the README.
 //!
-//! It writes presentation attributes only, no script and no style, and escapes every text. Left
-//! out: the page's own drawing, which can be selected and reached by keyboard.
+//! The output has only presentation attributes, no script or style sheet, and all text is escaped.
+//! The page has its own, interactive renderer.
 
 mod chart;
 mod grid;
@@ -15,13 +15,13 @@ mod tree;
 
 use std::fmt::Write as _;
 
-use crate::form::{Panel, Scene, Tone};
-use crate::geometry::{Point, Rect, real};
+use crate::geometry::{Point, Rect, to_f64};
 use crate::layout::{Anchor, Layout};
 use crate::measure::Face;
+use crate::model::{Panel, Scene, Tone};
 use crate::shapes::number;
 
-/// The colours of a picture, by purpose: the tokens of the page's style sheet.
+/// The colours of a picture, named like the tokens of the page's style sheet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Theme {
     /// The background.
@@ -32,21 +32,21 @@ pub struct Theme {
     pub ink: &'static str,
     /// Secondary text, timers.
     pub soft: &'static str,
-    /// Things that are down or gone.
+    /// Crashed nodes and deleted items.
     pub faint: &'static str,
     /// Links and borders.
     pub line: &'static str,
-    /// The background of timers.
+    /// The track behind a timer arc.
     pub hair: &'static str,
-    /// A good state.
+    /// Healthy or successful.
     pub good: &'static str,
-    /// Waiting, in doubt, slow.
+    /// Waiting, uncertain or slow.
     pub warn: &'static str,
     /// Failed, broken, cut.
     pub bad: &'static str,
     /// Text on the colour of a term.
     pub on_term: &'static str,
-    /// The colours of terms, repeated from the first after the last.
+    /// The colours that terms cycle through.
     pub terms: [&'static str; 6],
     /// The scale of the picture, relative to its layout.
     pub scale: u8,
@@ -89,7 +89,7 @@ impl Theme {
         scale: 1,
     };
 
-    /// Black on white, for a bright room: laid out for a small stage, then enlarged three times.
+    /// Black on white, for a projector: laid out for a small stage, then enlarged three times.
     pub const PROJECTOR: Self = Self {
         paper: "#ffffff",
         panel: "#fdfdfd",
@@ -156,16 +156,16 @@ impl Theme {
 /// The stage as an SVG document.
 pub fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     let size = (layout.width, stage_height(scene, layout));
-    document(size, theme, &shown(scene), &stage(scene, layout, theme))
+    document(size, theme, &describe_actors(scene), &stage(scene, layout, theme))
 }
 
 /// The stage with logs and trees beneath it as an SVG document.
 pub fn paint_with_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     let (body, height) = stage_and_logs(scene, layout, theme);
-    document((layout.width, height), theme, &shown(scene), &body)
+    document((layout.width, height), theme, &describe_actors(scene), &body)
 }
 
-/// What stands beneath the stage in a picture.
+/// What a picture shows below the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Beneath {
     /// Nothing.
@@ -180,34 +180,35 @@ pub fn paint_with_words(
     layout: &Layout,
     theme: &Theme,
     (sentence, time): (&str, &str),
-    beneath: Beneath,
+    below: Beneath,
 ) -> String {
-    let (body, height) = match beneath {
+    let (body, height) = match below {
         Beneath::Logs => stage_and_logs(scene, layout, theme),
         Beneath::Nothing => (stage(scene, layout, theme), stage_height(scene, layout)),
     };
-    let mut words = String::new();
+    let mut caption = String::new();
     let mut line_y = 30.0;
-    for line in lines(sentence, layout.width - 40.0, 0.56 * SENTENCE_SIZE) {
+    for line in wrap(sentence, layout.width - 40.0, 0.56 * SENTENCE_SIZE) {
         let anchor = Anchor::Start;
-        let set = Type { size: SENTENCE_SIZE, weight: 550, mono: false, anchor, colour: theme.ink };
-        write_text(&mut words, Point::new(20.0, line_y), set, &line);
+        let style =
+            TextStyle { size: SENTENCE_SIZE, weight: 550, mono: false, anchor, colour: theme.ink };
+        write_text(&mut caption, Point::new(20.0, line_y), style, &line);
         line_y += 24.0;
     }
-    let set = Type::of(Face::Caption, Anchor::Start, theme.soft);
-    write_text(&mut words, Point::new(20.0, line_y), set, time);
+    let style = TextStyle::new(Face::Caption, Anchor::Start, theme.soft);
+    write_text(&mut caption, Point::new(20.0, line_y), style, time);
     line_y += 10.0;
-    let body = format!("{words}<g transform=\"translate(0 {})\">\n{body}</g>\n", number(line_y));
-    let told = format!("{sentence} {}", shown(scene));
-    document((layout.width, height + line_y), theme, &told, &body)
+    let body = format!("{caption}<g transform=\"translate(0 {})\">\n{body}</g>\n", number(line_y));
+    let title = format!("{sentence} {}", describe_actors(scene));
+    document((layout.width, height + line_y), theme, &title, &body)
 }
 
 /// The size of the sentence above a picture, in CSS pixels.
 const SENTENCE_SIZE: f64 = 18.0;
 
-/// Breaks a text into lines of at most this width, with letters of that width.
-fn lines(text: &str, width: f64, letter: f64) -> Vec<String> {
-    let fits = |line: &str| real(line.chars().count()) * letter <= width;
+/// Wraps a text into lines of at most `width`, assuming a fixed character width.
+fn wrap(text: &str, width: f64, char_width: f64) -> Vec<String> {
+    let fits = |line: &str| to_f64(line.chars().count()) * char_width <= width;
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
         let longer = lines.last().map(|line| format!("{line} {word}")).filter(|line| fits(line));
@@ -229,7 +230,7 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
                 height += logs::height(log);
             }
             Panel::Tree(panel) => {
-                let tree = tree::Painting::new(scene, panel, layout.width, theme);
+                let tree = tree::TreePainter::new(scene, panel, layout.width, theme);
                 body += &tree.paint(Point::new(0.0, height));
                 height += tree.height();
             }
@@ -252,41 +253,41 @@ fn stage_and_logs(scene: &Scene, layout: &Layout, theme: &Theme) -> (String, f64
 fn stage(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     let mut body = stage::paint(scene, layout, theme);
     if !scene.notice.is_empty() {
-        let set = Type::of(Face::Role, Anchor::Start, theme.text(Tone::Bad));
-        write_text(&mut body, Point::new(12.0, layout.height + 14.0), set, &scene.notice);
+        let style = TextStyle::new(Face::Role, Anchor::Start, theme.text(Tone::Bad));
+        write_text(&mut body, Point::new(12.0, layout.height + 14.0), style, &scene.notice);
     }
     body
 }
 
-/// The height of the stage, with room for the notice.
+/// The height of the stage, with space for the notice.
 fn stage_height(scene: &Scene, layout: &Layout) -> f64 {
     layout.height + if scene.notice.is_empty() { 0.0 } else { 24.0 }
 }
 
-/// Who is in the picture, for those who do not see it.
-fn shown(scene: &Scene) -> String {
+/// Lists the nodes, for screen readers.
+fn describe_actors(scene: &Scene) -> String {
     let all: Vec<String> = scene.actors.iter().map(node::title).collect();
     format!("{}.", all.join(", "))
 }
 
-/// A line of text as an element.
-pub fn text(at: Point, face: Face, anchor: Anchor, colour: &'static str, words: &str) -> String {
+/// An SVG `<text>` element.
+pub fn text(at: Point, face: Face, anchor: Anchor, colour: &'static str, content: &str) -> String {
     let mut element = String::new();
-    write_text(&mut element, at, Type::of(face, anchor, colour), words);
+    write_text(&mut element, at, TextStyle::new(face, anchor, colour), content);
     element
 }
 
-/// An SVG document with this title around these elements.
-pub fn document((width, height): (f64, f64), theme: &Theme, shown: &str, body: &str) -> String {
+/// Wraps `body` in an SVG document with this title.
+pub fn document((width, height): (f64, f64), theme: &Theme, title: &str, body: &str) -> String {
     let scaled = |side: f64| number(side * f64::from(theme.scale));
-    let (wide, high) = (scaled(width), scaled(height));
+    let (scaled_width, scaled_height) = (scaled(width), scaled(height));
     let (width, height) = (number(width), number(height));
     format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{wide}\" height=\"{high}\" \
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{scaled_width}\" height=\"{scaled_height}\" \
          viewBox=\"0 0 {width} {height}\" role=\"img\" font-family=\"{SANS}\">\n\
          <title>{}</title>\n\
          <rect width=\"{width}\" height=\"{height}\" fill=\"{}\"/>\n{body}</svg>\n",
-        escape(shown),
+        escape(title),
         theme.paper,
     )
 }
@@ -297,7 +298,7 @@ const MONO: &str = "ui-monospace, SF Mono, JetBrains Mono, Menlo, Consolas, Deja
 
 /// The style of a text.
 #[derive(Clone, Copy)]
-struct Type {
+struct TextStyle {
     size: f64,
     weight: u16,
     mono: bool,
@@ -305,8 +306,8 @@ struct Type {
     colour: &'static str,
 }
 
-impl Type {
-    fn of(face: Face, anchor: Anchor, colour: &'static str) -> Self {
+impl TextStyle {
+    fn new(face: Face, anchor: Anchor, colour: &'static str) -> Self {
         let (weight, mono) = match face {
             Face::Role | Face::Tag => (650, false),
             Face::Caption => (400, true),
@@ -319,77 +320,53 @@ impl Type {
 }
 
 /// The attributes of a shape. `dashes` is the value of `stroke-dasharray=`.
-fn look(fill: &str, stroke: &str, width: f64, dashes: &str) -> String {
+fn style(fill: &str, stroke: &str, width: f64, dashes: &str) -> String {
     let width = number(width);
     format!(
         "fill=\"{fill}\" stroke=\"{stroke}\" stroke-width=\"{width}\" stroke-dasharray=\"{dashes}\""
     )
 }
 
-fn write_box(out: &mut String, area: Rect, rounding: f64, look: &str) {
+fn write_box(out: &mut String, area: Rect, rounding: f64, style: &str) {
     let [x, y, width, height, rx] =
         [area.x, area.y, area.width, area.height, rounding.min(area.height / 2.0)].map(number);
     let size = format!("width=\"{width}\" height=\"{height}\" rx=\"{rx}\"");
-    push(out, format_args!("<rect x=\"{x}\" y=\"{y}\" {size} {look}/>"));
+    push(out, format_args!("<rect x=\"{x}\" y=\"{y}\" {size} {style}/>"));
 }
 
 fn write_cross(out: &mut String, at: Point, size: f64, colour: &str) {
-    let (path, look) = (crate::shapes::cross_path(at, size), look("none", colour, 1.8, "none"));
-    push(out, format_args!("<path d=\"{path}\" {look} stroke-linecap=\"round\"/>"));
+    let (path, style) = (crate::shapes::cross_path(at, size), style("none", colour, 1.8, "none"));
+    push(out, format_args!("<path d=\"{path}\" {style} stroke-linecap=\"round\"/>"));
 }
 
-fn write_text(out: &mut String, at: Point, set: Type, text: &str) {
-    let family = if set.mono { format!(" font-family=\"{MONO}\"") } else { String::new() };
-    push(
-        out,
-        format_args!(
-            "<text x=\"{}\" y=\"{}\" font-size=\"{}\" font-weight=\"{}\" text-anchor=\"{}\" \
-             fill=\"{}\"{family}>{}</text>",
-            number(at.x),
-            number(at.y),
-            number(set.size),
-            set.weight,
-            set.anchor.word(),
-            set.colour,
-            escape(text),
-        ),
-    );
+fn write_text(out: &mut String, at: Point, style: TextStyle, text: &str) {
+    let family = if style.mono { format!(" font-family=\"{MONO}\"") } else { String::new() };
+    let [x, y, size] = [at.x, at.y, style.size].map(number);
+    let (weight, anchor, colour) = (style.weight, style.anchor.svg_value(), style.colour);
+    let font = format!("font-size=\"{size}\" font-weight=\"{weight}\" text-anchor=\"{anchor}\"");
+    let attributes = format!("x=\"{x}\" y=\"{y}\" {font} fill=\"{colour}\"{family}");
+    push(out, format_args!("<text {attributes}>{}</text>", escape(text)));
 }
 
-fn write_line(out: &mut String, from: Point, to: Point, look: &str) {
-    push(
-        out,
-        format_args!(
-            "<line x1=\"{}\" y1=\"{}\" x2=\"{}\" y2=\"{}\" {look}/>",
-            number(from.x),
-            number(from.y),
-            number(to.x),
-            number(to.y),
-        ),
-    );
+fn write_line(out: &mut String, from: Point, to: Point, style: &str) {
+    let [x1, y1, x2, y2] = [from.x, from.y, to.x, to.y].map(number);
+    push(out, format_args!("<line x1=\"{x1}\" y1=\"{y1}\" x2=\"{x2}\" y2=\"{y2}\" {style}/>"));
 }
 
-fn write_circle(out: &mut String, at: Point, radius: f64, look: &str) {
-    push(
-        out,
-        format_args!(
-            "<circle cx=\"{}\" cy=\"{}\" r=\"{}\" {look}/>",
-            number(at.x),
-            number(at.y),
-            number(radius),
-        ),
-    );
+fn write_circle(out: &mut String, at: Point, radius: f64, style: &str) {
+    let [x, y, radius] = [at.x, at.y, radius].map(number);
+    push(out, format_args!("<circle cx=\"{x}\" cy=\"{y}\" r=\"{radius}\" {style}/>"));
 }
 
 fn push(out: &mut String, element: std::fmt::Arguments<'_>) {
-    writeln!(out, "{element}").expect("a String takes every text");
+    writeln!(out, "{element}").expect("writing to a string cannot fail");
 }
 
-/// Writes characters with a meaning in SVG as entities, and replaces characters that XML forbids.
+/// Escapes the characters that are special in XML, and replaces those that it forbids.
 pub fn escape(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
-    for letter in text.chars() {
-        match letter {
+    for character in text.chars() {
+        match character {
             '&' => out.push_str("&amp;"),
             '<' => out.push_str("&lt;"),
             '>' => out.push_str("&gt;"),

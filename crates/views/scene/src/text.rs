@@ -1,16 +1,16 @@
-//! The text painter: a scene in plain sentences, for screen readers and for golden tests.
+//! Renders a scene as plain text, for screen readers and golden tests.
 //!
-//! One line for each actor, kind of faulty link, state of messages, log and node of a tree.
-//! Left out: the clock and positions, so that only a gauge changes while nothing happens.
+//! There is one line for each actor, kind of link fault, delivery state, log and tree node. The
+//! clock and positions are omitted, so that only gauges change between events.
 
 mod tree;
 
-use crate::form::{
+use crate::model::{
     Actor, ActorId, Cell, ConsolePanel, Fate, GridPanel, Life, LinkState, LogPanel, LogRow, Packet,
     PacketKind, Panel, QuorumPanel, QuorumPart, Scene, TablePanel, TreePanel, VoteMark,
 };
 
-/// Groups of messages named in one line; the rest is counted.
+/// The maximum number of message groups listed in one line. The rest are counted.
 const GROUPS_MAX: usize = 8;
 
 /// The scene as lines of text, without a line break at the end.
@@ -18,7 +18,7 @@ pub fn paint(scene: &Scene) -> String {
     paint_with(scene, tree::lines)
 }
 
-/// The scene without its trees, which have a text of their own.
+/// The scene without its trees, which [`paint_tree`] renders separately.
 pub fn paint_without_trees(scene: &Scene) -> String {
     paint_with(scene, |_, _, _| {})
 }
@@ -30,8 +30,8 @@ fn paint_with(scene: &Scene, tree_lines: fn(&Scene, &TreePanel, &mut Vec<String>
     for state in [LinkState::Cut, LinkState::CutOneWay, LinkState::Slow] {
         lines.extend(links_line(scene, state));
     }
-    for fate in [Fate::Flying, Fate::Lost, Fate::Held, Fate::Waiting] {
-        lines.extend(packets_line(scene, fate));
+    for delivery in [Fate::Flying, Fate::Lost, Fate::Held, Fate::Waiting] {
+        lines.extend(packets_line(scene, delivery));
     }
     let mixed = unlisted(scene, None);
     lines.extend((0 < mixed).then(|| format!("and {mixed} more, in flight or queued")));
@@ -49,7 +49,7 @@ fn paint_with(scene: &Scene, tree_lines: fn(&Scene, &TreePanel, &mut Vec<String>
     lines.join("\n")
 }
 
-/// A tree as lines: names, then watches.
+/// A tree as lines of text: its nodes, then its watches.
 pub fn paint_tree(scene: &Scene, panel: &TreePanel) -> String {
     let mut lines = Vec::new();
     tree::lines(scene, panel, &mut lines);
@@ -61,8 +61,8 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
     parts.extend(actor.epoch.iter().map(|epoch| format!("{} {epoch}", scene.epoch_name)));
     parts.extend((actor.headline != actor.role).then(|| actor.headline.clone()));
     parts.extend(actor.gauge.map(|gauge| gauge.reading(scene.at_us)));
-    parts.extend(actor.directory_in_words(scene));
-    parts.extend(actor.state_in_words().map(str::to_owned));
+    parts.extend(actor.describe_directory(scene));
+    parts.extend(actor.state_texts().map(str::to_owned));
     parts.extend(actor.tally.map(|tally| tally.reading()));
     let refusals = actor.votes.iter().filter(|vote| **vote == VoteMark::Refused).count();
     parts.extend((0 < refusals).then(|| format!("refused by {refusals}")));
@@ -83,7 +83,7 @@ fn actor_line(scene: &Scene, actor: &Actor) -> String {
 }
 
 fn links_line(scene: &Scene, state: LinkState) -> Option<String> {
-    let (word, between) = match state {
+    let (label, between) = match state {
         LinkState::Cut => ("cut", "and"),
         LinkState::CutOneWay => ("cut one way", "to"),
         LinkState::Slow => ("slow", "and"),
@@ -94,14 +94,14 @@ fn links_line(scene: &Scene, state: LinkState) -> Option<String> {
         .filter(|link| link.state == state)
         .map(|link| format!("{} {between} {}", name(scene, link.from), name(scene, link.to)))
         .collect();
-    (!pairs.is_empty()).then(|| format!("{word}: {}", pairs.join(", ")))
+    (!pairs.is_empty()).then(|| format!("{label}: {}", pairs.join(", ")))
 }
 
-/// Messages of one state. Those of one sender with the same label are grouped.
-fn packets_line(scene: &Scene, fate: Fate) -> Option<String> {
+/// Lists the messages in one delivery state, grouped by sender and label.
+fn packets_line(scene: &Scene, delivery: Fate) -> Option<String> {
     let mut groups: Vec<(&Packet, Vec<ActorId>)> = Vec::new();
-    let mut count = unlisted(scene, Some(fate));
-    for packet in scene.packets.iter().filter(|packet| packet.fate == fate) {
+    let mut count = unlisted(scene, Some(delivery));
+    for packet in scene.packets.iter().filter(|packet| packet.fate == delivery) {
         count += 1;
         let same = groups.iter_mut().find(|(first, _)| {
             (first.from, &first.label, first.kind) == (packet.from, &packet.label, packet.kind)
@@ -119,30 +119,30 @@ fn packets_line(scene: &Scene, fate: Fate) -> Option<String> {
         .take(GROUPS_MAX)
         .map(|(first, receivers)| group_text(scene, first, receivers))
         .collect();
-    let named: usize = groups.iter().take(GROUPS_MAX).map(|(_, receivers)| receivers.len()).sum();
-    if named < count {
-        texts.push(format!("and {} more", count - named));
+    let listed: usize = groups.iter().take(GROUPS_MAX).map(|(_, receivers)| receivers.len()).sum();
+    if listed < count {
+        texts.push(format!("and {} more", count - listed));
     }
     let noun = if count == 1 { "message" } else { "messages" };
-    Some(format!("{count} {noun} {}: {}", fate_words(fate), texts.join("; ")))
+    Some(format!("{count} {noun} {}: {}", delivery_text(delivery), texts.join("; ")))
 }
 
-/// The number of messages of this fate that the scene only counts.
-fn unlisted(scene: &Scene, fate: Option<Fate>) -> usize {
-    scene.backlogs.iter().filter(|backlog| backlog.fate == fate).map(|backlog| backlog.count).sum()
+/// The number of messages in this delivery state that appear only in backlogs.
+fn unlisted(scene: &Scene, delivery: Option<Fate>) -> usize {
+    scene.backlogs.iter().filter(|it| it.fate == delivery).map(|it| it.count).sum()
 }
 
 fn group_text(scene: &Scene, first: &Packet, receivers: &[ActorId]) -> String {
     let names: Vec<String> = receivers.iter().map(|id| name(scene, *id)).collect();
-    let answer = match first.kind {
+    let suffix = match first.kind {
         PacketKind::Request | PacketKind::Granted => "",
         PacketKind::Refused => " (rejected)",
     };
-    format!("{} to {} {}{answer}", name(scene, first.from), names.join(", "), first.label)
+    format!("{} to {} {}{suffix}", name(scene, first.from), names.join(", "), first.label)
 }
 
-fn fate_words(fate: Fate) -> &'static str {
-    match fate {
+fn delivery_text(delivery: Fate) -> &'static str {
+    match delivery {
         Fate::Flying => "in flight",
         Fate::Lost => "being dropped",
         Fate::Held => "held",
@@ -154,21 +154,21 @@ fn fate_words(fate: Fate) -> &'static str {
 fn quorum_lines(scene: &Scene, quorum: &QuorumPanel, lines: &mut Vec<String>) {
     lines.push(format!("{}: {}", quorum.title, quorum.about));
     let mark = |(id, mark): &(ActorId, VoteMark)| {
-        let word = match mark {
+        let label = match mark {
             VoteMark::Has => "yes",
             VoteMark::Asked => "pending",
             VoteMark::Refused => "no",
         };
-        format!("{} {word}", name(scene, *id))
+        format!("{} {label}", name(scene, *id))
     };
     let part = |part: &QuorumPart| {
         let marks: Vec<String> = part.members.iter().map(mark).collect();
-        format!("{}: {}", part.standing(), marks.join(", "))
+        format!("{}: {}", part.describe(), marks.join(", "))
     };
     lines.extend(quorum.parts.iter().map(part));
-    lines.extend(quorum.others.iter().map(|(what, actors)| {
+    lines.extend(quorum.others.iter().map(|(kind, actors)| {
         let names: Vec<String> = actors.iter().map(|id| name(scene, *id)).collect();
-        format!("{what}: {}", names.join(", "))
+        format!("{kind}: {}", names.join(", "))
     }));
 }
 
@@ -184,11 +184,11 @@ fn log_line(scene: &Scene, log: &LogPanel, row: &LogRow) -> String {
         .iter()
         .map(|cell| {
             let Cell { name, term_name, text, .. } = cell;
-            let said = match log.heads[..] {
+            let entry = match log.heads[..] {
                 [] => format!("{name}@{term_name} {text}"),
                 [..] => format!("{name} {text}"),
             };
-            said.trim_end().to_owned()
+            entry.trim_end().to_owned()
         })
         .collect();
     if 1 < log.first && 0 < row.length {
@@ -221,8 +221,8 @@ fn log_line(scene: &Scene, log: &LogPanel, row: &LogRow) -> String {
     format!("{}: {entries}; {}", name(scene, row.actor), facts.join(", "))
 }
 
-/// The name of an entry of a log without indexes. Beyond the window only the last applied one has a
-/// name.
+/// The name of an entry in a log whose entries are not named by index. Outside the window, only the
+/// name of the last applied entry is known.
 fn name_of(row: &LogRow, index: u64) -> String {
     match row.cells.iter().find(|cell| cell.index == index) {
         Some(cell) => cell.name.clone(),
@@ -277,37 +277,31 @@ fn table_lines(scene: &Scene, table: &TablePanel, lines: &mut Vec<String>) {
 }
 
 fn name(scene: &Scene, id: ActorId) -> String {
-    let actor = scene.actors.iter().find(|actor| actor.id == id);
-    actor.map_or_else(|| format!("node {id}"), |actor| actor.name.clone())
+    scene.actor(id).map_or_else(|| format!("node {id}"), |actor| actor.name.clone())
 }
 
 #[cfg(test)]
 mod tests {
     use super::paint;
-    use crate::form::{
+    use crate::model::{
         Actor, Cell, Fate, Group, Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind,
-        Panel, Progress, QuorumPanel, QuorumPart, Scene, Shape, TablePanel, Tally, Tone, VoteMark,
+        Panel, Progress, QuorumPanel, QuorumPart, Scene, TablePanel, Tally, Tone, VoteMark,
     };
 
     fn server(id: u8, role: &str, caption: &str) -> Actor {
         Actor {
             id,
             name: format!("s{id}"),
-            group: Group::Server,
-            shape: Shape::Circle,
             role: role.into(),
             mark: "t4".into(),
             epoch: Some("4".into()),
             tone: Tone::Term(4),
-            life: Life::Up,
             caption: caption.into(),
-            dials: Vec::new(),
-            votes: Vec::new(),
             ..Actor::default()
         }
     }
 
-    fn three() -> Scene {
+    fn three_servers() -> Scene {
         let mut client = server(9, "Client", "put x 7");
         (client.name, client.group, client.tone) = ("c1".into(), Group::Client, Tone::Doubt);
         client.epoch = None;
@@ -321,46 +315,34 @@ mod tests {
     }
 
     #[test]
-    fn the_notice_comes_first() {
-        let scene = Scene { notice: "Injected bug".to_owned(), ..three() };
+    fn notice_comes_first() {
+        let scene = Scene { notice: "Injected bug".to_owned(), ..three_servers() };
         assert!(paint(&scene).starts_with("Injected bug\n"));
     }
 
     #[test]
-    fn a_count_may_exceed_the_quorum() {
+    fn count_may_exceed_quorum() {
         let part = QuorumPart {
             name: "Voters".to_owned(),
             need: 2,
             have: 3,
             members: [1, 2, 3].map(|id| (id, VoteMark::Has)).to_vec(),
         };
-        let (title, about) = ("Quorum".to_owned(), "An election.".to_owned());
-        let quorum = QuorumPanel { title, about, parts: vec![part], others: Vec::new() };
-        let scene = Scene { panels: vec![Panel::Quorum(quorum)], ..three() };
+        let (title, summary) = ("Quorum".to_owned(), "An election.".to_owned());
+        let quorum = QuorumPanel { title, about: summary, parts: vec![part], others: Vec::new() };
+        let scene = Scene { panels: vec![Panel::Quorum(quorum)], ..three_servers() };
         let text = paint(&scene);
         assert!(text.contains("Voters: 3 of 3, quorum 2: s1 yes, s2 yes, s3 yes"), "{text}");
     }
 
-    fn packet(from: u8, to: u8, label: &str, fate: Fate) -> Packet {
-        Packet {
-            id: format!("s{from}>s{to}#0"),
-            from,
-            to,
-            sent_us: 0,
-            due_us: 10,
-            letter: 'A',
-            kind: PacketKind::Request,
-            tone: Tone::Term(4),
-            label: label.into(),
-            tag: String::new(),
-            fate,
-        }
+    fn packet(from: u8, to: u8, label: &str, delivery: Fate) -> Packet {
+        Packet { label: label.into(), fate: delivery, ..crate::layout::tests::packet(from, to, "") }
     }
 
     #[test]
-    fn every_actor_has_a_line() {
+    fn prints_one_line_per_actor() {
         assert_eq!(
-            paint(&three()),
+            paint(&three_servers()),
             "s1, leader, term 4, commit 3, applied 2\n\
              s2, follower, term 4, commit 3\n\
              s3, follower, term 4, commit 1\n\
@@ -369,8 +351,8 @@ mod tests {
     }
 
     #[test]
-    fn faults_are_named() {
-        let mut scene = three();
+    fn prints_faults() {
+        let mut scene = three_servers();
         scene.actors.pop();
         scene.actors[0].life = Life::Crashed;
         scene.actors[1].life = Life::Paused;
@@ -395,8 +377,8 @@ mod tests {
     }
 
     #[test]
-    fn copies_of_a_broadcast_are_grouped() {
-        let mut scene = three();
+    fn groups_broadcast_copies() {
+        let mut scene = three_servers();
         scene.actors.clear();
         let mut refusal = packet(2, 1, "append 3@4", Fate::Flying);
         refusal.kind = PacketKind::Refused;
@@ -415,7 +397,7 @@ mod tests {
     }
 
     #[test]
-    fn too_many_messages_are_counted() {
+    fn counts_messages_beyond_limit() {
         let many = |count: u8| (0..count).map(|n| packet(n, 99, "vote", Fate::Waiting)).collect();
         let scene = Scene { packets: many(11), ..Scene::default() };
         let text = paint(&scene);
@@ -424,8 +406,8 @@ mod tests {
     }
 
     #[test]
-    fn backlogs_are_counted() {
-        let backlog = |count, fate| crate::Backlog { from: 1, to: 2, count, fate };
+    fn counts_backlogs() {
+        let backlog = |count, delivery| crate::Backlog { from: 1, to: 2, count, fate: delivery };
         let packets = vec![packet(1, 2, "vote", Fate::Waiting)];
         let backlogs = vec![backlog(900, Some(Fate::Waiting)), backlog(40, None)];
         assert_eq!(
@@ -436,8 +418,8 @@ mod tests {
     }
 
     #[test]
-    fn logs_and_tables_are_lines_too() {
-        let mut scene = three();
+    fn prints_logs_and_tables() {
+        let mut scene = three_servers();
         scene.actors.truncate(2);
         let cell = |index, term, text: &str| Cell {
             index,

@@ -1,7 +1,7 @@
-//! The nodes of a scene that are connected, and the lines to draw between them.
+//! Which nodes of a scene are connected, and the lines to draw between them.
 
 use crate::directory::Usage;
-use crate::form::{Actor, ActorId, Group, Link, LinkState, Scene};
+use crate::model::{Actor, ActorId, Group, Link, LinkState, Scene};
 
 /// A line between two actors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -10,31 +10,37 @@ pub struct Connection {
     pub from: ActorId,
     /// The other end.
     pub to: ActorId,
-    /// Its fault, if it has one.
+    /// The fault, if the link has one.
     pub fault: Option<LinkState>,
-    /// Whether it passes a tier. Lines share a lane there, so a sign on one would mark them all.
+    /// Whether the link bypasses a tier. Such links share a lane, where a fault icon would be
+    /// ambiguous.
     pub is_bundled: bool,
-    /// What one of its ends uses it for.
+    /// What one of the endpoints uses the link for.
     pub usage: Option<Usage>,
 }
 
 impl Scene {
-    /// The actor with this number.
+    /// The actor with this id.
     pub fn actor(&self, id: ActorId) -> Option<&Actor> {
         self.actors.iter().find(|actor| actor.id == id)
     }
 
-    /// Whether it is drawn as tiers, and not as a ring.
+    /// The name of the actor with this id, or an empty string if there is none.
+    pub fn actor_name(&self, id: ActorId) -> &str {
+        self.actor(id).map_or("", |actor| &actor.name)
+    }
+
+    /// Whether the scene is drawn as tiers rather than as a ring.
     pub const fn has_tiers(&self) -> bool {
         !self.tiers.is_empty()
     }
 
-    /// The actors to which this one has a line while idle.
+    /// The actors to which `actor` has a line even while idle.
     pub fn neighbours<'a>(&'a self, actor: &'a Actor) -> impl Iterator<Item = &'a Actor> {
         self.actors.iter().filter(move |other| other.id != actor.id && self.is_wired(actor, other))
     }
 
-    /// Whether the links to all its neighbours are cut.
+    /// Whether the links to all neighbours of `actor` are cut.
     pub(crate) fn is_isolated(&self, actor: &Actor) -> bool {
         let mut neighbours = self.neighbours(actor).peekable();
         !self.links.is_empty()
@@ -51,7 +57,7 @@ impl Scene {
                 let mut in_flight = self.packets.iter().map(|packet| (packet.from, packet.to));
                 let usage = a.usage(b.id).max(b.usage(a.id));
                 let is_drawn = usage.is_some() || !is_directory && self.is_wired(a, b);
-                if is_drawn || in_flight.any(|ends| joins(ends, a.id, b.id)) {
+                if is_drawn || in_flight.any(|ends| connects(ends, a.id, b.id)) {
                     let link = self.link(a.id, b.id);
                     let (from, to) = link.map_or((a.id, b.id), |link| (link.from, link.to));
                     connections.push(Connection {
@@ -68,8 +74,8 @@ impl Scene {
         connections
     }
 
-    /// The sides of a partition between tiers, the smallest first: groups of two or more actors
-    /// that no open wire joins. Empty unless there are at least two such groups.
+    /// The sides of a partition between tiers, smallest first: the connected components with two or
+    /// more actors. Empty unless there are at least two.
     pub(crate) fn sides(&self) -> Vec<Vec<ActorId>> {
         if self.links.is_empty() {
             return Vec::new();
@@ -89,14 +95,14 @@ impl Scene {
         if sides.len() < 2 { Vec::new() } else { sides }
     }
 
-    /// Whether nothing passes between two actors, either way.
+    /// Whether the link between two actors is cut in both directions.
     pub(crate) fn is_cut(&self, a: ActorId, b: ActorId) -> bool {
         self.link(a, b).is_some_and(|link| link.state == LinkState::Cut)
     }
 
     /// The fault between two actors, in either direction.
     fn link(&self, a: ActorId, b: ActorId) -> Option<&Link> {
-        self.links.iter().find(|link| joins((link.from, link.to), a, b))
+        self.links.iter().find(|link| connects((link.from, link.to), a, b))
     }
 
     fn skips_tier(&self, a: ActorId, b: ActorId) -> bool {
@@ -105,17 +111,17 @@ impl Scene {
     }
 
     fn is_wired(&self, a: &Actor, b: &Actor) -> bool {
-        let talk = || self.wires.contains(&(a.id.min(b.id), a.id.max(b.id)));
+        let has_wire = || self.wires.contains(&(a.id.min(b.id), a.id.max(b.id)));
         if self.has_tiers() {
-            talk()
+            has_wire()
         } else {
             // Idle lines to clients would clutter a ring. Without wires, all its servers are peers.
             let are_servers = a.group == Group::Server && b.group == Group::Server;
-            are_servers && (self.wires.is_empty() || talk())
+            are_servers && (self.wires.is_empty() || has_wire())
         }
     }
 }
 
-fn joins(ends: (ActorId, ActorId), a: ActorId, b: ActorId) -> bool {
+fn connects(ends: (ActorId, ActorId), a: ActorId, b: ActorId) -> bool {
     ends == (a, b) || ends == (b, a)
 }

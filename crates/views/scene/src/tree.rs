@@ -1,60 +1,58 @@
-//! The layout of a tree of names: the root at the left, a column for each depth, and at the right
-//! the actors that own, watch or stand for something in it.
+//! Lays out a tree of keys or znodes: the root at the left, a column for each depth, and the
+//! clients that own or watch nodes at the right.
 //!
-//! Every leaf has a row of its own. A parent is in the middle row of its children, or near the
-//! first if there are many. So the lines between rows are free for arrows. A layout that packs
-//! subtrees into each other (Reingold and Tilford 1981, Buchheim and others 2002) is a little
-//! lower, but one more node can move everything in it.
+//! Every leaf has its own row. A parent is in the middle row of its children, or near the first if
+//! there are many. This leaves the gaps between rows free for arrows. A layout that packs subtrees
+//! (Reingold and Tilford 1981, Buchheim et al. 2002) is a little more compact, but one new node can
+//! move everything in it.
 //!
-//! A list of keys, and a tree in a room too narrow for columns, is a stair: every node has a row of
-//! its own, and its children are below it, indented by a step.
+//! A list of keys, or a tree that is too wide for columns, is drawn as an indented list: every node
+//! has its own row, with its children below it.
 //!
-//! Invariant: siblings keep the panel's order. Rows keep their height while a tree grows. A new
+//! Invariant: siblings keep the panel's order, and rows keep their height while a tree grows. A new
 //! node moves no leaf above it, and no node by more than one row. Nodes move sideways only if the
-//! tree becomes deeper. A tree that becomes too deep for columns turns into a stair as a whole.
-//!
-//! Left out: the text of a tree for screen readers, which `text` writes.
+//! tree becomes deeper. A tree that becomes too deep for columns is indented as a whole.
 
 mod draw;
-mod place;
+mod placement;
 mod rows;
 #[cfg(test)]
 pub(crate) mod tests;
-mod words;
+mod text;
 
 use crate::drawing::Folding;
-use crate::form::{Scene, TreePanel};
-use crate::geometry::{Point, Rect, real};
-use crate::layout::{GaugeBar, Line};
+use crate::geometry::{Point, Rect, to_f64};
+use crate::layout::{GaugeBar, TextLine};
+use crate::model::{Scene, TreePanel};
 
-use place::Columns;
-use rows::{Order, Rows};
+use placement::Columns;
+use rows::{Rows, TreeMode};
 
-pub(crate) use draw::{Corners, outline, outlines, signs};
+pub(crate) use draw::{Corners, notifications, outline, outlines};
 pub use draw::{NodeFacts, draw, inspect};
 pub use rows::in_order;
-pub use words::{legend, tag};
+pub use text::{legend, tag};
 
 /// The layout of a tree panel.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tree {
-    /// How wide it is, in CSS pixels: at least as wide as the room.
+    /// The width in CSS pixels, which is at least the available width.
     pub width: f64,
-    /// How high it is, in CSS pixels.
+    /// The height, in CSS pixels.
     pub height: f64,
-    /// How far a ring is from the card within, in CSS pixels.
+    /// The gap between a card and its highlight ring, in CSS pixels.
     pub ring: f64,
-    /// One card for each node of the panel; none if it is folded away.
+    /// One card for each node of the panel, or `None` if the node is folded.
     pub nodes: Vec<Option<Card>>,
-    /// Rows in place of nodes that are folded away.
+    /// The placeholder rows for folded nodes.
     pub folds: Vec<Fold>,
     /// One card for each watcher of the panel.
     pub watchers: Vec<Card>,
-    /// Lines from parents to children: the child's index in the panel, and the path for `d=`.
+    /// Lines from parents to children: the child's index in the panel, and the SVG path.
     pub branches: Vec<(usize, String)>,
-    /// Lines from nodes to their owners: the node's index in the panel, and the path for `d=`.
+    /// Lines from nodes to their owners: the node's index in the panel, and the SVG path.
     pub owners: Vec<(usize, String)>,
-    /// One arrow for each watch of the panel; without a line if the watched node is not there.
+    /// One arrow for each watch of the panel. Its path is empty if the watched node is not shown.
     pub arrows: Vec<Arrow>,
 }
 
@@ -62,48 +60,48 @@ pub struct Tree {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
     /// The box.
-    pub at: Rect,
-    /// Its text, cut to fit. Coordinates count from the corner of the box.
-    pub lines: Vec<Line>,
-    /// Its gauge, with coordinates like those of its text.
+    pub bounds: Rect,
+    /// The text, truncated to fit and positioned relative to the top left corner of the box.
+    pub lines: Vec<TextLine>,
+    /// The gauge, positioned like the text.
     pub gauge: Option<GaugeBar>,
 }
 
-/// A row in place of siblings that are folded away.
+/// A placeholder row for folded siblings.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fold {
     /// The index of their parent in the panel.
     pub parent: usize,
-    /// How many they are.
+    /// The number of folded siblings.
     pub count: u32,
-    /// Its box and text.
+    /// The box and text.
     pub card: Card,
-    /// The line from the parent for `d=`.
+    /// The SVG path of the line from the parent.
     pub branch: String,
 }
 
 /// An arrow from a watcher to the node that it watches. It ends horizontally, to the left.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrow {
-    /// The line for `d=`.
+    /// The SVG path of the line.
     pub path: String,
-    /// Its tip.
+    /// The tip.
     pub tip: Point,
-    /// See [`crate::TreeSign::way`].
-    pub way: [Point; 4],
+    /// See [`crate::TreeNotification::waypoints`].
+    pub waypoints: [Point; 4],
 }
 
 impl Arrow {
-    /// Its head for `d=`, filled; empty if it has no line.
-    pub fn head(&self) -> String {
+    /// The SVG path of the filled arrowhead. Empty if the arrow has no line.
+    pub fn arrowhead(&self) -> String {
         if self.path.is_empty() {
             return String::new();
         }
-        place::head(self.tip)
+        placement::arrowhead(self.tip)
     }
 }
 
-/// How much room a row takes.
+/// The height and spacing of rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Density {
     /// Cards of two lines, wide apart.
@@ -117,7 +115,7 @@ pub enum Density {
 }
 
 impl Density {
-    /// From one row to the next, in CSS pixels.
+    /// The distance between rows, in CSS pixels.
     pub fn pitch(self) -> f64 {
         match self {
             Self::Wide => 64.0,
@@ -136,62 +134,61 @@ impl Density {
         }
     }
 
-    /// The roomiest density at which this many rows fit, else one line each.
-    fn of(rows: u32, height: f64) -> Self {
+    /// The most spacious density at which this many rows fit, or else one line each.
+    fn for_rows(rows: u32, height: f64) -> Self {
         let fits = |density: &Self| rows_height(rows, *density) <= height;
         [Self::Wide, Self::Cards, Self::Close].into_iter().find(fits).unwrap_or(Self::Lines)
     }
 }
 
 /// The rows expected in addition to one for each watcher.
-const ROWS_BESIDE: u32 = 1;
-/// The least number of rows expected.
+const EXTRA_ROWS: u32 = 1;
+/// The minimum number of rows expected.
 const ROWS_MIN: u32 = 5;
 
-/// Above the first row and below the last.
+/// The margin above the first row and below the last.
 const MARGIN: f64 = 6.0;
 
 fn rows_height(rows: u32, density: Density) -> f64 {
-    real(rows as usize) * density.pitch() + 2.0 * MARGIN
+    to_f64(rows as usize) * density.pitch() + 2.0 * MARGIN
 }
 
-/// The number of rows that must fit. It follows the watchers, which stay the same in a run. If it
-/// followed the nodes, one more could move all others.
-fn rows_expected(panel: &TreePanel, order: Order) -> u32 {
-    let taking_part = u32::try_from(panel.watchers.len()).unwrap_or(u32::MAX);
-    let rows = taking_part.saturating_add(ROWS_BESIDE).max(ROWS_MIN);
+/// The number of rows that must fit. It depends on the watchers, which are constant during a run.
+/// If it depended on the nodes, one new node could move all others.
+fn rows_expected(panel: &TreePanel, order: TreeMode) -> u32 {
+    let watchers = u32::try_from(panel.watchers.len()).unwrap_or(u32::MAX);
+    let rows = watchers.saturating_add(EXTRA_ROWS).max(ROWS_MIN);
     match order {
-        Order::Columns => rows,
-        Order::Stair if panel.style.is_list => rows.saturating_add(1),
-        // The root and the parent of them all have rows of their own.
-        Order::Stair => rows.saturating_add(2),
+        TreeMode::Columns => rows,
+        TreeMode::Indented if panel.style.is_list => rows.saturating_add(1),
+        // The root and the common parent have their own rows.
+        TreeMode::Indented => rows.saturating_add(2),
     }
 }
 
-/// Lays out the panel in a room of this size. If the rows do not fit, the tree is higher than the
-/// room. It is as wide as it must be.
-pub fn arrange(scene: &Scene, panel: &TreePanel, room: Point, folding: Folding) -> Tree {
-    placed(scene, panel, room, folding, |_, order| rows_expected(panel, order))
+/// Lays out the panel in the available space. The tree grows beyond that space if it does not fit.
+pub fn arrange(scene: &Scene, panel: &TreePanel, space: Point, folding: Folding) -> Tree {
+    lay_out(scene, panel, space, folding, |_, order| rows_expected(panel, order))
 }
 
-/// Lays out the panel for a still picture: the density follows the rows that there are.
-pub(crate) fn arrange_still(scene: &Scene, panel: &TreePanel, room: Point) -> Tree {
-    placed(scene, panel, room, Folding::Long, |rows, _| rows.count)
+/// Lays out the panel for a static picture, choosing the density by the actual number of rows.
+pub(crate) fn arrange_still(scene: &Scene, panel: &TreePanel, space: Point) -> Tree {
+    lay_out(scene, panel, space, Folding::Long, |rows, _| rows.count)
 }
 
-fn placed(
+fn lay_out(
     scene: &Scene,
     panel: &TreePanel,
-    room: Point,
+    space: Point,
     folding: Folding,
-    fitting: impl FnOnce(&Rows, Order) -> u32,
+    rows_to_fit: impl FnOnce(&Rows, TreeMode) -> u32,
 ) -> Tree {
     let columns = if panel.style.is_list {
-        Columns::stair(room.x)
+        Columns::indented(space.x)
     } else {
-        Columns::of(rows::deepest(panel), room.x)
+        Columns::best_fit(rows::deepest(panel), space.x)
     };
-    let rows = Rows::of(panel, folding, columns.order);
-    let density = Density::of(fitting(&rows, columns.order), room.y);
-    place::Placing { scene, panel, rows: &rows, columns, density }.tree()
+    let rows = Rows::new(panel, folding, columns.order);
+    let density = Density::for_rows(rows_to_fit(&rows, columns.order), space.y);
+    placement::TreeLayout { scene, panel, rows: &rows, columns, density }.tree()
 }

@@ -20,9 +20,9 @@ pub(super) fn time_ticks(end_us: u64) -> Vec<u64> {
 
 /// The smallest of 1, 2, 5, 10, 20, … that covers `range` in at most `intervals` steps.
 fn round_step(range: u64, intervals: u64) -> u64 {
-    let least = range.div_ceil(intervals).max(1);
-    let power = 10_u64.pow(least.ilog10());
-    [1, 2, 5].map(|it| it * power).into_iter().find(|step| least <= *step).unwrap_or(10 * power)
+    let min_step = range.div_ceil(intervals).max(1);
+    let power = 10_u64.pow(min_step.ilog10());
+    [1, 2, 5].map(|it| it * power).into_iter().find(|step| min_step <= *step).unwrap_or(10 * power)
 }
 
 /// The label of a tick on the value axis.
@@ -46,7 +46,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn value_ticks_are_round_and_cover_the_data() {
+    fn value_ticks_cover_data() {
         assert_eq!(value_ticks(0), [0, 1]);
         assert_eq!(value_ticks(3), [0, 1, 2, 3]);
         assert_eq!(value_ticks(7), [0, 5, 10]);
@@ -55,13 +55,13 @@ mod tests {
     }
 
     #[test]
-    fn time_ticks_stay_within_the_range() {
+    fn time_ticks_stay_in_range() {
         let labels: Vec<String> = time_ticks(2_250_000).into_iter().map(time_label).collect();
         assert_eq!(labels, ["0 s", "0.5 s", "1 s", "1.5 s", "2 s"]);
     }
 
     #[test]
-    fn value_labels_are_short_and_have_a_unit() {
+    fn value_labels_are_abbreviated() {
         assert_eq!(value_label(20_000, Unit::Time), "20 ms");
         assert_eq!(value_label(20_000, Unit::Total), "20k");
         assert_eq!(value_label(1_500_000, Unit::Total), "1.5M");

@@ -5,7 +5,7 @@ use scene::svg::{Theme, escape};
 
 use super::plot::{Context, Figure, Ink, MARKS, Plot};
 use super::{ordered, text};
-use crate::look::{mark_sign, seconds};
+use crate::look::{mark_symbol, seconds};
 
 const WIDTH: f64 = 720.0;
 const MARGIN: f64 = 16.0;
@@ -15,7 +15,6 @@ const THEME: Theme = Theme::LIGHT;
 /// The accent colour of the page's light theme.
 const CURVE: &str = "#0b5cad";
 
-/// The document.
 pub(super) fn svg(context: &Context<'_>) -> String {
     let (mut elements, mut top) = (vec![legend(context.at_us)], LINE);
     for signal in ordered(context.series) {
@@ -50,7 +49,7 @@ pub(super) fn svg(context: &Context<'_>) -> String {
 
 fn legend(at_us: u64) -> String {
     let entries = MARKS.map(|(kind, ink, label)| {
-        format!("<tspan dx=\"14\" fill=\"{}\">{}</tspan> {label}", colour(ink), mark_sign(kind).0)
+        format!("<tspan dx=\"14\" fill=\"{}\">{}</tspan> {label}", colour(ink), mark_symbol(kind).0)
     });
     format!("<text y=\"12\">Values at {}{}</text>", seconds(at_us), entries.concat())
 }

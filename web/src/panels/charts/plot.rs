@@ -5,7 +5,7 @@ use scene::Point;
 use scene::shapes::number;
 
 use super::{axis, text};
-use crate::look::{mark_sign, real};
+use crate::look::{mark_symbol, real};
 
 /// The timeline marks that charts repeat, with their colour and their label in the legend.
 pub(super) const MARKS: [(MarkKind, Ink, &str); 3] = [
@@ -14,18 +14,18 @@ pub(super) const MARKS: [(MarkKind, Ink, &str); 3] = [
     (MarkKind::Violation, Ink::Bad, "Violation"),
 ];
 
-/// The margins around the plot area, which hold the axis labels and the signs of marks.
+/// The margins around the plot area, which hold the axis labels and the symbols of marks.
 const LEFT: f64 = 48.0;
 const RIGHT: f64 = 12.0;
 const TOP: f64 = 14.0;
 const BOTTOM: f64 = 18.0;
-/// The heights of the plot area, for numbers and for a yes or no.
+/// The heights of the plot area for a numeric metric and for a Boolean one.
 const TALL: f64 = 60.0;
 const FLAT: f64 = 20.0;
-/// The signs of two marks need this distance.
-const SIGN_WIDTH: f64 = 9.0;
-/// A threshold more than this many times the highest value would flatten the curve, so it is only
-/// named.
+/// The minimum distance between the symbols of two marks.
+const SYMBOL_WIDTH: f64 = 9.0;
+/// A threshold more than this many times the highest value would flatten the curve, so it gets a
+/// label but no line.
 const THRESHOLD_RATIO_MAX: u64 = 10;
 
 /// The top of the axis of a latency without data.
@@ -159,9 +159,9 @@ impl Canvas {
         self.stroke(Ink::Grid, 1.0, "none", grid);
     }
 
-    /// Draws a line for every mark, and a sign where there is room; violations get theirs first.
+    /// Draws a line for every mark, and a symbol where one fits. Violations have priority.
     fn marks(&mut self, timeline: &Timeline) {
-        let mut signs: Vec<f64> = Vec::new();
+        let mut symbol_xs: Vec<f64> = Vec::new();
         let mut kinds = MARKS;
         kinds.sort_by_key(|(kind, ..)| *kind);
         for (kind, ink, _) in kinds {
@@ -169,9 +169,9 @@ impl Canvas {
             for mark in timeline.marks.iter().filter(|mark| mark.kind == kind) {
                 lines += &self.vertical(mark.at_us);
                 let x = self.x(mark.at_us);
-                if signs.iter().all(|other| SIGN_WIDTH <= (other - x).abs()) {
-                    signs.push(x);
-                    self.text(ink, (x, TOP - 4.0), "middle", mark_sign(kind).0.to_owned());
+                if symbol_xs.iter().all(|other| SYMBOL_WIDTH <= (other - x).abs()) {
+                    symbol_xs.push(x);
+                    self.text(ink, (x, TOP - 4.0), "middle", mark_symbol(kind).0.to_owned());
                 }
             }
             self.stroke(ink, 1.0, if kind == MarkKind::Violation { "none" } else { "1 3" }, lines);
@@ -219,7 +219,7 @@ impl Canvas {
         } else {
             label += " ↑";
         }
-        // Above the line, unless the signs of the marks are there.
+        // The label goes above the line, unless the symbols of the marks are there.
         let y = self.y(limit.min(self.value_max));
         let baseline = if y < TOP + 14.0 { y + 12.0 } else { y - 4.0 };
         self.text(Ink::Threshold, (self.right, baseline), "end", label);

@@ -19,7 +19,6 @@ const GAP: f64 = 3.0;
 /// The border and padding of a cell, and the space after its term.
 const PADDING: f64 = 15.0;
 
-/// The columns that are shown.
 pub(super) struct Columns {
     /// The log index and the width class of each.
     pub(super) shown: Vec<(u64, &'static str)>,
@@ -29,22 +28,22 @@ pub(super) struct Columns {
 
 impl Columns {
     /// The columns from `first` on, or else the newest ones.
-    pub(super) fn new(panel: &LogPanel, first: Option<u64>, room: f64) -> Self {
-        let newest = fitting(panel, (1..=panel.last).rev(), room);
+    pub(super) fn new(panel: &LogPanel, first: Option<u64>, max_width: f64) -> Self {
+        let newest = columns_that_fit(panel, (1..=panel.last).rev(), max_width);
         let newest_first = newest.last().map_or(1, |(index, _)| *index);
         // The frame may hold fewer columns than fit; earlier ones are unknown.
         let first = first.map_or(newest_first, |first| first.min(newest_first)).max(panel.first);
-        Self { shown: fitting(panel, first.max(1).., room), newest_first }
+        Self { shown: columns_that_fit(panel, first.max(1).., max_width), newest_first }
     }
 }
 
-/// The first column that a caption names, which must then be in view: `entry 3`, `slots 1 to 5`, or
-/// a name with a colon such as `1:5`.
+/// The first column that a caption mentions, which must be visible: `entry 3`, `slots 1 to 5`, or a
+/// name with a colon such as `1:5`.
 pub(super) fn first_named(panel: &LogPanel, caption: &str) -> Option<u64> {
     let names = entry_names(caption);
     let is_named = |index: &u64| {
         let cells = panel.rows.iter().flat_map(|row| &row.cells).filter(|it| it.index == *index);
-        let head = panel.head(*index);
+        let head = panel.header(*index);
         cells.map(|cell| &cell.name).chain([&head]).any(|name| names.contains(&name.as_str()))
     };
     (panel.first..=panel.last.min(panel.first + LogPanel::COLUMNS_MAX)).find(is_named)
@@ -61,16 +60,16 @@ fn entry_names(caption: &str) -> Vec<&str> {
 }
 
 /// As many of these columns as fit, but at least one.
-fn fitting(
+fn columns_that_fit(
     panel: &LogPanel,
     indices: impl Iterator<Item = u64>,
-    room: f64,
+    max_width: f64,
 ) -> Vec<(u64, &'static str)> {
     let (mut columns, mut used) = (Vec::new(), -GAP);
     for index in indices {
         let (class, width) = column(panel, index);
         used += width + GAP;
-        if room < used && !columns.is_empty() {
+        if max_width < used && !columns.is_empty() {
             break;
         }
         columns.push((index, class));
@@ -92,7 +91,7 @@ mod tests {
     use super::entry_names;
 
     #[test]
-    fn a_caption_names_entries_by_number_or_by_zxid() {
+    fn finds_entry_numbers_and_zxids() {
         assert_eq!(entry_names("Entry 3, of term 2, replaces slots 1 to 5."), ["3", "1"]);
         assert_eq!(entry_names("s1 reports its last zxid, 1:2, to s3: it is behind."), ["1:2"]);
     }

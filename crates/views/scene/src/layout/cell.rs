@@ -1,8 +1,8 @@
-//! The room of one node, and the terms that ring and tiers share.
+//! The cell reserved for one node, and the sizes that all layouts share.
 
 use super::{Anchor, Body};
-use crate::form::{Actor, ActorId, Group, Shape};
 use crate::geometry::{Point, Rect};
+use crate::model::{Actor, ActorId, Group, Shape};
 use crate::shapes::reach;
 
 /// The radius of the largest node.
@@ -11,45 +11,45 @@ pub(super) const RADIUS_MAX: f64 = 31.0;
 pub(super) const LABEL_HEIGHT: f64 = 76.0;
 /// The width of a label with a state line of 20 characters.
 pub(super) const LABEL_WIDTH: f64 = 150.0;
-/// Nothing comes nearer to the edge of the stage.
+/// The minimum distance from the edge of the stage.
 pub(super) const MARGIN: f64 = 6.0;
 
-/// The room of one node.
+/// The area reserved for one node and its label.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Cell {
     pub(super) id: ActorId,
-    /// See [`super::Place::frame`].
+    /// See [`super::Placement::frame`].
     pub(super) frame: Rect,
     pub(super) is_framed: bool,
     pub(super) centre: Point,
     pub(super) body: Body,
-    /// The room for its label.
+    /// The label area.
     pub(super) text: Rect,
     pub(super) anchor: Anchor,
     pub(super) align: Align,
 }
 
-/// The vertical position of a label in its room.
+/// The vertical alignment of a label in its area.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Align {
     Top,
     Middle,
-    /// For a label above its node. The role is its last line, so that it stays in place.
+    /// For a label above its node. The role is then the last line, so that it does not move.
     Bottom,
 }
 
-/// How a node is drawn, whatever its role is.
+/// How a node is drawn, regardless of its current role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub(super) enum CellKind {
     Box,
     Card,
     RoundServer,
-    /// It has more room for text than a server.
+    /// Has a larger label area than a server.
     RoundClient,
 }
 
-impl Kind {
-    pub(super) const fn of(actor: &Actor) -> Self {
+impl CellKind {
+    pub(super) const fn from_actor(actor: &Actor) -> Self {
         match (actor.shape, actor.group) {
             (Shape::Box, _) => Self::Box,
             (Shape::Card, _) => Self::Card,
@@ -68,7 +68,7 @@ pub(super) enum Axis {
 }
 
 impl Axis {
-    /// Converts between the coordinates of columns and those of the stage, either way.
+    /// Converts between column coordinates and stage coordinates, in either direction.
     pub(super) const fn point(self, at: Point) -> Point {
         match self {
             Self::Columns => at,
@@ -84,7 +84,7 @@ impl Axis {
     }
 }
 
-/// The largest scale for a stage: 1.2 at 1280 by 450 pixels. Text grows more slowly than the stage.
+/// The maximum zoom for a stage: 1.2 at 1280 by 450 pixels. Text grows more slowly than the stage.
 pub(super) fn zoom_max(stage: Point) -> f64 {
     (0.6 + 0.5 * (stage.x * stage.y / 400_000.0).sqrt()).max(1.0)
 }

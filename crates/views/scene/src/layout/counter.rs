@@ -1,70 +1,70 @@
-//! The counts of the messages that are not drawn: one beside each node that has a backlog.
+//! Backlog counters: the number of messages that are not drawn, shown beside their receiver.
 //!
-//! Invariant: a counter stays on the stage, and covers no node, no label and no other counter. Its
-//! place does not depend on moving messages.
+//! Invariant: a counter stays on the stage, and covers no node, label or other counter. Its
+//! position does not depend on moving messages.
 
 use std::borrow::Cow;
 
 use super::{Layout, Route};
-use crate::form::{Actor, Backlog, Fate, Scene};
 use crate::geometry::{Point, Rect};
 use crate::measure::{self, Face};
+use crate::model::{Actor, Backlog, Fate, Scene};
 use crate::shapes::DOT_RADIUS;
 
 const HEIGHT: f64 = 20.0;
-/// The room on each side of the text.
+/// The padding on each side of the text.
 const PADDING: f64 = 7.0;
 /// The distance that a counter keeps from everything else.
 const CLEARANCE: f64 = 3.0;
-/// The distance between the places that are tried.
+/// The spacing of the grid of candidate positions.
 const PITCH: f64 = 12.0;
-/// How many rings of places are tried at most, and for a place that hides no message.
+/// The search radius in grid rings: the maximum, and the limit for a position that covers no queue.
 const RINGS_MAX: i32 = 40;
 const RINGS_NEAR: i32 = 12;
 
 /// The number of messages to one node that are not drawn.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Counter {
-    /// Its text: `+1200 queued for s3`.
+    /// The text: `+1200 queued for s3`.
     pub text: String,
-    /// Its box.
+    /// The bounding box.
     pub area: Rect,
 }
 
 impl Counter {
-    /// The font of its text.
+    /// The font.
     pub const FACE: Face = Face::Text;
-    /// The radius of its corners. The label of a message has round ends.
+    /// The corner radius. Message labels have fully rounded ends instead.
     pub const CORNER: f64 = 4.0;
 
-    /// The middle of the baseline of its text.
+    /// The midpoint of the text's baseline.
     pub fn baseline(&self) -> Point {
         self.area.centre().moved(0.0, Self::FACE.size() * 0.35)
     }
 }
 
-/// The counters of a scene. One is left out only if the stage has no room for its number.
-pub(super) fn place(scene: &Scene, layout: &Layout) -> Vec<Counter> {
+/// Positions the counters. One is omitted only if even its number fits nowhere.
+pub(super) fn lay_out(scene: &Scene, layout: &Layout) -> Vec<Counter> {
     if scene.backlogs.is_empty() {
         return Vec::new();
     }
-    let standing = scene.packets.iter().filter(|packet| !packet.fate.moves());
-    let dots = standing.filter_map(|packet| layout.packet(packet, scene.at_us));
+    let stationary = scene.packets.iter().filter(|packet| !packet.fate.moves());
+    let dots = stationary.filter_map(|packet| layout.packet(packet, scene.at_us));
     let routes = scene.backlogs.iter().filter_map(|backlog| layout.route(backlog.from, backlog.to));
-    let mut room = Room {
+    let mut space = FreeSpace {
         routes: routes.collect(),
         stage: layout.stage(),
         obstacles: layout.obstacles().collect(),
         dots: dots.map(|pose| Rect::square(pose.point, DOT_RADIUS)).collect(),
     };
-    scene.actors.iter().filter_map(|actor| counter(scene, layout, actor, &mut room)).collect()
+    scene.actors.iter().filter_map(|actor| counter(scene, layout, actor, &mut space)).collect()
 }
 
 fn counter(
     scene: &Scene,
     layout: &Layout,
     receiver: &Actor,
-    room: &mut Room<'_>,
+    space: &mut FreeSpace<'_>,
 ) -> Option<Counter> {
     let backlogs = || scene.backlogs.iter().filter(|backlog| backlog.to == receiver.id);
     let Backlog { from, to, .. } = *backlogs().next()?;
@@ -80,50 +80,50 @@ fn counter(
     ];
     // A short text near its node is better than a long one far away.
     let attempts =
-        [(RINGS_NEAR, Hides::Nothing), (RINGS_NEAR, Hides::Links), (RINGS_MAX, Hides::Queues)];
-    let counter = attempts.into_iter().find_map(|(rings, hides)| {
+        [(RINGS_NEAR, Covers::Nothing), (RINGS_NEAR, Covers::Links), (RINGS_MAX, Covers::Queues)];
+    let counter = attempts.into_iter().find_map(|(rings, covers)| {
         texts.iter().find_map(|text| {
             let half =
                 Point::new(measure::width(text, Counter::FACE) / 2.0 + PADDING, HEIGHT / 2.0);
             let mut areas = around(anchor, rings).map(|centre| Rect::around(centre, half));
-            let area = areas.find(|area| room.is_free(area, hides))?;
+            let area = areas.find(|area| space.is_free(area, covers))?;
             Some(Counter { text: text.clone(), area })
         })
     })?;
-    room.obstacles.push(counter.area);
+    space.obstacles.push(counter.area);
     Some(counter)
 }
 
-/// The most that a counter may hide.
+/// What a counter is allowed to cover.
 #[derive(Clone, Copy)]
-enum Hides {
+enum Covers {
     /// No queue, and no link with a backlog.
     Nothing,
     Links,
     Queues,
 }
 
-/// What is on the stage already.
-struct Room<'a> {
+/// The stage and everything already placed on it.
+struct FreeSpace<'a> {
     stage: Rect,
     obstacles: Vec<Rect>,
-    /// The messages that stand still.
+    /// The stationary messages.
     dots: Vec<Rect>,
     /// The links with a backlog, on which messages may crowd anywhere.
     routes: Vec<Cow<'a, Route>>,
 }
 
-impl Room<'_> {
-    fn is_free(&self, area: &Rect, hides: Hides) -> bool {
+impl FreeSpace<'_> {
+    fn is_free(&self, area: &Rect, covers: Covers) -> bool {
         let area = area.grown(CLEARANCE);
         let overlaps = |others: &[Rect]| others.iter().any(|other| other.overlaps(&area));
         let is_on_link = || self.routes.iter().any(|route| route.crosses(&area.grown(DOT_RADIUS)));
         self.stage.holds(&area)
             && !overlaps(&self.obstacles)
-            && match hides {
-                Hides::Nothing => !overlaps(&self.dots) && !is_on_link(),
-                Hides::Links => !overlaps(&self.dots),
-                Hides::Queues => true,
+            && match covers {
+                Covers::Nothing => !overlaps(&self.dots) && !is_on_link(),
+                Covers::Links => !overlaps(&self.dots),
+                Covers::Queues => true,
             }
     }
 }

@@ -1,4 +1,4 @@
-//! A directory: the nodes that keep the lists form a row at the top, and the other two tiers form
+//! The layout of a directory: the registries form a row at the top, and the other two tiers form
 //! columns at the sides, with their labels outside. Requests pass below the row.
 
 #[cfg(test)]
@@ -12,24 +12,24 @@ use super::label::list;
 use super::plan::Arrangement;
 use super::tiers::{TITLE, Title, ZOOM_STEP};
 use super::{Anchor, Body};
-use crate::form::{ActorId, Scene, Tier};
-use crate::geometry::{Point, Rect, real, within};
+use crate::geometry::{Point, Rect, to_f64, within};
+use crate::model::{ActorId, Scene, Tier};
 use crate::shapes::reach;
 
-/// The room below the row, for the links between its nodes.
+/// The space below the row, for the links between its nodes.
 const LANE: f64 = 26.0;
-/// The least distance between the row and a column beside it.
+/// The minimum distance between the row and a column beside it.
 const GUTTER: f64 = 44.0;
-/// The least distance between the columns.
+/// The minimum distance between the columns.
 const SPAN_MIN: f64 = 110.0;
-/// From the sides of a box to its text.
+/// The padding between a box and its text.
 const INSET: f64 = 7.0;
 /// The distance between two cards.
 const GAP: f64 = 3.0;
-/// The least height of a round node; a lower cell is a card.
+/// The minimum height of a cell with a round node. A smaller cell is a card.
 const ROUND_MIN: f64 = 50.0;
-/// The height of a cell that has all the room it needs.
-const ROOMY: f64 = 64.0;
+/// The height of a cell when space is ample.
+const PREFERRED_HEIGHT: f64 = 64.0;
 /// On a narrower stage, all nodes are cards.
 const WIDE: f64 = 600.0;
 
@@ -40,50 +40,51 @@ enum Side {
     Right,
 }
 
-/// The room that a column needs.
+/// The space requirements of a column.
 struct Column<'a> {
     tier: &'a Tier,
     side: Side,
-    /// The width of its labels.
+    /// The width of the labels.
     text: f64,
-    /// The least height of a cell.
+    /// The minimum height of a cell.
     pitch_min: f64,
 }
 
-/// The largest drawing that fits.
+/// Lays out a directory at the largest zoom that fits.
 pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
     let mut zoom = cell::zoom_max(stage);
     loop {
-        match at(scene, zoom, Point::new(stage.x / zoom, stage.y / zoom)) {
+        match at_zoom(scene, zoom, Point::new(stage.x / zoom, stage.y / zoom)) {
             Some(arrangement) => return arrangement,
             None => zoom *= ZOOM_STEP,
         }
     }
 }
 
-/// The drawing at this scale, if it fits. The row has the whole width if the columns have ample room
-/// below it. Otherwise it stands between them, and as a last resort above crowded columns.
-fn at(scene: &Scene, zoom: f64, stage: Point) -> Option<Arrangement> {
-    let keepers = &scene.tiers[1];
+/// The layout at this zoom, if it fits. The row spans the whole width if the columns have ample
+/// space below it. Otherwise it goes between them, or as a last resort above compressed columns.
+fn at_zoom(scene: &Scene, zoom: f64, stage: Point) -> Option<Arrangement> {
+    let registries = &scene.tiers[1];
     let columns = [(0, Side::Left), (2, Side::Right)]
         .map(|(tier, side)| Column::new(scene, &scene.tiers[tier], side, stage.x));
     let bottom = stage.y - MARGIN;
-    let lower_end = |row: &[Cell]| row[0].frame.bottom() + LANE;
-    let whole = || row(scene, keepers, MARGIN, stage.x - MARGIN);
+    let row_bottom = |row: &[Cell]| row[0].frame.bottom() + LANE;
+    let full_width = || row(scene, registries, MARGIN, stage.x - MARGIN);
     let above = |pitch: f64| {
-        let row = whole()?;
-        let top = lower_end(&row) + TITLE - 6.0;
+        let row = full_width()?;
+        let top = row_bottom(&row) + TITLE - 6.0;
         columns.iter().all(|it| top + it.height(pitch) <= bottom).then_some((row, top))
     };
     let between = || {
         let [left, right] = columns.each_ref().map(|it| it.width(stage, bottom - TITLE) + GUTTER);
-        let row = row(scene, keepers, MARGIN + left, stage.x - MARGIN - right)?;
+        let row = row(scene, registries, MARGIN + left, stage.x - MARGIN - right)?;
         let fits = columns.iter().all(|it| TITLE + it.height(0.0) <= bottom);
-        (fits && lower_end(&row) + ROOMY <= bottom).then_some((row, TITLE))
+        (fits && row_bottom(&row) + PREFERRED_HEIGHT <= bottom).then_some((row, TITLE))
     };
-    let (row, top) = above(ROOMY).or_else(between).or_else(|| above(0.0))?;
+    let (row, top) = above(PREFERRED_HEIGHT).or_else(between).or_else(|| above(0.0))?;
     let [left, right] = columns.each_ref().map(|column| {
-        let top = within(bottom - column.height(ROOMY + 10.0), top, top.max(lower_end(&row)));
+        let top =
+            within(bottom - column.height(PREFERRED_HEIGHT + 10.0), top, top.max(row_bottom(&row)));
         column.cells(stage, top, bottom)
     });
     if right[0].frame.x - left[0].frame.right() < SPAN_MIN {
@@ -92,11 +93,11 @@ fn at(scene: &Scene, zoom: f64, stage: Point) -> Option<Arrangement> {
     let title = |tier, area: Rect| {
         Title::new(tier, area.centre().x, stage.x, Axis::Columns).lowered(area.y - TITLE)
     };
-    let head = |cells: &[Cell]| cells[0].body.bounds(cells[0].centre);
+    let first_bounds = |cells: &[Cell]| cells[0].body.bounds(cells[0].centre);
     let titles = vec![
-        title(columns[0].tier, Rect { y: left[0].frame.y, ..head(&left) }),
-        title(keepers, wiring::extent(&row)),
-        title(columns[1].tier, Rect { y: right[0].frame.y, ..head(&right) }),
+        title(columns[0].tier, Rect { y: left[0].frame.y, ..first_bounds(&left) }),
+        title(registries, wiring::extent(&row)),
+        title(columns[1].tier, Rect { y: right[0].frame.y, ..first_bounds(&right) }),
     ];
     let routes = Rc::new(wiring::routes(&left, &row, &right));
     Some(Arrangement { zoom, titles, cells: [left, row, right].concat(), routes })
@@ -109,14 +110,14 @@ fn slots(scene: &Scene, tier: &Tier) -> usize {
 
 /// The boxes of the row, centred between two edges, if their tables fit.
 fn row(scene: &Scene, tier: &Tier, left: f64, right: f64) -> Option<Vec<Cell>> {
-    let (count, slots, room) = (real(tier.actors.len()), slots(scene, tier), right - left);
-    let gap = within(room * 0.12 - 50.0, 6.0, 80.0);
-    let share = (room - (count - 1.0) * gap) / count - 2.0 * INSET;
+    let (count, slots, available) = (to_f64(tier.actors.len()), slots(scene, tier), right - left);
+    let gap = within(available * 0.12 - 50.0, 6.0, 80.0);
+    let share = (available - (count - 1.0) * gap) / count - 2.0 * INSET;
     let table = list::table(slots, share)?;
-    let size = Point::new(table.x + 2.0 * INSET, table.y + 2.0 * list::LINE + 2.0 * INSET);
-    let first = left + (room - (count * (size.x + gap) - gap)) / 2.0;
+    let size = Point::new(table.x + 2.0 * INSET, table.y + 2.0 * list::LINE_HEIGHT + 2.0 * INSET);
+    let first = left + (available - (count * (size.x + gap) - gap)) / 2.0;
     let cell = |(index, id): (usize, &ActorId)| {
-        let frame = Rect::new(first + real(index) * (size.x + gap), TITLE, size.x, size.y);
+        let frame = Rect::new(first + to_f64(index) * (size.x + gap), TITLE, size.x, size.y);
         Cell { text: frame.grown(-INSET), align: Align::Top, ..card(*id, frame) }
     };
     Some(tier.actors.iter().enumerate().map(cell).collect())
@@ -144,22 +145,22 @@ impl<'a> Column<'a> {
     fn new(scene: &Scene, tier: &'a Tier, side: Side, width: f64) -> Self {
         let slots = slots(scene, tier);
         let text = within(width * 0.17, 116.0, 176.0).max(list::names_width(slots));
-        // A list stands between a heading and a line of state.
+        // A list has a heading above it and a state line below it.
         let lines = match slots {
             0 => 1,
             slots => 2 + slots.div_ceil(list::names_per_line(text)),
         };
-        Self { tier, side, text, pitch_min: real(lines) * list::LINE * 0.9 + 2.0 * GAP }
+        Self { tier, side, text, pitch_min: to_f64(lines) * list::LINE_HEIGHT * 0.9 + 2.0 * GAP }
     }
 
-    /// Its height with cells of at least this height.
+    /// The height of the column if its cells are at least `pitch` high.
     fn height(&self, pitch: f64) -> f64 {
-        real(self.tier.actors.len()) * pitch.max(self.pitch_min)
+        to_f64(self.tier.actors.len()) * pitch.max(self.pitch_min)
     }
 
-    /// The radius of its nodes in a column of this height; none if they are cards.
+    /// The node radius in a column of this height, or `None` if the nodes are drawn as cards.
     fn radius(&self, stage: Point, height: f64) -> Option<f64> {
-        let pitch = height / real(self.tier.actors.len());
+        let pitch = height / to_f64(self.tier.actors.len());
         (WIDE <= stage.x && ROUND_MIN <= pitch).then(|| radius_within(pitch - 1.0).min(28.0))
     }
 
@@ -169,12 +170,12 @@ impl<'a> Column<'a> {
 
     fn cells(&self, stage: Point, top: f64, bottom: f64) -> Vec<Cell> {
         let (radius, width) = (self.radius(stage, bottom - top), self.width(stage, bottom - top));
-        let pitch = (bottom - top) / real(self.tier.actors.len());
-        let height = (pitch - GAP).min(self.pitch_min.max(ROOMY) + 12.0);
+        let pitch = (bottom - top) / to_f64(self.tier.actors.len());
+        let height = (pitch - GAP).min(self.pitch_min.max(PREFERRED_HEIGHT) + 12.0);
         let x = if self.side == Side::Left { MARGIN } else { stage.x - MARGIN - width };
         let cell = |(index, id): (usize, &ActorId)| {
             let frame =
-                Rect::new(x, top + (real(index) + 0.5) * pitch - height / 2.0, width, height);
+                Rect::new(x, top + (to_f64(index) + 0.5) * pitch - height / 2.0, width, height);
             radius.map_or_else(|| card(*id, frame), |radius| self.round(*id, frame, radius))
         };
         self.tier.actors.iter().enumerate().map(cell).collect()

@@ -1,5 +1,5 @@
-//! The label of a node, fitted to its room. Text that is too large is set a little smaller. If that
-//! is not enough, the least important lines are left out; the tooltip of the node has them all.
+//! Fits the label of a node into its area. Text that is too large is scaled down a little. If that
+//! is not enough, the least important lines are omitted; the node's tooltip has them all.
 
 pub(super) mod list;
 mod rows;
@@ -9,17 +9,17 @@ use rows::{Content, Row};
 
 use super::Anchor;
 use super::cell::{Align, Cell};
-use crate::form::{Actor, Gauge, Scene, Tally, Tone};
-use crate::geometry::{Point, Rect, real};
+use crate::geometry::{Point, Rect, to_f64};
 use crate::measure::{self, Face};
+use crate::model::{Actor, Gauge, Scene, Tally, Tone};
 
-/// The least scale of a text.
+/// The minimum scale of a text.
 const SCALE_MIN: f64 = 0.76;
-/// From the sides of a chip to its text.
+/// The padding between a chip's edge and its text.
 const CHIP_PADDING: f64 = 6.0;
-/// From one pip of a tally to the next.
+/// The spacing of the pips (dots) of a tally.
 const PIP_PITCH: f64 = 12.0;
-/// The widest remaining time that a gauge keeps room for.
+/// The widest remaining time for which a gauge reserves space.
 const WIDEST_TIME: &str = "00.0 s";
 /// The length of a gauge below a node.
 const GAUGE_WIDTH: f64 = 130.0;
@@ -27,38 +27,38 @@ const GAUGE_WIDTH: f64 = 130.0;
 /// The role and the state of a node, beside it or on its card.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Label {
-    /// Its lines of text.
+    /// The lines of text.
     pub lines: Vec<LabelLine>,
-    /// The pips of its tally, one for each member that the quorum needs.
+    /// The pips (dots) of the tally, one for each member that the quorum needs.
     pub pips: Vec<Pip>,
-    /// Its time limit.
+    /// The time limit.
     pub gauge: Option<GaugeBar>,
-    /// The time limits of the entries in its list.
+    /// The time limits of the list entries.
     pub bars: Vec<EntryBar>,
-    /// The box around all of these.
+    /// The bounding box of the whole label.
     pub bounds: Rect,
 }
 
 /// One line of a label.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LabelLine {
-    /// Its text.
+    /// The text.
     pub text: String,
-    /// Its place on the baseline.
+    /// The position on the baseline.
     pub at: Point,
     /// The point of the text that `at` refers to.
     pub anchor: Anchor,
-    /// Its font.
+    /// The font.
     pub face: Face,
-    /// Its font size: that of the face, or less.
+    /// The font size: that of the face, or less.
     pub size: f64,
-    /// Its colours.
+    /// The colours and background.
     pub emphasis: Emphasis,
-    /// The box around it, which is its background if it is a chip.
+    /// The bounding box, which is also the background of a chip.
     pub area: Rect,
 }
 
-/// How a line of a label stands out.
+/// The visual emphasis of a label line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Emphasis {
     /// Ordinary text.
@@ -86,27 +86,27 @@ impl Emphasis {
     }
 }
 
-/// One member of a quorum in a tally.
+/// A dot that represents one member of a quorum in a tally.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pip {
-    /// Its middle.
+    /// The centre.
     pub centre: Point,
-    /// Its radius.
+    /// The radius.
     pub radius: f64,
     /// Whether this member has been counted.
     pub is_filled: bool,
 }
 
-/// A gauge in its place.
+/// A positioned gauge.
 #[derive(Clone, Debug, PartialEq, serde::Serialize)]
 pub struct GaugeBar {
-    /// The gauge; without its label where that has no room.
+    /// The gauge. Its label is empty if it does not fit.
     pub gauge: Gauge,
     /// The full bar.
     pub track: Rect,
-    /// The place of its reading, a [`Face::Note`], on the baseline.
+    /// The baseline position of the remaining time, which is set in [`Face::Note`].
     pub at: Point,
-    /// The point of the reading that `at` refers to.
+    /// The point of that text that `at` refers to.
     pub anchor: Anchor,
 }
 
@@ -128,56 +128,56 @@ impl GaugeBar {
     }
 }
 
-/// The label of an actor. `side` is the letter of its side of a partition.
-pub(super) fn set(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<char>) -> Label {
-    let room = cell.text;
+/// Lays out the label of an actor. `side` is the letter of its side of a partition.
+pub(super) fn lay_out(scene: &Scene, actor: &Actor, cell: &Cell, side: Option<char>) -> Label {
+    let space = cell.text;
     let height = |rows: &[Row]| rows.iter().map(|row| row.content.height()).sum::<f64>();
-    let mut rows = rows::of(scene, actor, cell, side, rows::Density::Full);
-    if room.height < height(&rows) {
-        rows = rows::of(scene, actor, cell, side, rows::Density::Compact);
+    let mut rows = rows::build(scene, actor, cell, side, rows::Density::Full);
+    if space.height < height(&rows) {
+        rows = rows::build(scene, actor, cell, side, rows::Density::Compact);
     }
-    while 1 < rows.len() && room.height < height(&rows) * SCALE_MIN {
-        let least = rows.iter().map(|row| row.rank).max();
-        let last = rows.iter().rposition(|row| Some(row.rank) == least);
+    while 1 < rows.len() && space.height < height(&rows) * SCALE_MIN {
+        let lowest_rank = rows.iter().map(|row| row.rank).max();
+        let last = rows.iter().rposition(|row| Some(row.rank) == lowest_rank);
         rows.remove(last.unwrap_or(0));
     }
-    let scale = (room.height / height(&rows)).min(1.0);
-    let spare = room.height - height(&rows) * scale;
+    let scale = (space.height / height(&rows)).min(1.0);
+    let spare = space.height - height(&rows) * scale;
     let mut y = match cell.align {
-        Align::Top => room.y,
-        Align::Middle => room.y + spare / 2.0,
-        Align::Bottom => room.y + spare,
+        Align::Top => space.y,
+        Align::Middle => space.y + spare / 2.0,
+        Align::Bottom => space.y + spare,
     };
     let mut label = Label::default();
     let mut bounds: Option<Rect> = None;
     for row in rows {
-        let area = Rect::new(room.x, y, room.width, row.content.height() * scale);
+        let area = Rect::new(space.x, y, space.width, row.content.height() * scale);
         y = area.bottom();
-        let setting = Setting { area, anchor: cell.anchor, scale };
-        let taken = match row.content {
-            Content::Text(text, face, emphasis) => label.add_line(text, face, emphasis, setting),
-            Content::Entries(slots) => label.add_entries(slots, setting),
-            Content::Names(entries) => label.add_names(&entries, setting),
-            Content::Tally(tally) => label.add_tally(tally, setting),
-            Content::Gauge(gauge) => label.add_gauge(gauge, setting),
-            Content::InlineGauge(gauge) => label.add_inline_gauge(gauge, setting),
+        let row_layout = RowLayout { area, anchor: cell.anchor, scale };
+        let used = match row.content {
+            Content::Text(text, face, emphasis) => label.add_line(text, face, emphasis, row_layout),
+            Content::Entries(slots) => label.add_entries(slots, row_layout),
+            Content::Names(entries) => label.add_names(&entries, row_layout),
+            Content::Tally(tally) => label.add_tally(tally, row_layout),
+            Content::Gauge(gauge) => label.add_gauge(gauge, row_layout),
+            Content::InlineGauge(gauge) => label.add_inline_gauge(gauge, row_layout),
         };
-        bounds = Some(bounds.map_or(taken, |bounds| bounds.joined(&taken)));
+        bounds = Some(bounds.map_or(used, |bounds| bounds.joined(&used)));
     }
     Label { bounds: bounds.unwrap_or_default(), ..label }
 }
 
-/// The room of one row.
+/// The area, alignment and scale of one row.
 #[derive(Clone, Copy)]
-struct Setting {
+struct RowLayout {
     area: Rect,
     anchor: Anchor,
     scale: f64,
 }
 
-impl Setting {
-    /// The part of the row that something of at most this width takes.
-    fn part(&self, width: f64) -> Rect {
+impl RowLayout {
+    /// The aligned part of the row that content of this width occupies.
+    fn aligned_area(&self, width: f64) -> Rect {
         let width = width.min(self.area.width);
         Rect {
             x: x_of(self.area, self.anchor) - x_of(Rect { width, ..Rect::default() }, self.anchor),
@@ -195,13 +195,14 @@ fn x_of(area: Rect, anchor: Anchor) -> f64 {
     }
 }
 
-/// Each of these returns the box that it has taken.
+/// Each of these methods returns the area that it used.
 impl Label {
-    fn add_line(&mut self, text: String, face: Face, emphasis: Emphasis, row: Setting) -> Rect {
+    fn add_line(&mut self, text: String, face: Face, emphasis: Emphasis, row: RowLayout) -> Rect {
         let width = measure::width(&text, face) + emphasis.padding();
         let scale = row.scale.min(row.area.width / width);
-        let part = row.part(width * scale);
-        let area = Rect { y: part.y + 0.75, height: part.height - 1.5, ..part };
+        let aligned_area = row.aligned_area(width * scale);
+        let area =
+            Rect { y: aligned_area.y + 0.75, height: aligned_area.height - 1.5, ..aligned_area };
         let anchor = if emphasis.is_chip() { Anchor::Middle } else { row.anchor };
         let size = face.size() * scale;
         let at = Point::new(x_of(area, anchor), area.centre().y + size * 0.35);
@@ -209,29 +210,30 @@ impl Label {
         area
     }
 
-    fn add_tally(&mut self, tally: Tally, row: Setting) -> Rect {
+    fn add_tally(&mut self, tally: Tally, row: RowLayout) -> Rect {
         let text = tally.reading();
-        let (words, pips) = (measure::width(&text, Face::Text), real(tally.need) * PIP_PITCH + 3.0);
-        if row.area.width < (words + pips) * SCALE_MIN {
-            let fits = words * SCALE_MIN <= row.area.width;
+        let (text_width, pips) =
+            (measure::width(&text, Face::Text), to_f64(tally.need) * PIP_PITCH + 3.0);
+        if row.area.width < (text_width + pips) * SCALE_MIN {
+            let fits = text_width * SCALE_MIN <= row.area.width;
             let text = if fits { text } else { format!("{} of {}", tally.have, tally.need) };
             return self.add_line(text, Face::Text, Emphasis::Normal, row);
         }
-        let scale = row.scale.min(row.area.width / (words + pips));
-        let whole = row.part((words + pips) * scale);
+        let scale = row.scale.min(row.area.width / (text_width + pips));
+        let used = row.aligned_area((text_width + pips) * scale);
         self.pips.extend((0..tally.need).map(|index| Pip {
-            centre: Point::new(whole.x + (real(index) + 0.5) * PIP_PITCH * scale, whole.centre().y),
+            centre: Point::new(used.x + (to_f64(index) + 0.5) * PIP_PITCH * scale, used.centre().y),
             radius: 4.5 * scale,
             is_filled: index < tally.have,
         }));
-        let area = Rect { x: whole.x + pips * scale, width: words * scale, ..whole };
-        let rest = Setting { area, anchor: Anchor::Start, scale };
+        let area = Rect { x: used.x + pips * scale, width: text_width * scale, ..used };
+        let rest = RowLayout { area, anchor: Anchor::Start, scale };
         self.add_line(text, Face::Text, Emphasis::Normal, rest);
-        whole
+        used
     }
 
-    /// A bar with its reading below it.
-    fn add_gauge(&mut self, gauge: Gauge, row: Setting) -> Rect {
+    /// Adds a bar with the remaining time below it.
+    fn add_gauge(&mut self, gauge: Gauge, row: RowLayout) -> Rect {
         let width = measure::width(&format!("{} {WIDEST_TIME}", gauge.label), Face::Note);
         let gauge =
             Gauge { label: if width <= row.area.width { gauge.label } else { "" }, ..gauge };
@@ -245,14 +247,14 @@ impl Label {
         area
     }
 
-    /// A bar with the remaining time beside it.
-    fn add_inline_gauge(&mut self, gauge: Gauge, row: Setting) -> Rect {
+    /// Adds a bar with the remaining time beside it.
+    fn add_inline_gauge(&mut self, gauge: Gauge, row: RowLayout) -> Rect {
         let area = gauge_area(row);
         self.gauge = Some(GaugeBar::inline(gauge, area));
         area
     }
 }
 
-fn gauge_area(row: Setting) -> Rect {
-    if row.anchor == Anchor::Middle { row.part(GAUGE_WIDTH) } else { row.area }
+fn gauge_area(row: RowLayout) -> Rect {
+    if row.anchor == Anchor::Middle { row.aligned_area(GAUGE_WIDTH) } else { row.area }
 }

@@ -1,37 +1,37 @@
-//! The position of a message at a moment. It depends on recorded times and the playhead only, so
-//! speed and frame rate change nothing.
+//! The position of a message in flight. It depends only on recorded times and the playhead, never
+//! on the playback speed or the frame rate.
 
 use std::collections::BTreeMap;
 
 use super::{Body, Layout};
-use crate::form::{ActorId, Fate, Packet};
-use crate::geometry::{Point, elapsed, real};
+use crate::geometry::{Point, elapsed, to_f64};
+use crate::model::{ActorId, Fate, Packet};
 use crate::shapes::{self, DOT_RADIUS};
 
-/// Where a message is.
+/// The position and appearance of a message at one time.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PacketPose {
-    /// Its middle.
+    /// The centre.
     pub point: Point,
-    /// The unit step in its direction of travel.
-    pub heading: Point,
-    /// The far end of its tail; the middle itself if it does not move.
+    /// The unit vector in the direction of travel.
+    pub direction: Point,
+    /// The far end of the tail. Equals the centre if the message is stationary.
     pub tail: Point,
-    /// From 0, gone, to 1.
+    /// The opacity, from 0 to 1.
     pub opacity: f64,
 }
 
-/// The part of its way after which a lost message is gone, and the part where it starts to fade.
+/// The fractions of its route at which a lost message disappears, and at which it starts to fade.
 const LOST_AT: f64 = 0.6;
 const FADES_AT: f64 = 0.4;
 /// The length of a tail.
 const TAIL: f64 = 20.0;
-/// From a straight link to its messages, which keep to the right.
+/// The offset of messages from a straight link. They keep to the right.
 const LANE: f64 = 4.0;
-/// From one waiting message to the next.
+/// The spacing of queued messages.
 const QUEUE_PITCH: f64 = 2.3 * DOT_RADIUS;
 
-/// The ids of the messages that stand still on each link: held (true) or waiting.
+/// The ids of the stationary messages on each link, each flagged as held (true) or queued.
 pub(super) type Queues = BTreeMap<(ActorId, ActorId), Vec<(bool, String)>>;
 
 pub(super) fn queues(packets: &[Packet]) -> Queues {
@@ -44,68 +44,70 @@ pub(super) fn queues(packets: &[Packet]) -> Queues {
 }
 
 impl Layout {
-    /// A message's position. None before it is sent, after it is lost, or if an end has no place.
+    /// The pose of a message. `None` before it is sent, after it is lost, or if an endpoint is not
+    /// on the stage.
     pub fn packet(&self, packet: &Packet, at_us: u64) -> Option<PacketPose> {
         if at_us < packet.sent_us {
             return None;
         }
         if let Some(route) = self.routes.get(&(packet.from, packet.to)) {
-            return self.pose(packet, at_us, route.length(), |distance| route.after(distance));
+            return self.pose(packet, at_us, route.length(), |distance| route.point_at(distance));
         }
         let (start, end) = self.line(packet.from, packet.to)?;
-        let way = start.heading(end);
-        let start = start.stepped(way.turned(), LANE);
-        self.pose(packet, at_us, start.distance(end), |distance| start.stepped(way, distance))
+        let direction = start.heading(end);
+        let start = start.stepped(direction.turned(), LANE);
+        self.pose(packet, at_us, start.distance(end), |distance| start.stepped(direction, distance))
     }
 
-    /// The pose on a link of this length. `after` gives the point at a distance from its start.
+    /// The pose on a link of this length. `point_at` maps a distance from the start to a point.
     fn pose(
         &self,
         packet: &Packet,
         at_us: u64,
         length: f64,
-        after: impl Fn(f64) -> Point,
+        point_at: impl Fn(f64) -> Point,
     ) -> Option<PacketPose> {
         let [first, last] = [packet.from, packet.to].map(|id| self.inset(id).min(length * 0.4));
-        let way = length - first - last;
-        let gone = elapsed(packet.sent_us, packet.due_us, at_us);
-        let (part, tail, opacity) = match packet.fate {
-            Fate::Flying => (gone, TAIL, 1.0),
-            Fate::Lost => (gone, TAIL, fading(gone)?),
+        let usable_length = length - first - last;
+        let progress = elapsed(packet.sent_us, packet.due_us, at_us);
+        let (fraction, tail, opacity) = match packet.fate {
+            Fate::Flying => (progress, TAIL, 1.0),
+            Fate::Lost => (progress, TAIL, fading(progress)?),
             Fate::Held => {
                 let (index, count) = self.queue(packet);
                 ((index + 1.0) / (count + 1.0), 0.0, 1.0)
             }
             Fate::Waiting => {
                 let (index, count) = self.queue(packet);
-                (1.0 - index * (QUEUE_PITCH / way).min(0.7 / count), 0.0, 1.0)
+                (1.0 - index * (QUEUE_PITCH / usable_length).min(0.7 / count), 0.0, 1.0)
             }
         };
-        let distance = first + way * part;
-        let point = after(distance);
-        let heading = point.heading(after(distance + 1.0));
-        Some(PacketPose { point, heading, tail: after((distance - tail).max(0.0)), opacity })
+        let distance = first + usable_length * fraction;
+        let point = point_at(distance);
+        let direction = point.heading(point_at(distance + 1.0));
+        Some(PacketPose { point, direction, tail: point_at((distance - tail).max(0.0)), opacity })
     }
 
-    /// From the end of a link to the nearest message, which is clear of the node and its timer.
+    /// The distance from the end of a link at which a message clears the node and its timer.
     fn inset(&self, id: ActorId) -> f64 {
-        let timer = self.place(id).filter(|place| !place.is_framed).map(|place| match place.body {
+        let timer = self.place(id).filter(|it| !it.is_framed).map(|it| match it.body {
             Body::Node { radius } => shapes::reach(radius) - radius,
             Body::Card(_) => 0.0,
         });
         timer.unwrap_or(0.0) + DOT_RADIUS + 2.0
     }
 
-    /// The index of a message among those with the same fate on its link, and their number.
+    /// The index of a message among those in the same state on its link, and their count.
     fn queue(&self, packet: &Packet) -> (f64, f64) {
         let queue = self.queues.get(&(packet.from, packet.to)).map_or(&[][..], Vec::as_slice);
-        let alike = || queue.iter().filter(|(is_held, _)| *is_held == (packet.fate == Fate::Held));
-        let index = alike().position(|(_, id)| *id == packet.id).unwrap_or(0);
-        (real(index), real(alike().count().max(1)))
+        let same_state =
+            || queue.iter().filter(|(is_held, _)| *is_held == (packet.fate == Fate::Held));
+        let index = same_state().position(|(_, id)| *id == packet.id).unwrap_or(0);
+        (to_f64(index), to_f64(same_state().count().max(1)))
     }
 }
 
-/// The opacity of a lost message after this part of its way; none once it is gone.
-fn fading(gone: f64) -> Option<f64> {
-    (gone < LOST_AT).then(|| 1.0 - (gone - FADES_AT).max(0.0) / (LOST_AT - FADES_AT))
+/// The opacity of a lost message at this fraction of its route, or `None` once it has disappeared.
+fn fading(progress: f64) -> Option<f64> {
+    (progress < LOST_AT).then(|| 1.0 - (progress - FADES_AT).max(0.0) / (LOST_AT - FADES_AT))
 }

@@ -1,19 +1,19 @@
-//! The part of a layout that stays the same during a run: the room of each node, and the links.
+//! The part of a layout that is constant during a run: the cell of each node, and the link routes.
 
 use std::rc::Rc;
 
-use super::cell::{Cell, Kind};
+use super::cell::{Cell, CellKind};
 use super::route::Routes;
 use super::{Layout, Place, Title, counter, directory, label, motion, region, ring, tiers};
-use crate::form::{ActorId, Scene, Tier};
 use crate::geometry::Point;
+use crate::model::{ActorId, Scene, Tier};
 
 /// The positions of the nodes of a cluster on a stage of a given size.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plan {
     size: Point,
-    /// The kind of each actor, and the slots of its list.
-    actors: Vec<(ActorId, Kind, usize)>,
+    /// The kind of each actor, and the length of its list.
+    actors: Vec<(ActorId, CellKind, usize)>,
     tiers: Vec<Tier>,
     wires: Vec<(ActorId, ActorId)>,
     arrangement: Arrangement,
@@ -49,23 +49,24 @@ impl Plan {
         }
     }
 
-    /// Whether it was made for the nodes and links of this scene.
+    /// Whether the plan was made for the nodes and links of this scene.
     pub fn fits(&self, scene: &Scene) -> bool {
         self.tiers == scene.tiers
             && self.wires == scene.wires
             && kinds(scene).eq(self.actors.iter().copied())
     }
 
-    /// Lays out a scene by this plan.
+    /// Lays out a scene with this plan.
     pub fn place(&self, scene: &Scene) -> Layout {
         let Arrangement { zoom, titles, cells, routes } = &self.arrangement;
         let sides = if scene.has_tiers() { scene.sides() } else { Vec::new() };
-        // The lists of a directory leave no room for a letter that the shade makes unnecessary.
+        // A directory has no space for side letters, and with two sides the shading is enough.
         let lettered = if scene.is_directory() && sides.len() == 2 { &[] } else { &sides[..] };
-        let place = |cell: &Cell| {
+        let placement = |cell: &Cell| {
             let Cell { id, centre, body, frame, is_framed, .. } = *cell;
             let side = lettered.iter().zip('A'..='Z').find(|(side, _)| side.contains(&id));
-            let label = label::set(scene, scene.actor(id)?, cell, side.map(|(_, letter)| letter));
+            let label =
+                label::lay_out(scene, scene.actor(id)?, cell, side.map(|(_, letter)| letter));
             Some(Place { id, centre, body, label, frame, is_framed })
         };
         let mut layout = Layout {
@@ -73,7 +74,7 @@ impl Plan {
             height: self.size.y,
             zoom: *zoom,
             titles: titles.clone(),
-            places: cells.iter().filter_map(place).collect(),
+            places: cells.iter().filter_map(placement).collect(),
             minority: None,
             quorum: None,
             counters: Vec::new(),
@@ -82,11 +83,11 @@ impl Plan {
         };
         layout.minority = sides.first().map(|side| region::side(scene, &layout, side));
         layout.quorum = region::quorum(scene, &layout);
-        layout.counters = counter::place(scene, &layout);
+        layout.counters = counter::lay_out(scene, &layout);
         layout
     }
 }
 
-fn kinds(scene: &Scene) -> impl Iterator<Item = (ActorId, Kind, usize)> {
-    scene.actors.iter().map(|actor| (actor.id, Kind::of(actor), actor.list.len()))
+fn kinds(scene: &Scene) -> impl Iterator<Item = (ActorId, CellKind, usize)> {
+    scene.actors.iter().map(|actor| (actor.id, CellKind::from_actor(actor), actor.list.len()))
 }

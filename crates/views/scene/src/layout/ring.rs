@@ -1,6 +1,6 @@
-//! A ring of peers and their clients: two arcs that face each other, with all labels on the outside
-//! and all links on the inside. The arcs are at the left and the right of a wide stage, and at the
-//! top and the bottom of an upright one.
+//! The ring layout for peers and their clients: two facing arcs, with all labels outside and all
+//! links inside. The arcs are at the left and right in landscape orientation, and at the top and
+//! bottom in portrait orientation.
 
 mod chords;
 
@@ -9,30 +9,30 @@ use std::rc::Rc;
 use super::cell::{self, Align, Axis, Cell, LABEL_HEIGHT, LABEL_WIDTH, MARGIN};
 use super::plan::Arrangement;
 use super::{Anchor, Body};
-use crate::form::{ActorId, Group, Scene};
-use crate::geometry::{Point, Rect, real, within};
+use crate::geometry::{Point, Rect, to_f64, within};
+use crate::model::{ActorId, Group, Scene};
 use crate::shapes::reach;
 
-/// From a node to its label, and between two labels.
+/// The gap between a node and its label, and between two labels.
 const GAP: f64 = 5.0;
-/// The least distance between two nodes of an arc.
+/// The minimum distance between two nodes of an arc.
 const NODE_GAP: f64 = 16.0;
 /// The width of the widest label.
 const LABEL_WIDTH_MAX: f64 = 184.0;
 /// A stage with more than this ratio of width to height prefers columns.
 const WIDE: f64 = 1.7;
-/// Below this scale, larger text soon matters more than more lines of it.
+/// Below this zoom, the score favours larger text over more lines.
 const ZOOM_LEGIBLE: f64 = 0.75;
 
-/// A level of detail: the least room for each part of the ring.
+/// A level of detail: the minimum size of each part of the ring.
 #[derive(Clone, Copy)]
 struct Detail {
     label: Point,
     radius: f64,
-    /// Between the arcs, if they are columns (x) or rows (y).
+    /// The space between the arcs, if they are columns (x) or rows (y).
     inside: Point,
-    /// It is as good as the full detail at this scale.
-    worth: f64,
+    /// The legibility of this level relative to full detail.
+    score: f64,
 }
 
 const DETAILS: [Detail; 4] = [
@@ -43,22 +43,22 @@ const DETAILS: [Detail; 4] = [
 ];
 
 impl Detail {
-    const fn new(label: (f64, f64), radius: f64, inside: (f64, f64), worth: f64) -> Self {
+    const fn new(label: (f64, f64), radius: f64, inside: (f64, f64), score: f64) -> Self {
         let (label, inside) = (Point::new(label.0, label.1), Point::new(inside.0, inside.1));
-        Self { label, radius, inside, worth }
+        Self { label, radius, inside, score }
     }
 
     /// The size of a ring with this many nodes in its longer arc.
-    fn needed(&self, axis: Axis, count: usize) -> Point {
+    fn min_size(&self, axis: Axis, count: usize) -> Point {
         let (label, node) = (axis.point(self.label), 2.0 * reach(self.radius));
         Point::new(
             2.0 * (MARGIN + label.x + GAP + node) + axis.point(self.inside).x,
-            2.0 * MARGIN + real(count) * (label.y + GAP).max(node + NODE_GAP),
+            2.0 * MARGIN + to_f64(count) * (label.y + GAP).max(node + NODE_GAP),
         )
     }
 }
 
-/// The sizes of a ring on its stage, in the coordinates of columns.
+/// The dimensions of a ring on its stage, in column coordinates.
 struct Ring {
     axis: Axis,
     zoom: f64,
@@ -67,14 +67,14 @@ struct Ring {
     label: Point,
     /// The number of nodes in the longer arc.
     count: usize,
-    /// Its legibility, for comparing.
-    worth: f64,
+    /// The legibility score, by which candidate rings are compared.
+    score: f64,
 }
 
 pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
-    let of = |group| scene.actors.iter().filter(move |it| it.group == group).map(|it| it.id);
+    let ids_in = |group| scene.actors.iter().filter(move |it| it.group == group).map(|it| it.id);
     let (servers, clients): (Vec<_>, Vec<_>) =
-        (of(Group::Server).collect(), of(Group::Client).collect());
+        (ids_in(Group::Server).collect(), ids_in(Group::Client).collect());
     let (shared, ring) = split(servers.len(), clients.len(), stage);
     // The servers follow each other clockwise, and the clients are in the middle of the near arc.
     let (before, rest) = servers.split_at(shared.div_ceil(2));
@@ -91,16 +91,16 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
     Arrangement { zoom: ring.zoom, titles: Vec::new(), cells, routes }
 }
 
-/// The number of servers that share an arc with the clients, and the ring for it. Servers that face
-/// each other have long links with room for labels, so an even split is worth some legibility. Where
-/// clients are the majority, their links matter more.
+/// Chooses how many servers share an arc with the clients, and returns that number with the ring.
+/// Servers that face each other have long links with space for labels, so the score rewards an even
+/// split. Where clients are the majority, their links matter more.
 fn split(servers: usize, clients: usize, stage: Point) -> (usize, Ring) {
     let option = |shared: usize| {
-        let ring = Ring::fitted((shared + clients).max(servers - shared).max(1), stage);
+        let ring = Ring::best_fit((shared + clients).max(servers - shared).max(1), stage);
         let facing = if clients < servers { shared.min(servers - shared) } else { 0 };
-        let balance = real(2 * facing) / real(servers.max(1));
+        let balance = to_f64(2 * facing) / to_f64(servers.max(1));
         let symmetry = if shared.is_multiple_of(2) { 0.02 } else { 0.0 };
-        (ring.worth * (1.0 + 0.25 * balance + symmetry - 0.01 * real(ring.count)), shared, ring)
+        (ring.score * (1.0 + 0.25 * balance + symmetry - 0.01 * to_f64(ring.count)), shared, ring)
     };
     let better = |best: (f64, _, _), next: (f64, _, _)| if best.0 < next.0 { next } else { best };
     let (_, shared, ring) = (1..servers).map(option).fold(option(0), better);
@@ -108,48 +108,51 @@ fn split(servers: usize, clients: usize, stage: Point) -> (usize, Ring) {
 }
 
 impl Ring {
-    /// The most legible ring for a stage. It takes all the room that there is.
-    fn fitted(count: usize, stage: Point) -> Self {
+    /// The most legible ring for a stage, expanded to fill it.
+    fn best_fit(count: usize, stage: Point) -> Self {
         let preferred = if WIDE * stage.y < stage.x { Axis::Columns } else { Axis::Rows };
         let mut best = (0.0, preferred, DETAILS[0], 1.0);
         for axis in [Axis::Columns, Axis::Rows] {
             for detail in DETAILS {
-                let (room, needed) = (axis.point(stage), detail.needed(axis, count));
-                let zoom = (room.x / needed.x).min(room.y / needed.y).min(cell::zoom_max(stage));
+                let (space, min_size) = (axis.point(stage), detail.min_size(axis, count));
+                let zoom =
+                    (space.x / min_size.x).min(space.y / min_size.y).min(cell::zoom_max(stage));
                 let legibility = zoom * (zoom / ZOOM_LEGIBLE).min(1.0);
-                let worth = legibility * detail.worth * if axis == preferred { 1.05 } else { 1.0 };
-                if best.0 < worth {
-                    best = (worth, axis, detail, zoom);
+                let score = legibility * detail.score * if axis == preferred { 1.05 } else { 1.0 };
+                if best.0 < score {
+                    best = (score, axis, detail, zoom);
                 }
             }
         }
-        let (worth, axis, detail, zoom) = best;
+        let (score, axis, detail, zoom) = best;
         let stage = axis.point(Point::new(stage.x / zoom, stage.y / zoom));
-        let spare = (stage.x - detail.needed(axis, count).x).max(0.0);
-        let pitch = (stage.y - 2.0 * MARGIN) / real(count);
+        let spare = (stage.x - detail.min_size(axis, count).x).max(0.0);
+        let pitch = (stage.y - 2.0 * MARGIN) / to_f64(count);
         let radius = cell::radius_within(pitch - NODE_GAP).min(detail.radius + spare / 20.0);
-        let (least, most) =
+        let (min, max) =
             (axis.point(detail.label), axis.point(Point::new(LABEL_WIDTH_MAX, LABEL_HEIGHT)));
-        let label = Point::new((least.x + spare / 10.0).min(most.x), (pitch - GAP).min(most.y));
-        Self { axis, zoom, stage, radius: radius.max(detail.radius), label, count, worth }
+        let label = Point::new((min.x + spare / 10.0).min(max.x), (pitch - GAP).min(max.y));
+        Self { axis, zoom, stage, radius: radius.max(detail.radius), label, count, score }
     }
 
     /// The cells of the arc at the low (-1) or high (1) end of x. Side 0 is the middle of the stage.
     fn arc(&self, ids: &[ActorId], side: f64) -> Vec<Cell> {
-        let reach = reach(self.radius);
-        let across = self.stage.x / 2.0 - MARGIN - self.label.x - GAP - reach;
-        let along = self.stage.y / 2.0 - MARGIN - reach.max(self.label.y / 2.0);
-        // Where there is room, the ends keep a distance from the edge of the stage.
-        let spare = (2.0 * along - real(self.count - 1) * (self.label.y + 2.0 * reach)).max(0.0);
+        let outer_radius = reach(self.radius);
+        let across = self.stage.x / 2.0 - MARGIN - self.label.x - GAP - outer_radius;
+        let along = self.stage.y / 2.0 - MARGIN - outer_radius.max(self.label.y / 2.0);
+        // Where there is space, the ends keep a distance from the edge of the stage.
+        let spare =
+            (2.0 * along - to_f64(self.count - 1) * (self.label.y + 2.0 * outer_radius)).max(0.0);
         let along = along - spare * if ids.len() == 2 { 0.1 } else { 0.06 };
-        let step = 2.0 / real(ids.len().max(2) - 1);
+        let step = 2.0 / to_f64(ids.len().max(2) - 1);
         // The arc is a parabola, as steep as it can be while links to neighbours miss the labels.
-        let slope = (reach + GAP - chords::CLEARANCE) / (self.label.y / 2.0 + chords::CLEARANCE);
+        let slope =
+            (outer_radius + GAP - chords::CLEARANCE) / (self.label.y / 2.0 + chords::CLEARANCE);
         let depth = if ids.len() < 3 { 0.0 } else { 0.9 * slope * along / (2.0 - step) };
         let depth = within(depth, 0.0, across * 0.48);
         let innermost = if ids.len() % 2 == 1 { 0.0 } else { step / 2.0 };
         let cell = |(index, id): (usize, &ActorId)| {
-            let t = if ids.len() == 1 { 0.0 } else { real(index) * step - 1.0 };
+            let t = if ids.len() == 1 { 0.0 } else { to_f64(index) * step - 1.0 };
             let x = side * (across - depth * (t * t - innermost * innermost));
             self.cell(*id, Point::new(self.stage.x / 2.0 + x, self.stage.y / 2.0 + t * along), side)
         };
@@ -157,8 +160,8 @@ impl Ring {
     }
 
     fn cell(&self, id: ActorId, centre: Point, side: f64) -> Cell {
-        let (away, is_low) = (reach(self.radius) + GAP + self.label.x / 2.0, side < 0.0);
-        let middle = centre.moved(if is_low { -away } else { away }, 0.0);
+        let (label_offset, is_low) = (reach(self.radius) + GAP + self.label.x / 2.0, side < 0.0);
+        let middle = centre.moved(if is_low { -label_offset } else { label_offset }, 0.0);
         let text = Rect::around(middle, Point::new(self.label.x / 2.0, self.label.y / 2.0));
         let (anchor, align) = match (self.axis, is_low) {
             (Axis::Columns, true) => (Anchor::End, Align::Top),

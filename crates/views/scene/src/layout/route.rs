@@ -1,11 +1,11 @@
-//! The path of a link, as a chain of straight segments.
+//! The path of a link, as a polyline.
 
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::form::ActorId;
-use crate::geometry::{Point, Rect, real, within};
+use crate::geometry::{Point, Rect, to_f64, within};
+use crate::model::ActorId;
 use crate::shapes;
 
 /// The number of straight segments in a curve.
@@ -19,7 +19,7 @@ pub(super) type Routes = BTreeMap<(ActorId, ActorId), Route>;
 pub struct Route {
     points: Vec<Point>,
     length: f64,
-    /// Kept, because formatting all curves again would dominate the time of a frame.
+    /// Cached, because formatting all curves again would dominate the frame time.
     outline: OnceCell<Rc<str>>,
 }
 
@@ -39,12 +39,12 @@ impl Route {
         Self::new(self.points.iter().rev().copied().collect())
     }
 
-    /// Its points from the sender to the receiver.
+    /// The points from the sender to the receiver.
     pub fn points(&self) -> &[Point] {
         &self.points
     }
 
-    /// Its points as the value of `points=`.
+    /// The points as the value of the SVG attribute `points`.
     pub fn outline(&self) -> Rc<str> {
         Rc::clone(self.outline.get_or_init(|| shapes::points(&self.points).into()))
     }
@@ -56,19 +56,19 @@ impl Route {
     /// The point at a fraction of its length, and the direction of the path there.
     pub fn pose(&self, fraction: f64) -> (Point, Point) {
         let distance = self.length * fraction;
-        let point = self.after(distance);
-        (point, point.heading(self.after(distance + 1.0)))
+        let point = self.point_at(distance);
+        (point, point.heading(self.point_at(distance + 1.0)))
     }
 
-    /// The point at this distance from its start, or the nearer end if there is none.
-    pub(super) fn after(&self, distance: f64) -> Point {
-        let mut left = distance.max(0.0);
+    /// The point at this distance from the start, clamped to the ends of the path.
+    pub(super) fn point_at(&self, distance: f64) -> Point {
+        let mut remaining = distance.max(0.0);
         for (start, end) in self.segments() {
             let length = start.distance(end);
-            if left < length {
-                return start.toward(end, left / length);
+            if remaining < length {
+                return start.toward(end, remaining / length);
             }
-            left -= length;
+            remaining -= length;
         }
         self.points[self.points.len() - 1]
     }
@@ -76,15 +76,15 @@ impl Route {
     /// The distance from a point to the nearest point of the path.
     pub fn distance(&self, at: Point) -> f64 {
         let to_segment = |(start, end): (Point, Point)| {
-            let way = start.heading(end);
-            let along = (at.x - start.x) * way.x + (at.y - start.y) * way.y;
+            let direction = start.heading(end);
+            let along = (at.x - start.x) * direction.x + (at.y - start.y) * direction.y;
             let along = within(along, 0.0, start.distance(end));
-            at.distance(start.moved(way.x * along, way.y * along))
+            at.distance(start.moved(direction.x * along, direction.y * along))
         };
         self.segments().map(to_segment).fold(f64::MAX, f64::min)
     }
 
-    /// Whether it passes through the inside of an area.
+    /// Whether the path passes through the interior of an area.
     pub fn crosses(&self, area: &Rect) -> bool {
         self.segments().any(|(start, end)| area.crosses(start, end))
     }
@@ -97,7 +97,7 @@ impl Route {
 /// Points of a cubic Bézier curve, both ends included.
 pub(super) fn curve([start, first, second, end]: [Point; 4]) -> impl Iterator<Item = Point> {
     (0..=SEGMENTS).map(move |step| {
-        let t = real(step) / real(SEGMENTS);
+        let t = to_f64(step) / to_f64(SEGMENTS);
         let middle = first.toward(second, t);
         start.toward(first, t).toward(middle, t).toward(middle.toward(second.toward(end, t), t), t)
     })

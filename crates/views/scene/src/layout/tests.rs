@@ -1,11 +1,11 @@
-//! Tests of the ring and of messages: nothing overlaps, leaves the stage or jumps.
+//! Tests of the ring layout and of message positions.
 
 use super::{Body, Emphasis, Layout, Traffic, arrange};
-use crate::form::{
+use crate::geometry::Rect;
+use crate::model::{
     Actor, ActorId, Fate, Group, Life, Link, LinkState, Packet, PacketKind, Scene, Shape,
     StateLine, Tally, Tone,
 };
-use crate::geometry::Rect;
 use crate::shapes::DOT_RADIUS;
 
 const DESKTOP: (f64, f64) = (1280.0, 450.0);
@@ -42,7 +42,8 @@ fn desktop(scene: &Scene) -> Layout {
     arrange(scene, DESKTOP.0, DESKTOP.1)
 }
 
-fn packet(from: ActorId, to: ActorId, tag: &str) -> Packet {
+/// A request in flight from 1 ms to 2 ms, shared by all tests of this crate.
+pub(crate) fn packet(from: ActorId, to: ActorId, tag: &str) -> Packet {
     Packet {
         id: format!("n{from}>n{to}#{tag}"),
         from,
@@ -69,11 +70,16 @@ fn each_case(check: impl Fn(&Layout, &str)) {
     }
 }
 
-fn boxes(layout: &Layout) -> Vec<Rect> {
-    layout.places.iter().flat_map(|place| [place.bounds(), place.label.bounds]).collect()
+/// The boxes of all nodes and labels, followed by `others`.
+fn boxes_with(layout: &Layout, others: impl Iterator<Item = Rect>) -> Vec<Rect> {
+    boxes(layout).into_iter().chain(others).collect()
 }
 
-fn assert_apart(layout: &Layout, areas: &[Rect], case: &str) {
+fn boxes(layout: &Layout) -> Vec<Rect> {
+    layout.places.iter().flat_map(|it| [it.bounds(), it.label.bounds]).collect()
+}
+
+fn assert_no_overlap(layout: &Layout, areas: &[Rect], case: &str) {
     for (index, area) in areas.iter().enumerate() {
         assert!(layout.stage().holds(area), "{case}: {area:?} leaves the stage");
         let covered = areas[..index].iter().find(|other| other.overlaps(area));
@@ -82,26 +88,21 @@ fn assert_apart(layout: &Layout, areas: &[Rect], case: &str) {
 }
 
 #[test]
-fn nothing_overlaps_and_nothing_leaves_the_stage() {
-    each_case(|layout, case| assert_apart(layout, &boxes(layout), case));
+fn ring_fits_stage_without_overlap() {
+    each_case(|layout, case| assert_no_overlap(layout, &boxes(layout), case));
 }
 
 #[test]
-fn no_link_crosses_a_label_or_a_third_node() {
+fn links_avoid_labels_and_nodes() {
     each_case(|layout, case| {
         for (index, from) in layout.places.iter().enumerate() {
             for to in &layout.places[..index] {
                 let route = layout.route(from.id, to.id).unwrap();
-                for place in &layout.places {
-                    let is_end = place.id == from.id || place.id == to.id;
-                    let misses = place.bounds().width / 2.0 <= route.distance(place.centre);
-                    assert!(
-                        !route.crosses(&place.label.bounds) && (is_end || misses),
-                        "{case}: {}-{} touches {}",
-                        from.id,
-                        to.id,
-                        place.id
-                    );
+                for placement in &layout.places {
+                    let is_end = placement.id == from.id || placement.id == to.id;
+                    let misses = placement.bounds().width / 2.0 <= route.distance(placement.centre);
+                    let is_clear = !route.crosses(&placement.label.bounds) && (is_end || misses);
+                    assert!(is_clear, "{case}: {}-{} touches {}", from.id, to.id, placement.id);
                 }
             }
         }
@@ -109,24 +110,24 @@ fn no_link_crosses_a_label_or_a_third_node() {
 }
 
 #[test]
-fn a_ring_fills_a_desktop_with_large_nodes_and_whole_labels() {
+fn ring_fills_desktop_stage() {
     for (servers, clients) in [(3, 1), (4, 2), (5, 0), (5, 2)] {
         let layout = desktop(&scene(servers, clients));
         let all = boxes(&layout).into_iter().reduce(|all, area| all.joined(&area)).unwrap();
         assert!(0.9 * DESKTOP.0 < all.width * layout.zoom, "{all:?}");
         assert!(0.75 * DESKTOP.1 < all.height * layout.zoom, "{all:?}");
-        for place in &layout.places {
-            assert!(matches!(place.body, Body::Node { radius } if 32.0 < radius * layout.zoom));
-            assert_eq!(place.label.lines.len(), 4);
-            assert!(place.label.lines.iter().all(|line| 15.0 < line.size * layout.zoom));
-            let filled: Vec<bool> = place.label.pips.iter().map(|pip| pip.is_filled).collect();
+        for placement in &layout.places {
+            assert!(matches!(placement.body, Body::Node { radius } if 32.0 < radius * layout.zoom));
+            assert_eq!(placement.label.lines.len(), 4);
+            assert!(placement.label.lines.iter().all(|line| 15.0 < line.size * layout.zoom));
+            let filled: Vec<bool> = placement.label.pips.iter().map(|pip| pip.is_filled).collect();
             assert_eq!(filled, [true, true, false]);
         }
     }
 }
 
 #[test]
-fn no_node_and_no_role_moves_when_the_state_changes() {
+fn state_change_keeps_positions() {
     let (full, mut bare) = (scene(5, 1), scene(5, 1));
     bare.actors.iter_mut().for_each(|actor| (actor.state, actor.tally) = (Vec::new(), None));
     for (width, height) in &SIZES[..5] {
@@ -140,7 +141,7 @@ fn no_node_and_no_role_moves_when_the_state_changes() {
 }
 
 #[test]
-fn absurd_sizes_and_numbers_do_no_harm() {
+fn degenerate_inputs_give_finite_positions() {
     for (width, height) in [(0.0, 0.0), (f64::NAN, 300.0), (-5.0, f64::INFINITY), (50.0, 40.0)] {
         for (servers, clients) in [(0, 0), (0, 1), (1, 1), (9, 9), (40, 20)] {
             let layout = arrange(&scene(servers, clients), width, height);
@@ -151,8 +152,8 @@ fn absurd_sizes_and_numbers_do_no_harm() {
 }
 
 #[test]
-fn the_first_line_shows_role_and_fault() {
-    for (life, shape, cuts, text, emphasis) in [
+fn label_shows_role_and_fault() {
+    for (lifecycle, shape, cuts, text, emphasis) in [
         (Life::Up, Shape::Hexagon, 1, "Leader", Emphasis::Leader),
         (Life::Up, Shape::Hexagon, 2, "Leader · isolated", Emphasis::Leader),
         (Life::Paused, Shape::Faces, 0, "Leader · paused", Emphasis::Filled(Tone::Bad)),
@@ -161,7 +162,8 @@ fn the_first_line_shows_role_and_fault() {
     ] {
         let mut scene = scene(3, 0);
         let first = scene.actors[0].clone();
-        scene.actors[0] = Actor { role: "Leader".into(), is_leader: true, life, shape, ..first };
+        scene.actors[0] =
+            Actor { role: "Leader".into(), is_leader: true, life: lifecycle, shape, ..first };
         scene.links = (1..=cuts).map(|to| Link { from: 0, to, state: LinkState::Cut }).collect();
         let line = &desktop(&scene).places[0].label.lines[0];
         assert_eq!((&*line.text, line.emphasis), (text, emphasis));
@@ -169,49 +171,50 @@ fn the_first_line_shows_role_and_fault() {
 }
 
 #[test]
-fn a_message_is_outside_both_ends_and_keeps_to_the_right() {
+fn message_clears_endpoints_and_keeps_right() {
     let layout = desktop(&scene(2, 0));
-    let (there, back) = (packet(0, 1, ""), packet(1, 0, ""));
+    let (request, reply) = (packet(0, 1, ""), packet(1, 0, ""));
     let at = |packet, at_us| layout.packet(packet, at_us).unwrap().point;
-    assert!(layout.packet(&there, 999).is_none());
-    assert!(layout.places[0].bounds().right() + DOT_RADIUS < at(&there, 1_000).x);
-    assert!(at(&there, 9_000).x + DOT_RADIUS < layout.places[1].bounds().x);
-    assert!(at(&back, 1_500).y < at(&there, 1_500).y);
+    assert!(layout.packet(&request, 999).is_none());
+    assert!(layout.places[0].bounds().right() + DOT_RADIUS < at(&request, 1_000).x);
+    assert!(at(&request, 9_000).x + DOT_RADIUS < layout.places[1].bounds().x);
+    assert!(at(&reply, 1_500).y < at(&request, 1_500).y);
 }
 
 #[test]
-fn a_lost_message_fades_and_is_gone_at_six_tenths() {
+fn lost_message_fades_out() {
     let layout = desktop(&scene(3, 0));
     let lost = Packet { fate: Fate::Lost, ..packet(0, 1, "") };
     for (at_us, opacity) in [(1_100, Some(1.0)), (1_500, Some(0.5)), (1_600, None), (9_999, None)] {
         let pose = layout.packet(&lost, at_us);
         assert_eq!(pose.is_some(), opacity.is_some(), "{at_us}");
-        let off = pose.zip(opacity).map_or(0.0, |(pose, expected)| pose.opacity - expected);
-        assert!(off.abs() < 1e-9, "{at_us}");
+        let error = pose.zip(opacity).map_or(0.0, |(pose, expected)| pose.opacity - expected);
+        assert!(error.abs() < 1e-9, "{at_us}");
     }
 }
 
 #[test]
-fn messages_that_stand_still_stand_side_by_side() {
-    for fate in [Fate::Waiting, Fate::Held] {
+fn stationary_messages_do_not_overlap() {
+    for delivery in [Fate::Waiting, Fate::Held] {
         let mut scene = scene(3, 1);
-        scene.packets = ["a", "b", "c"].map(|tag| Packet { fate, ..packet(0, 1, tag) }).into();
+        scene.packets =
+            ["a", "b", "c"].map(|tag| Packet { fate: delivery, ..packet(0, 1, tag) }).into();
         let layout = desktop(&scene);
         let at = |index: usize, at_us| layout.packet(&scene.packets[index], at_us).unwrap().point;
         for (first, second) in [(0, 1), (1, 2), (0, 2)] {
-            let apart = at(first, 1_500).distance(at(second, 1_500));
-            assert!(2.0 * DOT_RADIUS <= apart, "{fate:?}: {apart}");
+            let distance = at(first, 1_500).distance(at(second, 1_500));
+            assert!(2.0 * DOT_RADIUS <= distance, "{delivery:?}: {distance}");
         }
-        assert_eq!(at(0, 1_200), at(0, 90_000), "it does not move");
+        assert_eq!(at(0, 1_200), at(0, 90_000), "the message is stationary");
     }
 }
 
 #[test]
-fn counters_cover_nothing() {
+fn backlog_counters_do_not_overlap() {
     for (servers, (width, height)) in [3, 5, 9].into_iter().flat_map(|n| SIZES.map(|it| (n, it))) {
         let mut scene = scene(servers, 1);
-        let fate = Some(Fate::Waiting);
-        let backlog = |from| crate::Backlog { from, to: 0, count: 10_000, fate };
+        let delivery = Some(Fate::Waiting);
+        let backlog = |from| crate::Backlog { from, to: 0, count: 10_000, fate: delivery };
         scene.backlogs = (1..servers).map(backlog).collect();
         scene.backlogs.push(crate::Backlog { from: 0, to: 1, count: 7, fate: None });
         let layout = arrange(&scene, width, height);
@@ -219,11 +222,7 @@ fn counters_cover_nothing() {
         let counts = layout.counters.iter().filter_map(|it| it.text.split(' ').next());
         assert!(counts.eq([&*format!("+{}0000", servers - 1), "+7"]), "{case}");
         let counters = layout.counters.iter().map(|counter| counter.area);
-        assert_apart(
-            &layout,
-            &boxes(&layout).into_iter().chain(counters).collect::<Vec<_>>(),
-            &case,
-        );
+        assert_no_overlap(&layout, &boxes_with(&layout, counters), &case);
     }
 }
 
@@ -239,7 +238,7 @@ fn backlog_has_one_label() {
 }
 
 #[test]
-fn a_broadcast_has_one_label_and_a_heartbeat_has_none() {
+fn broadcast_labelled_once_heartbeat_never() {
     let mut scene = Scene { at_us: 1_500, ..scene(4, 0) };
     let refusal = Packet { kind: PacketKind::Refused, ..packet(2, 0, "Nack") };
     scene.packets =
@@ -252,7 +251,7 @@ fn a_broadcast_has_one_label_and_a_heartbeat_has_none() {
 }
 
 #[test]
-fn a_burst_on_one_link_has_one_label() {
+fn burst_has_one_label() {
     let mut scene = Scene { at_us: 1_500, ..scene(3, 0) };
     scene.packets = ["", "A", "B", "C", "D"].map(|tag| packet(0, 1, tag)).into();
     scene.packets.push(packet(0, 2, "B"));
@@ -262,7 +261,7 @@ fn a_burst_on_one_link_has_one_label() {
 }
 
 #[test]
-fn labels_glide_through_a_flight_and_never_cover_anything() {
+fn labels_move_smoothly_without_overlap() {
     let mut scene = scene(4, 1);
     let pairs = (0..4).flat_map(|from| (0..4).map(move |to| (from, to)));
     scene.packets = pairs.filter(|(a, b)| a != b).map(|(a, b)| packet(a, b, "PREPARE A")).collect();
@@ -273,7 +272,7 @@ fn labels_glide_through_a_flight_and_never_cover_anything() {
         traffic.update(&scene, &layout, |_| at_us);
         assert_eq!(traffic.pills().len(), 4, "{at_us}");
         let pills = traffic.pills().iter().map(|pill| pill.area);
-        assert_apart(&layout, &boxes(&layout).into_iter().chain(pills).collect::<Vec<_>>(), "");
+        assert_no_overlap(&layout, &boxes_with(&layout, pills), "");
         let is_near = |area: Rect| {
             traffic.pills().iter().any(|pill| pill.area.centre().distance(area.centre()) < 15.0)
         };

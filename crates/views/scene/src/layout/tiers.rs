@@ -1,45 +1,45 @@
-//! Tiers: a titled band for each, divided into a cell for each node. The bands are columns, or rows
-//! on an upright stage, and links run between them. A stage that is too small for the smallest cells
-//! shows the drawing scaled down, so nothing ever overlaps.
+//! The tiered layout: a titled band for each tier, divided into a cell for each node. The bands are
+//! columns, or rows in portrait orientation, and links run between them. If the smallest cells do
+//! not fit, the drawing is scaled down, so nothing overlaps.
 
-mod form;
+mod cell_style;
 #[cfg(test)]
 mod tests;
 mod wiring;
 
 use std::rc::Rc;
 
-use form::Form;
+use cell_style::CellStyle;
 
-use super::cell::{self, Axis, Cell, Kind, MARGIN};
+use super::cell::{self, Axis, Cell, CellKind, MARGIN};
 use super::plan::Arrangement;
-use crate::form::{Scene, Tier};
-use crate::geometry::{Point, Rect, real, within};
+use crate::geometry::{Point, Rect, to_f64, within};
 use crate::measure::{self, Face};
+use crate::model::{Scene, Tier};
 use crate::shapes::number;
 
-/// The room for the titles.
+/// The height reserved for the titles.
 pub(super) const TITLE: f64 = 22.0;
-/// The least and the greatest distance between two cells of a band.
+/// The minimum and the maximum distance between two cells of a band.
 const GAP: (f64, f64) = (6.0, 60.0);
-/// The ratio of each scale that is tried to the one before.
+/// The factor by which the zoom shrinks after each failed attempt.
 pub(super) const ZOOM_STEP: f64 = 0.97;
 
 /// The heading of a tier.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Title {
-    /// Its text, in capitals.
+    /// The text, in capitals.
     pub text: String,
-    /// The box around it.
+    /// The bounding box.
     pub bounds: Rect,
-    /// The middle of its baseline.
+    /// The midpoint of the baseline.
     at: Point,
-    /// Whether it reads upwards, beside a row.
+    /// Whether the title reads upwards, beside a row.
     is_rotated: bool,
 }
 
 impl Title {
-    /// The title of a band with this middle, on a stage of this width.
+    /// The title of a band centred at `middle`, on a stage of this width.
     pub(super) fn new(tier: &Tier, middle: f64, width: f64, axis: Axis) -> Self {
         let text = tier.title.to_uppercase();
         let half = Point::new(measure::width(&text, Face::Tag) * 0.57, 7.0);
@@ -52,13 +52,13 @@ impl Title {
         }
     }
 
-    /// The same title, further down.
+    /// This title moved down.
     pub(super) fn lowered(self, by: f64) -> Self {
         let bounds = Rect { y: self.bounds.y + by, ..self.bounds };
         Self { bounds, at: self.at.moved(0.0, by), ..self }
     }
 
-    /// The SVG transform that moves a centred text from the origin to its place.
+    /// The SVG transform that moves a centred text from the origin to its position.
     pub fn transform(&self) -> String {
         let rotation = if self.is_rotated { " rotate(-90)" } else { "" };
         format!("translate({} {}){rotation}", number(self.at.x), number(self.at.y))
@@ -73,25 +73,26 @@ struct Grid {
     bands: Vec<Vec<Cell>>,
 }
 
-/// The room that a tier needs besides its cells.
-struct Demand<'a> {
+/// The space that a tier needs besides its cells.
+struct TierNeeds<'a> {
     tier: &'a Tier,
-    kind: Kind,
-    /// The room after its last cell, for links that pass the tier.
+    kind: CellKind,
+    /// The space after its last cell, for links that pass the tier.
     lane: f64,
-    /// The room before the band, for links within the tier.
+    /// The space before the band, for links within the tier.
     lead: f64,
-    /// The share of the gutter after the band. Few messages pass next to the cards of clients.
+    /// The relative width of the gutter after the band. It is smaller beside client cards, where
+    /// few messages pass.
     gutter: f64,
 }
 
-/// Columns, unless rows can be drawn clearly larger.
+/// Lays out tiers as columns, unless rows can be drawn clearly larger.
 pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
-    let demands = demands(scene);
+    let tier_needs = tier_needs(scene);
     let [columns, rows] = [Axis::Columns, Axis::Rows].map(|axis| {
         let mut zoom = cell::zoom_max(stage);
         loop {
-            match Grid::at(zoom, axis, &demands, stage) {
+            match Grid::at_zoom(zoom, axis, &tier_needs, stage) {
                 Some(grid) => break grid,
                 None => zoom *= ZOOM_STEP,
             }
@@ -102,14 +103,14 @@ pub(super) fn arrange(scene: &Scene, stage: Point) -> Arrangement {
     Arrangement { zoom: grid.zoom, titles: grid.titles, cells: grid.bands.concat(), routes }
 }
 
-fn demands(scene: &Scene) -> Vec<Demand<'_>> {
+fn tier_needs(scene: &Scene) -> Vec<TierNeeds<'_>> {
     let tiers: Vec<&Tier> = scene.tiers.iter().filter(|tier| !tier.actors.is_empty()).collect();
     let tier_of = |id| tiers.iter().position(|tier| tier.actors.contains(id));
     let spans: Vec<(usize, usize)> =
         scene.wires.iter().filter_map(|(a, b)| tier_of(a).zip(tier_of(b))).collect();
-    let demand = |index: usize| {
+    let needs = |index: usize| {
         let tier = tiers[index];
-        let kind = scene.actor(tier.actors[0]).map_or(Kind::RoundServer, Kind::of);
+        let kind = scene.actor(tier.actors[0]).map_or(CellKind::RoundServer, CellKind::from_actor);
         let is_passed = spans.iter().any(|&(a, b)| a.min(b) < index && index < a.max(b));
         let lane = if is_passed { wiring::LANE - MARGIN } else { 0.0 };
         // Later tiers have a gutter before them.
@@ -117,15 +118,15 @@ fn demands(scene: &Scene) -> Vec<Demand<'_>> {
         let lead = if needs_lead { wiring::LANE + wiring::BULGE - MARGIN } else { 0.0 };
         let gutter = match kind {
             _ if index + 1 == tiers.len() => 0.0,
-            Kind::Card => 0.55,
-            Kind::Box | Kind::RoundServer | Kind::RoundClient => 1.0,
+            CellKind::Card => 0.55,
+            CellKind::Box | CellKind::RoundServer | CellKind::RoundClient => 1.0,
         };
-        Demand { tier, kind, lane, lead, gutter }
+        TierNeeds { tier, kind, lane, lead, gutter }
     };
-    (0..tiers.len()).map(demand).collect()
+    (0..tiers.len()).map(needs).collect()
 }
 
-/// The least distance between two bands. Room for message labels comes before a larger scale.
+/// The minimum distance between two bands. Space for message labels takes priority over zoom.
 fn gutter(axis: Axis, zoom: f64) -> f64 {
     match axis {
         Axis::Columns => within(60.0 + (zoom - 0.8) * 450.0, 60.0, 165.0),
@@ -134,51 +135,51 @@ fn gutter(axis: Axis, zoom: f64) -> f64 {
 }
 
 impl Grid {
-    /// The grid at this scale, if it fits.
-    fn at(zoom: f64, axis: Axis, demands: &[Demand<'_>], stage: Point) -> Option<Self> {
+    /// The grid at this zoom, if it fits.
+    fn at_zoom(zoom: f64, axis: Axis, tier_needs: &[TierNeeds<'_>], stage: Point) -> Option<Self> {
         let stage = axis.point(Point::new(stage.x / zoom, stage.y / zoom));
         let length = stage.y - TITLE - MARGIN;
-        let form = |it: &Demand<'_>| Form::fitting(it.kind, axis, it.pitch(length), zoom);
-        let forms: Vec<Form> = demands.iter().map(form).collect::<Option<_>>()?;
-        let gutters = demands.iter().map(|it| it.gutter).sum::<f64>();
-        let widths = demands.iter().zip(&forms).map(|(it, form)| it.lead + form.least.x);
+        let style = |it: &TierNeeds<'_>| CellStyle::best_fit(it.kind, axis, it.pitch(length), zoom);
+        let styles: Vec<CellStyle> = tier_needs.iter().map(style).collect::<Option<_>>()?;
+        let gutters = tier_needs.iter().map(|it| it.gutter).sum::<f64>();
+        let widths = tier_needs.iter().zip(&styles).map(|(it, style)| it.lead + style.min_size.x);
         let spare = stage.x - widths.sum::<f64>() - gutters * gutter(axis, zoom) - 2.0 * MARGIN;
         if spare < 0.0 {
             return None;
         }
         // The bands get a part of the spare width; gutters and margins share the rest.
-        let wanted: f64 = forms.iter().map(|form| form.most.x - form.least.x).sum();
+        let wanted: f64 = styles.iter().map(|style| style.max_size.x - style.min_size.x).sum();
         let part = if axis == Axis::Columns { 0.3 } else { 0.55 };
         let growth = (spare * part / wanted).min(1.0);
         let spare = spare - growth * wanted;
         let widening = spare / (gutters + 0.3);
         let mut left = MARGIN + (spare - widening * gutters) / 2.0;
         let mut grid = Self { axis, zoom, titles: Vec::new(), bands: Vec::new() };
-        for (demand, form) in demands.iter().zip(&forms) {
-            let width = form.least.toward(form.most, growth).x;
-            let area = Rect::new(left + demand.lead, TITLE, width, length);
-            left = area.right() + demand.gutter * (gutter(axis, zoom) + widening);
-            grid.titles.push(Title::new(demand.tier, area.centre().x, stage.x, axis));
-            grid.bands.push(demand.cells(form, area, axis));
+        for (needs, style) in tier_needs.iter().zip(&styles) {
+            let width = style.min_size.toward(style.max_size, growth).x;
+            let area = Rect::new(left + needs.lead, TITLE, width, length);
+            left = area.right() + needs.gutter * (gutter(axis, zoom) + widening);
+            grid.titles.push(Title::new(needs.tier, area.centre().x, stage.x, axis));
+            grid.bands.push(needs.cells(style, area, axis));
         }
         Some(grid)
     }
 }
 
-impl Demand<'_> {
-    /// The greatest length of each cell in a band of this length.
+impl TierNeeds<'_> {
+    /// The maximum length of each cell in a band of this length.
     fn pitch(&self, length: f64) -> f64 {
-        (length - self.lane + GAP.0) / real(self.tier.actors.len()) - GAP.0
+        (length - self.lane + GAP.0) / to_f64(self.tier.actors.len()) - GAP.0
     }
 
-    fn cells(&self, form: &Form, area: Rect, axis: Axis) -> Vec<Cell> {
-        let (count, room) = (real(self.tier.actors.len()), area.height - self.lane);
-        let length = self.pitch(area.height).min(form.most.y);
-        let gap = within((room - count * length) / (count - 0.6), GAP.0, GAP.1);
-        let top = area.y + (room - count * length - (count - 1.0) * gap) / 2.0;
+    fn cells(&self, style: &CellStyle, area: Rect, axis: Axis) -> Vec<Cell> {
+        let (count, available) = (to_f64(self.tier.actors.len()), area.height - self.lane);
+        let length = self.pitch(area.height).min(style.max_size.y);
+        let gap = within((available - count * length) / (count - 0.6), GAP.0, GAP.1);
+        let top = area.y + (available - count * length - (count - 1.0) * gap) / 2.0;
         let cell = |(index, id): (usize, &_)| {
-            let frame = Rect::new(area.x, top + real(index) * (length + gap), area.width, length);
-            form.cell(*id, axis.rect(frame), axis)
+            let frame = Rect::new(area.x, top + to_f64(index) * (length + gap), area.width, length);
+            style.cell(*id, axis.rect(frame), axis)
         };
         self.tier.actors.iter().enumerate().map(cell).collect()
     }

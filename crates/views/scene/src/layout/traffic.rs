@@ -1,59 +1,59 @@
-//! The messages of one frame: a dot for each, and a labelled pill for each broadcast.
+//! The messages of one frame: a dot for each, and a pill-shaped label for each broadcast.
 //!
-//! Invariant: a pill stays on the stage and covers no node, no label and no other pill. It rides on
-//! its message where it can, and else stays near it. Between frames it glides and does not jump.
+//! Invariant: a pill stays on the stage and covers no node, label or other pill. It is centred on
+//! its message where possible, and otherwise stays near it. It moves smoothly between frames.
 
 use super::{Layout, PacketPose};
-use crate::form::{ActorId, Fate, Packet, PacketKind, Scene};
 use crate::geometry::{Point, Rect, within};
 use crate::measure::{self, Face};
+use crate::model::{ActorId, Fate, Packet, PacketKind, Scene};
 use crate::shapes::{DOT_RADIUS, FAINT_RADIUS};
 
-/// The most pills at once: more could not be read.
+/// The maximum number of pills at once; more would be unreadable.
 const PILLS_MAX: usize = 16;
-/// After this many broadcasts without room, the stage is taken to be full.
+/// After this many broadcasts fail to get a pill, the stage is considered full.
 const FAILURES_MAX: usize = 3;
-/// The most copies of a broadcast that are tried as the carrier of its pill.
+/// The maximum number of copies of a broadcast that are tried as the anchor of its pill.
 const COPIES_MAX: usize = 4;
-/// Among more messages than this, pills do not try to leave the dots visible.
+/// With more messages than this, pills may cover dots.
 const DOTS_MAX: usize = 40;
-/// From this many messages that leave together on one link, only the first has a pill.
+/// If at least this many messages are sent together on one link, only the first gets a pill.
 const BURST: usize = 4;
 const HEIGHT: f64 = 22.0;
-/// The room at the ends of a pill: before the text, and for the arrow.
+/// The padding at the ends of a pill: before the text, and for the arrow.
 const ENDS: (f64, f64) = (9.0, 20.0);
 /// The distance that a pill keeps from everything else.
 const CLEARANCE: f64 = 2.0;
-/// The offsets of a pill from its message, the best first: along the link, and to its side.
+/// The candidate offsets of a pill from its message, best first: along the link, and sideways.
 const AHEAD: [f64; 13] =
     [0.0, 18.0, -18.0, 36.0, -36.0, 54.0, -54.0, 72.0, -72.0, 90.0, -90.0, 110.0, -110.0];
 const ASIDE: [f64; 11] = [0.0, 14.0, -14.0, 28.0, -28.0, 54.0, -54.0, 80.0, -80.0, 108.0, -108.0];
 /// A pill that is farther from its message than this is repositioned.
-const LEASH: f64 = 160.0;
-/// A message that has moved farther than this since the last frame has jumped in time.
+const DISTANCE_MAX: f64 = 160.0;
+/// If a message has moved farther than this since the last frame, the playhead has jumped.
 const JUMP: f64 = 60.0;
-/// How much faster than its message a pill returns to it, in each frame.
+/// How much farther than its message a displaced pill moves in each frame, to catch up.
 const CATCH_UP: f64 = 2.0;
 
-/// The messages of a frame. A painter keeps it from frame to frame, so that pills stay in place.
+/// The messages of a frame. A painter keeps this between frames, so that pill positions are stable.
 #[derive(Debug, Default)]
 pub struct Traffic {
-    tokens: Vec<Token>,
+    markers: Vec<Token>,
     pills: Vec<Pill>,
     obstacles: Vec<Rect>,
 }
 
-/// A message on the stage.
+/// The dot that marks a message on the stage.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Token {
-    /// Its index in [`Scene::packets`].
+    /// The index in [`Scene::packets`].
     pub packet: usize,
-    /// Its position.
+    /// The position.
     pub pose: PacketPose,
-    /// The radius of its dot, which is small for a message without a tag.
+    /// The radius, which is smaller for a message without a tag.
     pub radius: f64,
-    /// The number of messages that its pill would stand for: more than 1 at the head of a burst, and
-    /// 0 if it gets no pill.
+    /// The number of messages that this marker's pill would label: more than 1 at the head of a
+    /// burst, and 0 if it gets no pill.
     pub represents: usize,
 }
 
@@ -69,22 +69,22 @@ impl Token {
 /// The label of a broadcast, on one of its copies.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pill {
-    /// That copy.
+    /// The marker of the labelled copy.
     pub token: Token,
-    /// The tag, after a cross if it is a refusal, and before the number of the others in a burst.
+    /// The tag, prefixed with a cross for a refusal, and followed by the size of a burst.
     pub text: String,
-    /// Its box.
+    /// The bounding box.
     pub area: Rect,
-    /// Sender, receiver and send time of the copy, by which the next frame finds it again.
+    /// The sender, receiver and send time, which identify the copy in the next frame.
     key: (ActorId, ActorId, u64),
     tag: String,
 }
 
 impl Pill {
-    /// The font of its text.
+    /// The font.
     pub const FACE: Face = Face::Text;
 
-    /// The middle of the baseline of its text.
+    /// The midpoint of the text's baseline.
     pub fn baseline(&self) -> Point {
         self.area.centre().moved(self.side() * (ENDS.0 - ENDS.1) / 2.0, Self::FACE.size() * 0.35)
     }
@@ -92,25 +92,25 @@ impl Pill {
     /// The corners of the arrowhead that shows the direction of travel.
     pub fn arrow(&self) -> [Point; 3] {
         let middle = self.area.centre().moved(self.side() * (self.area.width / 2.0 - 11.0), 0.0);
-        let ahead = self.token.pose.heading;
+        let ahead = self.token.pose.direction;
         let corner = |side| middle.stepped(ahead, -4.0).stepped(ahead.turned(), side);
         [middle.stepped(ahead, 6.0), corner(3.8), corner(-3.8)]
     }
 
-    /// The line from its message to its edge, if it does not ride on the message.
-    pub fn tether(&self) -> Option<(Point, Point)> {
+    /// The line that connects the pill to its message, unless the pill covers the message.
+    pub fn leader_line(&self) -> Option<(Point, Point)> {
         let at = self.token.pose.point;
-        (!self.area.contains(at)).then(|| (at, tether_end(&self.area, at)))
+        (!self.area.contains(at)).then(|| (at, leader_line_end(&self.area, at)))
     }
 
     /// The end that has the arrow: 1 for the right, -1 for the left.
     fn side(&self) -> f64 {
-        if self.token.pose.heading.x < -0.01 { -1.0 } else { 1.0 }
+        if self.token.pose.direction.x < -0.01 { -1.0 } else { 1.0 }
     }
 }
 
 impl Traffic {
-    /// The messages of a still picture.
+    /// Lays out the messages for a static picture.
     pub fn of(scene: &Scene, layout: &Layout) -> Self {
         let mut traffic = Self::default();
         traffic.update(scene, layout, |_| scene.at_us);
@@ -119,7 +119,7 @@ impl Traffic {
 
     /// All visible messages.
     pub fn tokens(&self) -> &[Token] {
-        &self.tokens
+        &self.markers
     }
 
     /// The labels, to be drawn above the dots.
@@ -127,31 +127,32 @@ impl Traffic {
         &self.pills
     }
 
-    /// The index of the message under a pointer: that of a pill, or the nearest dot within `reach`.
-    pub fn packet_at(&self, at: Point, reach: f64) -> Option<usize> {
+    /// The index of the message under the pointer: that of a pill, or the nearest dot within
+    /// `radius`.
+    pub fn packet_at(&self, at: Point, radius: f64) -> Option<usize> {
         let pill = self.pills.iter().find(|pill| pill.area.contains(at)).map(|pill| &pill.token);
-        let distance = |token: &Token| token.pose.point.distance(at);
-        let near = self.tokens.iter().filter(|token| distance(token) <= reach);
+        let distance = |marker: &Token| marker.pose.point.distance(at);
+        let near = self.markers.iter().filter(|marker| distance(marker) <= radius);
         let nearest = near.min_by(|a, b| distance(a).total_cmp(&distance(b)));
-        pill.or(nearest).map(|token| token.packet)
+        pill.or(nearest).map(|marker| marker.packet)
     }
 
-    /// Moves on to the next frame. `when` gives the time at which each message is shown.
-    pub fn update(&mut self, scene: &Scene, layout: &Layout, when: impl Fn(&Packet) -> u64) {
-        self.tokens.clear();
-        self.tokens.extend(scene.packets.iter().enumerate().filter_map(|(index, packet)| {
-            let (radius, represents) =
+    /// Advances to the next frame. `time_of` gives the time at which each message is shown.
+    pub fn update(&mut self, scene: &Scene, layout: &Layout, time_of: impl Fn(&Packet) -> u64) {
+        self.markers.clear();
+        self.markers.extend(scene.packets.iter().enumerate().filter_map(|(index, packet)| {
+            let (radius, label_count) =
                 if packet.tag.is_empty() { (FAINT_RADIUS, 0) } else { (DOT_RADIUS, 1) };
-            let pose = layout.packet(packet, when(packet))?;
-            Some(Token { packet: index, pose, radius, represents })
+            let pose = layout.packet(packet, time_of(packet))?;
+            Some(Token { packet: index, pose, radius, represents: label_count })
         }));
         self.label_only_heads_of_backlogs(scene);
-        let key_of = |token: &Token| key(&scene.packets[token.packet]);
-        for burst in self.tokens.chunk_by_mut(|a, b| key_of(a) == key_of(b)) {
-            let mut count = burst.iter().map(|token| token.represents).sum();
+        let key_of = |marker: &Token| key(&scene.packets[marker.packet]);
+        for burst in self.markers.chunk_by_mut(|a, b| key_of(a) == key_of(b)) {
+            let mut count = burst.iter().map(|marker| marker.represents).sum();
             if BURST <= count {
-                for token in burst.iter_mut().filter(|token| token.represents == 1) {
-                    token.represents = std::mem::take(&mut count);
+                for marker in burst.iter_mut().filter(|marker| marker.represents == 1) {
+                    marker.represents = std::mem::take(&mut count);
                 }
                 // The head is painted last, so that its colour is on top.
                 burst.reverse();
@@ -163,17 +164,17 @@ impl Traffic {
         self.add(scene, layout.stage());
     }
 
-    /// Of a queue that has a counter, only the first message with a tag gets a pill.
+    /// In a queue that has a counter, only the first tagged message gets a pill.
     fn label_only_heads_of_backlogs(&mut self, scene: &Scene) {
         let mut labelled = None;
-        for token in self.tokens.iter_mut().filter(|token| 0 < token.represents) {
-            let Packet { from, to, fate, .. } = scene.packets[token.packet];
+        for marker in self.markers.iter_mut().filter(|marker| 0 < marker.represents) {
+            let Packet { from, to, fate, .. } = scene.packets[marker.packet];
             let is_counted = || scene.backlogs.iter().any(|it| (it.from, it.to) == (from, to));
             if fate == Fate::Waiting
                 && labelled.replace((from, to)) == Some((from, to))
                 && is_counted()
             {
-                token.represents = 0;
+                marker.represents = 0;
             }
         }
     }
@@ -182,8 +183,8 @@ impl Traffic {
     fn follow(&mut self, scene: &Scene, stage: Rect) {
         let mut index = 0;
         while index < self.pills.len() {
-            if let Some((token, area)) = self.moved(index, scene, stage) {
-                (self.pills[index].token, self.pills[index].area) = (token, area);
+            if let Some((marker, area)) = self.moved(index, scene, stage) {
+                (self.pills[index].token, self.pills[index].area) = (marker, area);
                 index += 1;
             } else {
                 self.pills.remove(index);
@@ -193,14 +194,14 @@ impl Traffic {
 
     fn moved(&self, index: usize, scene: &Scene, stage: Rect) -> Option<(Token, Rect)> {
         let pill = &self.pills[index];
-        let token = *self.tokens.iter().find(|token| {
-            let packet = &scene.packets[token.packet];
-            (key(packet), token.represents) == (pill.key, pill.token.represents)
+        let marker = *self.markers.iter().find(|marker| {
+            let packet = &scene.packets[marker.packet];
+            (key(packet), marker.represents) == (pill.key, pill.token.represents)
                 && packet.tag == pill.tag
         })?;
-        let (from, to) = (pill.area.centre(), token.pose.point);
+        let (from, to) = (pill.area.centre(), marker.pose.point);
         let (travelled, behind) = (pill.token.pose.point.distance(to), from.distance(to));
-        if JUMP < travelled || LEASH < behind {
+        if JUMP < travelled || DISTANCE_MAX < behind {
             return None;
         }
         let speed = if 0.0 < travelled { travelled + CATCH_UP } else { 0.0 };
@@ -210,81 +211,84 @@ impl Traffic {
         let areas =
             steps.map(|(x, y)| Rect { x: pill.area.x + x, y: pill.area.y + y, ..pill.area });
         let area = areas.into_iter().find(|area| self.is_free(area, to, stage, Some(index)))?;
-        Some((token, area))
+        Some((marker, area))
     }
 
     /// Gives a pill to each broadcast that has none.
     fn add(&mut self, scene: &Scene, stage: Rect) {
         let mut failed: Vec<Token> = Vec::new();
-        for (index, token) in self.tokens.iter().enumerate().filter(|(_, it)| 0 < it.represents) {
+        for (index, marker) in self.markers.iter().enumerate().filter(|(_, it)| 0 < it.represents) {
             if PILLS_MAX <= self.pills.len() || FAILURES_MAX <= failed.len() {
                 break;
             }
             let mut done = self.pills.iter().map(|pill| &pill.token).chain(&failed);
-            if done.any(|other| other.shares_pill(token, scene)) {
+            if done.any(|other| other.shares_pill(marker, scene)) {
                 continue;
             }
-            let packet = &scene.packets[token.packet];
-            let sign = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
-            let (short, others) = (format!("{sign}{}", packet.tag), token.represents - 1);
+            let packet = &scene.packets[marker.packet];
+            let prefix = if packet.kind == PacketKind::Refused { "✕ " } else { "" };
+            let (short, others) = (format!("{prefix}{}", packet.tag), marker.represents - 1);
             let long = (0 < others).then(|| format!("{short} and {others} more"));
             let mut texts = long.into_iter().chain([short]);
-            match texts.find_map(|text| self.pill(text, &self.tokens[index..], scene, stage)) {
+            match texts.find_map(|text| self.pill(text, &self.markers[index..], scene, stage)) {
                 Some(pill) => self.pills.push(pill),
-                None => failed.push(*token),
+                None => failed.push(*marker),
             }
         }
     }
 
-    /// The best place for the pill of the first of `tokens`, on it or on one of its copies.
-    fn pill(&self, text: String, tokens: &[Token], scene: &Scene, stage: Rect) -> Option<Pill> {
+    /// Finds the best position for the pill of the first of `markers`, on it or on one of its
+    /// copies.
+    fn pill(&self, text: String, markers: &[Token], scene: &Scene, stage: Rect) -> Option<Pill> {
         let width = measure::width(&text, Pill::FACE) + ENDS.0 + ENDS.1;
         let half = Point::new(width / 2.0, HEIGHT / 2.0);
-        let packet_of = |token: &Token| &scene.packets[token.packet];
-        let is_copy = |it: &&Token| it.shares_pill(&tokens[0], scene);
-        let mut copies: Vec<&Token> = tokens.iter().filter(is_copy).take(COPIES_MAX).collect();
+        let packet_of = |marker: &Token| &scene.packets[marker.packet];
+        let is_copy = |it: &&Token| it.shares_pill(&markers[0], scene);
+        let mut copies: Vec<&Token> = markers.iter().filter(is_copy).take(COPIES_MAX).collect();
         if copies.iter().any(|it| packet_of(it).fate != Fate::Lost) {
             copies.retain(|it| packet_of(it).fate != Fate::Lost);
         }
-        let hides_dot = |area: &Rect, own: &Token| {
-            let mut dots = self.tokens.iter().filter(|it| FAINT_RADIUS < it.radius);
+        let hides_dot = |area: &Rect, exempt: &Token| {
+            let mut dots = self.markers.iter().filter(|it| FAINT_RADIUS < it.radius);
             dots.any(|it| {
-                key(packet_of(it)) != key(packet_of(own)) && area.grown(3.0).contains(it.pose.point)
+                key(packet_of(it)) != key(packet_of(exempt))
+                    && area.grown(3.0).contains(it.pose.point)
             })
         };
         let offsets = ASIDE.into_iter().flat_map(|aside| AHEAD.map(|ahead| (aside, ahead)));
-        let places = offsets.flat_map(|(aside, ahead)| {
-            copies.iter().map(move |token| {
-                let PacketPose { point, heading, .. } = token.pose;
-                let centre = point.stepped(heading, ahead).stepped(heading.turned(), aside);
-                (**token, Rect::around(centre, half))
+        let candidates = offsets.flat_map(|(aside, ahead)| {
+            copies.iter().map(move |marker| {
+                let PacketPose { point, direction, .. } = marker.pose;
+                let centre = point.stepped(direction, ahead).stepped(direction.turned(), aside);
+                (**marker, Rect::around(centre, half))
             })
         });
-        let mut free =
-            places.filter(|(it, area)| self.is_free(area, it.pose.point, stage, None)).peekable();
+        let mut free = candidates
+            .filter(|(it, area)| self.is_free(area, it.pose.point, stage, None))
+            .peekable();
         let first = *free.peek()?;
-        let is_crowded = DOTS_MAX < self.tokens.len();
-        let open = free.find(|(token, area)| is_crowded || !hides_dot(area, token));
-        let (token, area) = open.unwrap_or(first);
-        let packet = packet_of(&token);
-        Some(Pill { token, text, area, key: key(packet), tag: packet.tag.clone() })
+        let is_crowded = DOTS_MAX < self.markers.len();
+        let open = free.find(|(marker, area)| is_crowded || !hides_dot(area, marker));
+        let (marker, area) = open.unwrap_or(first);
+        let packet = packet_of(&marker);
+        Some(Pill { token: marker, text, area, key: key(packet), tag: packet.tag.clone() })
     }
 
-    /// Whether an area is on the stage and clear of everything but the pill of this index, and no
-    /// node or label lies between it and its message, which is at `at`.
-    fn is_free(&self, area: &Rect, at: Point, stage: Rect, own: Option<usize>) -> bool {
-        let end = tether_end(area, at);
+    /// Whether `area` is on the stage and overlaps nothing but the pill at index `exempt`, with no
+    /// node or label between it and its message at `at`.
+    fn is_free(&self, area: &Rect, at: Point, stage: Rect, exempt: Option<usize>) -> bool {
+        let end = leader_line_end(area, at);
         let area = area.grown(CLEARANCE);
         let mut pills = self.pills.iter().enumerate();
         stage.holds(&area)
             && !self.obstacles.iter().any(|obstacle| obstacle.overlaps(&area))
-            && !pills.any(|(index, pill)| Some(index) != own && pill.area.overlaps(&area))
+            && !pills.any(|(index, pill)| Some(index) != exempt && pill.area.overlaps(&area))
             && !self.obstacles.iter().any(|it| !it.contains(at) && it.crosses(at, end))
     }
 }
 
 /// The point of a pill's axis that is nearest to its message.
-fn tether_end(area: &Rect, at: Point) -> Point {
+fn leader_line_end(area: &Rect, at: Point) -> Point {
     Point::new(within(at.x, area.x + HEIGHT / 2.0, area.right() - HEIGHT / 2.0), area.centre().y)
 }
 

@@ -1,6 +1,6 @@
 //! A chart of successes and failures below the stage.
 
-use super::{Theme, Type, push, write_line, write_text};
+use super::{TextStyle, Theme, push, write_line, write_text};
 use crate::chart::ChartPanel;
 use crate::geometry::{Point, Rect};
 use crate::layout::Anchor;
@@ -15,13 +15,12 @@ pub(super) fn paint(chart: &ChartPanel, top: f64, width: f64, theme: &Theme) -> 
     write_line(&mut out, Point::new(0.0, top), Point::new(width, top), &border);
     let area = Rect::new(42.0, top + 30.0, width - 60.0, HEIGHT - 52.0);
     let [succeeded, failed] = chart.paths(area);
-    push(
-        &mut out,
-        format_args!("<path d=\"{succeeded}\" fill=\"{}\" opacity=\"0.4\"/>", theme.good),
-    );
-    push(&mut out, format_args!("<path d=\"{failed}\" fill=\"{}\"/>", theme.bad));
+    let Theme { good, bad, .. } = theme;
+    push(&mut out, format_args!("<path d=\"{succeeded}\" fill=\"{good}\" opacity=\"0.4\"/>"));
+    push(&mut out, format_args!("<path d=\"{failed}\" fill=\"{bad}\"/>"));
     let mut label = |x, y, anchor, text: &str| {
-        write_text(&mut out, Point::new(x, y), Type::of(Face::Note, anchor, theme.soft), text);
+        let style = TextStyle::new(Face::Note, anchor, theme.soft);
+        write_text(&mut out, Point::new(x, y), style, text);
     };
     label(18.0, top + 20.0, Anchor::Start, &chart.title());
     label(area.right(), top + 20.0, Anchor::End, &chart.legend().join(", "));

@@ -1,101 +1,102 @@
-//! A node: its frame, its body with its timer, and its label.
+//! Renders a node: its frame, its body with its timer, and its label.
 
-use super::{Theme, Type, escape, look, push, write_box, write_circle, write_line, write_text};
-use crate::form::{Actor, Life, Scene, Shape, Tone};
+use super::{
+    TextStyle, Theme, escape, push, style, write_box, write_circle, write_line, write_text,
+};
 use crate::geometry::{Point, Rect};
 use crate::layout::{Anchor, Body, Emphasis, GaugeBar, Label, LabelLine, Place};
 use crate::measure::Face;
+use crate::model::{Actor, Life, Scene, Shape, Tone};
 use crate::shapes::{self, Outline};
 
-/// A node in words: its name, role, mark, headline and alert.
+/// Describes a node: its name, role, mark, headline and alert.
 pub(super) fn title(actor: &Actor) -> String {
-    let words = [&*actor.name, &*actor.role, &*actor.mark, &*actor.headline, &*actor.alert];
-    words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ")
+    let parts = [&*actor.name, &*actor.role, &*actor.mark, &*actor.headline, &*actor.alert];
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
-pub(super) fn paint(out: &mut String, scene: &Scene, place: &Place, theme: &Theme) {
-    let Some(actor) = scene.actor(place.id) else { return };
+pub(super) fn paint(out: &mut String, scene: &Scene, placement: &Place, theme: &Theme) {
+    let Some(actor) = scene.actor(placement.id) else { return };
     push(out, format_args!("<g><title>{}</title>", escape(&title(actor))));
-    if let Some(look) = frame_look(actor, place, theme).filter(|_| scene.has_tiers()) {
-        write_box(out, place.frame, 10.0, &look);
+    if let Some(style) = frame_style(actor, placement, theme).filter(|_| scene.has_tiers()) {
+        write_box(out, placement.frame, 10.0, &style);
     }
-    if let Body::Node { radius } = place.body {
-        if let (Life::Up, Some(dial)) = (actor.life, actor.dials.first()) {
-            timer(out, place.centre, radius, shapes::remaining(dial, scene.at_us), theme);
+    if let Body::Node { radius } = placement.body {
+        if let (Life::Up, Some(armed)) = (actor.life, actor.dials.first()) {
+            timer(out, placement.centre, radius, shapes::remaining(armed, scene.at_us), theme);
         }
-        body(out, actor, place, radius, theme);
+        body(out, actor, placement, radius, theme);
     }
     if actor.life == Life::Paused {
-        paused(out, place.badge(), theme);
+        paused(out, placement.badge(), theme);
     }
-    label(out, &place.label, scene.at_us, theme);
+    label(out, &placement.label, scene.at_us, theme);
     push(out, format_args!("</g>"));
 }
 
-/// The attributes of the frame of a node in a tier; none if it is not drawn.
-fn frame_look(actor: &Actor, place: &Place, theme: &Theme) -> Option<String> {
-    Some(match place.body {
+/// The attributes of the frame of a node in a tier; `None` if it is not drawn.
+fn frame_style(actor: &Actor, placement: &Place, theme: &Theme) -> Option<String> {
+    Some(match placement.body {
         _ if !actor.alert.is_empty() => {
-            look(theme.bad, theme.bad, 2.5, "none") + " fill-opacity=\"0.1\""
+            style(theme.bad, theme.bad, 2.5, "none") + " fill-opacity=\"0.1\""
         }
-        _ if actor.life == Life::Paused => look(theme.hair, theme.soft, 1.5, "9 3"),
-        _ if !place.is_framed => return None,
-        _ if actor.life.is_down() => look(theme.paper, theme.faint, 1.5, "4 4"),
+        _ if actor.life == Life::Paused => style(theme.hair, theme.soft, 1.5, "9 3"),
+        _ if !placement.is_framed => return None,
+        _ if actor.life.is_down() => style(theme.paper, theme.faint, 1.5, "4 4"),
         Body::Card(_) => {
-            look(theme.panel, theme.ink, if actor.is_leader { 2.5 } else { 1.2 }, "none")
+            style(theme.panel, theme.ink, if actor.is_leader { 2.5 } else { 1.2 }, "none")
         }
-        Body::Node { .. } => look(theme.panel, theme.line, 1.2, "none"),
+        Body::Node { .. } => style(theme.panel, theme.line, 1.2, "none"),
     })
 }
 
-fn body(out: &mut String, actor: &Actor, place: &Place, radius: f64, theme: &Theme) {
+fn body(out: &mut String, actor: &Actor, placement: &Place, radius: f64, theme: &Theme) {
     let tone = match actor.shape {
         Shape::Faces => Tone::Bad,
         Shape::Card | Shape::Box => Tone::Plain,
         Shape::Circle | Shape::Hexagon | Shape::Diamond => actor.tone,
     };
     let width = if actor.shape == Shape::Hexagon { 3.0 } else { 1.6 };
-    let (look, ink) = match actor.life {
-        Life::Up => (look(theme.fill(tone), theme.ink, width, "none"), theme.text_on(tone)),
-        Life::Paused => (look(theme.fill(tone), theme.ink, width, "9 3"), theme.text_on(tone)),
-        Life::Crashed | Life::Gone => (look(theme.paper, theme.faint, 1.6, "4 4"), theme.soft),
+    let (attrs, ink) = match actor.life {
+        Life::Up => (style(theme.fill(tone), theme.ink, width, "none"), theme.text_on(tone)),
+        Life::Paused => (style(theme.fill(tone), theme.ink, width, "9 3"), theme.text_on(tone)),
+        Life::Crashed | Life::Gone => (style(theme.paper, theme.faint, 1.6, "4 4"), theme.soft),
     };
-    match shapes::outline(actor.shape, place.centre, radius) {
-        Outline::Circle => write_circle(out, place.centre, radius, &look),
-        Outline::Box(area) => write_box(out, area, 7.0, &look),
+    match shapes::outline(actor.shape, placement.centre, radius) {
+        Outline::Circle => write_circle(out, placement.centre, radius, &attrs),
+        Outline::Box(area) => write_box(out, area, 7.0, &attrs),
         Outline::Polygon(points) => {
-            push(
-                out,
-                format_args!("<polygon points=\"{points}\" {look} stroke-linejoin=\"round\"/>"),
-            );
+            let attrs = format!("{attrs} stroke-linejoin=\"round\"");
+            push(out, format_args!("<polygon points=\"{points}\" {attrs}/>"));
         }
     }
     let mut write = |(at, size), weight, text: &str| {
-        let set = Type { size, weight, mono: false, anchor: Anchor::Middle, colour: ink };
-        write_text(out, at, set, text);
+        let font = TextStyle { size, weight, mono: false, anchor: Anchor::Middle, colour: ink };
+        write_text(out, at, font, text);
     };
-    if place.has_lone_name(actor) {
-        write(shapes::lone_name(&actor.name, place.centre, radius), 700, &actor.name);
+    if placement.shows_name_only(actor) {
+        write(shapes::centred_name(&actor.name, placement.centre, radius), 700, &actor.name);
     } else {
-        let [name, mark] = shapes::name_and_mark(place.centre, radius);
+        let [name, mark] = shapes::name_and_mark(placement.centre, radius);
         write(name, 700, &actor.name);
         write(mark, 500, &actor.mark);
     }
 }
 
-fn timer(out: &mut String, centre: Point, radius: f64, left: f64, theme: &Theme) {
-    let (away, width) = (shapes::arc_radius(radius), shapes::arc_width(radius));
-    write_circle(out, centre, away, &look("none", theme.hair, width, "none"));
-    let path = shapes::arc_path(centre, away, left);
+fn timer(out: &mut String, centre: Point, radius: f64, remaining: f64, theme: &Theme) {
+    let (arc_radius, width) = (shapes::arc_radius(radius), shapes::arc_width(radius));
+    write_circle(out, centre, arc_radius, &style("none", theme.hair, width, "none"));
+    let path = shapes::arc_path(centre, arc_radius, remaining);
     if !path.is_empty() {
-        push(out, format_args!("<path d=\"{path}\" {}/>", look("none", theme.soft, width, "none")));
+        let attrs = style("none", theme.soft, width, "none");
+        push(out, format_args!("<path d=\"{path}\" {attrs}/>"));
     }
 }
 
 /// Two bars in a circle, as on a pause button.
 fn paused(out: &mut String, (at, radius): (Point, f64), theme: &Theme) {
-    write_circle(out, at, radius, &look(theme.ink, theme.paper, 2.0, "none"));
-    let bar = look("none", theme.paper, radius * 0.3, "none");
+    write_circle(out, at, radius, &style(theme.ink, theme.paper, 2.0, "none"));
+    let bar = style("none", theme.paper, radius * 0.3, "none");
     for side in [-0.28, 0.28] {
         let x = side * radius;
         write_line(out, at.moved(x, -radius * 0.5), at.moved(x, radius * 0.5), &bar);
@@ -106,10 +107,10 @@ fn label(out: &mut String, label: &Label, at_us: u64, theme: &Theme) {
     label.lines.iter().for_each(|it| line(out, it, theme));
     for pip in &label.pips {
         let fill = if pip.is_filled { theme.good } else { theme.panel };
-        write_circle(out, pip.centre, pip.radius, &look(fill, theme.good, 1.4, "none"));
+        write_circle(out, pip.centre, pip.radius, &style(fill, theme.good, 1.4, "none"));
     }
-    for it in &label.bars {
-        bar(out, [it.track, it.filled(at_us)], it.gauge.tone, theme);
+    for entry in &label.bars {
+        bar(out, [entry.track, entry.filled(at_us)], entry.gauge.tone, theme);
     }
     if let Some(bar) = &label.gauge {
         gauge(out, bar, at_us, theme);
@@ -130,10 +131,10 @@ fn line(out: &mut String, line: &LabelLine, theme: &Theme) {
         Emphasis::Alert => filled(Tone::Bad),
     };
     if let Some((fill, edge)) = chip {
-        write_box(out, line.area, 5.0, &look(fill, edge, 1.2, "none"));
+        write_box(out, line.area, 5.0, &style(fill, edge, 1.2, "none"));
     }
-    let set = Type { size: line.size, ..Type::of(line.face, line.anchor, colour) };
-    write_text(out, line.at, set, &line.text);
+    let font = TextStyle { size: line.size, ..TextStyle::new(line.face, line.anchor, colour) };
+    write_text(out, line.at, font, &line.text);
 }
 
 fn bar(out: &mut String, [track, filled]: [Rect; 2], tone: Tone, theme: &Theme) {
@@ -141,8 +142,8 @@ fn bar(out: &mut String, [track, filled]: [Rect; 2], tone: Tone, theme: &Theme) 
     write_box(out, filled, 4.0, &format!("fill=\"{}\"", theme.stroke(tone)));
 }
 
-pub(super) fn gauge(out: &mut String, it: &GaugeBar, at_us: u64, theme: &Theme) {
-    bar(out, [it.track, it.filled(at_us)], it.gauge.tone, theme);
-    let set = Type::of(Face::Note, it.anchor, theme.soft);
-    write_text(out, it.at, set, &it.gauge.reading(at_us));
+pub(super) fn gauge(out: &mut String, gauge_bar: &GaugeBar, at_us: u64, theme: &Theme) {
+    bar(out, [gauge_bar.track, gauge_bar.filled(at_us)], gauge_bar.gauge.tone, theme);
+    let font = TextStyle::new(Face::Note, gauge_bar.anchor, theme.soft);
+    write_text(out, gauge_bar.at, font, &gauge_bar.gauge.reading(at_us));
 }

@@ -1,11 +1,11 @@
 //! The stage from back to front: shaded regions, titles, links, nodes and messages.
 
-use super::{Theme, Type, look, messages, node, push, write_box, write_cross, write_text};
+use super::{TextStyle, Theme, messages, node, push, style, write_box, write_cross, write_text};
 use crate::directory::Usage;
-use crate::form::{LinkState, Scene};
 use crate::geometry::Point;
 use crate::layout::{Anchor, Layout, Region};
 use crate::measure::Face;
+use crate::model::{LinkState, Scene};
 use crate::shapes::decimal;
 use crate::topology::Connection;
 
@@ -18,15 +18,16 @@ pub(super) fn paint(scene: &Scene, layout: &Layout, theme: &Theme) -> String {
     }
     for title in &layout.titles {
         push(&mut out, format_args!("<g transform=\"{}\">", title.transform()));
-        let set = Type { weight: 650, ..Type::of(Face::Note, Anchor::Middle, theme.soft) };
-        write_text(&mut out, Point::default(), set, &title.text);
+        let style =
+            TextStyle { weight: 650, ..TextStyle::new(Face::Note, Anchor::Middle, theme.soft) };
+        write_text(&mut out, Point::default(), style, &title.text);
         push(&mut out, format_args!("</g>"));
     }
     for connection in scene.connections() {
         link(&mut out, connection, layout, theme);
     }
-    for place in &layout.places {
-        node::paint(&mut out, scene, place, theme);
+    for placement in &layout.places {
+        node::paint(&mut out, scene, placement, theme);
     }
     messages::paint(&mut out, scene, layout, theme);
     out + "</g>\n"
@@ -37,9 +38,9 @@ fn shade(out: &mut String, region: &Region, colour: &str) {
     for area in &region.areas {
         write_box(out, *area, 14.0, "");
     }
-    let look = look("none", colour, 14.0, "none");
+    let style = style("none", colour, 14.0, "none");
     for points in &region.wires {
-        push(out, format_args!("<polyline points=\"{points}\" {look}/>"));
+        push(out, format_args!("<polyline points=\"{points}\" {style}/>"));
     }
     push(out, format_args!("</g>"));
 }
@@ -55,13 +56,13 @@ fn link(out: &mut String, connection: Connection, layout: &Layout, theme: &Theme
         Some(LinkState::Slow) => (theme.warn, "9 6", None),
     };
     let width = if is_split && connection.fault == Some(LinkState::Cut) { 0.6 } else { 1.4 };
-    let look = match connection.usage.filter(|_| connection.fault.is_none()) {
-        None => look("none", colour, width, dashes),
-        Some(Usage::Control) => look("none", theme.faint, 1.0, "4 4"),
-        Some(Usage::Requests) => look("none", theme.good, 2.0, "none") + " opacity=\"0.4\"",
-        Some(Usage::Failures) => look("none", theme.bad, 3.2, "none"),
+    let attrs = match connection.usage.filter(|_| connection.fault.is_none()) {
+        None => style("none", colour, width, dashes),
+        Some(Usage::Control) => style("none", theme.faint, 1.0, "4 4"),
+        Some(Usage::Requests) => style("none", theme.good, 2.0, "none") + " opacity=\"0.4\"",
+        Some(Usage::Failures) => style("none", theme.bad, 3.2, "none"),
     };
-    push(out, format_args!("<polyline points=\"{}\" {look}/>", route.outline()));
+    push(out, format_args!("<polyline points=\"{}\" {attrs}/>", route.outline()));
     if let Some(fraction) = cut_at.filter(|_| !connection.is_bundled) {
         write_cross(out, route.pose(fraction).0, 4.0, colour);
     }

@@ -1,13 +1,13 @@
-//! Every picture is well-formed and holds no text that could become markup.
+//! Tests that the SVG output is well-formed and escapes all text.
 
 use super::{Theme, escape, paint, paint_with_logs};
-use crate::form::{
+use crate::layout::arrange;
+use crate::model::{
     Actor, Cell, Dial, Fate, Group, Life, Link, LinkState, LogPanel, LogRow, Packet, PacketKind,
     Panel, Scene, Shape, Tone, VoteMark,
 };
-use crate::layout::arrange;
 
-fn actor(id: u8, shape: Shape, life: Life) -> Actor {
+fn actor(id: u8, shape: Shape, lifecycle: Life) -> Actor {
     let client = shape == Shape::Card;
     let (role, caption) = match shape {
         Shape::Hexagon => ("Leader", "commit 1 · heartbeat in 31 ms"),
@@ -24,19 +24,18 @@ fn actor(id: u8, shape: Shape, life: Life) -> Actor {
         role: role.into(),
         mark: "t4".into(),
         tone: if client { Tone::Doubt } else { Tone::Term(if id == 4 { 2 } else { 4 }) },
-        life,
+        life: lifecycle,
         caption: caption.into(),
         dials: vec![Dial {
             name: "election".into(),
             armed_us: 0,
             due_us: 600 + 150 * u64::from(id),
         }],
-        votes: Vec::new(),
         ..Actor::default()
     }
 }
 
-fn packet(ends: (u8, u8), at: u64, kind: PacketKind, fate: Fate) -> Packet {
+fn packet(ends: (u8, u8), at: u64, kind: PacketKind, delivery: Fate) -> Packet {
     Packet {
         id: format!("s{}>s{}#{at}", ends.0, ends.1),
         from: ends.0,
@@ -48,12 +47,12 @@ fn packet(ends: (u8, u8), at: u64, kind: PacketKind, fate: Fate) -> Packet {
         tone: Tone::Term(4),
         label: "append 2@2".into(),
         tag: format!("Append {at}"),
-        fate,
+        fate: delivery,
     }
 }
 
-/// A busy cluster: a leader, a candidate, and servers that are cut off, crashed and paused, as far
-/// as there are enough.
+/// A cluster with a leader, a candidate, and isolated, crashed and paused servers, as far as
+/// `servers` allows.
 fn busy(servers: u8, clients: u8) -> Scene {
     let server = |id| match id {
         1 => actor(id, Shape::Hexagon, Life::Up),
@@ -62,8 +61,8 @@ fn busy(servers: u8, clients: u8) -> Scene {
         6 => actor(id, Shape::Circle, Life::Paused),
         _ => actor(id, Shape::Circle, Life::Up),
     };
-    let outside = (101..=100 + clients).map(|id| actor(id, Shape::Card, Life::Up));
-    let mut actors: Vec<Actor> = (1..=servers).map(server).chain(outside).collect();
+    let client_actors = (101..=100 + clients).map(|id| actor(id, Shape::Card, Life::Up));
+    let mut actors: Vec<Actor> = (1..=servers).map(server).chain(client_actors).collect();
     if let Some(candidate) = actors.iter_mut().find(|actor| actor.shape == Shape::Diamond) {
         let marks = [VoteMark::Has, VoteMark::Refused, VoteMark::Asked];
         candidate.votes = (0..servers).map(|n| marks[usize::from(n % 3)]).collect();
@@ -125,8 +124,8 @@ fn logs(servers: u8) -> LogPanel {
     }
 }
 
-/// Are all tags closed in order, all attributes quoted, and no ampersand left alone?
-fn check(svg: &str) -> Result<(), String> {
+/// Checks that tags are balanced, attributes are quoted, and ampersands are escaped.
+fn check_xml(svg: &str) -> Result<(), String> {
     let mut open: Vec<&str> = Vec::new();
     let mut rest = svg;
     while let Some(start) = rest.find('<') {
@@ -155,7 +154,7 @@ fn check(svg: &str) -> Result<(), String> {
 }
 
 #[test]
-fn a_picture_for_a_projector_is_three_times_as_large() {
+fn projector_theme_triples_size() {
     let scene = busy(7, 3);
     let layout = arrange(&scene, 908.0, 470.0);
     let large = paint(&scene, &layout, &Theme::PROJECTOR);
@@ -163,28 +162,28 @@ fn a_picture_for_a_projector_is_three_times_as_large() {
 }
 
 #[test]
-fn pictures_are_well_formed() {
+fn svg_is_well_formed() {
     for theme in [Theme::LIGHT, Theme::DARK, Theme::PROJECTOR] {
         for (width, height) in [(908.0, 470.0), (690.0, 430.0), (360.0, 330.0)] {
             for servers in 0..=9 {
                 let scene = busy(servers, servers % 4);
                 let layout = arrange(&scene, width, height);
-                assert_eq!(check(&paint(&scene, &layout, &theme)), Ok(()));
-                assert_eq!(check(&paint_with_logs(&scene, &layout, &theme)), Ok(()));
+                assert_eq!(check_xml(&paint(&scene, &layout, &theme)), Ok(()));
+                assert_eq!(check_xml(&paint_with_logs(&scene, &layout, &theme)), Ok(()));
             }
         }
     }
 }
 
 #[test]
-fn the_notice_is_in_every_picture() {
+fn svg_includes_notice() {
     let scene = busy(3, 1);
     let picture = paint(&scene, &arrange(&scene, 960.0, 600.0), &Theme::LIGHT);
     assert!(picture.contains(">Broken &lt;on&gt; purpose</text>"), "{picture}");
 }
 
 #[test]
-fn no_text_becomes_markup() {
+fn escapes_all_text() {
     let mut scene = busy(5, 1);
     let hostile = "</text><script>alert('1')</script>&\"\u{0}";
     for actor in &mut scene.actors {
@@ -196,28 +195,28 @@ fn no_text_becomes_markup() {
     scene.packets[0].label = hostile.into();
     scene.packets[0].tag = "<script>".into();
     let svg = paint_with_logs(&scene, &arrange(&scene, 1400.0, 760.0), &Theme::DARK);
-    assert_eq!(check(&svg), Ok(()));
+    assert_eq!(check_xml(&svg), Ok(()));
     assert!(!svg.contains("<script") && !svg.contains('\u{0}'));
     assert_eq!(escape("a<b & \"c\" 'd'\u{7}"), "a&lt;b &amp; &quot;c&quot; &#39;d&#39; ");
 }
 
 #[test]
-fn a_tree_beneath_the_stage_is_well_formed() {
-    use crate::form::TreeShape;
+fn tree_svg_is_well_formed() {
+    use crate::model::TreeShape;
 
-    let mut maker = crate::tree::tests::Maker::election(7);
+    let mut fixture = crate::tree::tests::TreeFixture::election(7);
     let shapes = [TreeShape::Dashed, TreeShape::Double, TreeShape::Dotted, TreeShape::Solid];
-    let nodes = maker.panel.nodes.iter_mut();
+    let nodes = fixture.panel.nodes.iter_mut();
     nodes.zip(shapes.into_iter().cycle()).for_each(|(node, shape)| node.shape = shape);
-    maker.panel.nodes[4].name = "a<b>&\"c\"".into();
-    maker.panel.nodes[4].path = "</title><script>".into();
+    fixture.panel.nodes[4].name = "a<b>&\"c\"".into();
+    fixture.panel.nodes[4].path = "</title><script>".into();
     let mut scene = busy(3, 0);
-    scene.actors.extend(maker.scene.actors);
-    scene.panels = vec![Panel::Tree(maker.panel)];
+    scene.actors.extend(fixture.scene.actors);
+    scene.panels = vec![Panel::Tree(fixture.panel)];
     for theme in [Theme::LIGHT, Theme::DARK, Theme::PROJECTOR] {
         for (width, height) in [(908.0, 470.0), (360.0, 330.0)] {
             let svg = paint_with_logs(&scene, &arrange(&scene, width, height), &theme);
-            assert_eq!(check(&svg), Ok(()));
+            assert_eq!(check_xml(&svg), Ok(()));
             assert!(!svg.contains("<script") && svg.contains("c2 is notified"));
         }
     }
@@ -226,14 +225,14 @@ fn a_tree_beneath_the_stage_is_well_formed() {
 }
 
 #[test]
-fn the_checker_finds_faults() {
+fn checker_rejects_malformed_xml() {
     for broken in ["<g>", "<g></a>", "<a b=\"></a>", "<g>&x</g>", "<g"] {
-        assert!(check(broken).is_err(), "{broken}");
+        assert!(check_xml(broken).is_err(), "{broken}");
     }
 }
 
 #[test]
-fn terms_repeat_six_colours() {
+fn term_colours_cycle() {
     let fill = |term| Theme::LIGHT.fill(Tone::Term(term));
     for (term, colour) in
         [(0, "#ffffff"), (1, "#56B4E9"), (6, "#D55E00"), (7, "#56B4E9"), (u64::MAX, "#009E73")]
@@ -243,7 +242,7 @@ fn terms_repeat_six_colours() {
 }
 
 #[test]
-fn a_long_log_shows_its_last_entries() {
+fn long_log_shows_last_entries() {
     let log = LogPanel { last: 38, ..logs(3) };
     let corner = crate::geometry::Point::default();
     let svg = super::logs::paint(&Scene::default(), &log, corner, 900.0, &Theme::LIGHT);
@@ -252,7 +251,7 @@ fn a_long_log_shows_its_last_entries() {
 }
 
 #[test]
-fn a_log_of_long_texts_has_fewer_and_wider_columns() {
+fn wide_log_has_fewer_columns() {
     let (scene, corner) = (Scene::default(), crate::geometry::Point::new(0.0, 0.0));
     let columns = |wide| {
         let log = LogPanel { wide, last: 40, ..logs(3) };

@@ -1,23 +1,22 @@
-//! A tree below the stage. Outlines show how long a node stays, rings the highlighted path, arrows
-//! the watches. Nothing is shown by colour alone.
+//! Renders a tree below the stage. Outlines show a node's lifetime, rings the highlighted path, and
+//! arrows the watches. Nothing is shown by colour alone.
 
-use super::{Theme, Type, escape, push, write_circle, write_text};
+use super::{TextStyle, Theme, escape, push, write_circle, write_text};
 use crate::drawing::TreeOutline;
-use crate::form::{Scene, Tone, TreeChange, TreeNode, TreePanel, TreeShape};
 use crate::geometry::Point;
-use crate::layout::{Anchor, Line};
+use crate::layout::{Anchor, TextLine};
 use crate::measure::Face;
+use crate::model::{Scene, Tone, TreeChange, TreeNode, TreePanel, TreeShape};
 use crate::shapes::number;
-use crate::tree::{Card, Corners, Tree, arrange_still, legend, outline, outlines, signs};
+use crate::tree::{Card, Corners, Tree, arrange_still, legend, notifications, outline, outlines};
 
-const HEAD: f64 = 52.0;
-const FOOT: f64 = 28.0;
+const HEADER_HEIGHT: f64 = 52.0;
+const FOOTER_HEIGHT: f64 = 28.0;
 const INSET: f64 = 18.0;
-/// The greatest height of a tree of cards. A higher one has one line for each node.
+/// The maximum height of a tree of two-line cards. A taller tree has one line for each node.
 const CARDS_MAX: f64 = 480.0;
 
-/// A tree with its layout in a picture.
-pub(super) struct Painting<'a> {
+pub(super) struct TreePainter<'a> {
     panel: &'a TreePanel,
     tree: Tree,
     width: f64,
@@ -25,7 +24,7 @@ pub(super) struct Painting<'a> {
     theme: &'a Theme,
 }
 
-impl<'a> Painting<'a> {
+impl<'a> TreePainter<'a> {
     pub(super) fn new(scene: &Scene, panel: &'a TreePanel, width: f64, theme: &'a Theme) -> Self {
         let tree = arrange_still(scene, panel, Point::new(width, CARDS_MAX));
         Self { panel, tree, width, at_us: scene.at_us, theme }
@@ -36,20 +35,19 @@ impl<'a> Painting<'a> {
         self.width / self.tree.width
     }
 
-    /// How high it is.
     pub(super) fn height(&self) -> f64 {
-        HEAD + self.tree.height * self.scale() + FOOT
+        HEADER_HEIGHT + self.tree.height * self.scale() + FOOTER_HEIGHT
     }
 
     pub(super) fn paint(&self, at: Point) -> String {
         let mut out = String::new();
-        let small = |colour| Type::of(Face::Small, Anchor::Start, colour);
-        let head = Type { weight: 600, ..small(self.theme.soft) };
-        write_text(&mut out, at.moved(INSET, 22.0), head, &self.panel.title);
-        let about = Type::of(Face::Role, Anchor::Start, self.theme.ink);
-        write_text(&mut out, at.moved(INSET, 42.0), about, &self.panel.about);
+        let small = |colour| TextStyle::new(Face::Small, Anchor::Start, colour);
+        let title_style = TextStyle { weight: 600, ..small(self.theme.soft) };
+        write_text(&mut out, at.moved(INSET, 22.0), title_style, &self.panel.title);
+        let summary_style = TextStyle::new(Face::Role, Anchor::Start, self.theme.ink);
+        write_text(&mut out, at.moved(INSET, 42.0), summary_style, &self.panel.about);
         let scale = crate::shapes::decimal(self.scale(), 3);
-        let (x, y) = (number(at.x), number(at.y + HEAD));
+        let (x, y) = (number(at.x), number(at.y + HEADER_HEIGHT));
         push(&mut out, format_args!("<g transform=\"translate({x} {y}) scale({scale})\">"));
         self.lines(&mut out);
         self.arrows(&mut out);
@@ -62,40 +60,27 @@ impl<'a> Painting<'a> {
             Self::texts(&mut out, &fold.card, |_| self.theme.soft);
         }
         for (watcher, card) in self.panel.watchers.iter().zip(&self.tree.watchers) {
-            let look = self.outline(watcher.tone, self.theme.line, 1.4);
-            let path = outline(&card.at, 0.0, Corners::Round);
-            push(&mut out, format_args!("<path d=\"{path}\" {look}/>"));
-            let colour = match watcher.tone {
-                Tone::Bad => self.theme.bad,
-                Tone::Term(_) | Tone::Value(_) | Tone::Plain | Tone::Good | Tone::Doubt => {
-                    self.theme.ink
-                }
-            };
-            Self::texts(&mut out, card, |face| match face {
-                Face::Role => colour,
-                Face::Caption
-                | Face::Name
-                | Face::Small
-                | Face::Tag
-                | Face::Headline
-                | Face::Text
-                | Face::Note => self.theme.text(watcher.tone),
-            });
+            let style = self.outline(watcher.tone, self.theme.line, 1.4);
+            let path = outline(&card.bounds, 0.0, Corners::Round);
+            push(&mut out, format_args!("<path d=\"{path}\" {style}/>"));
+            let name = if watcher.tone == Tone::Bad { self.theme.bad } else { self.theme.ink };
+            let detail = self.theme.text(watcher.tone);
+            Self::texts(&mut out, card, |face| if face == Face::Role { name } else { detail });
         }
-        self.signs(&mut out);
+        self.notifications(&mut out);
         push(&mut out, format_args!("</g>"));
-        let foot = at.moved(INSET, self.height() - 11.0);
+        let footer = at.moved(INSET, self.height() - 11.0);
         let legend = legend(self.panel).join(" · ");
         let legend = crate::measure::fit_parts(&legend, Face::Small, self.width - 2.0 * INSET);
-        write_text(&mut out, foot, small(self.theme.soft), &legend);
+        write_text(&mut out, footer, small(self.theme.soft), &legend);
         out
     }
 
     fn lines(&self, out: &mut String) {
         let mut line = |path: &str, colour: &str, width: f64| {
             let width = number(width);
-            let look = format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"{width}\"");
-            push(out, format_args!("<path d=\"{path}\" {look}/>"));
+            let style = format!("fill=\"none\" stroke=\"{colour}\" stroke-width=\"{width}\"");
+            push(out, format_args!("<path d=\"{path}\" {style}/>"));
         };
         for (_, path) in &self.tree.owners {
             line(path, self.theme.hair, 1.4);
@@ -114,7 +99,7 @@ impl<'a> Painting<'a> {
 
     fn arrows(&self, out: &mut String) {
         for (watch, arrow) in self.panel.watches.iter().zip(&self.tree.arrows) {
-            let (colour, look) = if watch.news.is_some() {
+            let (colour, style) = if watch.news.is_some() {
                 (self.theme.warn, "stroke-width=\"2.8\"")
             } else {
                 (self.theme.soft, "stroke-width=\"1.5\" stroke-dasharray=\"2 4\"")
@@ -122,23 +107,23 @@ impl<'a> Painting<'a> {
             let path = &arrow.path;
             push(
                 out,
-                format_args!("<path d=\"{path}\" fill=\"none\" stroke=\"{colour}\" {look}/>"),
+                format_args!("<path d=\"{path}\" fill=\"none\" stroke=\"{colour}\" {style}/>"),
             );
-            push(out, format_args!("<path d=\"{}\" fill=\"{colour}\"/>", arrow.head()));
+            push(out, format_args!("<path d=\"{}\" fill=\"{colour}\"/>", arrow.arrowhead()));
         }
     }
 
-    /// Notifications on their way, above the cards.
-    fn signs(&self, out: &mut String) {
-        for sign in signs(self.panel, &self.tree) {
-            let at = sign.at(self.at_us);
+    /// Draws the notifications in flight, above the cards.
+    fn notifications(&self, out: &mut String) {
+        for notification in notifications(self.panel, &self.tree) {
+            let at = notification.at(self.at_us);
             let ring = format!(
                 "fill=\"{}\" stroke=\"{}\" stroke-width=\"2.4\"",
                 self.theme.panel, self.theme.warn
             );
             write_circle(out, at, 9.0, &ring);
-            let set = Type::of(Face::Role, Anchor::Middle, self.theme.warn);
-            write_text(out, at.moved(0.0, 4.5), Type { weight: 700, ..set }, "!");
+            let style = TextStyle::new(Face::Role, Anchor::Middle, self.theme.warn);
+            write_text(out, at.moved(0.0, 4.5), TextStyle { weight: 700, ..style }, "!");
         }
     }
 
@@ -159,20 +144,20 @@ impl<'a> Painting<'a> {
             TreeShape::Dashed => " stroke-dasharray=\"5 4\"",
             TreeShape::Dotted => " stroke-dasharray=\"0.1 4\" stroke-linecap=\"round\"",
         };
-        for (kind, path) in outlines(node, &card.at, self.tree.ring) {
+        for (kind, path) in outlines(node, &card.bounds, self.tree.ring) {
             let plain = |width| {
                 format!("fill=\"none\" stroke=\"{}\" stroke-width=\"{width}\"", self.theme.soft)
             };
-            let look = match kind {
+            let style = match kind {
                 TreeOutline::Ring => plain("1.8"),
                 TreeOutline::Card => self.outline(node.tone, self.theme.soft, 1.4) + dashes,
                 TreeOutline::Inner => plain("1"),
             };
-            push(out, format_args!("<path d=\"{path}\" {look}/>"));
+            push(out, format_args!("<path d=\"{path}\" {style}/>"));
         }
-        let gone = node.change == TreeChange::Gone;
+        let is_deleted = node.change == TreeChange::Gone;
         Self::texts(out, card, |face| match face {
-            Face::Name if gone => self.theme.faint,
+            Face::Name if is_deleted => self.theme.faint,
             Face::Name | Face::Text => self.theme.ink,
             Face::Role | Face::Caption | Face::Small if node.differs.is_empty() => self.theme.soft,
             Face::Tag | Face::Role | Face::Caption | Face::Small | Face::Headline | Face::Note => {
@@ -180,24 +165,24 @@ impl<'a> Painting<'a> {
             }
         });
         if let Some(bar) = &card.gauge {
-            let (x, y) = (number(card.at.x), number(card.at.y));
+            let (x, y) = (number(card.bounds.x), number(card.bounds.y));
             push(out, format_args!("<g transform=\"translate({x} {y})\">"));
             super::node::gauge(out, bar, self.at_us, self.theme);
             push(out, format_args!("</g>"));
         }
-        if let (true, Some(name)) = (gone, card.lines.first()) {
-            let start = Point::new(card.at.x + name.at.x, card.at.y + name.at.y - 4.0);
+        if let (true, Some(name)) = (is_deleted, card.lines.first()) {
+            let start = Point::new(card.bounds.x + name.at.x, card.bounds.y + name.at.y - 4.0);
             let end = start.moved(crate::measure::width(&name.text, name.face), 0.0);
-            let look = format!("stroke=\"{}\" stroke-width=\"1.4\"", self.theme.bad);
-            super::write_line(out, start, end, &look);
+            let style = format!("stroke=\"{}\" stroke-width=\"1.4\"", self.theme.bad);
+            super::write_line(out, start, end, &style);
         }
         push(out, format_args!("</g>"));
     }
 
     fn texts(out: &mut String, card: &Card, colour: impl Fn(Face) -> &'static str) {
-        for Line { text, at, face } in &card.lines {
-            let at = at.moved(card.at.x, card.at.y);
-            write_text(out, at, Type::of(*face, Anchor::Start, colour(*face)), text);
+        for TextLine { text, at, face } in &card.lines {
+            let at = at.moved(card.bounds.x, card.bounds.y);
+            write_text(out, at, TextStyle::new(*face, Anchor::Start, colour(*face)), text);
         }
     }
 }

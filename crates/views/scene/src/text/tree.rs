@@ -1,7 +1,7 @@
-//! A tree as indented lines, then its watches.
+//! Renders a tree as indented lines, followed by its watches.
 
 use super::name;
-use crate::form::{Scene, TreeNode, TreePanel, TreeWatch, TreeWatcher};
+use crate::model::{Scene, TreeNode, TreePanel, TreeWatch, TreeWatcher};
 use crate::tree::{in_order, tag};
 
 /// ```text
@@ -26,25 +26,25 @@ pub(super) fn lines(scene: &Scene, panel: &TreePanel, lines: &mut Vec<String>) {
 }
 
 fn node_line(scene: &Scene, panel: &TreePanel, node: &TreeNode) -> String {
-    let mut words = vec![node.badge.clone()];
-    words.extend(node.words.split(" · ").map(str::to_owned));
-    words.extend(node.gauge.map(|gauge| gauge.reading(scene.at_us)));
+    let mut details = vec![node.badge.clone()];
+    details.extend(node.words.split(" · ").map(str::to_owned));
+    details.extend(node.gauge.map(|gauge| gauge.reading(scene.at_us)));
     let owner = node.owner.and_then(|owner| panel.watchers.get(owner as usize));
     let owner = owner.map(|owner| name(scene, owner.actor));
-    words.extend(owner.filter(|owner| !words.contains(owner)).map(|owner| format!("of {owner}")));
-    words.extend(node.ringed.then(|| "highlighted".to_owned()));
-    words.retain(|word| !word.is_empty());
-    let change = tag(node.change).trim_start_matches(|letter: char| !letter.is_ascii_alphabetic());
-    let mut parts = vec![words.join(", "), change.to_owned(), node.differs.clone()];
+    details.extend(owner.filter(|it| !details.contains(it)).map(|it| format!("of {it}")));
+    details.extend(node.ringed.then(|| "highlighted".to_owned()));
+    details.retain(|detail| !detail.is_empty());
+    let change = tag(node.change).trim_start_matches(|it: char| !it.is_ascii_alphabetic());
+    let mut parts = vec![details.join(", "), change.to_owned(), node.differs.clone()];
     parts.retain(|part| !part.is_empty());
     format!("{}: {}", node.name, parts.join("; ")).trim_end_matches(": ").to_owned()
 }
 
 fn watcher_line(scene: &Scene, watcher: &TreeWatcher) -> String {
-    let words: Vec<&str> = watcher.words.split(" · ").collect();
-    let words = words.join(", ");
-    let head = format!("{} {}", name(scene, watcher.actor), watcher.state);
-    let line = format!("{}: {words}", head.trim_end());
+    let details: Vec<&str> = watcher.words.split(" · ").collect();
+    let details = details.join(", ");
+    let title = format!("{} {}", name(scene, watcher.actor), watcher.state);
+    let line = format!("{}: {details}", title.trim_end());
     line.trim_end_matches([':', ' ']).to_owned()
 }
 
@@ -52,22 +52,22 @@ fn watcher_line(scene: &Scene, watcher: &TreeWatcher) -> String {
 fn watch_line(scene: &Scene, panel: &TreePanel, watch: &TreeWatch) -> Option<String> {
     let watcher = panel.watchers.get(watch.watcher as usize)?;
     let node = panel.nodes.get(watch.node as usize)?;
-    let (who, path, kind) = (name(scene, watcher.actor), &node.path, &watch.kind);
+    let (client, path, kind) = (name(scene, watcher.actor), &node.path, &watch.kind);
     Some(match watch.news {
-        Some(_) => format!("{who} is notified: its {kind} watch on {path} has fired"),
-        None => format!("{who} watches {path} ({kind})"),
+        Some(_) => format!("{client} is notified: its {kind} watch on {path} has fired"),
+        None => format!("{client} watches {path} ({kind})"),
     })
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::form::{Panel, Scene, TreeChange};
+    use crate::model::{Panel, Scene, TreeChange};
     use crate::text::paint;
-    use crate::tree::tests::Maker;
+    use crate::tree::tests::TreeFixture;
 
     #[test]
-    fn a_tree_is_indented_lines_and_who_watches_what() {
-        let Maker { scene, mut panel } = Maker::election(5);
+    fn prints_indented_tree_and_watches() {
+        let TreeFixture { scene, mut panel } = TreeFixture::election(5);
         panel.nodes[6].change = TreeChange::New;
         panel.nodes[5].words = "ephemeral · sequential".into();
         let scene = Scene { panels: vec![Panel::Tree(panel)], ..scene };

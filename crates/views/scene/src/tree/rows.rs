@@ -1,101 +1,105 @@
-//! The row of every node and watcher, and which nodes are folded away.
+//! Assigns a row to every node and watcher, and decides which nodes are folded.
 
 use crate::drawing::Folding;
-use crate::form::{Tone, TreeChange, TreeNode, TreePanel};
+use crate::model::{Tone, TreeChange, TreeNode, TreePanel};
 
 /// Siblings are folded if there are more leaves than this.
-const ROWS_MAX: usize = 32;
+const LEAVES_MAX: usize = 32;
 /// The number of siblings that are shown after the folded ones.
-const KEPT_BEHIND: usize = 2;
+const TRAILING_SIBLINGS: usize = 2;
 
-/// The most rows from the first child down to its parent, so that both are seen at once.
+/// The maximum number of rows from the first child down to its parent, so that both are visible.
 const BELOW_MAX: u32 = 2;
 
 /// How nodes share rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Order {
-    /// A column for each depth: a parent stands beside its children.
+pub(super) enum TreeMode {
+    /// A column for each depth, with a parent beside its children.
     Columns,
-    /// Each node has a row of its own, above its children.
-    Stair,
+    /// Each node has its own row, above its children.
+    Indented,
 }
 
 /// Rows and depths, counted from 0.
 pub(super) struct Rows {
-    /// One row for each node of the panel; none if it is folded away.
+    /// The row of each node of the panel, or `None` if the node is folded.
     pub(super) nodes: Vec<Option<u32>>,
     /// One depth for each node.
     pub(super) depths: Vec<u32>,
-    /// Whether its row holds another card behind it.
-    pub(super) shares: Vec<bool>,
-    /// Rows in place of nodes that are folded away.
+    /// Whether each node shares its row with a descendant.
+    pub(super) shares_row: Vec<bool>,
+    /// The placeholder rows for folded nodes.
     pub(super) folds: Vec<FoldRow>,
     /// One row for each watcher.
     pub(super) watchers: Vec<u32>,
-    /// How many rows there are.
+    /// The number of rows.
     pub(super) count: u32,
 }
 
-/// A row in place of folded siblings.
+/// A placeholder row for folded siblings.
 pub(super) struct FoldRow {
     pub(super) parent: usize,
     pub(super) row: u32,
     pub(super) count: u32,
 }
 
-/// Whether a node is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Fate {
+enum Visibility {
     Shown,
-    /// It is the first of this many that are folded away.
-    First(u32),
+    /// The first of this many folded siblings.
+    FirstFolded(u32),
     Folded,
 }
 
-/// Adjacent siblings that may be folded. `first` is an index in the family.
-struct Run {
+/// Adjacent siblings that may be folded. `first` is an index among the parent's children.
+struct SiblingRange {
     parent: usize,
     first: usize,
     count: usize,
 }
 
 impl Rows {
-    pub(super) fn of(panel: &TreePanel, folding: Folding, order: Order) -> Self {
-        let families = families(panel);
+    pub(super) fn new(panel: &TreePanel, folding: Folding, mode: TreeMode) -> Self {
+        let children_of = children_of(panel);
         let mut rows = Self {
             nodes: vec![None; panel.nodes.len()],
             depths: depths(panel),
-            shares: families
+            shares_row: children_of
                 .iter()
-                .map(|family| order == Order::Columns && !family.is_empty())
+                .map(|siblings| mode == TreeMode::Columns && !siblings.is_empty())
                 .collect(),
             folds: Vec::new(),
             watchers: Vec::new(),
             count: 0,
         };
-        let fates = match folding {
-            Folding::Long => fates(panel, &families),
-            Folding::Never => vec![Fate::Shown; panel.nodes.len()],
+        let visibility = match folding {
+            Folding::Long => visibility(panel, &children_of),
+            Folding::Never => vec![Visibility::Shown; panel.nodes.len()],
         };
-        rows.own(panel, &families, &fates);
-        if order == Order::Columns {
-            rows.parents(panel, &families);
+        rows.assign_rows(panel, &children_of, &visibility);
+        if mode == TreeMode::Columns {
+            rows.centre_parents(panel, &children_of);
         }
         rows.watchers = watchers(panel, &rows.nodes);
         rows.count = rows.watchers.iter().fold(rows.count, |count, row| count.max(row + 1));
         rows
     }
 
-    /// Gives a row to every visible node that shares none, and one to every folded run.
-    fn own(&mut self, panel: &TreePanel, families: &[Vec<usize>], fates: &[Fate]) {
-        for node in walk(panel, families) {
-            if self.shares[node] {
+    /// Assigns a row to every visible node that does not share one, and to every folded range.
+    fn assign_rows(
+        &mut self,
+        panel: &TreePanel,
+        children_of: &[Vec<usize>],
+        visibility: &[Visibility],
+    ) {
+        for node in walk(panel, children_of) {
+            if self.shares_row[node] {
                 continue;
             }
-            match fates[node] {
-                Fate::Shown => self.nodes[node] = Some(self.next_row()),
-                Fate::Folded => {}
-                Fate::First(count) => {
+            match visibility[node] {
+                Visibility::Shown => self.nodes[node] = Some(self.next_row()),
+                Visibility::Folded => {}
+                Visibility::FirstFolded(count) => {
                     let (row, parent) = (self.next_row(), parent(panel, node).unwrap_or(0));
                     self.folds.push(FoldRow { parent, row, count });
                 }
@@ -109,10 +113,10 @@ impl Rows {
     }
 
     /// Puts each parent in the middle of its children, but not far below the first.
-    fn parents(&mut self, panel: &TreePanel, families: &[Vec<usize>]) {
+    fn centre_parents(&mut self, panel: &TreePanel, children_of: &[Vec<usize>]) {
         for node in (0..panel.nodes.len()).rev() {
             let folds = self.folds.iter().filter(|fold| fold.parent == node).map(|fold| fold.row);
-            let children = families[node].iter().filter_map(|child| self.nodes[*child]);
+            let children = children_of[node].iter().filter_map(|child| self.nodes[*child]);
             let ends = children.chain(folds).fold(None, |ends: Option<(u32, u32)>, row| {
                 Some(ends.map_or((row, row), |(first, last)| (first.min(row), last.max(row))))
             });
@@ -126,15 +130,15 @@ impl Rows {
 /// All nodes in depth-first order: the index in the panel, and the depth.
 pub fn in_order(panel: &TreePanel) -> Vec<(usize, u32)> {
     let depths = depths(panel);
-    walk(panel, &families(panel)).map(|node| (node, depths[node])).collect()
+    walk(panel, &children_of(panel)).map(|node| (node, depths[node])).collect()
 }
 
-fn walk<'a>(panel: &TreePanel, families: &'a [Vec<usize>]) -> impl Iterator<Item = usize> + 'a {
+fn walk<'a>(panel: &TreePanel, children_of: &'a [Vec<usize>]) -> impl Iterator<Item = usize> + 'a {
     let roots = (0..panel.nodes.len()).rev().filter(|node| parent(panel, *node).is_none());
-    let mut ahead: Vec<usize> = roots.collect();
+    let mut stack: Vec<usize> = roots.collect();
     std::iter::from_fn(move || {
-        let node = ahead.pop()?;
-        ahead.extend(families[node].iter().rev());
+        let node = stack.pop()?;
+        stack.extend(children_of[node].iter().rev());
         Some(node)
     })
 }
@@ -146,17 +150,17 @@ fn parent(panel: &TreePanel, node: usize) -> Option<usize> {
 }
 
 /// The children of each node, in order.
-fn families(panel: &TreePanel) -> Vec<Vec<usize>> {
-    let mut families = vec![Vec::new(); panel.nodes.len()];
+fn children_of(panel: &TreePanel) -> Vec<Vec<usize>> {
+    let mut children_of = vec![Vec::new(); panel.nodes.len()];
     for node in 0..panel.nodes.len() {
         if let Some(parent) = parent(panel, node) {
-            families[parent].push(node);
+            children_of[parent].push(node);
         }
     }
-    families
+    children_of
 }
 
-/// How deep the deepest node is.
+/// The depth of the deepest node.
 pub(super) fn deepest(panel: &TreePanel) -> u32 {
     depths(panel).into_iter().max().unwrap_or(0)
 }
@@ -169,62 +173,63 @@ fn depths(panel: &TreePanel) -> Vec<u32> {
     depths
 }
 
-/// Decides what is folded: at most one run a family, the longest first, until the rest can be read.
-fn fates(panel: &TreePanel, families: &[Vec<usize>]) -> Vec<Fate> {
-    let mut fates = vec![Fate::Shown; panel.nodes.len()];
-    let leaves = families.iter().filter(|family| family.is_empty()).count();
-    let mut excess = leaves.saturating_sub(ROWS_MAX);
+/// Decides which nodes are folded: at most one range for each parent, longest first, until few
+/// enough leaves remain.
+fn visibility(panel: &TreePanel, children_of: &[Vec<usize>]) -> Vec<Visibility> {
+    let mut visibility = vec![Visibility::Shown; panel.nodes.len()];
+    let leaves = children_of.iter().filter(|siblings| siblings.is_empty()).count();
+    let mut excess = leaves.saturating_sub(LEAVES_MAX);
     if excess == 0 {
-        return fates;
+        return visibility;
     }
     let shown = noteworthy(panel);
-    let plain = |child: &usize| families[*child].is_empty() && !shown[*child];
-    let mut runs: Vec<Run> = families
+    let plain = |child: &usize| children_of[*child].is_empty() && !shown[*child];
+    let mut ranges: Vec<SiblingRange> = children_of
         .iter()
         .enumerate()
-        .map(|(parent, family)| longest(parent, family, plain))
+        .map(|(parent, siblings)| longest(parent, siblings, plain))
         .collect();
-    // The longest that is left; sorting would cost the page more code.
-    while let Some(longest) = (0..runs.len()).max_by_key(|run| runs[*run].count) {
-        let run = runs.swap_remove(longest);
-        // The row in their place takes up one row again.
-        let count = run.count.saturating_sub(2 * KEPT_BEHIND).min(excess + 1);
+    // A linear search avoids linking another instance of sort into the page.
+    while let Some(longest) = (0..ranges.len()).max_by_key(|range| ranges[*range].count) {
+        let range = ranges.swap_remove(longest);
+        // The placeholder takes up one row.
+        let count = range.count.saturating_sub(2 * TRAILING_SIBLINGS).min(excess + 1);
         if excess == 0 || count < 2 {
             break;
         }
         excess -= count - 1;
-        let first = run.first + run.count - count - KEPT_BEHIND;
-        let folded = &families[run.parent][first..first + count];
-        folded.iter().for_each(|node| fates[*node] = Fate::Folded);
-        fates[folded[0]] = Fate::First(u32::try_from(count).unwrap_or(u32::MAX));
+        let first = range.first + range.count - count - TRAILING_SIBLINGS;
+        let folded = &children_of[range.parent][first..first + count];
+        folded.iter().for_each(|node| visibility[*node] = Visibility::Folded);
+        visibility[folded[0]] = Visibility::FirstFolded(u32::try_from(count).unwrap_or(u32::MAX));
     }
-    fates
+    visibility
 }
 
-/// The longest run of `plain` children.
-fn longest(parent: usize, family: &[usize], plain: impl Fn(&usize) -> bool) -> Run {
-    let mut best = Run { parent, first: 0, count: 0 };
+/// The longest range of adjacent `plain` children.
+fn longest(parent: usize, siblings: &[usize], plain: impl Fn(&usize) -> bool) -> SiblingRange {
+    let mut best = SiblingRange { parent, first: 0, count: 0 };
     let mut first = 0;
-    while first < family.len() {
-        let count = family[first..].iter().take_while(|child| plain(child)).count();
+    while first < siblings.len() {
+        let count = siblings[first..].iter().take_while(|child| plain(child)).count();
         if best.count < count {
-            best = Run { parent, first, count };
+            best = SiblingRange { parent, first, count };
         }
         first += count + 1;
     }
     best
 }
 
-/// Nodes that are never folded: highlighted, coloured, changed, different elsewhere or watched
-/// ones, and the first that an actor owns.
+/// Marks the nodes that are never folded: highlighted, coloured, changed or watched ones, those
+/// that differ on another server, and the first that each client owns.
 fn noteworthy(panel: &TreePanel) -> Vec<bool> {
-    let says = |node: &TreeNode| {
+    let stands_out = |node: &TreeNode| {
         node.ringed
             || node.change != TreeChange::None
             || !node.differs.is_empty()
             || !matches!(node.tone, Tone::Plain | Tone::Term(_))
     };
-    let mut noteworthy: Vec<bool> = panel.nodes.iter().map(says).collect();
+    let mut noteworthy: Vec<bool> = panel.nodes.iter().map(stands_out).collect();
     let watched = panel.watches.iter().map(|watch| watch.node as usize);
     let owned = (0..panel.watchers.len()).filter_map(|watcher| first_owned(panel, watcher));
     for node in watched.chain(owned) {
@@ -246,18 +251,18 @@ fn watchers(panel: &TreePanel, nodes: &[Option<u32>]) -> Vec<u32> {
         let watch = panel.watches.iter().find(|watch| watch.watcher as usize == watcher);
         watch.map(|watch| watch.node as usize)
     };
-    let wish = |watcher: usize| {
+    let preferred_row = |watcher: usize| {
         let node = first_owned(panel, watcher).or_else(|| watched(watcher))?;
         nodes.get(node).copied().flatten()
     };
-    let mut wishes: Vec<(u32, usize)> = (0..panel.watchers.len())
-        .map(|watcher| (wish(watcher).unwrap_or(u32::MAX), watcher))
+    let mut preferences: Vec<(u32, usize)> = (0..panel.watchers.len())
+        .map(|watcher| (preferred_row(watcher).unwrap_or(u32::MAX), watcher))
         .collect();
-    let mut rows = vec![0; wishes.len()];
+    let mut rows = vec![0; preferences.len()];
     let mut free = 0;
-    while let Some(next) = (0..wishes.len()).min_by_key(|place| wishes[*place]) {
-        let (wish, watcher) = wishes.swap_remove(next);
-        let row = if wish == u32::MAX { free } else { wish.max(free) };
+    while let Some(next) = (0..preferences.len()).min_by_key(|index| preferences[*index]) {
+        let (preferred_row, watcher) = preferences.swap_remove(next);
+        let row = if preferred_row == u32::MAX { free } else { preferred_row.max(free) };
         rows[watcher] = row;
         free = row + 1;
     }

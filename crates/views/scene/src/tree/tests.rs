@@ -1,18 +1,18 @@
-//! Tests of the tree layout: nothing overlaps or jumps, and nothing that matters is folded away.
+//! Tests that the tree layout has no overlaps, is stable, and keeps important nodes visible.
 
 use super::{
-    Columns, Corners, Density, Order, Tree, arrange, arrange_still, legend, outline, outlines,
+    Columns, Corners, Density, Tree, TreeMode, arrange, arrange_still, legend, outline, outlines,
     rows_expected,
 };
 use crate::drawing::Folding;
-use crate::form::{
-    Actor, Gauge, Group, Life, Panel, Scene, Shape, Tone, TreeChange, TreeNode, TreePanel,
-    TreeShape, TreeStyle, TreeWatch, TreeWatcher,
-};
 use crate::geometry::{Point, Rect};
 use crate::measure::width;
+use crate::model::{
+    Actor, Gauge, Group, Panel, Scene, Shape, Tone, TreeChange, TreeNode, TreePanel, TreeShape,
+    TreeStyle, TreeWatch, TreeWatcher,
+};
 
-const ROOM: Point = Point::new(908.0, 470.0);
+const SPACE: Point = Point::new(908.0, 470.0);
 
 const STYLE: TreeStyle = TreeStyle {
     is_list: false,
@@ -25,13 +25,13 @@ const STYLE: TreeStyle = TreeStyle {
     holder: "server",
 };
 
-/// A panel made by hand, for every test of trees.
-pub(crate) struct Maker {
+/// A hand-built tree panel, shared by all tests of trees.
+pub(crate) struct TreeFixture {
     pub(crate) scene: Scene,
     pub(crate) panel: TreePanel,
 }
 
-impl Maker {
+impl TreeFixture {
     /// A root, and `/election` and `/config` below it.
     pub(crate) fn new() -> Self {
         let panel = TreePanel {
@@ -45,30 +45,30 @@ impl Maker {
             watches: Vec::new(),
             told: 0,
         };
-        let mut maker = Self { scene: Scene::default(), panel };
-        maker.node(None, "/", "2 children");
-        maker.node(Some(0), "election", "5 → 4 children");
-        maker.panel.nodes[1].ringed = true;
-        maker.node(Some(0), "config", "v7 · 38 bytes");
-        maker
+        let mut fixture = Self { scene: Scene::default(), panel };
+        fixture.node(None, "/", "2 children");
+        fixture.node(Some(0), "election", "5 → 4 children");
+        fixture.panel.nodes[1].ringed = true;
+        fixture.node(Some(0), "config", "v7 · 38 bytes");
+        fixture
     }
 
     /// Adds a child to a node, and returns its index.
-    pub(crate) fn node(&mut self, parent: Option<u32>, name: &str, words: &str) -> u32 {
-        let place = u32::try_from(self.panel.nodes.len()).unwrap();
-        let above = parent.map_or("", |it| self.panel.nodes[it as usize].path.as_str());
-        let path = if parent.is_none() { "/".into() } else { format!("{above}/{name}") };
+    pub(crate) fn node(&mut self, parent: Option<u32>, name: &str, description: &str) -> u32 {
+        let index = u32::try_from(self.panel.nodes.len()).unwrap();
+        let upper = parent.map_or("", |it| self.panel.nodes[it as usize].path.as_str());
+        let path = if parent.is_none() { "/".into() } else { format!("{upper}/{name}") };
         self.panel.nodes.push(TreeNode {
-            id: u64::from(place),
+            id: u64::from(index),
             path: path.replace("//", "/"),
             name: name.into(),
             parent,
             numbered: name.starts_with("n-"),
-            words: words.into(),
+            words: description.into(),
             facts: vec![("czxid".into(), "0x200000009".into())],
             ..TreeNode::default()
         });
-        place
+        index
     }
 
     /// Adds a client as a watcher, and returns its index.
@@ -80,16 +80,16 @@ impl Maker {
             group: Group::Client,
             shape: Shape::Card,
             role: "Client".into(),
-            mark: String::new(),
             tone,
-            life: Life::Up,
-            caption: String::new(),
-            dials: Vec::new(),
-            votes: Vec::new(),
             ..Actor::default()
         });
-        let words = "session 5.4 s · via z2".into();
-        self.panel.watchers.push(TreeWatcher { actor: id, state: state.into(), words, tone });
+        let description = "session 5.4 s · via z2".into();
+        self.panel.watchers.push(TreeWatcher {
+            actor: id,
+            state: state.into(),
+            words: description,
+            tone,
+        });
         u32::try_from(self.panel.watchers.len() - 1).unwrap()
     }
 
@@ -98,124 +98,129 @@ impl Maker {
         self.panel.watches.push(TreeWatch { watcher, node, kind, news: None });
     }
 
-    /// Candidates, each of which watches the one before it. The first is gone; the second is notified.
+    /// An election in which each candidate watches its predecessor. The first has expired, and the
+    /// second is being notified.
     pub(crate) fn election(candidates: u8) -> Self {
-        let mut maker = Self::new();
+        let mut fixture = Self::new();
         for number in 1..=candidates {
             let (state, tone) = match number {
                 1 => ("expired", Tone::Bad),
                 2 => ("is notified", Tone::Good),
                 _ => ("waits", Tone::Plain),
             };
-            let client = maker.client(number, state, tone);
-            let (name, words) =
+            let client = fixture.client(number, state, tone);
+            let (name, description) =
                 (format!("n-{number:010}"), format!("ephemeral · sequential · c{number}"));
-            let node = maker.node(Some(1), &name, &words);
-            let it = &mut maker.panel.nodes[node as usize];
-            (it.shape, it.owner) = (TreeShape::Dashed, Some(client));
+            let node = fixture.node(Some(1), &name, &description);
+            let added = &mut fixture.panel.nodes[node as usize];
+            (added.shape, added.owner) = (TreeShape::Dashed, Some(client));
             match number {
-                1 => (it.change, it.tone) = (TreeChange::Gone, Tone::Bad),
-                2 => (it.ringed, it.tone) = (true, Tone::Good),
-                _ => it.differs = if number == 5 { "z3 lacks it".into() } else { String::new() },
+                1 => (added.change, added.tone) = (TreeChange::Gone, Tone::Bad),
+                2 => (added.ringed, added.tone) = (true, Tone::Good),
+                _ => added.differs = if number == 5 { "z3 lacks it".into() } else { String::new() },
             }
             if 1 < number {
-                maker.watch(client, node - 1);
+                fixture.watch(client, node - 1);
             }
         }
-        maker.panel.watches.iter_mut().take(1).for_each(|watch| watch.news = Some((0, 1)));
-        maker.panel.told = 1;
-        maker
+        fixture.panel.watches.iter_mut().take(1).for_each(|watch| watch.news = Some((0, 1)));
+        fixture.panel.told = 1;
+        fixture
     }
 
     /// A tree with this many children of `/election` that nobody owns or watches.
-    fn crowd(children: u32) -> Self {
-        let mut maker = Self::new();
+    fn with_children(children: u32) -> Self {
+        let mut fixture = Self::new();
         for number in 0..children {
-            maker.node(Some(1), &format!("n-{number:010}"), "1 byte");
+            fixture.node(Some(1), &format!("n-{number:010}"), "1 byte");
         }
-        maker
+        fixture
     }
 
     pub(crate) fn tree(&self) -> Tree {
-        self.tree_in(ROOM)
+        self.tree_in(SPACE)
     }
 
-    fn tree_in(&self, room: Point) -> Tree {
-        arrange(&self.scene, &self.panel, room, Folding::Long)
+    fn pitch(&self) -> f64 {
+        Density::for_rows(rows_expected(&self.panel, TreeMode::Columns), SPACE.y).pitch()
+    }
+
+    fn tree_in(&self, space: Point) -> Tree {
+        arrange(&self.scene, &self.panel, space, Folding::Long)
     }
 }
 
 fn boxes(tree: &Tree) -> Vec<Rect> {
-    let nodes = tree.nodes.iter().flatten().map(|card| card.at);
-    let folds = tree.folds.iter().map(|fold| fold.card.at);
-    nodes.chain(folds).chain(tree.watchers.iter().map(|card| card.at)).collect()
+    let nodes = tree.nodes.iter().flatten().map(|card| card.bounds);
+    let folds = tree.folds.iter().map(|fold| fold.card.bounds);
+    nodes.chain(folds).chain(tree.watchers.iter().map(|card| card.bounds)).collect()
 }
 
 #[test]
-fn cards_overlap_nowhere_and_stay_within_the_tree() {
+fn cards_fit_without_overlap() {
     for candidates in [0, 1, 2, 5, 9, 30, 90] {
-        for room in [(908.0, 470.0), (714.0, 300.0), (360.0, 290.0), (1500.0, 800.0), (1.0, 1.0)] {
-            let mut maker = Maker::election(candidates);
-            maker.client(100, "waits", Tone::Plain);
-            let tree = maker.tree_in(Point::new(room.0, room.1));
+        for space in [(908.0, 470.0), (714.0, 300.0), (360.0, 290.0), (1500.0, 800.0), (1.0, 1.0)] {
+            let mut fixture = TreeFixture::election(candidates);
+            fixture.client(100, "waits", Tone::Plain);
+            let tree = fixture.tree_in(Point::new(space.0, space.1));
             let boxes = boxes(&tree);
-            let whole = Rect::new(0.0, 0.0, tree.width, tree.height);
-            for (place, card) in boxes.iter().enumerate() {
-                assert!(whole.holds(card), "{room:?} {candidates}: {card:?}");
-                let others = &boxes[place + 1..];
-                assert!(!others.iter().any(|other| other.overlaps(card)), "{room:?} {card:?}");
+            let bounds = Rect::new(0.0, 0.0, tree.width, tree.height);
+            for (index, card) in boxes.iter().enumerate() {
+                assert!(bounds.holds(card), "{space:?} {candidates}: {card:?}");
+                let others = &boxes[index + 1..];
+                assert!(!others.iter().any(|other| other.overlaps(card)), "{space:?} {card:?}");
             }
         }
     }
 }
 
 #[test]
-fn each_owner_stands_beside_its_node() {
-    let maker = Maker::election(5);
-    let tree = maker.tree();
-    for (node, card) in maker.panel.nodes.iter().zip(&tree.nodes) {
+fn owner_aligns_with_its_node() {
+    let fixture = TreeFixture::election(5);
+    let tree = fixture.tree();
+    for (node, card) in fixture.panel.nodes.iter().zip(&tree.nodes) {
         let Some(owner) = node.owner else { continue };
-        let owner = &tree.watchers[owner as usize].at;
-        assert!((owner.centre().y - card.as_ref().unwrap().at.centre().y).abs() < 1e-9);
+        let owner = &tree.watchers[owner as usize].bounds;
+        assert!((owner.centre().y - card.as_ref().unwrap().bounds.centre().y).abs() < 1e-9);
     }
 }
 
 #[test]
-fn arrows_end_at_what_is_watched_and_cross_no_card_of_a_leaf() {
-    let mut maker = Maker::election(5);
-    maker.watch(4, 1);
-    maker.watch(3, 2);
-    let tree = maker.tree();
-    for (watch, arrow) in maker.panel.watches.iter().zip(&tree.arrows) {
-        let node = tree.nodes[watch.node as usize].as_ref().unwrap().at;
+fn arrows_reach_target_and_avoid_cards() {
+    let mut fixture = TreeFixture::election(5);
+    fixture.watch(4, 1);
+    fixture.watch(3, 2);
+    let tree = fixture.tree();
+    for (watch, arrow) in fixture.panel.watches.iter().zip(&tree.arrows) {
+        let node = tree.nodes[watch.node as usize].as_ref().unwrap().bounds;
         assert!((arrow.tip.x - node.right() - 3.0).abs() < 1e-9);
         assert!(node.y < arrow.tip.y && arrow.tip.y < node.bottom());
-        // The horizontal part runs where no card is.
+        // The horizontal segment crosses no card.
         let level: f64 =
             arrow.path.split(['H', 'C', ' ']).nth(7).and_then(|y| y.parse().ok()).unwrap();
         let (from, to) = (Point::new(node.right(), level), Point::new(600.0, level));
-        let crossed = tree.nodes.iter().flatten().filter(|card| card.at.crosses(from, to));
+        let crossed = tree.nodes.iter().flatten().filter(|card| card.bounds.crosses(from, to));
         assert_eq!(crossed.count(), 0, "{}", arrow.path);
     }
 }
 
 /// The old and the new boxes of the nodes that are in both trees.
-fn moves(before: &Maker, after: &Maker) -> Vec<(Rect, Rect)> {
-    moves_in(before, after, ROOM)
+fn bounds_pairs(before: &TreeFixture, after: &TreeFixture) -> Vec<(Rect, Rect)> {
+    bounds_pairs_in(before, after, SPACE)
 }
 
-fn moves_in(before: &Maker, after: &Maker, room: Point) -> Vec<(Rect, Rect)> {
-    let (old, new) = (before.tree_in(room), after.tree_in(room));
+fn bounds_pairs_in(before: &TreeFixture, after: &TreeFixture, space: Point) -> Vec<(Rect, Rect)> {
+    let (old, new) = (before.tree_in(space), after.tree_in(space));
     let same = |id| after.panel.nodes.iter().position(|node| node.id == id);
     let pairs = before.panel.nodes.iter().zip(&old.nodes).filter_map(|(node, card)| {
-        Some((card.as_ref()?.at, new.nodes[same(node.id)?].as_ref()?.at))
+        Some((card.as_ref()?.bounds, new.nodes[same(node.id)?].as_ref()?.bounds))
     });
     pairs.collect()
 }
 
-/// The same tree with one node more: a child of this node, at this place of the panel.
-fn with_one_more(before: &Maker, parent: u32, at: usize) -> Maker {
-    let mut after = Maker { scene: Scene::default(), panel: before.panel.clone() };
+/// A copy of the tree with a new child of `parent`, inserted at index `at` of the panel.
+fn with_added_node(before: &TreeFixture, parent: u32, at: usize) -> TreeFixture {
+    let mut after = TreeFixture { scene: Scene::default(), panel: before.panel.clone() };
     after.node(Some(parent), "added", "");
     let mut added = after.panel.nodes.pop().unwrap();
     added.id = 1_000 + u64::try_from(at).unwrap();
@@ -224,47 +229,43 @@ fn with_one_more(before: &Maker, parent: u32, at: usize) -> Maker {
 }
 
 #[test]
-fn one_node_more_moves_others_by_at_most_a_row_and_never_across() {
+fn insertion_shifts_at_most_one_row() {
     for children in 1..=30 {
-        for place in 0..=children + 1 {
-            let mut before = Maker::crowd(children);
+        for index in 0..=children + 1 {
+            let mut before = TreeFixture::with_children(children);
             before.node(Some(2), "deep", "");
-            let pitch = Density::of(rows_expected(&before.panel, Order::Columns), ROOM.y).pitch();
-            // A child of `/election` at each index, and at last a child of `/config`.
-            let first = 3 + place as usize;
-            let (parent, at) = if place <= children { (1, first) } else { (2, first) };
-            let after = with_one_more(&before, parent, at);
-            let row = after.tree().nodes[at].as_ref().unwrap().at.y;
-            for (node, (old, new)) in moves(&before, &after).into_iter().enumerate() {
+            let pitch = before.pitch();
+            // Insert a child of `/election` at each index, and finally a child of `/config`.
+            let first = 3 + index as usize;
+            let (parent, at) = if index <= children { (1, first) } else { (2, first) };
+            let after = with_added_node(&before, parent, at);
+            let row = after.tree().nodes[at].as_ref().unwrap().bounds.y;
+            for (node, (old, new)) in bounds_pairs(&before, &after).into_iter().enumerate() {
                 let rows = (new.y - old.y) / pitch;
                 assert!((new.x - old.x).abs() < 1e-9 && (new.width - old.width).abs() < 1e-9);
                 let leaf = 3 <= node;
                 let moved = 0.5 < rows;
-                let whole = (rows - f64::from(u8::from(moved))).abs() < 1e-9;
-                assert!(whole, "{children} children, {place}: {rows} rows");
-                assert!(!leaf || moved == (row <= old.y), "{children} children, {place}: {node}");
+                let is_whole_rows = (rows - f64::from(u8::from(moved))).abs() < 1e-9;
+                assert!(is_whole_rows, "{children} children, {index}: {rows} rows");
+                assert!(!leaf || moved == (row <= old.y), "{children} children, {index}: {node}");
             }
         }
     }
 }
 
 #[test]
-fn a_tree_that_grows_to_two_hundred_nodes_never_jumps() {
-    for room in
-        [ROOM, Point::new(1_500.0, 800.0), Point::new(714.0, 300.0), Point::new(360.0, 290.0)]
+fn growing_tree_keeps_stable_layout() {
+    for space in
+        [SPACE, Point::new(1_500.0, 800.0), Point::new(714.0, 300.0), Point::new(360.0, 290.0)]
     {
-        let mut before = Maker::crowd(0);
+        let mut before = TreeFixture::with_children(0);
         before.node(Some(2), "deep", "");
         for children in 0..200 {
-            let after = with_one_more(&before, 1, 3 + children);
-            for (old, new) in moves_in(&before, &after, room) {
-                let rows = (new.y - old.y).abs()
-                    / Density::of(
-                        rows_expected(&before.panel, Columns::of(1, room.x).order),
-                        room.y,
-                    )
-                    .pitch();
-                assert!(rows < 1.0 + 1e-9, "{room:?}, {children}: {rows} rows");
+            let after = with_added_node(&before, 1, 3 + children);
+            let expected = rows_expected(&before.panel, Columns::best_fit(1, space.x).order);
+            for (old, new) in bounds_pairs_in(&before, &after, space) {
+                let rows = (new.y - old.y).abs() / Density::for_rows(expected, space.y).pitch();
+                assert!(rows < 1.0 + 1e-9, "{space:?}, {children}: {rows} rows");
                 assert!((new.x - old.x).abs() < 1e-9);
             }
             before = after;
@@ -273,55 +274,57 @@ fn a_tree_that_grows_to_two_hundred_nodes_never_jumps() {
 }
 
 #[test]
-fn in_a_narrow_room_a_tree_is_a_stair_that_shows_everything_at_once() {
+fn narrow_tree_uses_indented_layout() {
     let phone = Point::new(360.0, 200.0);
     for candidates in [1, 5, 40] {
-        let maker = Maker::election(candidates);
-        let tree = maker.tree_in(phone);
-        assert!((tree.width - phone.x).abs() < 1e-9, "nothing is beyond its side");
-        let at = |place: usize| tree.nodes[place].as_ref().unwrap().at;
-        let order = super::in_order(&maker.panel);
-        for ((above, _), (below, depth)) in order.iter().zip(&order[1..]) {
-            assert!(at(*above).bottom() < at(*below).y, "each has a row, in order");
+        let fixture = TreeFixture::election(candidates);
+        let tree = fixture.tree_in(phone);
+        assert!((tree.width - phone.x).abs() < 1e-9, "the tree fits the width");
+        let at = |index: usize| tree.nodes[index].as_ref().unwrap().bounds;
+        let order = super::in_order(&fixture.panel);
+        for ((upper, _), (below, depth)) in order.iter().zip(&order[1..]) {
+            assert!(at(*upper).bottom() < at(*below).y, "each has a row, in order");
             assert!((at(*below).x - at(0).x - 13.0 * f64::from(*depth)).abs() < 1e-9);
         }
-        for (watch, arrow) in maker.panel.watches.iter().zip(&tree.arrows) {
+        for (watch, arrow) in fixture.panel.watches.iter().zip(&tree.arrows) {
             let (node, watcher) =
-                (at(watch.node as usize), tree.watchers[watch.watcher as usize].at);
+                (at(watch.node as usize), tree.watchers[watch.watcher as usize].bounds);
             assert!((arrow.tip.x - node.right() - 3.0).abs() < 1e-9);
             assert!(arrow.tip.x < watcher.x, "there is room for its bend");
         }
     }
     // A new node moves the nodes below it by one row, and none sideways.
-    let (before, after) = (Maker::election(5), Maker::election(6));
+    let (before, after) = (TreeFixture::election(5), TreeFixture::election(6));
     let (before, after) = (before.tree_in(phone), after.tree_in(phone));
-    let moved = |place: usize| {
-        let [old, new] = [&before, &after].map(|tree| tree.nodes[place].as_ref().unwrap().at);
+    let moved = |index: usize| {
+        let [old, new] = [&before, &after].map(|tree| tree.nodes[index].as_ref().unwrap().bounds);
         assert!((new.x - old.x).abs() < 1e-9 && (new.width - old.width).abs() < 1e-9);
         new.y - old.y
     };
-    // The new one stands above `/config` and below all others.
-    for place in (0..8).filter(|place| *place != 2) {
-        assert!(moved(place).abs() < 1e-9, "{place}");
+    // The new node is above `/config` and below all others.
+    for index in (0..8).filter(|index| *index != 2) {
+        assert!(moved(index).abs() < 1e-9, "{index}");
     }
     assert!((moved(2) - Density::Lines.pitch()).abs() < 1e-9);
 }
 
 #[test]
-fn siblings_never_swap_while_a_tree_grows_and_shrinks() {
+fn siblings_keep_their_order() {
     for children in 0..150 {
-        let maker = Maker::crowd(children);
-        let tree = maker.tree();
-        let rows = tree.nodes[3..].iter().flatten().map(|card| card.at.y);
-        assert!(rows.is_sorted_by(|above, below| above < below), "{children}");
-        let mut fewer = Maker { scene: Scene::default(), panel: maker.panel.clone() };
+        let fixture = TreeFixture::with_children(children);
+        let tree = fixture.tree();
+        let rows = tree.nodes[3..].iter().flatten().map(|card| card.bounds.y);
+        assert!(rows.is_sorted_by(|upper, below| upper < below), "{children}");
+        let mut fewer = TreeFixture { scene: Scene::default(), panel: fixture.panel.clone() };
         fewer.panel.nodes.truncate(3 + (children / 2) as usize);
-        assert!(moves(&maker, &fewer).iter().all(|(old, new)| (old.x - new.x).abs() < 1e-9));
+        assert!(
+            bounds_pairs(&fixture, &fewer).iter().all(|(old, new)| (old.x - new.x).abs() < 1e-9)
+        );
     }
 }
 
 #[test]
-fn rows_are_denser_with_many_watchers_or_little_height() {
+fn density_depends_on_watchers_and_height() {
     for (candidates, height, density) in [
         (1, 340.0, Density::Wide),
         (1, 290.0, Density::Cards),
@@ -330,119 +333,113 @@ fn rows_are_denser_with_many_watchers_or_little_height() {
         (9, 340.0, Density::Lines),
         (1, 220.0, Density::Lines),
     ] {
-        let maker = Maker::election(candidates);
-        assert_eq!(
-            Density::of(rows_expected(&maker.panel, Order::Columns), height),
-            density,
-            "{candidates}"
-        );
-        let tree = maker.tree_in(Point::new(ROOM.x, height));
-        let high = tree.nodes[0].as_ref().unwrap().at.height;
-        assert!((high - density.card()).abs() < 1e-9, "{candidates} in {height}");
+        let fixture = TreeFixture::election(candidates);
+        let rows = rows_expected(&fixture.panel, TreeMode::Columns);
+        assert_eq!(Density::for_rows(rows, height), density, "{candidates}");
+        let tree = fixture.tree_in(Point::new(SPACE.x, height));
+        let card_height = tree.nodes[0].as_ref().unwrap().bounds.height;
+        assert!((card_height - density.card()).abs() < 1e-9, "{candidates} in {height}");
     }
 }
 
 #[test]
-fn in_a_still_picture_only_the_rows_that_there_are_must_fit() {
-    let maker = Maker::crowd(12);
-    let high = |tree: Tree| tree.nodes[0].as_ref().unwrap().at.height;
-    let still = high(arrange_still(&maker.scene, &maker.panel, ROOM));
-    assert!((still - Density::Lines.card()).abs() < 1e-9 && still < high(maker.tree()));
+fn static_layout_fits_actual_rows() {
+    let fixture = TreeFixture::with_children(12);
+    let card_height = |tree: Tree| tree.nodes[0].as_ref().unwrap().bounds.height;
+    let still = card_height(arrange_still(&fixture.scene, &fixture.panel, SPACE));
+    assert!((still - Density::Lines.card()).abs() < 1e-9 && still < card_height(fixture.tree()));
 }
 
 #[test]
-fn only_very_many_are_folded() {
+fn folds_only_long_sibling_lists() {
     for (children, shown, folded) in [(31, 31, 0), (32, 30, 2), (200, 30, 170)] {
-        let tree = Maker::crowd(children).tree();
+        let tree = TreeFixture::with_children(children).tree();
         let count: u32 = tree.folds.iter().map(|fold| fold.count).sum();
-        assert_eq!(
-            (tree.nodes[3..].iter().flatten().count(), count),
-            (shown, folded),
-            "{children}"
-        );
+        let visible = tree.nodes[3..].iter().flatten().count();
+        assert_eq!((visible, count), (shown, folded), "{children}");
     }
-    let whole = Maker::crowd(200);
-    let whole = arrange(&whole.scene, &whole.panel, ROOM, Folding::Never);
-    assert!(whole.folds.is_empty() && whole.nodes.iter().all(Option::is_some));
-    let text = Maker::crowd(200).tree().folds[0].card.lines[0].text.clone();
+    let unfolded = TreeFixture::with_children(200);
+    let unfolded = arrange(&unfolded.scene, &unfolded.panel, SPACE, Folding::Never);
+    assert!(unfolded.folds.is_empty() && unfolded.nodes.iter().all(Option::is_some));
+    let text = TreeFixture::with_children(200).tree().folds[0].card.lines[0].text.clone();
     assert_eq!(text, "… 170 more");
 }
 
 #[test]
-fn a_parent_is_beside_its_first_children() {
-    let maker = Maker::crowd(200);
-    let (tree, pitch) =
-        (maker.tree(), Density::of(rows_expected(&maker.panel, Order::Columns), ROOM.y).pitch());
-    let y = |place: usize| tree.nodes[place].as_ref().unwrap().at.y;
+fn parent_stays_near_first_child() {
+    let fixture = TreeFixture::with_children(200);
+    let (tree, pitch) = (fixture.tree(), fixture.pitch());
+    let y = |index: usize| tree.nodes[index].as_ref().unwrap().bounds.y;
     assert!((y(1) - y(3) - 2.0 * pitch).abs() < 1e-9);
 }
 
 #[test]
-fn highlighted_nodes_are_never_folded_away() {
-    let mut maker = Maker::crowd(200);
-    let client = maker.client(1, "waits", Tone::Plain);
-    maker.panel.nodes[100].ringed = true;
-    maker.panel.nodes[120].change = TreeChange::Changed;
-    maker.panel.nodes[130].differs = "z3 does not have it yet".into();
-    maker.panel.nodes[140].owner = Some(client);
-    maker.watch(client, 150);
-    maker.panel.nodes[160].tone = Tone::Good;
-    let tree = maker.tree();
-    for place in [0, 1, 2, 100, 120, 130, 140, 150, 160] {
-        assert!(tree.nodes[place].is_some(), "{place}");
+fn highlighted_nodes_are_never_folded() {
+    let mut fixture = TreeFixture::with_children(200);
+    let client = fixture.client(1, "waits", Tone::Plain);
+    fixture.panel.nodes[100].ringed = true;
+    fixture.panel.nodes[120].change = TreeChange::Changed;
+    fixture.panel.nodes[130].differs = "z3 does not have it yet".into();
+    fixture.panel.nodes[140].owner = Some(client);
+    fixture.watch(client, 150);
+    fixture.panel.nodes[160].tone = Tone::Good;
+    let tree = fixture.tree();
+    for index in [0, 1, 2, 100, 120, 130, 140, 150, 160] {
+        assert!(tree.nodes[index].is_some(), "{index}");
     }
     assert!(!tree.folds.is_empty());
 }
 
 #[test]
-fn texts_stay_within_their_cards() {
-    let mut maker = Maker::election(30);
-    maker.node(Some(1), "_c_6f1a2b3c-0d4e-4f5a-n-0000000040", "ephemeral · sequential · c12");
-    for room in [ROOM, Point::new(360.0, 290.0), Point::new(908.0, 2600.0)] {
-        let tree = maker.tree_in(room);
+fn text_fits_its_card() {
+    let mut fixture = TreeFixture::election(30);
+    fixture.node(Some(1), "_c_6f1a2b3c-0d4e-4f5a-n-0000000040", "ephemeral · sequential · c12");
+    for space in [SPACE, Point::new(360.0, 290.0), Point::new(908.0, 2600.0)] {
+        let tree = fixture.tree_in(space);
         for card in tree.nodes.iter().flatten().chain(&tree.watchers) {
             assert!(!card.lines[0].text.is_empty());
             for line in &card.lines {
                 let end = line.at.x + width(&line.text, line.face);
-                assert!(end <= card.at.width - 9.0, "{} ends at {end}", line.text);
+                assert!(end <= card.bounds.width - 9.0, "{} ends at {end}", line.text);
             }
         }
     }
 }
 
 /// An election as a list of keys, each with a badge, a gauge and a tag.
-fn leased_keys() -> Maker {
-    let mut maker = Maker::election(3);
-    maker.panel.style = &TreeStyle { is_list: true, ..STYLE };
+fn leased_keys() -> TreeFixture {
+    let mut fixture = TreeFixture::election(3);
+    fixture.panel.style = &TreeStyle { is_list: true, ..STYLE };
     let gauge = Gauge { label: "for", full_us: 8_000_000, due_us: 2_000_000, tone: Tone::Plain };
-    for node in &mut maker.panel.nodes[4..] {
+    for node in &mut fixture.panel.nodes[4..] {
         (node.badge, node.gauge, node.change) = ("rev 12".into(), Some(gauge), TreeChange::Changed);
     }
-    maker
+    fixture
 }
 
 #[test]
-fn texts_and_gauges_share_a_card_without_touching_each_other_or_its_outline() {
-    for room in [ROOM, Point::new(533.0, 430.0), Point::new(360.0, 400.0), Point::new(360.0, 200.0)]
+fn text_and_gauge_do_not_overlap() {
+    for space in
+        [SPACE, Point::new(533.0, 430.0), Point::new(360.0, 400.0), Point::new(360.0, 200.0)]
     {
-        for card in leased_keys().tree_in(room).nodes.iter().flatten() {
+        for card in leased_keys().tree_in(space).nodes.iter().flatten() {
             let texts = card.lines.iter().map(|line| {
                 Rect::new(line.at.x, line.at.y - 9.0, width(&line.text, line.face), 11.0)
             });
             let bar = card.gauge.iter().map(|it| Rect { width: it.at.x - it.track.x, ..it.track });
             let parts: Vec<Rect> = texts.chain(bar).collect();
-            let inside = Rect { x: 0.0, y: 0.0, ..card.at }.grown(-2.0);
-            for (place, part) in parts.iter().enumerate() {
-                assert!(inside.holds(part), "{room:?}: {card:?}");
-                assert!(!parts[..place].iter().any(|it| it.overlaps(part)), "{room:?}: {card:?}");
+            let inside = Rect { x: 0.0, y: 0.0, ..card.bounds }.grown(-2.0);
+            for (index, part) in parts.iter().enumerate() {
+                assert!(inside.holds(part), "{space:?}: {card:?}");
+                assert!(!parts[..index].iter().any(|it| it.overlaps(part)), "{space:?}: {card:?}");
             }
         }
     }
 }
 
 #[test]
-fn both_painters_show_the_badge_and_the_gauge_of_a_key() {
-    let Maker { scene, panel } = leased_keys();
+fn paints_key_badge_and_gauge() {
+    let TreeFixture { scene, panel } = leased_keys();
     assert!(legend(&panel).contains(&"bar: TTL".to_owned()));
     let scene = Scene { at_us: 500_000, panels: vec![Panel::Tree(panel)], ..scene };
     let text = crate::text::paint(&scene);
@@ -453,39 +450,39 @@ fn both_painters_show_the_badge_and_the_gauge_of_a_key() {
 }
 
 #[test]
-fn a_sequential_node_has_cut_corners_and_shows_its_kind() {
-    let maker = Maker::election(2);
-    let [leader, config] = [3, 2].map(|place: usize| &maker.panel.nodes[place]);
+fn sequential_node_has_cut_corners() {
+    let fixture = TreeFixture::election(2);
+    let [leader, config] = [3, 2].map(|index: usize| &fixture.panel.nodes[index]);
     let at = Rect::new(0.0, 0.0, 180.0, 21.0);
-    let own = |node| outlines(node, &at, 3.0).pop().unwrap().1;
-    assert_eq!(own(leader), outline(&at, 0.0, Corners::Cut));
-    assert_eq!(own(config), outline(&at, 0.0, Corners::Round));
-    assert_ne!(own(leader), own(config));
-    for room in [Point::new(714.0, 200.0), Point::new(360.0, 200.0)] {
-        let mut maker = Maker::election(3);
-        maker.panel.nodes[5].name = "c3.0.1.1-n-0000000003".into();
-        let tree = maker.tree_in(room);
+    let card_outline = |node| outlines(node, &at, 3.0).pop().unwrap().1;
+    assert_eq!(card_outline(leader), outline(&at, 0.0, Corners::Cut));
+    assert_eq!(card_outline(config), outline(&at, 0.0, Corners::Round));
+    assert_ne!(card_outline(leader), card_outline(config));
+    for space in [Point::new(714.0, 200.0), Point::new(360.0, 200.0)] {
+        let mut fixture = TreeFixture::election(3);
+        fixture.panel.nodes[5].name = "c3.0.1.1-n-0000000003".into();
+        let tree = fixture.tree_in(space);
         let lines = &tree.nodes[5].as_ref().unwrap().lines;
-        assert_eq!(lines[1].text, "ephemeral", "{room:?}");
+        assert_eq!(lines[1].text, "ephemeral", "{space:?}");
         assert!(lines[0].text.contains('…') && lines[0].text.ends_with("0003"), "{lines:?}");
     }
 }
 
 #[test]
-fn the_legend_names_the_signs_that_are_there() {
-    assert_eq!(legend(&Maker::new().panel), ["blue outline: highlighted path"]);
-    assert_eq!(legend(&Maker::election(5).panel).len(), 6);
+fn legend_lists_only_used_symbols() {
+    assert_eq!(legend(&TreeFixture::new().panel), ["blue outline: highlighted path"]);
+    assert_eq!(legend(&TreeFixture::election(5).panel).len(), 6);
 }
 
-/// The budget is that of the page. It is tested natively and without optimization.
+/// The budget is that of the page, although this test runs natively and unoptimised.
 #[test]
-#[expect(clippy::disallowed_types, reason = "a budget of time is tested")]
-fn two_hundred_nodes_are_placed_in_four_milliseconds() {
-    let mut maker = Maker::election(100);
-    (0..97).for_each(|number| _ = maker.node(Some(2), &format!("item-{number}"), "1 byte"));
+#[expect(clippy::disallowed_types, reason = "the test measures elapsed time")]
+fn large_layout_meets_time_budget() {
+    let mut fixture = TreeFixture::election(100);
+    (0..97).for_each(|number| _ = fixture.node(Some(2), &format!("item-{number}"), "1 byte"));
     let fastest = (0..20).map(|_| {
         let start = std::time::Instant::now();
-        assert_eq!(maker.tree().nodes.len(), 200);
+        assert_eq!(fixture.tree().nodes.len(), 200);
         start.elapsed()
     });
     let fastest = fastest.min().unwrap();

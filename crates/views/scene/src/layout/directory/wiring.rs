@@ -8,7 +8,7 @@ use crate::layout::{Body, Route};
 
 /// The distance that links keep from the boxes that they pass.
 const CLEARANCE: f64 = 8.0;
-/// The least gap between two boxes in which a message is visible.
+/// The minimum gap between two boxes in which a message is visible.
 const DIRECT_MIN: f64 = 36.0;
 
 /// The box around all cells of a row.
@@ -26,14 +26,14 @@ pub(super) fn routes(left: &[Cell], row: &[Cell], right: &[Cell]) -> Routes {
         routes.insert((to.id, from.id), route.reversed());
         routes.insert((from.id, to.id), route);
     };
-    for (index, keeper) in row.iter().enumerate() {
+    for (index, registry) in row.iter().enumerate() {
         for peer in &row[index + 1..] {
-            add(keeper, peer, between_peers(keeper.frame, peer.frame));
+            add(registry, peer, between_peers(registry.frame, peer.frame));
         }
         for (column, inwards) in [(left, 1.0), (right, -1.0)] {
             for cell in column {
                 let end = End::new(cell, inwards, area);
-                add(keeper, cell, from_row(keeper.frame, span, &end));
+                add(registry, cell, from_row(registry.frame, span, &end));
             }
         }
     }
@@ -49,8 +49,8 @@ pub(super) fn routes(left: &[Cell], row: &[Cell], right: &[Cell]) -> Routes {
 struct End {
     /// On the inner side of the node.
     port: Point,
-    /// Where the link is below the row: the port itself, unless the node is beside the row.
-    gate: Point,
+    /// Where the link passes below the row: the port itself, unless the node is beside the row.
+    via: Point,
     /// 1 in the left column, -1 in the right one.
     inwards: f64,
 }
@@ -64,22 +64,22 @@ impl End {
         let port = cell.centre.moved(inwards * half, 0.0);
         let below = row.bottom() + LANE;
         let corner = row.centre().x - inwards * (row.width / 2.0 + CLEARANCE);
-        // Gates keep the order of their nodes, so that links fan out.
-        let gate = Point::new(corner, below - (below - port.y) * 0.1);
-        Self { port, gate: if port.y < below { gate } else { port }, inwards }
+        // These points keep the order of their nodes, so that links fan out.
+        let via = Point::new(corner, below - (below - port.y) * 0.1);
+        Self { port, via: if port.y < below { via } else { port }, inwards }
     }
 
-    /// The way from the gate to the port.
+    /// The path from `via` to the port.
     fn approach(&self) -> Vec<Point> {
-        if self.gate == self.port { vec![self.port] } else { bend(self.gate, self.port).collect() }
+        if self.via == self.port { vec![self.port] } else { bend(self.via, self.port).collect() }
     }
 }
 
-/// Straight between neighbours with a wide gap, else an arc below the row.
+/// A straight line between neighbours with a wide gap, otherwise an arc below the row.
 fn between_peers(from: Rect, to: Rect) -> Vec<Point> {
     let gap = to.x - from.right();
     if (DIRECT_MIN..from.width).contains(&gap) {
-        return vec![from.rim(to.centre()), to.rim(from.centre())];
+        return vec![from.edge_toward(to.centre()), to.edge_toward(from.centre())];
     }
     let (inset, depth) = if gap < from.width { (0.25, LANE * 0.7) } else { (0.5, LANE * 1.2) };
     let start = Point::new(from.right() - inset * from.width, from.bottom());
@@ -87,27 +87,28 @@ fn between_peers(from: Rect, to: Rect) -> Vec<Point> {
     curve([start, start.moved(0.0, depth), end.moved(0.0, depth), end]).collect()
 }
 
-/// Down from a box into the span between the columns, and then outwards.
-fn from_row(keeper: Rect, span: (f64, f64), end: &End) -> Vec<Point> {
-    let x = within(keeper.centre().x - end.inwards * keeper.width * 0.2, span.0, span.1);
-    let start = Point::new(within(x, keeper.x + 12.0, keeper.right() - 12.0), keeper.bottom());
+/// A path down from a box into the span between the columns, and then outwards.
+fn from_row(registry: Rect, span: (f64, f64), end: &End) -> Vec<Point> {
+    let x = within(registry.centre().x - end.inwards * registry.width * 0.2, span.0, span.1);
+    let start =
+        Point::new(within(x, registry.x + 12.0, registry.right() - 12.0), registry.bottom());
     let (mut points, mut at) = (Vec::new(), start);
     if 0.5 < (start.x - x).abs() {
         at = Point::new(x, start.y + LANE);
         points.extend(curve([start, start.moved(0.0, LANE), at.moved(0.0, -LANE), at]));
     }
-    let corner = Point::new(at.x, end.gate.y);
-    points.extend(curve([at, at.toward(corner, 0.6), end.gate.toward(corner, 0.6), end.gate]));
+    let corner = Point::new(at.x, end.via.y);
+    points.extend(curve([at, at.toward(corner, 0.6), end.via.toward(corner, 0.6), end.via]));
     points.extend(end.approach());
     points
 }
 
-/// Straight if the row is not in the way.
+/// A path between the columns, which is straight unless the row obstructs it.
 fn across(from: &End, to: &End, row: Rect) -> Vec<Point> {
     let row = Rect { y: 0.0, height: row.bottom(), ..row };
     if !row.grown(CLEARANCE).crosses(from.port, to.port) {
         return vec![from.port, to.port];
     }
     let out = from.approach().into_iter().rev();
-    out.chain(bend(from.gate, to.gate)).chain(to.approach()).collect()
+    out.chain(bend(from.via, to.via)).chain(to.approach()).collect()
 }

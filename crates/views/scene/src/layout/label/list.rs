@@ -1,27 +1,25 @@
-//! The list of a node in a directory: a table with words and bars in a server, and only the names
-//! beside a client.
+//! Lays out a node's list in a directory: a table of statuses and TTL bars for a server, and only
+//! the names for a client.
 
-use super::{Emphasis, Label, Setting};
+use super::{Emphasis, Label, RowLayout};
 use crate::directory::Entry;
-use crate::form::{Gauge, Tone};
-use crate::geometry::{Point, Rect, real};
+use crate::geometry::{Point, Rect, to_f64};
 use crate::layout::Anchor;
 use crate::measure::{self, Face};
+use crate::model::{Gauge, Tone};
 
-/// The height of a line.
-pub(in crate::layout) const LINE: f64 = 19.0;
-/// The room for a name.
-const NAME: f64 = 29.0;
-/// The room for a word beside a bar.
-const WORD: f64 = 56.0;
-/// The width of a column: the least, the least with both word and bar, and the greatest.
+pub(in crate::layout) const LINE_HEIGHT: f64 = 19.0;
+const NAME_WIDTH: f64 = 29.0;
+/// The width of a status beside a bar.
+const STATUS_WIDTH: f64 = 56.0;
+/// The width of a column: the minimum, the minimum for both status and bar, and the maximum.
 const COLUMN: (f64, f64, f64) = (62.0, 124.0, 220.0);
 /// The distance between two columns.
 const GAP: f64 = 6.0;
-/// The most lines of a table: if there is ample room, and at all.
+/// The preferred and the absolute maximum of lines in a table.
 const LINES: (usize, usize) = (4, 6);
 
-/// The gauge of an entry, in its place.
+/// The positioned gauge of an entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EntryBar {
     /// The gauge.
@@ -37,54 +35,56 @@ impl EntryBar {
     }
 }
 
-/// How many things of this width fit side by side, from 1 to `most`.
-fn fitting(each: f64, width: f64, most: usize) -> usize {
-    (1..=most).rfind(|count| real(*count) * each <= width + 0.01).unwrap_or(1)
+/// How many items of this width fit side by side, from 1 to `max`.
+fn count_that_fits(item_width: f64, width: f64, max: usize) -> usize {
+    (1..=max).rfind(|count| to_f64(*count) * item_width <= width + 0.01).unwrap_or(1)
 }
 
 /// The number of names in a line of this width.
 pub(in crate::layout) fn names_per_line(width: f64) -> usize {
-    fitting(NAME, width, 16)
+    count_that_fits(NAME_WIDTH, width, 16)
 }
 
 /// The width that holds this many names in two lines.
 pub(in crate::layout) fn names_width(slots: usize) -> f64 {
-    real(slots.div_ceil(2)) * NAME
+    to_f64(slots.div_ceil(2)) * NAME_WIDTH
 }
 
 /// The number of columns of a table of this width.
 pub(super) fn columns(slots: usize, width: f64) -> usize {
-    fitting(COLUMN.1, width, slots.div_ceil(LINES.0)).max(slots.div_ceil(LINES.1))
+    count_that_fits(COLUMN.1, width, slots.div_ceil(LINES.0)).max(slots.div_ceil(LINES.1))
 }
 
 /// The size of a table within this width, if it fits.
 pub(in crate::layout) fn table(slots: usize, width: f64) -> Option<Point> {
     let columns = columns(slots, width);
-    let size =
-        Point::new(width.min(real(columns) * COLUMN.2), real(slots.div_ceil(columns)) * LINE);
-    ((real(columns) * COLUMN.0).max(100.0) <= width).then_some(size)
+    let height = to_f64(slots.div_ceil(columns)) * LINE_HEIGHT;
+    let size = Point::new(width.min(to_f64(columns) * COLUMN.2), height);
+    ((to_f64(columns) * COLUMN.0).max(100.0) <= width).then_some(size)
 }
 
-/// Each of these returns the box that it has taken.
+/// Each of these methods returns the area that it used.
 impl Label {
-    /// One line of a table, with a slot for each column.
-    pub(super) fn add_entries(&mut self, slots: Vec<Option<Entry>>, row: Setting) -> Rect {
-        let pitch = (row.area.width + GAP) / real(slots.len());
+    /// Adds one line of a table, with a slot for each column.
+    pub(super) fn add_entries(&mut self, slots: Vec<Option<Entry>>, row: RowLayout) -> Rect {
+        let pitch = (row.area.width + GAP) / to_f64(slots.len());
         for (index, entry) in slots.into_iter().enumerate() {
             let Some(entry) = entry else { continue };
-            let cell = Rect { x: row.area.x + real(index) * pitch, width: pitch - GAP, ..row.area };
+            let cell =
+                Rect { x: row.area.x + to_f64(index) * pitch, width: pitch - GAP, ..row.area };
             let from = |offset| Rect { x: cell.x + offset, width: cell.width - offset, ..cell };
-            self.add_name(&entry, Setting { area: Rect { width: NAME, ..cell }, ..row });
-            let mut rest = from(NAME + 3.0);
+            self.add_name(&entry, RowLayout { area: Rect { width: NAME_WIDTH, ..cell }, ..row });
+            let mut rest = from(NAME_WIDTH + 3.0);
             let has_both = COLUMN.1 - GAP <= cell.width;
             if has_both || entry.tone != Tone::Good || entry.gauge.is_none() {
-                let area = Rect { width: rest.width.min(WORD - 3.0), ..rest };
+                let area = Rect { width: rest.width.min(STATUS_WIDTH - 3.0), ..rest };
                 let emphasis = Emphasis::Muted(entry.tone);
-                self.add_line(entry.word.to_owned(), Face::Note, emphasis, Setting { area, ..row });
+                let layout = RowLayout { area, ..row };
+                self.add_line(entry.word.to_owned(), Face::Note, emphasis, layout);
                 if !has_both {
                     continue;
                 }
-                rest = from(NAME + 3.0 + WORD);
+                rest = from(NAME_WIDTH + 3.0 + STATUS_WIDTH);
             }
             let track = Rect { y: rest.centre().y - 3.5, height: 7.0, ..rest };
             self.bars.extend(entry.gauge.map(|gauge| EntryBar { gauge, track }));
@@ -92,26 +92,27 @@ impl Label {
         row.area
     }
 
-    /// One line of names.
-    pub(super) fn add_names(&mut self, entries: &[Entry], row: Setting) -> Rect {
-        let whole = row.part(real(entries.len()) * NAME);
+    /// Adds one line of names.
+    pub(super) fn add_names(&mut self, entries: &[Entry], row: RowLayout) -> Rect {
+        let used = row.aligned_area(to_f64(entries.len()) * NAME_WIDTH);
         for (index, entry) in entries.iter().enumerate() {
-            let area = Rect { x: whole.x + real(index) * NAME + 1.0, width: NAME - 2.0, ..whole };
-            self.add_name(entry, Setting { area, ..row });
+            let x = used.x + to_f64(index) * NAME_WIDTH + 1.0;
+            let area = Rect { x, width: NAME_WIDTH - 2.0, ..used };
+            self.add_name(entry, RowLayout { area, ..row });
         }
-        whole
+        used
     }
 
-    /// A name, on a chip that fills its room if it stands out.
-    fn add_name(&mut self, entry: &Entry, row: Setting) {
+    /// Adds a name. A stale or suspect one gets a chip that fills its area.
+    fn add_name(&mut self, entry: &Entry, row: RowLayout) {
         let emphasis = match (entry.is_stale, entry.tone) {
             (true, _) => Emphasis::Filled(Tone::Bad),
             (false, Tone::Doubt) => Emphasis::Outlined(Tone::Doubt),
             (false, _) => Emphasis::Normal,
         };
         let scale = row.scale.min((row.area.width - 3.0) / measure::width(&entry.name, Face::Role));
-        let setting = Setting { anchor: Anchor::Middle, scale, ..row };
-        let area = self.add_line(entry.name.clone(), Face::Role, Emphasis::Normal, setting);
+        let row_layout = RowLayout { anchor: Anchor::Middle, scale, ..row };
+        let area = self.add_line(entry.name.clone(), Face::Role, Emphasis::Normal, row_layout);
         if let Some(line) = self.lines.last_mut() {
             (line.emphasis, line.area) =
                 (emphasis, Rect { x: row.area.x, width: row.area.width, ..area });

@@ -2,10 +2,10 @@
 
 use super::{Emphasis, SCALE_MIN, list};
 use crate::directory::Entry;
-use crate::form::{Actor, Gauge, Group, Life, Scene, Shape, StateLine, Tally, Tone};
 use crate::layout::Body;
 use crate::layout::cell::{Align, Cell};
 use crate::measure::{self, Face};
+use crate::model::{Actor, Gauge, Group, Life, Scene, Shape, StateLine, Tally, Tone};
 
 pub(super) struct Row {
     pub(super) content: Content,
@@ -34,11 +34,10 @@ pub(super) enum Rank {
     Note,
 }
 
-/// How much room the content takes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Density {
     Full,
-    /// With a gauge of one line, and without a role that the title of the tier has already.
+    /// Uses a one-line gauge, and omits a role that the tier's title already states.
     Compact,
 }
 
@@ -48,13 +47,13 @@ impl Content {
             Self::Text(_, Face::Headline, _) => 21.0,
             Self::Text(_, Face::Note, _) | Self::InlineGauge(_) => 16.0,
             Self::Text(..) | Self::Tally(_) => 19.0,
-            Self::Entries(_) | Self::Names(_) => list::LINE,
+            Self::Entries(_) | Self::Names(_) => list::LINE_HEIGHT,
             Self::Gauge(_) => 28.0,
         }
     }
 }
 
-pub(super) fn of(
+pub(super) fn build(
     scene: &Scene,
     actor: &Actor,
     cell: &Cell,
@@ -67,7 +66,7 @@ pub(super) fn of(
         Body::Card(_) if scene.is_directory() => rows.title(scene, actor),
         Body::Card(_) => rows.heading(scene, actor, density),
     }
-    let head = rows.all.len();
+    let heading_rows = rows.all.len();
     rows.list(actor);
     if let Some(gauge) = actor.gauge {
         let content = if density == Density::Full { Content::Gauge } else { Content::InlineGauge };
@@ -82,13 +81,13 @@ pub(super) fn of(
         rows.text(format!("side {letter}"), Face::Note, Emphasis::Muted(Tone::Plain), Rank::Note);
     }
     if !actor.alert.is_empty() {
-        let signed = format!("✕ {}", actor.alert);
-        let fits = rows.fits(&signed, Face::Role, Emphasis::Alert);
-        let text = if fits { signed } else { actor.alert.clone() };
+        let with_cross = format!("✕ {}", actor.alert);
+        let fits = rows.fits(&with_cross, Face::Role, Emphasis::Alert);
+        let text = if fits { with_cross } else { actor.alert.clone() };
         rows.text(text, Face::Role, Emphasis::Alert, Rank::Alert);
     }
     if cell.align == Align::Bottom {
-        rows.all.rotate_left(head);
+        rows.all.rotate_left(heading_rows);
     }
     rows.all
 }
@@ -99,7 +98,7 @@ struct Rows {
 }
 
 impl Rows {
-    /// The first line beside a node: its role, and its fault if it has one.
+    /// Adds the first line beside a node: its role, and its fault if it has one.
     fn role(&mut self, scene: &Scene, actor: &Actor, cell: &Cell, density: Density) {
         let role = actor.role.as_str();
         let emphasis = match actor.life {
@@ -123,7 +122,7 @@ impl Rows {
         self.text(if fits { longer } else { text }, Face::Role, emphasis, Rank::Role);
     }
 
-    /// The first lines of a box or a card: its name, its role and its headline.
+    /// Adds the first lines of a box or a card: its name, role and headline.
     fn heading(&mut self, scene: &Scene, actor: &Actor, density: Density) {
         let Actor { name, role, headline, .. } = actor;
         let (fault, muted) = (fault(scene, actor), Emphasis::Muted(Tone::Plain));
@@ -140,7 +139,7 @@ impl Rows {
         }
     }
 
-    /// The one heading of a card in a directory: its name, then its fault or else its role.
+    /// Adds the heading of a card in a directory: its name, then its fault or else its role.
     fn title(&mut self, scene: &Scene, actor: &Actor) {
         let role = if is_in_title(scene, &actor.role) { "" } else { &actor.role };
         let detail = Some(fault(scene, actor)).filter(|fault| !fault.is_empty()).unwrap_or(role);
@@ -153,7 +152,7 @@ impl Rows {
         self.all.push(Row { content, rank: Rank::Role });
     }
 
-    /// The table of a server, in which every entry keeps its place, or the names of a client.
+    /// Adds a server's table, in which every entry has a fixed slot, or a client's list of names.
     fn list(&mut self, actor: &Actor) {
         let row = |content| Row { content, rank: Rank::List };
         if actor.group == Group::Client {
@@ -179,7 +178,7 @@ impl Rows {
         self.text(line.text.clone(), Face::Text, emphasis, rank);
     }
 
-    /// The first two parts of the caption, for a node without state lines.
+    /// Adds the first two parts of the caption, for a node without state lines.
     fn caption(&mut self, actor: &Actor) {
         let tone = if actor.group == Group::Client { actor.tone } else { Tone::Plain };
         for part in actor.caption.split(" · ").take(2) {
@@ -191,8 +190,8 @@ impl Rows {
         (measure::width(text, face) + emphasis.padding()) * SCALE_MIN <= self.width
     }
 
-    /// Adds a text, in several lines if it would get too small in one. A role is cut if it must be;
-    /// any other text is shown whole or not at all.
+    /// Adds a text, wrapped if it would be too small on one line. A role is truncated if necessary;
+    /// any other text is shown in full or omitted.
     fn text(&mut self, text: String, face: Face, emphasis: Emphasis, rank: Rank) {
         // Regular type is narrower than bold type.
         let face =

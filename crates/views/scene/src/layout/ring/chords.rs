@@ -1,6 +1,6 @@
 //! Bends the links of a ring inwards where a straight line would touch a label or a third node.
 
-use crate::geometry::{Point, real};
+use crate::geometry::{Point, to_f64};
 use crate::layout::cell::{Axis, Cell};
 use crate::layout::route::{Routes, curve};
 use crate::layout::{Body, Route};
@@ -8,9 +8,9 @@ use crate::shapes::reach;
 
 /// The distance that a link keeps from labels and from third nodes.
 pub(super) const CLEARANCE: f64 = 5.0;
-/// A ring of more nodes has straight links only: none of them could be followed anyway.
+/// A ring with more nodes has only straight links, which are too dense to trace anyway.
 const NODES_MAX: usize = 24;
-/// The number of ever deeper bends that are tried.
+/// The number of increasingly deep bends to try.
 const BENDS: usize = 10;
 
 /// The routes of the links that must bend. `middle` is the line between the two arcs.
@@ -26,7 +26,7 @@ pub(super) fn routes(cells: &[Cell], axis: Axis, middle: f64) -> Routes {
                 continue;
             }
             let bent = |(depth, lean)| bent([from, to], axis, middle, depth, lean);
-            let depths = (1..=BENDS).map(|step| real(step) / real(BENDS));
+            let depths = (1..=BENDS).map(|step| to_f64(step) / to_f64(BENDS));
             let shapes = depths.flat_map(|depth| [(depth, 0.25), (depth, 0.0)]);
             let route = shapes.map(bent).find(is_free).unwrap_or_else(|| bent((1.0, 0.0)));
             routes.insert((to.id, from.id), route.reversed());
@@ -36,14 +36,14 @@ pub(super) fn routes(cells: &[Cell], axis: Axis, middle: f64) -> Routes {
     routes
 }
 
-/// A curve whose control points go this part of the way to the middle line (`depth`), and this part
-/// of the way to the other end (`lean`).
+/// A curve whose control points move the fraction `depth` towards the middle line, and the fraction
+/// `lean` towards the other end.
 fn bent(ends: [&Cell; 2], axis: Axis, middle: f64, depth: f64, lean: f64) -> Route {
-    let [(start, first), (end, second)] = [(0, 1), (1, 0)].map(|(own, other)| {
-        let (own, other) = (ends[own], ends[other]);
-        let leaning = axis.point(own.centre.toward(other.centre, lean));
+    let [(start, first), (end, second)] = [(0, 1), (1, 0)].map(|(this_end, other)| {
+        let (this_end, other) = (ends[this_end], ends[other]);
+        let leaning = axis.point(this_end.centre.toward(other.centre, lean));
         let control = axis.point(leaning.toward(Point::new(middle, leaning.y), depth * 1.2));
-        (own.centre.stepped(own.centre.heading(control), radius(own)), control)
+        (this_end.centre.stepped(this_end.centre.heading(control), radius(this_end)), control)
     });
     Route::new(curve([start, first, second, end]).collect())
 }

@@ -1,10 +1,10 @@
-//! Tests of tiers over sizes and counts: nothing overlaps or moves, and the essentials are shown.
+//! Tests of the tiered layout across stage sizes and node counts.
 
-use crate::layout::{Body, Emphasis, Layout, Plan, arrange};
+use crate::layout::{Body, Emphasis, Layout, Plan, arrange, tests};
 use crate::shapes::DOT_RADIUS;
 use crate::{
-    Actor, Fate, Gauge, Group, Life, Link, LinkState, Packet, PacketKind, Point, Rect, Scene,
-    Shape, Tier, Tone, svg, text,
+    Actor, Fate, Gauge, Group, Life, Link, LinkState, Packet, Point, Rect, Scene, Shape, Tier,
+    Tone, svg, text,
 };
 
 const DESKTOP: (f64, f64) = (1280.0, 450.0);
@@ -40,18 +40,15 @@ fn scene(monitors: u8, servers: u8, clients: u8) -> Scene {
     };
     let mut scene = Scene::default();
     let mut ids = 0..u8::MAX;
-    for (title, count, like) in [
+    for (title, count, template) in [
         ("Monitors", monitors, &monitor),
         ("Servers", servers, &server),
         ("Clients", clients, &client),
         ("Store", 1, &server),
     ] {
         let actors: Vec<u8> = ids.by_ref().take(count.into()).collect();
-        scene.actors.extend(actors.iter().map(|&id| Actor {
-            id,
-            name: format!("n{id}"),
-            ..like.clone()
-        }));
+        let actor = |&id: &u8| Actor { id, name: format!("n{id}"), ..template.clone() };
+        scene.actors.extend(actors.iter().map(actor));
         scene.tiers.push(Tier { title, actors });
     }
     let monitored: &[_] = if monitors == 0 { &[] } else { &[(0, 0), (0, 1), (0, 2), (1, 1)] };
@@ -70,45 +67,27 @@ fn each_case(check: impl Fn(&Scene, &Layout, Rect, &str)) {
             for (servers, clients) in [(1, 1), (1, 5), (2, 4), (3, 2), (5, 3), (7, 1), (7, 5)] {
                 let scene = scene(monitors, servers, clients);
                 let layout = arrange(&scene, width, height);
-                let stage = layout.stage();
-                check(
-                    &scene,
-                    &layout,
-                    stage,
-                    &format!("{monitors}+{servers}+{clients} on {width}x{height}"),
-                );
+                let case = format!("{monitors}+{servers}+{clients} on {width}x{height}");
+                check(&scene, &layout, layout.stage(), &case);
             }
         }
     }
 }
 
-fn packet(from: u8, to: u8, fate: Fate) -> Packet {
-    let (id, label) = (format!("n{from}>n{to}#0"), String::new());
-    Packet {
-        id,
-        from,
-        to,
-        sent_us: 0,
-        due_us: 40,
-        letter: 'A',
-        kind: PacketKind::Request,
-        tone: Tone::Plain,
-        label,
-        tag: String::new(),
-        fate,
-    }
+fn packet(from: u8, to: u8, delivery: Fate) -> Packet {
+    Packet { sent_us: 0, due_us: 40, fate: delivery, ..tests::packet(from, to, "") }
 }
 
 #[test]
-fn tiles_hold_their_content_and_do_not_overlap() {
+fn frames_enclose_content_without_overlap() {
     each_case(|scene, layout, stage, case| {
         assert_eq!(layout.places.len(), scene.actors.len());
-        for (index, place) in layout.places.iter().enumerate() {
-            let (frame, text) = (place.frame.grown(0.1), place.label.bounds);
-            assert!(stage.holds(&frame), "{case}: {place:?}");
-            assert!(frame.holds(&place.bounds()) && frame.holds(&text), "{case}: {place:?}");
-            if let Body::Node { .. } = place.body {
-                assert!(!place.bounds().grown(-0.1).overlaps(&text), "{case}: {place:?}");
+        for (index, node) in layout.places.iter().enumerate() {
+            let (frame, text) = (node.frame.grown(0.1), node.label.bounds);
+            assert!(stage.holds(&frame), "{case}: {node:?}");
+            assert!(frame.holds(&node.bounds()) && frame.holds(&text), "{case}: {node:?}");
+            if let Body::Node { .. } = node.body {
+                assert!(!node.bounds().grown(-0.1).overlaps(&text), "{case}: {node:?}");
             }
             assert!(layout.places[..index].iter().all(|it| !it.frame.overlaps(&frame)), "{case}");
         }
@@ -116,34 +95,30 @@ fn tiles_hold_their_content_and_do_not_overlap() {
 }
 
 #[test]
-fn gauges_alerts_and_headlines_are_shown_in_every_size() {
+fn essential_text_survives_scaling() {
     each_case(|scene, layout, _, case| {
-        for (actor, place) in scene.actors.iter().zip(&layout.places) {
-            assert_eq!(place.label.gauge.is_some(), actor.gauge.is_some(), "{case}");
-            let alert = place.label.lines.iter().find(|line| line.emphasis == Emphasis::Alert);
+        for (actor, node) in scene.actors.iter().zip(&layout.places) {
+            assert_eq!(node.label.gauge.is_some(), actor.gauge.is_some(), "{case}");
+            let alert = node.label.lines.iter().find(|line| line.emphasis == Emphasis::Alert);
             let alert = alert.map_or("", |line| &line.text);
             assert!(alert.ends_with(&actor.alert), "{case}: {alert}");
-            assert!(
-                place.label.lines.iter().any(|line| line.text.contains(&actor.headline)),
-                "{case}"
-            );
+            let mut lines = node.label.lines.iter();
+            assert!(lines.any(|line| line.text.contains(&actor.headline)), "{case}");
         }
     });
 }
 
 #[test]
-fn no_wire_or_message_touches_a_text_or_a_third_node() {
+fn wires_avoid_labels_and_nodes() {
     each_case(|scene, layout, stage, case| {
-        let reach = Point::new(DOT_RADIUS, DOT_RADIUS);
+        let half_size = Point::new(DOT_RADIUS, DOT_RADIUS);
         for &(from, to) in &scene.wires {
             let route = layout.route(from, to).unwrap();
-            assert!(
-                layout.places.iter().all(|it| !route.crosses(&it.label.bounds)),
-                "{case}: {from}-{to}"
-            );
+            let is_clear = layout.places.iter().all(|it| !route.crosses(&it.label.bounds));
+            assert!(is_clear, "{case}: {from}-{to}");
             let message = packet(to, from, Fate::Flying);
             for at_us in 0..=message.due_us {
-                let disc = Rect::around(layout.packet(&message, at_us).unwrap().point, reach);
+                let disc = Rect::around(layout.packet(&message, at_us).unwrap().point, half_size);
                 let mut others = layout.places.iter().filter(|it| it.id != from && it.id != to);
                 assert!(stage.holds(&disc), "{case}: {from}-{to} leaves the stage");
                 assert!(others.all(|it| !it.frame.overlaps(&disc)), "{case}: {from}-{to}");
@@ -153,7 +128,7 @@ fn no_wire_or_message_touches_a_text_or_a_third_node() {
 }
 
 #[test]
-fn a_desktop_has_columns_at_full_size_and_a_phone_has_rows() {
+fn desktop_uses_columns_phone_rows() {
     for scene in [scene(0, 1, 5), scene(3, 3, 2), scene(0, 5, 2)] {
         let [desktop, phone] =
             [DESKTOP, PHONE].map(|(width, height)| arrange(&scene, width, height));
@@ -163,7 +138,7 @@ fn a_desktop_has_columns_at_full_size_and_a_phone_has_rows() {
 }
 
 #[test]
-fn a_crash_changes_no_position() {
+fn crash_keeps_positions() {
     let mut scene = scene(3, 3, 2);
     let before = Plan::new(&scene, DESKTOP.0, DESKTOP.1);
     for actor in &mut scene.actors {
@@ -171,13 +146,13 @@ fn a_crash_changes_no_position() {
     }
     assert!(before.fits(&scene));
     assert_eq!(before, Plan::new(&scene, DESKTOP.0, DESKTOP.1));
-    for place in before.place(&scene).places {
-        assert!(place.label.lines.iter().any(|line| line.text.ends_with("crashed")), "{place:?}");
+    for node in before.place(&scene).places {
+        assert!(node.label.lines.iter().any(|line| line.text.ends_with("crashed")), "{node:?}");
     }
 }
 
 #[test]
-fn only_wires_and_messages_make_lines_and_cut_wires_isolate() {
+fn connections_follow_wires_and_messages() {
     let mut scene = scene(0, 2, 1);
     scene.links = [1, 2].map(|to| Link { from: 0, to, state: LinkState::Cut }).into();
     let lines: Vec<_> = scene.connections().iter().map(|it| (it.from, it.to, it.fault)).collect();
@@ -189,7 +164,7 @@ fn only_wires_and_messages_make_lines_and_cut_wires_isolate() {
 }
 
 #[test]
-fn both_painters_show_headline_gauge_and_alert() {
+fn paints_headline_gauge_and_alert() {
     let scene = scene(0, 1, 2);
     let drawn = svg::paint(&scene, &arrange(&scene, DESKTOP.0, DESKTOP.1), &svg::Theme::LIGHT);
     for fact in ["lock = c2", "expires in 6.5 s", "thinks it holds the lock", "two holders"] {
@@ -200,7 +175,7 @@ fn both_painters_show_headline_gauge_and_alert() {
 }
 
 #[test]
-fn absurd_sizes_give_finite_positions() {
+fn degenerate_sizes_give_finite_positions() {
     for (width, height) in [(0.0, 0.0), (f64::NAN, 300.0), (-5.0, f64::INFINITY)] {
         let layout = arrange(&scene(3, 3, 2), width, height);
         assert!(layout.places.iter().all(|it| (it.centre.x + it.centre.y).is_finite()));
@@ -208,16 +183,16 @@ fn absurd_sizes_give_finite_positions() {
 }
 
 #[test]
-fn a_partition_names_its_sides_and_shades_the_smaller_one() {
+fn partition_labels_sides_and_shades_minority() {
     let mut scene = scene(3, 3, 2);
     let is_inside = |id: &u8| [0, 3, 6].contains(id);
     let cut = scene.wires.iter().filter(|(a, b)| is_inside(a) != is_inside(b));
     scene.links = cut.map(|&(from, to)| Link { from, to, state: LinkState::Cut }).collect();
     scene.actors.iter_mut().for_each(|actor| actor.caption.clear());
     let layout = arrange(&scene, DESKTOP.0, DESKTOP.1);
-    for place in &layout.places {
-        let side = if is_inside(&place.id) { "side A" } else { "side B" };
-        assert!(place.label.lines.iter().any(|line| line.text == side), "{place:?}");
+    for node in &layout.places {
+        let side = if is_inside(&node.id) { "side A" } else { "side B" };
+        assert!(node.label.lines.iter().any(|line| line.text == side), "{node:?}");
     }
     assert_eq!(layout.minority.map(|it| (it.areas.len(), it.wires.len())), Some((3, 3)));
     scene.links.pop();
@@ -225,7 +200,7 @@ fn a_partition_names_its_sides_and_shades_the_smaller_one() {
 }
 
 #[test]
-fn neighbours_in_a_quorum_share_one_area() {
+fn adjacent_quorum_members_share_shading() {
     for (members, areas, wires) in [([0, 1], 1, 0), ([0, 2], 2, 1)] {
         let mut scene = scene(3, 1, 1);
         members.into_iter().for_each(|id: usize| scene.actors[id].in_quorum = true);
@@ -235,7 +210,7 @@ fn neighbours_in_a_quorum_share_one_area() {
 }
 
 #[test]
-fn a_mark_without_room_in_its_node_follows_the_role() {
+fn small_node_shows_mark_in_label() {
     let mut scene = scene(3, 3, 2);
     scene.actors[0].mark = "1.2".into();
     for ((width, height), text) in [(DESKTOP, "Monitor"), (PHONE, "Monitor · 1.2")] {

@@ -1,20 +1,20 @@
-//! Routes wires so that a message on one touches no text and no node but its two ends.
+//! Routes wires so that a message touches no text and no node other than its endpoints.
 //!
-//! Wires bend in the gutters and pass a tier through a gap between its cells. All coordinates are
-//! those of columns until a route is finished.
+//! Wires bend in the gutters and pass a tier through a gap between its cells. Routes are computed
+//! in column coordinates, and transposed at the end.
 
 use super::Grid;
-use crate::form::ActorId;
-use crate::geometry::{Point, Rect, real};
+use crate::geometry::{Point, Rect, to_f64};
 use crate::layout::cell::Cell;
 use crate::layout::route::{Routes, bend, curve};
 use crate::layout::{Body, Route};
+use crate::model::ActorId;
 
 /// The distance that wires keep from cells.
 const CLEARANCE: f64 = 8.0;
 /// The width that a message needs to pass between two cells.
 pub(super) const LANE: f64 = 2.0 * CLEARANCE + 2.0;
-/// How far a wire within a tier bulges out at most.
+/// The maximum bulge of a wire within a tier.
 pub(super) const BULGE: f64 = 20.0;
 const LEFT: f64 = -1.0;
 const RIGHT: f64 = 1.0;
@@ -27,9 +27,9 @@ pub(super) fn routes(grid: &Grid) -> Routes {
             // Wires between the same tiers share their slack, or they would cross needlessly.
             let bundle = |slack| grid.bundle(first, last, slack);
             let mut bundles = [1.0, 0.75, 0.5, 0.25].into_iter().map(bundle);
-            let gentlest = bundles
+            let smoothest = bundles
                 .find(|bundle| bundle.iter().all(|(ends, route)| grid.is_free(*ends, route)));
-            for ((from, to), route) in gentlest.unwrap_or_else(|| bundle(0.0)) {
+            for ((from, to), route) in smoothest.unwrap_or_else(|| bundle(0.0)) {
                 routes.insert((to, from), route.reversed());
                 routes.insert((from, to), route);
             }
@@ -40,10 +40,9 @@ pub(super) fn routes(grid: &Grid) -> Routes {
 
 /// The end of a wire.
 struct Port {
-    /// On the outline of the node.
-    rim: Point,
-    /// Straight out from there, in the gutter.
-    clear: Point,
+    on_outline: Point,
+    /// Level with the point on the outline.
+    in_gutter: Point,
 }
 
 impl Grid {
@@ -51,8 +50,8 @@ impl Grid {
         self.axis.rect(cell.frame)
     }
 
-    /// The routes between two tiers, or within one. With a slack of 1 they bend right from their
-    /// ends. With 0 they bend in the gutters only, which are always free.
+    /// The routes between two tiers, or within one. With a slack of 1 they bend directly from their
+    /// ends. With 0 they bend only in the gutters, which are always free.
     fn bundle(&self, first: usize, last: usize, slack: f64) -> Routes {
         let mut routes = Routes::new();
         for (index, from) in self.bands[first].iter().enumerate() {
@@ -74,26 +73,27 @@ impl Grid {
     fn port(&self, cell: &Cell, side: f64, shift: f64) -> Port {
         let frame = self.frame(cell);
         let edge = frame.centre().moved(side * frame.width / 2.0, shift * frame.height);
-        let rim = match cell.body {
+        let on_outline = match cell.body {
             Body::Node { radius } if !cell.is_framed => cell.centre.moved(side * radius, 0.0),
             Body::Node { .. } | Body::Card(_) => edge,
         };
-        Port { rim, clear: Point::new(edge.x + side * CLEARANCE, rim.y) }
+        Port { on_outline, in_gutter: Point::new(edge.x + side * CLEARANCE, on_outline.y) }
     }
 
     /// An arc beside the tier, wider the more nodes it skips.
     fn within_tier(&self, from: &Cell, to: &Cell, skipped: usize, slack: f64) -> Vec<Point> {
-        let nearness = 1.0 / real(skipped + 1);
+        let nearness = 1.0 / to_f64(skipped + 1);
         let start = self.port(from, LEFT, 0.3 * nearness);
         let end = self.port(to, LEFT, -0.3 * nearness);
-        // A cubic curve gets three quarters of the way to its control points.
+        // A cubic curve reaches three quarters of the distance to its control points.
         let pull = -BULGE * (1.0 - 0.6 * nearness) / 0.75;
-        let (first, last) = (start.clear, end.clear);
+        let (first, last) = (start.in_gutter, end.in_gutter);
         let outside = first.x + pull;
-        let (first, last) = (first.toward(start.rim, slack), last.toward(end.rim, slack));
-        let x = outside - (first.x - start.clear.x) / 3.0;
+        let (first, last) =
+            (first.toward(start.on_outline, slack), last.toward(end.on_outline, slack));
+        let x = outside - (first.x - start.in_gutter.x) / 3.0;
         let arc = curve([first, Point::new(x, first.y), Point::new(x, last.y), last]);
-        [start.rim].into_iter().chain(arc).chain([end.rim]).collect()
+        [start.on_outline].into_iter().chain(arc).chain([end.on_outline]).collect()
     }
 
     fn across_tiers(&self, from: &Cell, to: &Cell, passed: &[Vec<Cell>], slack: f64) -> Vec<Point> {
@@ -101,16 +101,16 @@ impl Grid {
         let drop = self.frame(to).centre().y - self.frame(from).centre().y;
         let shift = 0.3 * drop / (drop.abs() + 150.0);
         let (start, end) = (self.port(from, RIGHT, shift), self.port(to, LEFT, -shift));
-        let mut points = vec![start.rim];
-        let mut at = start.clear.toward(start.rim, slack);
+        let mut points = vec![start.on_outline];
+        let mut at = start.in_gutter.toward(start.on_outline, slack);
         for band in passed {
-            let y = self.lane(band, f64::midpoint(start.rim.y, end.rim.y));
+            let y = self.lane(band, f64::midpoint(start.on_outline.y, end.on_outline.y));
             let frame = self.frame(&band[0]).grown(CLEARANCE);
             points.extend(bend(at, Point::new(frame.x, y)));
             at = Point::new(frame.right(), y);
         }
-        points.extend(bend(at, end.clear.toward(end.rim, slack)));
-        points.push(end.rim);
+        points.extend(bend(at, end.in_gutter.toward(end.on_outline, slack)));
+        points.push(end.on_outline);
         points
     }
 
@@ -127,12 +127,14 @@ impl Grid {
             .all(|area| !route.crosses(&area.grown(CLEARANCE)))
     }
 
-    /// The passage through a band that is nearest to `wanted`: a wide gap, or after the last cell.
-    fn lane(&self, band: &[Cell], wanted: f64) -> f64 {
+    /// The passage through a band that is nearest to `target_y`: a wide gap, or after the last
+    /// cell.
+    fn lane(&self, band: &[Cell], target_y: f64) -> f64 {
         let frames: Vec<Rect> = band.iter().map(|cell| self.frame(cell)).collect();
         let gaps = frames.windows(2).filter(|pair| LANE <= pair[1].y - pair[0].bottom());
         let last = frames[frames.len() - 1].bottom() + LANE / 2.0;
-        gaps.map(|pair| f64::midpoint(pair[0].bottom(), pair[1].y))
-            .fold(last, |best, y| if (y - wanted).abs() < (best - wanted).abs() { y } else { best })
+        gaps.map(|pair| f64::midpoint(pair[0].bottom(), pair[1].y)).fold(last, |best, y| {
+            if (y - target_y).abs() < (best - target_y).abs() { y } else { best }
+        })
     }
 }

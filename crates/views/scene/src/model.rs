@@ -1,6 +1,7 @@
-//! The forms of a scene: actors, packets, links and panels, as plain data.
+//! The data model of a scene: actors, packets, links and panels.
 //!
-//! Left out: colour and position. A [`Tone`] carries a meaning, and `layout` finds the positions.
+//! It has no colours or positions: a theme maps each [`Tone`] to a colour, and `layout` computes
+//! the positions. `window.synod.state()` exposes scenes, so serialised names must not change.
 
 mod tree;
 
@@ -11,29 +12,29 @@ use crate::directory::{Entry, Usage};
 
 pub use tree::{TreeChange, TreeNode, TreePanel, TreeShape, TreeStyle, TreeWatch, TreeWatcher};
 
-/// The number of a node, the same in every part of a scene.
+/// The id of a node, the same in every part of a scene.
 pub type ActorId = u8;
 
-/// One moment of a run.
+/// A snapshot of a run at one simulated time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Scene {
-    /// Simulated time of this moment, in microseconds.
+    /// The simulated time, in microseconds.
     pub at_us: u64,
-    /// Everyone on the stage, servers first, each group in the order of its numbers.
+    /// All nodes, servers first, each group ordered by id.
     pub actors: Vec<Actor>,
     /// The columns from left to right; every actor is in one. Empty for a ring of servers and
     /// their clients.
     pub tiers: Vec<Tier>,
-    /// The pairs that talk to each other, the lower id first. Only these have a line while idle.
+    /// The pairs of nodes that communicate, lower id first. Only these have a line while idle.
     pub wires: Vec<(ActorId, ActorId)>,
-    /// Messages in flight, held or about to be lost, in the order of their ids. Of a backlog only
-    /// a few are here.
+    /// Messages in flight, held or about to be lost, ordered by id. Only the first few of a backlog
+    /// are listed.
     pub packets: Vec<Packet>,
     /// The counts of the other messages, at most one for each sender and receiver.
     pub backlogs: Vec<Backlog>,
-    /// Links with something to show: cut, slowed. A link without a fault has no line here.
+    /// The links that have a fault.
     pub links: Vec<Link>,
-    /// The word for an epoch, which [`Tone::Term`] colours: `term`, `epoch`.
+    /// The system's name for the epochs that [`Tone::Term`] colours: `term`, `epoch`.
     #[serde(rename = "reign")]
     pub epoch_name: &'static str,
     /// The roles of servers by their outline, for the legend.
@@ -44,70 +45,73 @@ pub struct Scene {
     pub panels: Vec<Panel>,
 }
 
-/// A titled column of nodes with the same job.
+/// A titled column of nodes of one kind.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Tier {
-    /// Its heading: `Acceptors`.
+    /// The heading: `Acceptors`.
     pub title: &'static str,
-    /// Its nodes, from top to bottom.
+    /// The nodes, from top to bottom.
     pub actors: Vec<ActorId>,
 }
 
 /// A node on the stage.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Actor {
-    /// Its number.
+    /// The id.
     pub id: ActorId,
-    /// Its name, `s1` or `c1`.
+    /// The name, `s1` or `c1`.
     pub name: String,
-    /// Whether it is a client.
+    /// Server or client.
     pub group: Group,
-    /// The outline that tells the role without colour.
+    /// The outline, which shows the role without relying on colour.
     pub shape: Shape,
     /// The role in one word: `Leader`, `Follower`.
     pub role: String,
-    /// The short mark under the name, `t4`.
+    /// The short text under the name, usually the epoch: `t4`.
     pub mark: String,
-    /// The meaning of its colour.
+    /// The semantic colour.
     pub tone: Tone,
-    /// Is it running?
+    /// Whether the node is up, crashed or paused.
+    #[serde(rename = "life")]
     pub life: Life,
-    /// One more short line about it: `commit 3 · applied 2`, or `put x 7`.
+    /// A short status line: `commit 3 · applied 2`, or `put x 7`.
     pub caption: String,
-    /// Its timers, drawn as arcs.
+    /// The timers, drawn as arcs.
+    #[serde(rename = "dials")]
     pub dials: Vec<Dial>,
-    /// The answers to a candidate, one for each server. Only the text names refusals.
+    /// A candidate's votes, one for each server. Only the text painter shows refusals.
     pub votes: Vec<VoteMark>,
-    /// Whether it is one of a quorum that has chosen a value. The quorum is shaded.
+    /// Whether the node is one of a quorum that has chosen a value. The quorum is shaded.
     pub in_quorum: bool,
-    /// Whether it acts as a leader.
+    /// Whether the node acts as a leader.
     pub is_leader: bool,
-    /// Its epoch as people write it: `4`, or `1.2` for a ballot. None if it has no epoch.
+    /// The formatted epoch, if the node has one: `4`, or `1.2` for a ballot.
     pub epoch: Option<String>,
     /// The main line of a [`Shape::Box`]: `lock = c2`.
     pub headline: String,
-    /// The violation that it takes part in, as a short tag: `stale write`. Empty if there is none.
+    /// A short label for the violation that involves the node: `stale write`. Empty if there is
+    /// none.
     pub alert: String,
     /// A time limit, drawn as a draining bar in a tier.
     pub gauge: Option<Gauge>,
-    /// The state that decides its next step, in at most two short lines. It replaces the caption.
+    /// The node's protocol state, in at most two short lines. Replaces the caption.
     pub state: Vec<StateLine>,
-    /// The quorum that it is collecting.
+    /// The quorum that the node is collecting.
     pub tally: Option<Tally>,
-    /// Its list in a directory, with a slot for each node that it can ever list.
+    /// In a directory, the node's list, with a slot for each node that can appear in it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub list: Vec<Option<Entry>>,
-    /// The links that it uses now. A directory draws no other idle links.
+    /// The links that the node currently uses. A directory draws no other idle links.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub uses: Vec<(ActorId, Usage)>,
 }
 
 impl Actor {
-    /// [`Self::in_quorum`] in words.
+    /// The text for [`Self::in_quorum`].
     pub const IN_QUORUM: &str = "in a quorum that chose a value";
 
-    /// Its state lines, or the parts of its caption if it has none.
-    pub fn state_in_words(&self) -> impl Iterator<Item = &str> {
+    /// The state lines, or the parts of the caption if there are none.
+    pub fn state_texts(&self) -> impl Iterator<Item = &str> {
         let caption = if self.state.is_empty() { self.caption.as_str() } else { "" };
         let lines = self.state.iter().map(|line| line.text.as_str());
         lines.chain(caption.split(" · ").filter(|part| !part.is_empty()))
@@ -119,9 +123,9 @@ impl Actor {
 pub struct StateLine {
     /// At most 20 characters.
     pub text: String,
-    /// The meaning of its colour.
+    /// The semantic colour.
     pub tone: Tone,
-    /// Whether it is filled with its colour, as an accepted value is.
+    /// Whether the line is drawn on a filled chip, as an accepted value is.
     pub is_strong: bool,
 }
 
@@ -140,7 +144,7 @@ impl StateLine {
 /// Progress toward a quorum: `2 of 3 votes`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Tally {
-    /// The things counted, in the plural: `votes`.
+    /// What is counted, in the plural: `votes`.
     pub label: &'static str,
     /// The count so far.
     pub have: usize,
@@ -149,7 +153,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// The count in words: `2 of 3 votes`, or `4 votes, 3 needed` once it exceeds the quorum.
+    /// Describes the count: `2 of 3 votes`, or `4 votes, 3 needed` once it exceeds the quorum.
     pub fn reading(&self) -> String {
         let Self { label, have, need } = self;
         if have <= need {
@@ -160,16 +164,16 @@ impl Tally {
     }
 }
 
-/// A time limit that runs out: a TTL, the validity of a lease.
+/// A countdown, such as a TTL or the validity of a lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Gauge {
-    /// The words before the remaining time: `expires in`.
+    /// The text before the remaining time: `expires in`.
     pub label: &'static str,
     /// The duration of a full bar, in microseconds.
     pub full_us: u64,
-    /// When it is empty, in simulated microseconds.
+    /// The expiry time, in simulated microseconds.
     pub due_us: u64,
-    /// The meaning of its colour.
+    /// The semantic colour.
     pub tone: Tone,
 }
 
@@ -194,99 +198,105 @@ pub enum Shape {
     /// A candidate.
     Diamond,
     /// A Byzantine node, drawn with spikes.
+    #[serde(rename = "Faces")]
     Faces,
     /// A client.
     Card,
-    /// A node of a tier that holds data, with its texts inside. It stays a box while it is down.
+    /// A node of a tier that stores data, with its label inside. It stays a box while it is down.
     Box,
 }
 
-/// The meaning of a colour.
+/// A semantic colour, which a theme maps to an actual colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Tone {
-    /// Belongs to this term (epoch, view); the theme repeats six colours.
+    /// The colour of a term (epoch, view). Themes cycle through six colours.
     Term(u64),
-    /// Belongs to one of several competing values, counted from 0.
+    /// The colour of one of several competing values, counted from 0.
     Value(u64),
-    /// Nothing in particular.
+    /// Neutral.
     #[default]
     Plain,
-    /// A good state.
+    /// Healthy or successful.
     Good,
-    /// Waiting, or in doubt.
+    /// Waiting or uncertain.
+    #[serde(rename = "Doubt")]
     Doubt,
     /// Failed or broken.
     Bad,
 }
 
-/// Whether an actor runs.
+/// The lifecycle state of a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Life {
     /// Running.
     #[default]
     Up,
-    /// Crashed: its memory is gone, its disk is kept.
+    /// Crashed: memory is lost, and the disk is intact.
     Crashed,
-    /// Paused: it keeps its memory and does nothing.
+    /// Paused: memory is intact, but the node takes no steps.
     Paused,
-    /// Its memory is gone, and its disk too.
+    /// Crashed, with both memory and disk lost.
+    #[serde(rename = "Gone")]
     Gone,
 }
 
 impl Life {
-    /// Whether its memory is gone.
+    /// Whether the node has crashed, with or without its disk.
     pub const fn is_down(self) -> bool {
         matches!(self, Self::Crashed | Self::Gone)
     }
 }
 
-/// A timer on an actor's own clock.
+/// A running timer, drawn as an arc around its node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Dial {
-    /// Its name: `election`.
+    /// The name: `election`.
     pub name: String,
-    /// When it was set, in simulated microseconds.
+    /// When the timer was set, in simulated microseconds.
     pub armed_us: u64,
-    /// When it will expire, in simulated microseconds.
+    /// When the timer will expire, in simulated microseconds.
     pub due_us: u64,
 }
 
-/// One server's answer to a candidate.
+/// The state of one server's vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum VoteMark {
-    /// The candidate has this vote.
+    /// The vote was granted.
+    #[serde(rename = "Has")]
     Has,
     /// The reply is pending.
+    #[serde(rename = "Asked")]
     Asked,
-    /// It was refused.
+    /// The vote was refused.
     Refused,
 }
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Packet {
-    /// Its name, as typed: `s1>s2#3`.
+    /// The id by which commands refer to the message: `s1>s2#3`.
     pub id: String,
     /// The sender.
     pub from: ActorId,
     /// The receiver.
     pub to: ActorId,
-    /// When it was sent, in simulated microseconds.
+    /// The send time, in simulated microseconds.
     pub sent_us: u64,
-    /// When it arrives, in simulated microseconds.
+    /// The arrival time, in simulated microseconds.
     pub due_us: u64,
-    /// Its type as one letter, for lists: `A`, `V`.
+    /// The message type as one letter, for lists: `A`, `V`.
     pub letter: char,
     /// A request is drawn filled, a reply hollow.
     pub kind: PacketKind,
-    /// The meaning of its colour.
+    /// The semantic colour.
     pub tone: Tone,
-    /// Its content, in one short line.
+    /// The content, in one short line.
     pub label: String,
-    /// The text drawn on it, at most 24 characters: `Accept(1.1, x)`. Empty for background traffic
-    /// such as heartbeats, which is drawn faint.
+    /// The text drawn on the message, at most 24 characters: `Accept(1.1, x)`. Empty for background
+    /// traffic such as heartbeats, which is drawn faint.
     pub tag: String,
-    /// Its fate, as far as it is decided.
+    /// The delivery state.
+    #[serde(rename = "fate")]
     pub fate: Fate,
 }
 
@@ -299,16 +309,17 @@ impl Packet {
     }
 }
 
-/// The messages from one node to another that [`Scene::packets`] leaves out.
+/// A count of the messages from one node to another that [`Scene::packets`] omits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Backlog {
     /// The sender.
     pub from: ActorId,
     /// The receiver.
     pub to: ActorId,
-    /// Their number.
+    /// The number of messages.
     pub count: usize,
-    /// Their fate. None if some are in flight and some are queued.
+    /// The delivery state, or `None` if some are in flight and others are queued.
+    #[serde(rename = "fate")]
     pub fate: Option<Fate>,
 }
 
@@ -322,24 +333,26 @@ impl Scene {
 /// Request or reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum PacketKind {
-    /// Drawn filled.
+    /// A request, drawn filled.
     Request,
-    /// Drawn hollow.
+    /// A positive reply, drawn hollow.
     Granted,
-    /// Drawn hollow and red, with a cross.
+    /// A negative reply, drawn hollow and red, with a cross.
     Refused,
 }
 
-/// The fate of a message.
+/// The delivery state of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Fate {
-    /// It is on its way, and will arrive unless something happens to its receiver or link.
+    /// In flight. A fault of the receiver or the link can still prevent delivery.
+    #[serde(rename = "Flying")]
     Flying,
-    /// The network loses it on the way.
+    /// Being dropped by the network.
     Lost,
-    /// The user holds it.
+    /// Held by the user.
     Held,
-    /// It waits at a paused or slow receiver, or at the end of a clogged link.
+    /// Queued at a paused or slow receiver, or at the end of a clogged link.
+    #[serde(rename = "Waiting")]
     Waiting,
 }
 
@@ -350,25 +363,25 @@ impl Fate {
     }
 }
 
-/// A link with something to show.
+/// A link that has a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Link {
     /// One end.
     pub from: ActorId,
-    /// The other.
+    /// The other end.
     pub to: ActorId,
-    /// Its fault.
+    /// The fault.
     pub state: LinkState,
 }
 
 /// The fault of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum LinkState {
-    /// Nothing passes, either way.
+    /// Messages are dropped in both directions.
     Cut,
-    /// Nothing passes from `from` to `to`; the other way is open.
+    /// Messages are dropped only from `from` to `to`.
     CutOneWay,
-    /// Slower than the rest.
+    /// Messages are delayed.
     Slow,
 }
 
@@ -377,13 +390,13 @@ pub enum LinkState {
 pub enum Panel {
     /// Logs side by side.
     Log(LogPanel),
-    /// Columns of short texts, one row an actor: the contents of each server.
+    /// A table with one row for each node, such as the contents of each server.
     Table(TablePanel),
-    /// Rows of short texts that do not stand for actors: ballots, rounds.
+    /// A table whose rows are not nodes, such as ballots or rounds.
     Grid(GridPanel),
     /// The nodes that must agree, and those that do.
     Quorum(QuorumPanel),
-    /// A tree of names with its watchers.
+    /// A tree of keys or znodes, with its watchers.
     Tree(TreePanel),
     /// The transcript of one client's command line.
     Console(ConsolePanel),
@@ -398,58 +411,61 @@ pub struct ConsolePanel {
     pub actor: ActorId,
     /// The text before each command: `s1:6379>`.
     pub prompt: String,
-    /// Each command with its output, the oldest first. No output while the client waits for it.
+    /// Each command with its output, oldest first. The output is `None` until the reply arrives.
     pub exchanges: Vec<(String, Option<String>)>,
 }
 
-/// The visible part of panels that hold more than is shown at once.
+/// Selects the visible part of panels that cannot show all their data at once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Window {
-    /// The first column of logs; none for the newest ones.
+    /// The index of the first log column, or `None` to show the newest entries.
     pub log_first: Option<u64>,
-    /// The server whose tree is shown. None for the leader's, or else the most complete one.
+    /// The server whose tree is shown. `None` selects the leader, or else the most up-to-date
+    /// server.
     pub tree_of: Option<ActorId>,
 }
 
-/// Logs side by side, one row an actor.
+/// Logs side by side, one row for each node.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct LogPanel {
-    /// Its heading.
+    /// The heading.
     pub title: String,
-    /// The index of the first column (logs can be long: a window of them is sent).
+    /// The index of the first column. A frame contains only a window of a long log.
     pub first: u64,
     /// The highest index any row has, in or beyond the window.
     pub last: u64,
-    /// Whether its texts are long, so that it needs fewer and wider columns.
+    /// Whether the entries have long texts, and so need fewer, wider columns.
     pub wide: bool,
     /// The headings of the columns from `first` on. Empty if the headings are the indexes.
+    #[serde(rename = "heads")]
     pub heads: Vec<String>,
-    /// One row an actor.
+    /// One row for each node.
     pub rows: Vec<LogRow>,
 }
 
 impl LogPanel {
-    /// How many columns a frame holds at most.
+    /// The maximum number of columns in a frame.
     pub const COLUMNS_MAX: u64 = 64;
 
-    /// The first column of logs that end with `last`: the wanted one, or that of the newest columns.
+    /// The first column to show of logs that end at `last`: `wanted`, or by default the start of
+    /// the newest window.
     pub fn first(wanted: Option<u64>, last: u64) -> u64 {
         let newest = last.saturating_sub(Self::COLUMNS_MAX - 1).max(1);
         wanted.unwrap_or(newest).clamp(1, last.max(1))
     }
 
-    /// The heading of the column of this index.
-    pub fn head(&self, index: u64) -> String {
+    /// The heading of the column at this log index.
+    pub fn header(&self, index: u64) -> String {
         if self.heads.is_empty() {
             return index.to_string();
         }
-        let place = index.checked_sub(self.first).and_then(|place| usize::try_from(place).ok());
-        place.and_then(|place| self.heads.get(place)).cloned().unwrap_or_default()
+        let offset = index.checked_sub(self.first).and_then(|offset| usize::try_from(offset).ok());
+        offset.and_then(|offset| self.heads.get(offset)).cloned().unwrap_or_default()
     }
 
     /// The text of a cell. It begins with the name of the entry, unless that is the heading.
     pub fn text(&self, cell: &Cell) -> String {
-        if self.head(cell.index) == cell.name {
+        if self.header(cell.index) == cell.name {
             cell.text.clone()
         } else {
             format!("{} {}", cell.name, cell.text)
@@ -462,85 +478,86 @@ impl LogPanel {
 pub struct LogRow {
     /// The node that has this log.
     pub actor: ActorId,
-    /// The entries of the window that it has; those up to `compacted` are gone.
+    /// The entries in the window. Those up to `compacted` are absent.
     pub cells: Vec<Cell>,
     /// The last index that a snapshot replaces; 0 if there is no snapshot.
     pub compacted: u64,
-    /// The number of entries, beyond the window too.
+    /// The number of entries, including those outside the window.
     pub length: u64,
-    /// The last index that it knows to be committed.
+    /// The last index that the node knows to be committed.
     pub commit: u64,
-    /// The last index that it has applied.
+    /// The last index that the node has applied.
     pub applied: u64,
     /// The name of the last applied entry: `12`, `1:3`.
     pub applied_name: String,
-    /// The last index on its disk.
+    /// The last index on disk.
     pub durable: u64,
-    /// The leader's knowledge of this log, if there is any.
+    /// The leader's replication progress for this log, if it tracks any.
     pub progress: Option<Progress>,
 }
 
-/// A leader's knowledge of a follower's log.
+/// A leader's replication progress for one follower.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Progress {
     /// The highest index known to match.
     pub matched: u64,
-    /// The next index to send. None if a leader sends everything at once; then `matched` is the
-    /// last acknowledged index.
+    /// The next index to send. `None` if the leader sends everything at once, in which case
+    /// `matched` is the last acknowledged index.
     pub next: Option<u64>,
 }
 
-/// One entry.
+/// A log entry.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct Cell {
-    /// Its index.
+    /// The index.
     pub index: u64,
-    /// Its term, which gives its colour.
+    /// The term, which determines the colour.
     pub term: u64,
-    /// The name of its term: `4`, or `2.1` for a ballot.
+    /// The formatted term: `4`, or `2.1` for a ballot.
     pub term_name: String,
-    /// Its name: `7`, `1:3`.
+    /// The name: `7`, `1:3`.
     pub name: String,
-    /// Its content, short: `x=7`, `no-op`.
+    /// A summary of the content: `x=7`, `no-op`.
     pub text: String,
-    /// Solid if this actor knows it to be committed, dashed if not.
+    /// Whether the node knows that the entry is committed. Uncommitted entries are dashed.
     pub committed: bool,
 }
 
 /// A table of short texts.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct TablePanel {
-    /// Its heading.
+    /// The heading.
     pub title: String,
     /// The names of the columns.
     pub columns: Vec<String>,
-    /// One row an actor, as many texts as there are columns; an empty text is an empty cell.
+    /// One row for each node, with one text for each column. An empty text is an empty cell.
     pub rows: Vec<(ActorId, Vec<String>)>,
 }
 
 /// A table whose rows are not actors.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct GridPanel {
-    /// Its heading.
+    /// The heading.
     pub title: String,
     /// The names of the columns.
     pub columns: Vec<String>,
-    /// Its rows, from top to bottom.
+    /// The rows, from top to bottom.
     pub rows: Vec<GridRow>,
-    /// The most rows. Their space is there before, so that nothing moves when they come.
+    /// The maximum number of rows. Their space is reserved, so that the layout does not shift.
     pub rows_max: usize,
-    /// Whether the columns are phases that follow each other, so that the cells of a row form a band.
+    /// Whether the columns are consecutive phases, so that the cells of a row form a band.
     pub has_bands: bool,
-    /// A sentence below the rows. If it is empty, its space is there already.
+    /// A sentence below the rows. An empty string reserves its space.
+    #[serde(rename = "remark")]
     pub remark: Option<String>,
 }
 
 /// A row of a table.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct GridRow {
-    /// Its name: `1.2 by s2`.
+    /// The name: `1.2 by s2`.
     pub name: String,
-    /// The meaning of its colour.
+    /// The semantic colour.
     pub tone: Tone,
     /// As many cells as there are columns.
     pub cells: Vec<GridCell>,
@@ -549,43 +566,44 @@ pub struct GridRow {
 /// A cell of a table.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct GridCell {
-    /// Its text; empty for an empty cell.
+    /// The text; empty for an empty cell.
     pub text: String,
-    /// The meaning of its colour.
+    /// The semantic colour.
     pub tone: Tone,
-    /// Solid for what is done, dashed for what is only prepared.
+    /// Whether the cell is solid (decided) rather than dashed (tentative).
     pub is_solid: bool,
 }
 
 /// The nodes that must agree on a decision, and those that do.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct QuorumPanel {
-    /// Its heading.
+    /// The heading.
     pub title: String,
     /// The decision, in a sentence: `Entry 7 is committed once a majority has it on disk`.
+    #[serde(rename = "about")]
     pub about: String,
-    /// The sets that must each reach their quorum: two while an old and a new one decide, else one.
+    /// The sets that must each reach a quorum: two during joint consensus, otherwise one.
     pub parts: Vec<QuorumPart>,
-    /// Nodes that do not decide, by their kind: `Learners`.
+    /// Non-voting nodes, grouped by kind: `Learners`.
     pub others: Vec<(String, Vec<ActorId>)>,
 }
 
 /// A set of nodes with its quorum.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct QuorumPart {
-    /// Its name: `Old voters`.
+    /// The name: `Old voters`.
     pub name: String,
     /// How many must agree.
     pub need: u64,
     /// How many agree.
     pub have: u64,
-    /// Its members and the answer of each.
+    /// The members and their votes.
     pub members: Vec<(ActorId, VoteMark)>,
 }
 
 impl QuorumPart {
-    /// Whether it agrees, in words: `Voters: 1 of 5, quorum 3`.
-    pub fn standing(&self) -> String {
+    /// Describes the count: `Voters: 1 of 5, quorum 3`.
+    pub fn describe(&self) -> String {
         let Self { name, need, have, members } = self;
         format!("{name}: {have} of {}, quorum {need}", members.len())
     }

@@ -1,77 +1,82 @@
 //! Computes boxes, lines and arrows from rows and depths.
 
-use super::rows::{Order, Rows};
-use super::{Arrow, Card, Density, Fold, MARGIN, Tree, rows_height, words};
-use crate::form::{Scene, TreePanel};
-use crate::geometry::{Point, Rect, real};
+use super::rows::{Rows, TreeMode};
+use super::{Arrow, Card, Density, Fold, MARGIN, Tree, rows_height, text};
+use crate::geometry::{Point, Rect, to_f64};
+use crate::model::{Scene, TreePanel};
 use crate::shapes::number;
 
 /// Horizontal sizes, in CSS pixels. None of them depends on a text.
 #[derive(Clone, Copy)]
-struct Manner {
+struct Spacing {
     margin: f64,
-    /// The width of the root, of its children, and of what is deeper.
+    /// The width of the root, of its children, and of all deeper nodes.
     widths: [f64; 3],
     /// Between two columns of nodes.
     gutter: f64,
-    /// Between the last of them and the watchers.
+    /// Between the last column of nodes and the watchers.
     bend: f64,
     watcher: f64,
 }
 
-/// The least width at which a stair can be read.
-const STAIR_MIN: f64 = 320.0;
-/// The sizes of a stair, for rooms too narrow for columns.
-const STAIR: Manner =
-    Manner { margin: 8.0, widths: [0.0; 3], gutter: 10.0, bend: 32.0, watcher: 122.0 };
-/// The part of a wider stair that is for watchers, up to `WATCHER_MAX`.
-const STAIR_SHARE: f64 = 0.33;
+/// The minimum legible width of the indented layout.
+const INDENTED_MIN: f64 = 320.0;
+/// The spacing of the indented layout.
+const INDENTED: Spacing =
+    Spacing { margin: 8.0, widths: [0.0; 3], gutter: 10.0, bend: 32.0, watcher: 122.0 };
+/// The fraction of a wider indented layout that is given to watchers, up to `WATCHER_MAX`.
+const WATCHER_SHARE: f64 = 0.33;
 const WATCHER_MAX: f64 = 170.0;
-/// A stair that is wider than a phone gives this part of the extra width to arrows.
+/// The fraction of the width beyond `PHONE` that an indented layout gives to arrows.
 const BEND_SHARE: f64 = 0.22;
 const PHONE: f64 = 360.0;
-/// The indentation of one step.
-const STEP: f64 = 13.0;
+/// The indentation of one level.
+const INDENT: f64 = 13.0;
 /// Deeper nodes are not indented further.
-const STEPS_MAX: u32 = 6;
-/// From the left side of a parent to the line down to its children.
+const INDENT_DEPTH_MAX: u32 = 6;
+/// The offset from a parent's left edge to the vertical line to its children.
 const DOWN: f64 = 6.0;
 
-const MANNERS: [Manner; 3] = [
-    Manner {
+const SPACINGS: [Spacing; 3] = [
+    Spacing {
         margin: 16.0,
         widths: [100.0, 132.0, 194.0],
         gutter: 44.0,
         bend: 132.0,
         watcher: 186.0,
     },
-    Manner { margin: 12.0, widths: [84.0, 116.0, 180.0], gutter: 26.0, bend: 92.0, watcher: 160.0 },
-    Manner { margin: 8.0, widths: [72.0, 112.0, 172.0], gutter: 18.0, bend: 64.0, watcher: 150.0 },
+    Spacing {
+        margin: 12.0,
+        widths: [84.0, 116.0, 180.0],
+        gutter: 26.0,
+        bend: 92.0,
+        watcher: 160.0,
+    },
+    Spacing { margin: 8.0, widths: [72.0, 112.0, 172.0], gutter: 18.0, bend: 64.0, watcher: 150.0 },
 ];
 
-/// The greatest width of the bend.
+/// The maximum width of the area in which arrows bend.
 const BEND_MAX: f64 = 300.0;
-/// The least number of columns that there is room for.
+/// The minimum number of columns for which space is reserved.
 const COLUMNS_MIN: u32 = 3;
-/// How long the head of an arrow is.
-const HEAD: f64 = 8.0;
-/// From a card to the tip of an arrow.
+const ARROWHEAD_LENGTH: f64 = 8.0;
+/// The gap between a card and the tip of an arrow.
 const GAP: f64 = 3.0;
 
 /// The positions of the columns.
 #[derive(Clone, Copy)]
 pub(super) struct Columns {
-    manner: Manner,
+    spacing: Spacing,
     /// The left side of the watchers.
     watchers: f64,
     /// The right side of the last column of nodes.
     end: f64,
-    /// How wide everything is.
+    /// The total width.
     width: f64,
-    pub(super) order: Order,
+    pub(super) order: TreeMode,
 }
 
-impl Manner {
+impl Spacing {
     fn width(&self, depth: u32) -> f64 {
         self.widths[(depth as usize).min(self.widths.len() - 1)]
     }
@@ -91,33 +96,36 @@ impl Manner {
 }
 
 impl Columns {
-    /// The roomiest columns that fit a tree of this depth into a room of this width, else a stair.
-    pub(super) fn of(deepest: u32, room: f64) -> Self {
+    /// The widest columns in which a tree of this depth fits `max_width`, or else the indented
+    /// layout.
+    pub(super) fn best_fit(deepest: u32, max_width: f64) -> Self {
         let columns = (deepest + 1).max(COLUMNS_MIN);
-        let fits = |manner: &&Manner| manner.total(columns) <= room;
-        let Some(manner) = MANNERS.iter().find(fits).copied() else { return Self::stair(room) };
-        let spare = (room - manner.total(columns)).max(0.0).min(BEND_MAX - manner.bend);
-        let end = manner.end(columns);
-        let watchers = end + manner.bend + spare;
-        let width = room.max(watchers + manner.watcher + manner.margin);
-        Self { manner, watchers, end, width, order: Order::Columns }
+        let fits = |spacing: &&Spacing| spacing.total(columns) <= max_width;
+        let Some(spacing) = SPACINGS.iter().find(fits).copied() else {
+            return Self::indented(max_width);
+        };
+        let spare = (max_width - spacing.total(columns)).max(0.0).min(BEND_MAX - spacing.bend);
+        let end = spacing.end(columns);
+        let watchers = end + spacing.bend + spare;
+        let width = max_width.max(watchers + spacing.watcher + spacing.margin);
+        Self { spacing, watchers, end, width, order: TreeMode::Columns }
     }
 
-    pub(super) fn stair(room: f64) -> Self {
-        let width = room.max(STAIR_MIN);
-        let watcher = (width * STAIR_SHARE).clamp(STAIR.watcher, WATCHER_MAX);
-        let bend = STAIR.bend + (width - PHONE).max(0.0) * BEND_SHARE;
-        let manner = Manner { bend, watcher, ..STAIR };
-        let watchers = width - manner.margin - manner.watcher;
-        Self { manner, watchers, end: watchers - manner.bend, width, order: Order::Stair }
+    pub(super) fn indented(max_width: f64) -> Self {
+        let width = max_width.max(INDENTED_MIN);
+        let watcher = (width * WATCHER_SHARE).clamp(INDENTED.watcher, WATCHER_MAX);
+        let bend = INDENTED.bend + (width - PHONE).max(0.0) * BEND_SHARE;
+        let spacing = Spacing { bend, watcher, ..INDENTED };
+        let watchers = width - spacing.margin - spacing.watcher;
+        Self { spacing, watchers, end: watchers - spacing.bend, width, order: TreeMode::Indented }
     }
 
     /// The left side and the width of a card at this depth.
-    fn across(&self, depth: u32) -> (f64, f64) {
+    fn x_and_width(&self, depth: u32) -> (f64, f64) {
         match self.order {
-            Order::Columns => (self.manner.left(depth), self.manner.width(depth)),
-            Order::Stair => {
-                let left = self.manner.margin + STEP * f64::from(depth.min(STEPS_MAX));
+            TreeMode::Columns => (self.spacing.left(depth), self.spacing.width(depth)),
+            TreeMode::Indented => {
+                let left = self.spacing.margin + INDENT * f64::from(depth.min(INDENT_DEPTH_MAX));
                 (left, self.end - left)
             }
         }
@@ -125,7 +133,7 @@ impl Columns {
 }
 
 /// Everything that the layout depends on.
-pub(super) struct Placing<'a> {
+pub(super) struct TreeLayout<'a> {
     pub(super) scene: &'a Scene,
     pub(super) panel: &'a TreePanel,
     pub(super) rows: &'a Rows,
@@ -133,7 +141,7 @@ pub(super) struct Placing<'a> {
     pub(super) density: Density,
 }
 
-impl Placing<'_> {
+impl TreeLayout<'_> {
     pub(super) fn tree(&self) -> Tree {
         let nodes: Vec<Option<Card>> =
             (0..self.panel.nodes.len()).map(|node| self.node(node)).collect();
@@ -153,7 +161,7 @@ impl Placing<'_> {
     }
 
     fn middle(&self, row: u32) -> f64 {
-        MARGIN + (real(row as usize) + 0.5) * self.density.pitch()
+        MARGIN + (to_f64(row as usize) + 0.5) * self.density.pitch()
     }
 
     fn rect(&self, row: u32, x: f64, width: f64) -> Rect {
@@ -162,28 +170,30 @@ impl Placing<'_> {
     }
 
     fn column(&self, row: u32, depth: u32) -> Rect {
-        let (left, width) = self.columns.across(depth);
+        let (left, width) = self.columns.x_and_width(depth);
         self.rect(row, left, width)
     }
 
     fn node(&self, node: usize) -> Option<Card> {
-        let at = self.column(self.rows.nodes[node]?, self.rows.depths[node]);
-        Some(words::of_node(&self.panel.nodes[node], at, self.density))
+        let bounds = self.column(self.rows.nodes[node]?, self.rows.depths[node]);
+        Some(text::node_card(&self.panel.nodes[node], bounds, self.density))
     }
 
     fn watcher(&self, watcher: usize) -> Card {
-        let width = self.columns.manner.watcher;
-        let at = self.rect(self.rows.watchers[watcher], self.columns.watchers, width);
-        let lines = words::of_watcher(self.scene, &self.panel.watchers[watcher], at, self.density);
-        Card { at, lines, gauge: None }
+        let width = self.columns.spacing.watcher;
+        let bounds = self.rect(self.rows.watchers[watcher], self.columns.watchers, width);
+        let lines =
+            text::watcher_lines(self.scene, &self.panel.watchers[watcher], bounds, self.density);
+        Card { bounds, lines, gauge: None }
     }
 
     fn folds(&self, nodes: &[Option<Card>]) -> Vec<Fold> {
         let fold = |fold: &super::rows::FoldRow| {
-            let at = self.column(fold.row, self.rows.depths[fold.parent] + 1);
-            let card = Card { at, lines: words::of_fold(fold.count, at), gauge: None };
+            let bounds = self.column(fold.row, self.rows.depths[fold.parent] + 1);
+            let card = Card { bounds, lines: text::fold_lines(fold.count, bounds), gauge: None };
             let parent = nodes[fold.parent].as_ref();
-            let branch = parent.map_or_else(String::new, |parent| self.branch(&parent.at, &at));
+            let branch =
+                parent.map_or_else(String::new, |parent| self.branch(&parent.bounds, &bounds));
             Fold { parent: fold.parent, count: fold.count, card, branch }
         };
         self.rows.folds.iter().map(fold).collect()
@@ -193,7 +203,7 @@ impl Placing<'_> {
         let line = |(child, card): (usize, &Option<Card>)| {
             let parent = self.panel.nodes[child].parent? as usize;
             let parent = nodes.get(parent)?.as_ref()?;
-            Some((child, self.branch(&parent.at, &card.as_ref()?.at)))
+            Some((child, self.branch(&parent.bounds, &card.as_ref()?.bounds)))
         };
         nodes.iter().enumerate().filter_map(line).collect()
     }
@@ -201,13 +211,13 @@ impl Placing<'_> {
     fn branch(&self, parent: &Rect, child: &Rect) -> String {
         let to = left(child);
         match self.columns.order {
-            Order::Columns => {
+            TreeMode::Columns => {
                 let from = right(parent);
-                format!("M{}{}", at(from), curve(from, to))
+                format!("M{}{}", coordinates(from), curve(from, to))
             }
-            Order::Stair => {
+            TreeMode::Indented => {
                 let from = Point::new(parent.x + DOWN, parent.y + parent.height);
-                format!("M{}V{}H{}", at(from), number(to.y), number(to.x))
+                format!("M{}V{}H{}", coordinates(from), number(to.y), number(to.x))
             }
         }
     }
@@ -216,50 +226,50 @@ impl Placing<'_> {
     fn owners(&self, nodes: &[Option<Card>], watchers: &[Card]) -> Vec<(usize, String)> {
         let line = |(node, card): (usize, &Option<Card>)| {
             let owner = watchers.get(self.panel.nodes[node].owner? as usize)?;
-            let (from, to) = (right(&card.as_ref()?.at), left(&owner.at));
+            let (from, to) = (right(&card.as_ref()?.bounds), left(&owner.bounds));
             let bend = Point::new(self.columns.end, from.y);
-            Some((node, format!("M{}H{}{}", at(from), number(bend.x), curve(bend, to))))
+            Some((node, format!("M{}H{}{}", coordinates(from), number(bend.x), curve(bend, to))))
         };
         nodes.iter().enumerate().filter_map(line).collect()
     }
 
     fn arrows(&self, nodes: &[Option<Card>], watchers: &[Card]) -> Vec<Arrow> {
-        let arrow = |watch: &crate::form::TreeWatch| {
+        let arrow = |watch: &crate::model::TreeWatch| {
             let (node, watcher) = (watch.node as usize, watch.watcher as usize);
             let (card, watcher) = (nodes.get(node)?.as_ref()?, watchers.get(watcher)?);
-            let below = if self.rows.shares[node] { self.density.pitch() / 2.0 } else { 0.0 };
-            Some(self.arrow(&card.at, below, &watcher.at))
+            let below = if self.rows.shares_row[node] { self.density.pitch() / 2.0 } else { 0.0 };
+            Some(self.arrow(&card.bounds, below, &watcher.bounds))
         };
-        // A watch on a missing node keeps its place in the list.
+        // A watch on a missing node gets an empty arrow, so that indexes still match.
         self.panel.watches.iter().map(|watch| arrow(watch).unwrap_or_default()).collect()
     }
 
-    /// An arrow through the free column before the watchers. It reaches a leaf along its own row,
-    /// and another node along the free line `below` it.
+    /// An arrow through the free column before the watchers. It reaches a leaf along the leaf's
+    /// row, and an inner node along the gap that is `below` pixels under it.
     fn arrow(&self, node: &Rect, below: f64, watcher: &Rect) -> Arrow {
         let (node_y, watcher_y) = (node.centre().y, watcher.centre().y);
         let aside = node.height * 0.21 * side(watcher_y - node_y);
         let start = Point::new(watcher.x, watcher_y - aside);
         let tip = Point::new(node.right() + GAP, node_y + aside);
         let lane = if 0.0 < below { node_y + below } else { tip.y };
-        let bend = Point::new(self.columns.end.max(tip.x) + HEAD, lane);
-        let turn = Point::new(tip.x + self.columns.manner.gutter.min(bend.x - tip.x), lane);
-        let end = tip.moved(HEAD - 1.0, 0.0);
+        let bend = Point::new(self.columns.end.max(tip.x) + ARROWHEAD_LENGTH, lane);
+        let turn = Point::new(tip.x + self.columns.spacing.gutter.min(bend.x - tip.x), lane);
+        let end = tip.moved(ARROWHEAD_LENGTH - 1.0, 0.0);
         Arrow {
             path: format!(
                 "M{}{}H{}{}",
-                at(start),
+                coordinates(start),
                 curve(start, bend),
                 number(turn.x),
                 curve(turn, end)
             ),
             tip,
-            way: [start, bend, turn, end],
+            waypoints: [start, bend, turn, end],
         }
     }
 }
 
-/// Which side of the other: 1 below, -1 above or level.
+/// Returns 1 for a positive vertical offset, and otherwise -1.
 fn side(down: f64) -> f64 {
     if 0.0 < down { 1.0 } else { -1.0 }
 }
@@ -272,12 +282,12 @@ fn right(card: &Rect) -> Point {
     Point::new(card.right(), card.centre().y)
 }
 
-/// The head of an arrow to the left.
-pub(super) fn head(tip: Point) -> String {
-    format!("M{}l{} -4v8z", at(tip), number(HEAD))
+/// The SVG path of an arrowhead that points left.
+pub(super) fn arrowhead(tip: Point) -> String {
+    format!("M{}l{} -4v8z", coordinates(tip), number(ARROWHEAD_LENGTH))
 }
 
-fn at(point: Point) -> String {
+fn coordinates(point: Point) -> String {
     format!("{} {}", number(point.x), number(point.y))
 }
 
@@ -285,5 +295,5 @@ fn at(point: Point) -> String {
 fn curve(from: Point, to: Point) -> String {
     let middle = f64::midpoint(from.x, to.x);
     let (first, second) = (Point::new(middle, from.y), Point::new(middle, to.y));
-    format!("C{} {} {}", at(first), at(second), at(to))
+    format!("C{} {} {}", coordinates(first), coordinates(second), coordinates(to))
 }

@@ -8,120 +8,111 @@ use yew::{
     function_component, html, use_state,
 };
 
-use super::ask::{REFUSED_ID, refusal};
+use super::client_form::{ERROR_ID, error_message};
 use crate::intent::Intent;
 use crate::ports::events;
 
-/// See [`Line`].
-#[derive(Clone, Properties, PartialEq)]
-pub(crate) struct LineProps {
+#[derive(Properties, PartialEq)]
+pub(crate) struct CommandLineProps {
     /// The name of the client.
     pub(crate) client: String,
-    /// An example of each command, and its effect.
+    /// An example of each command, with a description.
     pub(crate) commands: &'static [(&'static str, &'static str)],
-    /// Its earlier commands with their output, if the system keeps them.
+    /// The client's earlier commands with their output, if the system keeps them.
     pub(crate) console: Option<ConsolePanel>,
-    /// Why the last command was refused.
-    pub(crate) refused: Option<AttrValue>,
-    /// Called with what the user asks for.
+    /// Why the last command was rejected.
+    pub(crate) error: Option<AttrValue>,
     pub(crate) intent: Callback<Intent>,
-}
-
-/// The command line of a client.
-#[function_component]
-pub(crate) fn Line(props: &LineProps) -> Html {
-    let LineProps { client, commands, console, refused, intent } = props.clone();
-    let key = client.clone();
-    html! { <CommandLine {key} {client} {commands} {console} {refused} {intent} /> }
 }
 
 /// The text of a command line, and its history.
 #[derive(Clone, Default, PartialEq)]
-struct Typed {
+struct LineEditor {
     text: String,
-    /// Was it sent, and nothing typed since?
+    /// Whether the text was sent, and nothing has been typed since.
     sent: bool,
     /// The sent commands, newest last.
-    before: Vec<String>,
-    /// How far back in the history the text is from; 0 if it is not from there.
-    back: usize,
+    history: Vec<String>,
+    /// How far back in the history the text was recalled from, or 0 if it was typed.
+    history_depth: usize,
 }
 
-impl Typed {
-    fn with(&self, text: String) -> Self {
-        Self { text, sent: false, back: 0, ..self.clone() }
+impl LineEditor {
+    fn with_text(&self, text: String) -> Self {
+        Self { text, sent: false, history_depth: 0, ..self.clone() }
     }
 
     fn sent(&self) -> Self {
-        let mut before = self.before.clone();
-        if before.last() != Some(&self.text) {
-            before.push(self.text.clone());
+        let mut history = self.history.clone();
+        if history.last() != Some(&self.text) {
+            history.push(self.text.clone());
         }
-        Self { text: self.text.clone(), sent: true, before, back: 0 }
+        Self { text: self.text.clone(), sent: true, history, history_depth: 0 }
     }
 
     /// The command this far back in the history; empty for 0.
-    fn recalled(&self, back: usize) -> Self {
-        let back = back.min(self.before.len());
-        let at = self.before.len() - back;
+    fn recalled(&self, history_depth: usize) -> Self {
+        let history_depth = history_depth.min(self.history.len());
+        let at = self.history.len() - history_depth;
         Self {
-            text: self.before.get(at).cloned().unwrap_or_default(),
+            text: self.history.get(at).cloned().unwrap_or_default(),
             sent: false,
-            back,
+            history_depth,
             ..self.clone()
         }
     }
 
-    /// The text to show: empty after sending, unless the command was refused.
-    fn shown(&self, refused: Option<&AttrValue>) -> &str {
-        if self.sent && refused.is_none() { "" } else { &self.text }
+    /// The text to show: empty after sending, unless the command was rejected.
+    fn shown(&self, error: Option<&AttrValue>) -> &str {
+        if self.sent && error.is_none() { "" } else { &self.text }
     }
 }
 
-/// The command line of a client.
 #[function_component]
-fn CommandLine(props: &LineProps) -> Html {
-    let typed = use_state(Typed::default);
-    let text = typed.shown(props.refused.as_ref()).to_owned();
+pub(super) fn CommandLine(props: &CommandLineProps) -> Html {
+    let editor = use_state(LineEditor::default);
+    let text = editor.shown(props.error.as_ref()).to_owned();
     let oninput = {
-        let typed = typed.clone();
-        move |event: InputEvent| typed.set(typed.with(events::typed(&event)))
+        let editor = editor.clone();
+        move |event: InputEvent| editor.set(editor.with_text(events::typed(&event)))
     };
     let onpaste = {
-        let typed = typed.clone();
+        let editor = editor.clone();
         move |event: Event| {
-            events::paste(&event, on_one_line).into_iter().for_each(|it| typed.set(typed.with(it)));
+            events::paste(&event, on_one_line)
+                .into_iter()
+                .for_each(|it| editor.set(editor.with_text(it)));
         }
     };
     let onkeydown = {
-        let typed = typed.clone();
+        let editor = editor.clone();
         move |event: KeyboardEvent| {
-            let back = match event.key().as_str() {
-                "ArrowUp" => typed.back + 1,
-                "ArrowDown" => typed.back.saturating_sub(1),
+            let history_depth = match event.key().as_str() {
+                "ArrowUp" => editor.history_depth + 1,
+                "ArrowDown" => editor.history_depth.saturating_sub(1),
                 _ => return,
             };
             event.prevent_default();
-            typed.set(typed.recalled(back));
+            editor.set(editor.recalled(history_depth));
         }
     };
     let onsubmit = {
-        let (typed, text, intent) = (typed.clone(), text.clone(), props.intent.clone());
+        let (editor, text, intent) = (editor.clone(), text.clone(), props.intent.clone());
         let client = props.client.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
             if !text.trim().is_empty() {
-                typed.set(Typed { text: text.clone(), ..(*typed).clone() }.sent());
+                editor.set(LineEditor { text: text.clone(), ..(*editor).clone() }.sent());
                 intent.emit(Intent::Ask(format!("{client} {}", text.trim())));
             }
         }
     };
-    let placeholder = props.commands.first().map(|(words, _)| *words);
-    let example = |(words, about): &(&'static str, &'static str)| {
-        let (typed, words) = (typed.clone(), *words);
-        let onclick = move |_| typed.set(typed.with(words.to_owned()));
+    let placeholder = props.commands.first().map(|(command, _)| *command);
+    let example = |(command, description): &(&'static str, &'static str)| {
+        let (editor, command) = (editor.clone(), *command);
+        let onclick = move |_| editor.set(editor.with_text(command.to_owned()));
         html! {
-            <li><button type="button" class="example" {onclick}><code>{ words }</code></button>{ " " }<span>{ *about }</span></li>
+            <li><button type="button" class="example" {onclick}><code>{ command }</code></button>{ " " }<span>{ *description }</span></li>
         }
     };
     html! {
@@ -129,10 +120,10 @@ fn CommandLine(props: &LineProps) -> Html {
             if let Some(console) = &props.console { { transcript(console) } }
             <label class="form-field wide">{ format!("Command for {}", props.client) }
                 <input class="field command" type="text" value={text} autocomplete="off" autocapitalize="off" spellcheck="false" {placeholder}
-                    aria-describedby={REFUSED_ID} aria-invalid={props.refused.is_some().to_string()} {oninput} {onpaste} {onkeydown} />
+                    aria-describedby={ERROR_ID} aria-invalid={props.error.is_some().to_string()} {oninput} {onpaste} {onkeydown} />
             </label>
             <button type="submit" class="button primary small">{ "Send" }</button>
-            { refusal(props.refused.as_ref()) }
+            { error_message(props.error.as_ref()) }
             <details class="examples">
                 <summary>{ "Example commands" }</summary>
                 <ul>{ for props.commands.iter().map(example) }</ul>
@@ -177,7 +168,7 @@ fn transcript(console: &ConsolePanel) -> Html {
 
 #[cfg(test)]
 mod tests {
-    use super::{AttrValue, Typed, on_one_line};
+    use super::{AttrValue, LineEditor, on_one_line};
 
     #[test]
     fn pasted_line_breaks_are_kept() {
@@ -187,13 +178,13 @@ mod tests {
     }
 
     #[test]
-    fn a_line_is_empty_once_it_is_sent_and_what_was_sent_comes_back() {
-        let refused = AttrValue::Static("no");
-        let line = Typed::default().with("create /a".to_owned()).sent();
-        assert_eq!((line.shown(None), line.shown(Some(&refused))), ("", "create /a"));
-        let line = line.with("ls /".to_owned()).sent().sent();
-        let recalled = |back| line.recalled(back).shown(None).to_owned();
+    fn submit_clears_line_and_records_history() {
+        let error = AttrValue::Static("no");
+        let line = LineEditor::default().with_text("create /a".to_owned()).sent();
+        assert_eq!((line.shown(None), line.shown(Some(&error))), ("", "create /a"));
+        let line = line.with_text("ls /".to_owned()).sent().sent();
+        let recalled = |history_depth| line.recalled(history_depth).shown(None).to_owned();
         assert_eq!([0, 1, 2, 3].map(recalled), ["", "ls /", "create /a", "create /a"]);
-        assert_eq!(line.recalled(3).back, 2);
+        assert_eq!(line.recalled(3).history_depth, 2);
     }
 }

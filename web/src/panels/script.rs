@@ -1,4 +1,4 @@
-//! The script tab: planned actions with their state, and skipped interventions.
+//! The script tab: scripted actions with their state, and skipped interventions.
 
 use lab::{Frame, Goal, Plan, PlanState, Skipped};
 use run_format::SavedRun;
@@ -10,10 +10,9 @@ use crate::look::seconds;
 /// The id of the line of the current pause point.
 pub(crate) const NOW_ID: &str = "planned-now";
 
-/// The planned actions and the skipped interventions.
-pub(super) fn plan(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) -> Html {
-    let Frame { plan, skipped, .. } = frame;
-    let revealed = plan.len() - veiled(frame);
+pub(super) fn script(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) -> Html {
+    let Frame { plan: actions, skipped, .. } = frame;
+    let revealed = actions.len() - hidden_count(frame);
     html! {
         <div class="script">
             if !lesson.about.is_empty() { <p class="about">{ lesson.about.clone() }</p> }
@@ -23,12 +22,12 @@ pub(super) fn plan(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) 
             }
             if !lesson.source.is_empty() { <p class="hint">{ "Source: " }{ lesson.source.clone() }</p> }
             <h2 class="panel-title">{ "Script" }</h2>
-            if plan.is_empty() {
+            if actions.is_empty() {
                 <p class="empty">{ "This run has no script. You inject the faults yourself." }</p>
             }
             <ol class="plan">
-                { for plan[..revealed].iter().enumerate().map(|(at, it)| planned(at, it, (frame.pause_point == Some(at)).then_some(NOW_ID), intent)) }
-                if revealed < plan.len() {
+                { for actions[..revealed].iter().enumerate().map(|(at, it)| item(at, it, (frame.pause_point == Some(at)).then_some(NOW_ID), intent)) }
+                if revealed < actions.len() {
                     <li class="planned is-ahead">
                         <span class="planned-sign" aria-hidden="true">{ "?" }</span>
                         <span class="planned-words">{ "Hidden until you continue" }</span>
@@ -38,56 +37,55 @@ pub(super) fn plan(frame: &Frame, lesson: &SavedRun, intent: &Callback<Intent>) 
             if !skipped.is_empty() {
                 <h2 class="panel-title">{ "Skipped" }</h2>
                 <p class="empty">{ "These actions no longer apply, because earlier events changed." }</p>
-                <ul class="plan">{ for skipped.iter().map(skip) }</ul>
+                <ul class="plan">{ for skipped.iter().map(skipped_item) }</ul>
             }
         </div>
     }
 }
 
-/// How many lines at the end would answer a question that is still open.
-fn veiled(frame: &Frame) -> usize {
-    let plan = &frame.plan;
-    let is_ahead = |plan: &Plan| matches!(plan.state, PlanState::Ahead | PlanState::Waits(_));
+/// The number of trailing actions that are hidden, because they would answer an open question.
+fn hidden_count(frame: &Frame) -> usize {
+    let actions = &frame.plan;
+    let is_ahead = |action: &Plan| matches!(action.state, PlanState::Ahead | PlanState::Waits(_));
     let is_open = |at: &usize| {
-        !plan[*at].ask.is_empty() && (is_ahead(&plan[*at]) || frame.pause_point == Some(*at))
+        !actions[*at].ask.is_empty() && (is_ahead(&actions[*at]) || frame.pause_point == Some(*at))
     };
-    let open = (0..plan.len()).find(is_open);
-    open.map_or(0, |at| plan[at + 1..].iter().rev().take_while(|plan| is_ahead(plan)).count())
+    let open = (0..actions.len()).find(is_open);
+    open.map_or(0, |at| actions[at + 1..].iter().rev().take_while(|it| is_ahead(it)).count())
 }
 
-fn planned(at: usize, plan: &Plan, id: Option<&'static str>, intent: &Callback<Intent>) -> Html {
-    let (sign, class, state) = match &plan.state {
+fn item(at: usize, action: &Plan, id: Option<&'static str>, intent: &Callback<Intent>) -> Html {
+    let (icon, class, state) = match &action.state {
         PlanState::Ahead => ("○", "is-ahead", "upcoming".to_owned()),
-        PlanState::Waits(why) => ("…", "is-waiting", why.clone()),
+        PlanState::Waits(reason) => ("…", "is-waiting", reason.clone()),
         PlanState::Done(at_us) => ("✓", "is-done", format!("done at {}", seconds(*at_us))),
-        PlanState::Refused(why) => ("✕", "is-refused", why.clone()),
+        PlanState::Refused(reason) => ("✕", "is-refused", reason.clone()),
     };
-    let there = match plan.state {
+    let jump = match action.state {
         PlanState::Done(at_us) => Some(Intent::Seek(at_us)),
         PlanState::Ahead | PlanState::Waits(_) => Some(Intent::Until(Goal::Planned(at))),
         PlanState::Refused(_) => None,
     };
-    let go = there.map(|there| {
-        let intent = intent.clone();
-        let onclick = move |_| intent.emit(there.clone());
+    let button = jump.map(|jump| {
+        let onclick = intent.reform(move |_| jump.clone());
         html! { <button type="button" class="button small" {onclick}>{ "Jump" }</button> }
     });
     html! {
         <li class={format!("planned {class}")} {id} aria-current={id.map(|_| "step")}>
-            <span class="planned-sign" aria-hidden="true">{ sign }</span>
+            <span class="planned-sign" aria-hidden="true">{ icon }</span>
             <span class="planned-words">
-                <span class="trigger">{ plan.trigger.clone() }</span>{ " " }
-                if !plan.words.is_empty() { <code>{ plan.words.clone() }</code> }
-                if !plan.ask.is_empty() { <q class="caption">{ plan.ask.clone() }</q> }
-                if !plan.caption.is_empty() { <q class="caption">{ plan.caption.clone() }</q> }
+                <span class="trigger">{ action.trigger.clone() }</span>{ " " }
+                if !action.words.is_empty() { <code>{ action.words.clone() }</code> }
+                if !action.ask.is_empty() { <q class="caption">{ action.ask.clone() }</q> }
+                if !action.caption.is_empty() { <q class="caption">{ action.caption.clone() }</q> }
                 <span class="planned-state">{ state }</span>
             </span>
-            { for go }
+            { for button }
         </li>
     }
 }
 
-fn skip(skipped: &Skipped) -> Html {
+fn skipped_item(skipped: &Skipped) -> Html {
     html! {
         <li class="planned is-refused">
             <span class="planned-sign" aria-hidden="true">{ "✕" }</span>

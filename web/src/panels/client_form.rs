@@ -9,42 +9,41 @@ use yew::{
 };
 
 use super::DrawerProps;
-use super::line::Line;
+use super::command_line::CommandLine;
 use crate::intent::Intent;
 use crate::ports::events;
 
-/// The id of the reason for a refusal.
-pub(super) const REFUSED_ID: &str = "refused";
+/// The id of the error message for a rejected command.
+pub(super) const ERROR_ID: &str = "refused";
 
 /// The form or the command line of this client.
-pub(super) fn ask(actor: &Actor, asks: &Asks, drawer: &DrawerProps) -> Html {
-    let (client, refused) = (actor.name.clone(), drawer.refused.clone());
-    let intent = drawer.intent.clone();
-    match asks {
+pub(super) fn client_input(actor: &Actor, input: &Asks, drawer: &DrawerProps) -> Html {
+    let (client, error) = (actor.name.clone(), drawer.refused.clone());
+    // The key discards what was typed when another client is selected.
+    let (key, intent) = (client.clone(), drawer.intent.clone());
+    match input {
         Asks::Store(servers) => {
-            let key = client.clone();
-            html! { <StoreForm {key} {client} servers={servers.clone()} {refused} {intent} /> }
+            html! { <StoreForm {key} {client} servers={servers.clone()} {error} {intent} /> }
         }
         Asks::Line(commands) => {
             let console = drawer.frame.scene.panels.iter().find_map(|panel| {
                 let Panel::Console(console) = panel else { return None };
                 (console.actor == actor.id).then(|| console.clone())
             });
-            html! { <Line {client} {commands} {console} {refused} {intent} /> }
+            html! { <CommandLine {key} {client} {commands} {console} {error} {intent} /> }
         }
     }
 }
 
-pub(super) fn refusal(refused: Option<&AttrValue>) -> Html {
-    html! { <p class="form-refused" id={REFUSED_ID} role="alert">{ refused.cloned().unwrap_or_default() }</p> }
+pub(super) fn error_message(error: Option<&AttrValue>) -> Html {
+    html! { <p class="form-refused" id={ERROR_ID} role="alert">{ error.cloned().unwrap_or_default() }</p> }
 }
 
-/// See [`StoreForm`].
 #[derive(Properties, PartialEq)]
 struct StoreFormProps {
     client: String,
     servers: Vec<String>,
-    refused: Option<AttrValue>,
+    error: Option<AttrValue>,
     intent: Callback<Intent>,
 }
 
@@ -70,24 +69,23 @@ impl Draft {
         }
     }
 
-    /// Does the operation carry a value?
     fn has_value(&self) -> bool {
         matches!(self.operation.as_str(), "put" | "append" | "cas")
     }
 
     /// The command for the run: `c1 put x 7 to s2`.
-    fn words(&self, client: &str) -> String {
-        let mut words = vec![client, self.operation.as_str(), self.key.trim()];
+    fn command(&self, client: &str) -> String {
+        let mut parts = vec![client, self.operation.as_str(), self.key.trim()];
         if self.operation == "cas" {
-            words.push(self.expected.trim());
+            parts.push(self.expected.trim());
         }
         if self.has_value() {
-            words.push(self.value.trim());
+            parts.push(self.value.trim());
         }
         if !self.server.is_empty() {
-            words.extend(["to", self.server.as_str()]);
+            parts.extend(["to", self.server.as_str()]);
         }
-        words.join(" ")
+        parts.join(" ")
     }
 }
 
@@ -112,12 +110,12 @@ fn StoreForm(props: &StoreFormProps) -> Html {
         })
     };
     let choose = |field| change(field).reform(|event: Event| events::chosen(&event));
-    let kind = |field| change(field).reform(|event: InputEvent| events::typed(&event));
-    let (words, intent) = (draft.words(&props.client), props.intent.clone());
-    let said = words.clone();
+    let edit = |field| change(field).reform(|event: InputEvent| events::typed(&event));
+    let (command, intent) = (draft.command(&props.client), props.intent.clone());
+    let to_send = command.clone();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
-        intent.emit(Intent::Ask(said.clone()));
+        intent.emit(Intent::Ask(to_send.clone()));
     };
     let field = |label: &'static str, value: &str, oninput: Callback<InputEvent>| {
         html! {
@@ -135,9 +133,9 @@ fn StoreForm(props: &StoreFormProps) -> Html {
                     }) }
                 </select>
             </label>
-            { field("Key", &draft.key, kind(|draft| &mut draft.key)) }
-            if draft.operation == "cas" { { field("Expected", &draft.expected, kind(|draft| &mut draft.expected)) } }
-            if draft.has_value() { { field("Value", &draft.value, kind(|draft| &mut draft.value)) } }
+            { field("Key", &draft.key, edit(|draft| &mut draft.key)) }
+            if draft.operation == "cas" { { field("Expected", &draft.expected, edit(|draft| &mut draft.expected)) } }
+            if draft.has_value() { { field("Value", &draft.value, edit(|draft| &mut draft.value)) } }
             <label class="form-field">{ "Server" }
                 <select class="field" onchange={choose(|draft| &mut draft.server)}>
                     <option value="" selected={draft.server.is_empty()}>{ "automatic" }</option>
@@ -146,9 +144,9 @@ fn StoreForm(props: &StoreFormProps) -> Html {
                     }) }
                 </select>
             </label>
-            <button type="submit" class="button primary small" title={words.clone()}>{ "Send" }</button>
-            <code class="form-words">{ words }</code>
-            { refusal(props.refused.as_ref()) }
+            <button type="submit" class="button primary small" title={command.clone()}>{ "Send" }</button>
+            <code class="form-words">{ command }</code>
+            { error_message(props.error.as_ref()) }
         </form>
     }
 }
@@ -158,18 +156,18 @@ mod tests {
     use super::Draft;
 
     #[test]
-    fn a_draft_becomes_the_words_a_lab_reads() {
+    fn draft_formats_as_command() {
         let mut draft = Draft::new();
-        assert_eq!(draft.words("c1"), "c1 put x 7");
+        assert_eq!(draft.command("c1"), "c1 put x 7");
         draft.server = "s2".to_owned();
-        assert_eq!(draft.words("c1"), "c1 put x 7 to s2");
+        assert_eq!(draft.command("c1"), "c1 put x 7 to s2");
         draft.operation = "get".to_owned();
-        assert_eq!(draft.words("c2"), "c2 get x to s2");
+        assert_eq!(draft.command("c2"), "c2 get x to s2");
         draft.operation = "cas".to_owned();
         draft.value = "9".to_owned();
-        assert_eq!(draft.words("c1"), "c1 cas x 7 9 to s2");
+        assert_eq!(draft.command("c1"), "c1 cas x 7 9 to s2");
         draft.operation = "append".to_owned();
         draft.server = String::new();
-        assert_eq!(draft.words("c1"), "c1 append x 9");
+        assert_eq!(draft.command("c1"), "c1 append x 9");
     }
 }

@@ -1,0 +1,152 @@
+//! The data model of a tree panel: keys or znodes, their watchers, and the terms of the legend.
+
+use serde::Serialize;
+
+use super::{ActorId, Gauge, Tone};
+
+/// One server's tree of keys or znodes, with its watchers.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct TreePanel {
+    /// The presentation, which is the same in every run of a system.
+    pub style: &'static TreeStyle,
+    /// The heading: `Tree at z2 (leader, epoch 2)`.
+    pub title: String,
+    /// A one-sentence summary: `n-0000000004 of c2 leads; c3 waits for it`.
+    #[serde(rename = "about")]
+    pub about: String,
+    /// The server whose tree this is.
+    #[serde(rename = "of")]
+    pub of: ActorId,
+    /// All servers that have a tree.
+    #[serde(rename = "holders")]
+    pub holders: Vec<ActorId>,
+    /// Parents before their children, and siblings in order. There may be several roots, or none.
+    pub nodes: Vec<TreeNode>,
+    /// The clients that watch or own nodes of the tree, in display order.
+    pub watchers: Vec<TreeWatcher>,
+    /// The watches, from watchers to nodes.
+    pub watches: Vec<TreeWatch>,
+    /// The number of watch notifications sent so far.
+    #[serde(rename = "told")]
+    pub told: u64,
+}
+
+/// How a system's tree is presented, and the system's terms for the legend.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct TreeStyle {
+    /// Whether the tree is a list of keys grouped by prefix, in which each node has its own row.
+    pub is_list: bool,
+    /// Whether the logs are shown beside the tree where both fit.
+    pub with_logs: bool,
+    /// The meaning of each outline but the solid one: `ephemeral`.
+    pub shapes: &'static [(TreeShape, &'static str)],
+    /// The meaning of [`TreeNode::numbered`]: `sequential`.
+    #[serde(rename = "numbered")]
+    pub numbered: &'static str,
+    /// The meaning of [`TreeNode::ringed`]: `highlighted path`.
+    #[serde(rename = "ringed")]
+    pub ringed: &'static str,
+    /// The meaning of [`TreeNode::gauge`]: `lease TTL`.
+    pub gauge: &'static str,
+    /// What a watch sends: `notification`.
+    #[serde(rename = "news")]
+    pub news: &'static str,
+    /// The system's name for a node that has a tree: `server`.
+    #[serde(rename = "holder")]
+    pub holder: &'static str,
+}
+
+/// A node of a tree.
+#[derive(Clone, Debug, Default, PartialEq, Serialize)]
+pub struct TreeNode {
+    /// A stable id that is never reused, so that a node can be tracked as the tree changes.
+    pub id: u64,
+    /// The whole path: `/election/n-0000000004`.
+    pub path: String,
+    /// The last part of the path; `/` for the root.
+    pub name: String,
+    /// The index of the parent in [`TreePanel::nodes`], or `None` for a root.
+    pub parent: Option<u32>,
+    /// The outline, which shows the node's lifetime, such as ephemeral or persistent.
+    pub shape: TreeShape,
+    /// Whether the name has a sequence number. Such a node is drawn with cut left corners.
+    #[serde(rename = "numbered")]
+    pub numbered: bool,
+    /// The description: `ephemeral · sequential · c2`, or `5 children`.
+    #[serde(rename = "words")]
+    pub words: String,
+    /// A short text at the end of the first line: `rev 7`.
+    pub badge: String,
+    /// The time until the node is deleted, drawn as a draining bar.
+    pub gauge: Option<Gauge>,
+    /// The semantic colour.
+    pub tone: Tone,
+    /// Whether the node is on the highlighted path, and drawn with a ring.
+    #[serde(rename = "ringed")]
+    pub ringed: bool,
+    /// The owner, if any: an index in [`TreePanel::watchers`].
+    pub owner: Option<u32>,
+    /// How the last event changed the node.
+    pub change: TreeChange,
+    /// How the node differs on another server: `not at z3 yet`. Empty if it does not.
+    pub differs: String,
+    /// The node's metadata for the inspector, as pairs of name and value.
+    pub facts: Vec<(String, String)>,
+}
+
+/// The outline of a node of a tree. [`TreeStyle::shapes`] has the meanings.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub enum TreeShape {
+    /// An ordinary node.
+    #[default]
+    Solid,
+    /// A dashed outline.
+    Dashed,
+    /// A double outline.
+    Double,
+    /// A dotted outline.
+    Dotted,
+}
+
+/// How the last event changed a tree node.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+pub enum TreeChange {
+    /// Unchanged.
+    #[default]
+    None,
+    /// Created.
+    New,
+    /// The data or the children changed.
+    Changed,
+    /// Deleted. The node is shown for one more step.
+    #[serde(rename = "Gone")]
+    Gone,
+}
+
+/// A client that watches or owns nodes of a tree.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct TreeWatcher {
+    /// The client.
+    pub actor: ActorId,
+    /// The state shown after the client's name: `leads`, `waits`, `is notified`, `expired`.
+    pub state: String,
+    /// A second line: `session 5.4 s · via z2`.
+    #[serde(rename = "words")]
+    pub words: String,
+    /// The semantic colour.
+    pub tone: Tone,
+}
+
+/// A watch that a client has set on a node.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+pub struct TreeWatch {
+    /// The index of the watcher in [`TreePanel::watchers`].
+    pub watcher: u32,
+    /// The index of the node in [`TreePanel::nodes`].
+    pub node: u32,
+    /// The kind of change that the watch waits for: `data`, `children`, `exists`.
+    pub kind: String,
+    /// If the watch has fired, the send and arrival times of its notification, in microseconds.
+    #[serde(rename = "news")]
+    pub news: Option<(u64, u64)>,
+}
