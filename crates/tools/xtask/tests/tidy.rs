@@ -239,7 +239,15 @@ fn the_browser_is_known_to_the_ports_alone() {
             && file.path != "web/src/ports.rs";
         for (nth, line) in file.text.lines().enumerate().filter(|_| outside) {
             let code = line.split("//").next().unwrap_or_default();
-            for name in ["web_sys", "js_sys", "gloo", "gloo_timers"] {
+            for name in [
+                "web_sys",
+                "js_sys",
+                "gloo",
+                "gloo_events",
+                "gloo_render",
+                "gloo_timers",
+                "gloo_utils",
+            ] {
                 if has_word(code, name) {
                     complaints.push(format!("{}:{}: `{name}` outside ports", file.path, nth + 1));
                 }
