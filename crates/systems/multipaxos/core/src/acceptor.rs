@@ -5,7 +5,7 @@ use std::rc::Rc;
 use paxos::Ballot;
 use protocol::Effects;
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::message::{Message, Promise};
 use crate::node::{Node, Record};
@@ -21,7 +21,7 @@ use crate::slots::Slots;
 pub struct Acceptor {
     promised: Option<Ballot>,
     accepted: Slots<Proposal>,
-    dropped: Slot,
+    compacted: Slot,
 }
 
 impl Acceptor {
@@ -35,14 +35,14 @@ impl Acceptor {
         &self.accepted
     }
 
-    /// Slots up to here are executed and in its checkpoint, so it has dropped their proposals.
-    pub const fn dropped(&self) -> Slot {
-        self.dropped
+    /// Slots up to this one are covered by a checkpoint, so their proposals are compacted.
+    pub const fn compacted(&self) -> Slot {
+        self.compacted
     }
 
-    /// Promises a ballot for all slots, and reports every accepted proposal from one slot on. It
-    /// also says up to where it has dropped them (PMMC 4.2). Refuses a lower ballot. A repeated
-    /// request gets the same answer, since only one server uses this ballot (PMMC 2).
+    /// Promises a ballot for all slots, and reports every accepted proposal from slot `from` on,
+    /// with the compacted prefix (PMMC 4.2). Refuses a lower ballot. A duplicate request gets the
+    /// same reply, since only one server uses this ballot (PMMC 2).
     pub(crate) fn prepare(
         &mut self,
         ballot: Ballot,
@@ -54,17 +54,17 @@ impl Acceptor {
             out.note(Note::RefusedPrepare { ballot, promised });
             return Message::Refused { ballot, promised };
         }
-        if self.promised != Some(ballot) && !config.breaks(Flaw::PrepareNotPromised) {
+        if self.promised != Some(ballot) && !config.has_bug(Bug::PrepareNotPromised) {
             self.save(Record::Promised(ballot), config, out);
         }
         let reported = self.accepted.after(Slot(from.0.saturating_sub(1)));
         let accepted: Rc<[Proposal]> = reported.map(|(_, proposal)| proposal.clone()).collect();
         out.note(Note::Promised { ballot, from, accepted: Rc::clone(&accepted) });
-        Message::Promise(Promise { ballot, dropped: self.dropped, accepted })
+        Message::Promise(Promise { ballot, compacted: self.compacted, accepted })
     }
 
-    /// Accepts a proposal, unless it has promised a higher ballot. A repeated request gets the same
-    /// answer.
+    /// Accepts a proposal, unless it has promised a higher ballot. A duplicate request gets the
+    /// same reply.
     pub(crate) fn accept(
         &mut self,
         proposal: Proposal,
@@ -91,32 +91,32 @@ impl Acceptor {
     }
 
     /// Drops the proposals of slots whose result is in a checkpoint.
-    pub(crate) fn drop_up_to(&mut self, slot: Slot) {
-        self.dropped = self.dropped.max(slot);
+    pub(crate) fn compact(&mut self, slot: Slot) {
+        self.compacted = self.compacted.max(slot);
         self.accepted.drop_up_to(slot);
     }
 
-    /// Changes its state and writes the change. The answer waits for the write (2.5).
+    /// Updates the state and persists the change. The reply waits for the write (2.5).
     fn save(&mut self, record: Record, config: &Config, out: &mut impl Effects<Node>) {
         self.write(&record);
-        if !config.breaks(Flaw::AcceptorForgets) {
+        if !config.has_bug(Bug::AcceptorForgets) {
             out.persist(record);
         }
     }
 
-    /// Applies a record: to its state at once, to its disk once that is durable.
+    /// Applies a record, to the state in memory or to the disk.
     pub(crate) fn write(&mut self, record: &Record) {
         match record {
             Record::Promised(ballot) => self.promised = Some(*ballot),
             Record::Accepted(proposal) => {
-                // To accept a ballot is to promise it too.
+                // Accepting a ballot implies promising it.
                 self.promised = Some(proposal.ballot);
-                // A dropped slot is chosen, so the proposal can only have the same value.
-                if self.dropped < proposal.slot {
+                // A compacted slot is chosen, so the proposal can only have the same value.
+                if self.compacted < proposal.slot {
                     self.accepted.insert(proposal.slot, proposal.clone());
                 }
             }
-            Record::Checkpoint(state) => self.drop_up_to(state.executed()),
+            Record::Checkpoint(state) => self.compact(state.executed()),
             Record::Round(_) => {}
         }
     }

@@ -2,9 +2,9 @@
 
 /// An injected bug: a rule of Multi-Paxos that the cluster violates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Flaw {
-    /// An acceptor answers a prepare request without promising anything: it still accepts proposals
-    /// of lower ballots (2.2, phase 1b).
+pub enum Bug {
+    /// An acceptor replies to Prepare without promising anything: it still accepts proposals of
+    /// lower ballots (2.2, phase 1b).
     PrepareNotPromised,
     /// A new leader proposes new commands for all slots, though acceptors reported others (3; 2.2,
     /// P2c).
@@ -16,14 +16,13 @@ pub enum Flaw {
     AcceptorForgets,
     /// All servers use the same ballots (2.5).
     BallotsCollide,
-    /// A new leader treats slots that an acceptor has compacted as free (PMMC
-    /// 4.2).
+    /// A new leader treats slots that an acceptor has compacted as free (PMMC 4.2).
     CheckpointIgnored,
     /// A request that is chosen for two slots is executed twice (PMMC figure 1, `perform`).
-    RepeatsExecuted,
-    /// An acceptor promises a higher ballot while a leader still holds a lease on its answer (PMMC
+    DuplicatesExecuted,
+    /// An acceptor promises a higher ballot before the lease that it granted has expired (PMMC
     /// 4.4).
     LeaseBroken,
-    /// New members decide from the next slot on, and not a window later (3).
+    /// A membership change takes effect in the next slot instead of a window later (3).
     MembersAtOnce,
 }

@@ -7,20 +7,20 @@ use std::rc::Rc;
 use paxos::Ballot;
 use protocol::{Effects, Micros, NodeId, NodeSet, Now, SortedMap, Span};
 
-use crate::config::LeaseTerms;
+use crate::config::LeaseConfig;
 use crate::lease::Lease;
 use crate::message::{Message, Promise};
 use crate::node::{Node, Record, Timer};
 use crate::note::{BallotReason, LostRequest, Note};
 use crate::promises::Promises;
-use crate::role::{Leadership, Progress, Role};
+use crate::role::{LeaderProgress, Leadership, Role};
 use crate::server::Server;
 use crate::slot::{Slot, Value};
 
 impl Server {
-    /// Sets the time after which it starts a ballot. Non-members wait longer: one of them
-    /// is needed only if no member knows enough to lead.
-    pub(crate) fn wait_for_leader(&self, out: &mut impl Effects<Node>) {
+    /// Resets the election timer. Non-members wait longer, because they are needed only if no
+    /// member is up to date enough to lead.
+    pub(crate) fn reset_election_timer(&self, out: &mut impl Effects<Node>) {
         let Span { min, max } = self.config.election;
         let longer = Span { min: max, max: Micros(2 * max.0) };
         out.set_timer(Timer::Election, if self.is_member() { Span { min, max } } else { longer });
@@ -31,11 +31,11 @@ impl Server {
         self.replica.state().members_ahead(&self.config).contains(self.id)
     }
 
-    pub(crate) fn time_out(&mut self, out: &mut impl Effects<Node>) {
+    pub(crate) fn on_election_timeout(&mut self, out: &mut impl Effects<Node>) {
         match self.role {
             Role::Following { .. } => self.prepare(BallotReason::NoLeader, out),
             Role::Preparing(_) => {
-                self.ask_others(out);
+                self.request_chosen_from_all(out);
                 self.prepare(BallotReason::TimedOut, out);
             }
             Role::Leading(_) => {}
@@ -52,14 +52,14 @@ impl Server {
         out.note(Note::Prepared { ballot, from, reason });
         out.persist(Record::Round(self.round));
         self.role = Role::Preparing(Promises::new(ballot));
-        self.wait_for_leader(out);
+        self.reset_election_timer(out);
         let acceptors = self.replica.state().members_ahead(&self.config);
         self.send_all(acceptors, &Message::Prepare { ballot, from }, out);
     }
 
     /// Counts a promise, and leads with the last one of a quorum. Later ones count too, because new
     /// members may need them.
-    pub(crate) fn count_promise(
+    pub(crate) fn on_promise(
         &mut self,
         now: Now,
         acceptor: NodeId,
@@ -72,7 +72,7 @@ impl Server {
             Role::Leading(leading) => &mut leading.promises,
             Role::Following { .. } => return,
         };
-        let Promise { ballot, dropped, ref accepted } = *promise;
+        let Promise { ballot, compacted, ref accepted } = *promise;
         if promises.ballot() != ballot || !promises.add(acceptor, promise, &self.config) {
             return;
         }
@@ -81,40 +81,40 @@ impl Server {
             self.config.quorums.promises(members),
         );
         let reported = accepted.len() as u64;
-        out.note(Note::CountedPromise { acceptor, ballot, reported, dropped, have, need });
+        out.note(Note::CountedPromise { acceptor, ballot, reported, compacted, have, need });
         if need <= have && matches!(self.role, Role::Preparing(_)) {
-            self.lead(now, out);
+            self.become_leader(now, out);
         }
         self.propose(out);
     }
 
-    fn lead(&mut self, now: Now, out: &mut impl Effects<Node>) {
+    fn become_leader(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let role = mem::replace(&mut self.role, Role::Following { leader: None });
         let Role::Preparing(promises) = role else { return };
         let (ballot, quorum, last) = (promises.ballot(), promises.acceptors(), promises.last());
         let (executed, is_member) = (self.replica.executed(), self.is_member());
-        out.note(Note::Leads { ballot, quorum, last: last.max(executed), is_member });
+        out.note(Note::BecameLeader { ballot, quorum, last: last.max(executed), is_member });
         self.role = Role::Leading(Leadership {
             promises,
             next: executed.next(),
-            open: SortedMap::default(),
+            in_flight: SortedMap::default(),
             queue: self.take_lost_requests(last, out),
             lease: Lease::default(),
-            at_last_heartbeat: Progress { executed, next: executed.next() },
+            at_last_heartbeat: LeaderProgress { executed, next: executed.next() },
         });
         out.cancel_timer(Timer::Election);
-        self.tell_all(now, out);
-        self.ask_for_dropped(out);
+        self.broadcast_heartbeat(now, out);
+        self.request_compacted(out);
     }
 
-    /// Takes the requests that it proposed under an earlier ballot for slots of which nobody knows.
-    /// There they are not chosen and never will be, so they need new slots.
+    /// Takes the requests that it proposed under an earlier ballot for slots that no acceptor
+    /// reported. They can never be chosen there, so they need new slots.
     fn take_lost_requests(&mut self, last: Slot, out: &mut impl Effects<Node>) -> VecDeque<Value> {
         let mut lost = VecDeque::new();
         for (slot, request) in self.waiting.after(last) {
             if !self.replica.knows(slot) {
-                let (request, goes) = (Rc::clone(request), LostRequest::Again);
-                out.note(Note::LostSlot { request: Rc::clone(&request), slot, goes });
+                let (request, outcome) = (Rc::clone(request), LostRequest::Requeued);
+                out.note(Note::LostSlot { request: Rc::clone(&request), slot, outcome });
                 lost.push_back(Value::Request(request));
             }
         }
@@ -122,24 +122,24 @@ impl Server {
         lost
     }
 
-    /// Sends heartbeats. If it lacks slots that an acceptor has dropped, it starts a new
-    /// ballot instead: that acceptor may have crashed, and others may still have the slots.
+    /// Sends heartbeats. If it lacks slots that an acceptor has compacted, it starts a new ballot
+    /// instead: that acceptor may have crashed, and others may still have the slots.
     pub(crate) fn send_heartbeats(&mut self, now: Now, out: &mut impl Effects<Node>) {
-        if self.lacks_dropped().is_some() {
+        if self.missing_compacted().is_some() {
             self.prepare(BallotReason::NoCheckpoint, out);
         } else {
-            self.repeat_lost(out);
-            self.tell_all(now, out);
+            self.retransmit(out);
+            self.broadcast_heartbeat(now, out);
         }
     }
 
-    fn tell_all(&mut self, now: Now, out: &mut impl Effects<Node>) {
+    fn broadcast_heartbeat(&mut self, now: Now, out: &mut impl Effects<Node>) {
         let Role::Leading(leading) = &mut self.role else { return };
-        let length = self.config.lease.map(LeaseTerms::usable);
+        let length = self.config.lease.map(LeaseConfig::usable);
         let round = length.map(|length| leading.lease.begin(now.monotonic, length));
         let (ballot, executed) = (leading.promises.ballot(), leading.at_last_heartbeat.executed);
         leading.at_last_heartbeat =
-            Progress { executed: self.replica.executed(), next: leading.next };
+            LeaderProgress { executed: self.replica.executed(), next: leading.next };
         let mut to = self.config.servers;
         if round.is_none() {
             to.remove(self.id);
@@ -158,12 +158,12 @@ impl Server {
             out.note(Note::Followed { leader: from, ballot });
             self.stop_leading(Some(from), out);
         }
-        self.wait_for_leader(out);
+        self.reset_election_timer(out);
     }
 
-    /// Gives up a refused ballot. A random backoff keeps two servers from preempting
-    /// each other forever (2.4).
-    pub(crate) fn take_refusal(
+    /// Abandons a refused ballot. A random backoff keeps two servers from preempting each other
+    /// forever (2.4).
+    pub(crate) fn on_refusal(
         &mut self,
         acceptor: NodeId,
         ballot: Ballot,
@@ -172,9 +172,9 @@ impl Server {
     ) {
         self.round = self.round.max(promised.round);
         if self.role.ballot() == Some(ballot) {
-            out.note(Note::GaveUp { ballot, acceptor, promised });
+            out.note(Note::Preempted { ballot, acceptor, promised });
             self.stop_leading(None, out);
-            self.wait_for_leader(out);
+            self.reset_election_timer(out);
         }
     }
 
@@ -201,21 +201,21 @@ impl Server {
             out.note(Note::Resigned { ballot, from: self.replica.executed() });
             self.stop_leading(None, out);
         }
-        self.wait_for_leader(out);
+        self.reset_election_timer(out);
     }
 
     /// The time until which no other server can lead, by its own clock. None without a lease.
     pub fn lease_until(&self) -> Option<Micros> {
-        let (Role::Leading(leading), Some(terms)) = (&self.role, self.config.lease) else {
+        let (Role::Leading(leading), Some(lease)) = (&self.role, self.config.lease) else {
             return None;
         };
         let since = leading.lease.since(self.members(), self.config.quorums)?;
-        Some(Micros(since.0 + terms.usable().0))
+        Some(Micros(since.0 + lease.usable().0))
     }
 
     /// True if it may read from its own state: it holds a lease, and has executed every slot that
     /// can have been chosen under a lower ballot (PMMC 4.4). Only the members of the next slot can
-    /// tell that, so a quorum of them must have promised.
+    /// confirm that, so a quorum of them must have promised.
     pub fn may_read(&self, now: Now) -> bool {
         let Role::Leading(leading) = &self.role else { return false };
         leading.promises.has_quorum(self.members(), &self.config)
@@ -223,18 +223,18 @@ impl Server {
             && self.lease_until().is_some_and(|until| now.monotonic < until)
     }
 
-    /// Counts the answer of an acceptor that keeps its lease going.
+    /// Counts an acceptor's lease extension.
     pub(crate) fn extend_lease(&mut self, acceptor: NodeId, ballot: Ballot, round: u64) {
         if let Role::Leading(leading) = &mut self.role
             && leading.promises.ballot() == ballot
         {
-            leading.lease.count(acceptor, round);
+            leading.lease.record_ack(acceptor, round);
         }
     }
 
-    /// Asks new members for promises, as long as it lacks a quorum of them (3). Returns whether it
-    /// does.
-    pub(crate) fn ask_new_members(&mut self, out: &mut impl Effects<Node>) -> bool {
+    /// Sends Prepare to new members while it lacks a quorum of their promises (3). Returns whether
+    /// it sent any.
+    pub(crate) fn prepare_new_members(&mut self, out: &mut impl Effects<Node>) -> bool {
         let Role::Leading(leading) = &self.role else { return false };
         let (promises, state) = (&leading.promises, self.replica.state());
         let needed = state

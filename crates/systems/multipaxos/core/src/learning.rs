@@ -12,12 +12,12 @@ use crate::server::Server;
 use crate::slot::{Slot, Value};
 use crate::state::State;
 
-/// The most values for a server that asks for the same slots again. The last answer did not reach
-/// it, and a lasting fault would otherwise make each answer longer than the one before.
-const REPEATED_MAX: usize = 64;
+/// The maximum number of values for a server that requests the same slots again. The last reply was
+/// lost, and a lasting fault would otherwise make each reply longer than the one before.
+const RETRY_BATCH_MAX: usize = 64;
 
 impl Server {
-    pub(crate) fn hear_chosen(
+    pub(crate) fn on_chosen(
         &mut self,
         from: NodeId,
         values: &[(Slot, Value)],
@@ -25,91 +25,91 @@ impl Server {
     ) {
         for (slot, value) in values {
             if self.replica.learn(*slot, value, out) {
-                out.note(Note::HeardChosen { slot: *slot, value: value.clone(), from });
+                out.note(Note::ReceivedChosen { slot: *slot, value: value.clone(), from });
             }
         }
         self.execute(out);
     }
 
-    /// Executes every slot that it can. That answers clients, and makes room in the window.
+    /// Executes every slot that is ready, which replies to clients and advances the window.
     pub(crate) fn execute(&mut self, out: &mut impl Effects<Node>) {
         let before = self.replica.executed();
-        let (mut members_change, mut hands_over, mut is_removed) = (false, false, false);
+        let (mut members_change, mut reconfigures, mut is_removed) = (false, false, false);
         while let Some(value) = self.replica.execute(&self.config, out) {
             members_change |= matches!(value, Value::Members(_));
-            hands_over |= self.replica.state().changes().contains(self.replica.executed().next());
+            reconfigures |= self.replica.state().changes().contains(self.replica.executed().next());
             is_removed |= self.replica.state().has_removed(self.id);
         }
         if self.replica.executed() == before {
             return;
         }
         if let Role::Leading(leading) = &mut self.role {
-            leading.open.retain(|slot, _| !self.replica.knows(slot));
+            leading.in_flight.retain(|slot, _| !self.replica.knows(slot));
         }
         // The old members may be switched off from now on. Without a checkpoint, a server that
         // restarts would need them to learn the members again.
-        if hands_over || self.replica.is_checkpoint_due(&self.config) {
+        if reconfigures || self.replica.is_checkpoint_due(&self.config) {
             let checkpoint = self.replica.save_checkpoint();
             out.note(Note::SavedCheckpoint { slot: checkpoint.executed() });
             self.write_checkpoint(checkpoint, out);
         }
-        self.answer_waiting(out);
+        self.reply_to_waiting(out);
         if is_removed {
             self.resign(out);
         }
         if members_change {
-            self.ask_new_members(out);
+            self.prepare_new_members(out);
         }
         self.propose(out);
     }
 
     fn write_checkpoint(&mut self, checkpoint: Rc<State>, out: &mut impl Effects<Node>) {
-        self.acceptor.drop_up_to(checkpoint.executed());
+        self.acceptor.compact(checkpoint.executed());
         out.persist(Record::Checkpoint(checkpoint));
     }
 
     /// Asks the leader for slots that it has executed and this server has not.
-    pub(crate) fn ask_if_behind(
+    pub(crate) fn catch_up_if_behind(
         &mut self,
         leader: NodeId,
         executed: Slot,
         out: &mut impl Effects<Node>,
     ) {
         if self.replica.executed() < executed {
-            self.ask(leader, out);
+            self.request_chosen(leader, out);
         }
     }
 
-    /// A leader that lacks slots which an acceptor has dropped asks that one for them. They are
-    /// chosen, so it must not propose anything for them (PMMC 4.2).
-    pub(crate) fn ask_for_dropped(&mut self, out: &mut impl Effects<Node>) {
-        if let Some(acceptor) = self.lacks_dropped() {
-            self.ask(acceptor, out);
+    /// Requests the slots that an acceptor has compacted and this leader lacks. They are chosen, so
+    /// the leader must not propose anything for them (PMMC 4.2).
+    pub(crate) fn request_compacted(&mut self, out: &mut impl Effects<Node>) {
+        if let Some(acceptor) = self.missing_compacted() {
+            self.request_chosen(acceptor, out);
         }
     }
 
-    /// The acceptor that has dropped slots which this leader has not executed, if there is one.
-    pub(crate) fn lacks_dropped(&self) -> Option<NodeId> {
+    /// The acceptor that has compacted slots which this leader has not executed, if there is one.
+    pub(crate) fn missing_compacted(&self) -> Option<NodeId> {
         let Role::Leading(leading) = &self.role else { return None };
-        let (slot, acceptor) = leading.promises.dropped()?;
+        let (slot, acceptor) = leading.promises.compacted()?;
         (self.replica.executed() < slot).then_some(acceptor)
     }
 
-    /// A server that lacks promises asks all others what is chosen. They may have executed the slots
-    /// of the members that do not answer, who may be gone for good.
-    pub(crate) fn ask_others(&mut self, out: &mut impl Effects<Node>) {
+    /// Requests chosen values from all other servers when promises are missing. They may have
+    /// executed the slots of unresponsive members, which may be gone permanently.
+    pub(crate) fn request_chosen_from_all(&mut self, out: &mut impl Effects<Node>) {
         let mut others = self.config.servers;
         others.remove(self.id);
-        others.iter().for_each(|server| self.ask(server, out));
+        others.iter().for_each(|server| self.request_chosen(server, out));
     }
 
-    fn ask(&mut self, server: NodeId, out: &mut impl Effects<Node>) {
+    fn request_chosen(&mut self, server: NodeId, out: &mut impl Effects<Node>) {
         let executed = self.replica.executed();
-        out.note(Note::AskedForChosen { server, executed });
+        out.note(Note::RequestedChosen { server, executed });
         self.send(server, Message::Ask { executed }, out);
     }
 
-    /// Sends what a server lacks: the chosen values, and its checkpoint if it has dropped some.
+    /// Sends what a server lacks: the chosen values, and its checkpoint if it has compacted some.
     pub(crate) fn send_missing(
         &mut self,
         server: NodeId,
@@ -118,16 +118,16 @@ impl Server {
     ) {
         let state = Rc::clone(self.replica.checkpoint());
         let checkpoint = Some(state.executed()).filter(|slot| executed < *slot);
-        let is_long = self.replica.chosen().after(executed).nth(REPEATED_MAX).is_some();
-        let is_repeated = is_long && self.asked_after.insert(server, executed) == Some(executed);
+        let is_long = self.replica.chosen().after(executed).nth(RETRY_BATCH_MAX).is_some();
+        let is_retry = is_long && self.last_catch_up.insert(server, executed) == Some(executed);
         let values = self.replica.chosen().after(executed);
-        let values = values.take(if is_repeated { REPEATED_MAX } else { usize::MAX });
+        let values = values.take(if is_retry { RETRY_BATCH_MAX } else { usize::MAX });
         let values: Rc<[(Slot, Value)]> =
             values.map(|(slot, value)| (slot, value.clone())).collect();
         if checkpoint.is_none() && values.is_empty() {
             return;
         }
-        out.note(Note::Helped { server, checkpoint, values: values.len() as u64 });
+        out.note(Note::SentCatchUp { server, checkpoint, values: values.len() as u64 });
         if checkpoint.is_some() {
             self.send(server, Message::Checkpoint(state), out);
         }
@@ -151,7 +151,7 @@ impl Server {
         out.output(Output::Installed { slot });
         self.replica.install(Rc::clone(&checkpoint));
         self.write_checkpoint(checkpoint, out);
-        self.answer_waiting(out);
+        self.reply_to_waiting(out);
         self.execute(out);
         self.propose(out);
     }

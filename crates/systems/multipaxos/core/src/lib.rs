@@ -13,7 +13,7 @@
 //!
 //! Invariant: slots are executed in order, and a request once, however many slots hold it.
 //!
-//! One bug at a time can be injected: see [`Flaw`].
+//! One bug at a time can be injected: see [`Bug`].
 //!
 //! Left out: reads by a quorum without a lease; they take a slot.
 
@@ -39,15 +39,15 @@ mod slots;
 mod state;
 
 pub use acceptor::Acceptor;
-pub use bug::Flaw;
-pub use config::{Config, LeaseTerms};
+pub use bug::Bug;
+pub use config::{Config, LeaseConfig};
 pub use lease::{Grant, Lease};
 pub use message::{Message, Promise};
 pub use node::{Command, Disk, Node, Output, Record, Timer};
 pub use note::{BallotReason, LostRequest, Note, ValueSource};
 pub use promises::Promises;
 pub use replica::Replica;
-pub use role::{Leadership, Open, Role};
+pub use role::{InFlight, Leadership, Role};
 pub use server::Server;
 pub use slot::{Proposal, Slot, Value};
 pub use slots::Slots;

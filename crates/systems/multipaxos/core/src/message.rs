@@ -10,7 +10,7 @@ use crate::state::State;
 /// A message on the network.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Between a client and a server. A server that does not lead passes a request on if it had
+    /// Between a client and a server. A server that does not lead forwards a request if it had
     /// proposed it and another value was chosen for the slot (PMMC figure 1).
     Client(kv_store::Message),
     /// A server asks an acceptor for a promise that covers all slots (3; 2.2, phase 1a).
@@ -35,7 +35,7 @@ pub enum Message {
     Refused {
         /// The refused ballot.
         ballot: Ballot,
-        /// The higher one.
+        /// The higher ballot that was promised.
         promised: Ballot,
     },
     /// These values are chosen.
@@ -53,7 +53,7 @@ pub enum Message {
     Extended {
         /// The leader's ballot.
         ballot: Ballot,
-        /// The round that it answers.
+        /// The acknowledged round.
         round: u64,
     },
     /// A server asks for what is chosen after this slot.
@@ -61,7 +61,7 @@ pub enum Message {
         /// The last slot that it has executed.
         executed: Slot,
     },
-    /// A checkpoint, for a server that needs slots which the sender has dropped (PMMC 4.2).
+    /// A checkpoint, for a server that needs slots which the sender has compacted (PMMC 4.2).
     Checkpoint(Rc<State>),
 }
 
@@ -70,8 +70,8 @@ pub enum Message {
 pub struct Promise {
     /// The ballot.
     pub ballot: Ballot,
-    /// Slots up to here are chosen, and the acceptor has dropped their proposals (PMMC 4.2).
-    pub dropped: Slot,
+    /// Slots up to this one are chosen, and the acceptor has compacted them (PMMC 4.2).
+    pub compacted: Slot,
     /// What the acceptor has accepted, from the requested slot on.
     pub accepted: Rc<[Proposal]>,
 }

@@ -38,11 +38,11 @@ pub enum Timer {
 /// A command from the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Tells a client to request an operation.
+    /// Makes a client submit an operation.
     Client(ClientCommand),
-    /// Tells a server to start a ballot now, in any state.
+    /// Makes a server start a ballot now, in any state.
     Ballot,
-    /// Tells a leader to make these servers the members.
+    /// Makes the leader change the membership to these servers.
     Members(NodeSet),
 }
 
@@ -93,7 +93,7 @@ pub enum Output {
         /// The slot.
         slot: Slot,
     },
-    /// By a client.
+    /// An output of a client.
     Client(ClientOutput),
 }
 
@@ -123,7 +123,7 @@ impl Node {
         }
     }
 
-    /// Hashes the part of the node that a model check compares, without the numbers of its writes.
+    /// Hashes the state that a model check compares, which excludes write ids.
     pub fn view(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Server(server) => server.view(hasher),
@@ -158,7 +158,7 @@ impl Process for Node {
     }
 }
 
-/// Inputs for servers do nothing to a client: a mistaken sender is not the client's fault.
+/// A client ignores inputs that are addressed to servers.
 fn step_client(client: &mut Client, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
     let input = match input {
         Input::Start => Input::Start,

@@ -10,13 +10,13 @@ use crate::message::Message;
 
 /// The messages of a server to itself, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct OwnMessages {
+pub(crate) struct Loopback {
     waiting: VecDeque<(WriteId, Message)>,
     synced: WriteId,
 }
 
-impl OwnMessages {
-    /// Every write up to and with this one is durable.
+impl Loopback {
+    /// Records that every write up to and including this one is durable.
     pub(crate) const fn synced(&mut self, write: WriteId) {
         self.synced = write;
     }
@@ -31,7 +31,7 @@ impl OwnMessages {
         self.waiting.pop_front_if(|(write, _)| *write <= synced).map(|(_, message)| message)
     }
 
-    /// Hashes the messages without the numbers of writes.
+    /// Hashes the messages without their write ids.
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
         let Self { waiting, synced: _ } = self;
         waiting.iter().for_each(|(_, message)| message.hash(hasher));

@@ -3,7 +3,7 @@
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet, SortedMap};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::message::Promise;
 use crate::slot::{Proposal, Slot};
@@ -13,19 +13,18 @@ use crate::slot::{Proposal, Slot};
 pub struct Promises {
     ballot: Ballot,
     acceptors: NodeSet,
-    /// The last slot that an acceptor has dropped, and that acceptor.
-    dropped: Option<(Slot, NodeId)>,
-    /// The last slot that any of them has accepted a proposal for, or dropped.
+    /// The last slot that an acceptor has compacted, and that acceptor.
+    compacted: Option<(Slot, NodeId)>,
+    /// The last slot that any of them has accepted a proposal for, or compacted.
     last: Slot,
-    /// For each slot not proposed yet, the report that counts, and the acceptor that made it.
+    /// For each slot not proposed yet, the highest report, and the acceptor that made it.
     reported: SortedMap<Slot, (Proposal, NodeId)>,
 }
 
 impl Promises {
-    /// None yet.
     pub(crate) fn new(ballot: Ballot) -> Self {
         let (acceptors, reported) = (NodeSet::default(), SortedMap::default());
-        Self { ballot, acceptors, dropped: None, last: Slot(0), reported }
+        Self { ballot, acceptors, compacted: None, last: Slot(0), reported }
     }
 
     /// The ballot.
@@ -38,10 +37,10 @@ impl Promises {
         self.acceptors
     }
 
-    /// The last slot that an acceptor has dropped, and that acceptor. All slots up to it are
+    /// The last slot that an acceptor has compacted, and that acceptor. All slots up to it are
     /// chosen, so they must be learned and not proposed (PMMC 4.2).
-    pub const fn dropped(&self) -> Option<(Slot, NodeId)> {
-        self.dropped
+    pub const fn compacted(&self) -> Option<(Slot, NodeId)> {
+        self.compacted
     }
 
     /// The reported proposals that still have to be proposed again.
@@ -49,7 +48,7 @@ impl Promises {
         self.reported.values().map(|(proposal, _)| proposal)
     }
 
-    /// The last slot that any of them has accepted a proposal for, or dropped.
+    /// The last slot that any of them has accepted a proposal for, or compacted.
     pub const fn last(&self) -> Slot {
         self.last
     }
@@ -60,14 +59,14 @@ impl Promises {
         if !self.acceptors.insert(acceptor) {
             return false;
         }
-        if self.dropped.is_none_or(|(slot, _)| slot < promise.dropped)
-            && promise.dropped != Slot(0)
-            && !config.breaks(Flaw::CheckpointIgnored)
+        if self.compacted.is_none_or(|(slot, _)| slot < promise.compacted)
+            && promise.compacted != Slot(0)
+            && !config.has_bug(Bug::CheckpointIgnored)
         {
-            self.dropped = Some((promise.dropped, acceptor));
-            self.last = self.last.max(promise.dropped);
+            self.compacted = Some((promise.compacted, acceptor));
+            self.last = self.last.max(promise.compacted);
         }
-        let ignores = config.breaks(Flaw::ReportsIgnored);
+        let ignores = config.has_bug(Bug::ReportsIgnored);
         for proposal in promise.accepted.iter().filter(|_| !ignores) {
             self.last = self.last.max(proposal.slot);
             let best = self.reported.get(proposal.slot);
@@ -78,20 +77,20 @@ impl Promises {
         true
     }
 
-    /// Takes the report that counts for a slot. Earlier slots are proposed already.
+    /// Takes the highest report for a slot. Earlier slots are proposed already.
     pub(crate) fn take(&mut self, slot: Slot) -> Option<(Proposal, NodeId)> {
         self.reported.retain(|reported, _| slot <= reported);
         self.reported.remove(slot)
     }
 
-    /// Has a quorum of these members promised the ballot?
+    /// Whether a quorum of these members has promised the ballot.
     pub(crate) fn has_quorum(&self, members: NodeSet, config: &Config) -> bool {
         config.quorums.promises(members) <= self.acceptors.intersection(members).count()
     }
 }
 
 fn outranks(report: &Proposal, best: &Proposal, config: &Config) -> bool {
-    if config.breaks(Flaw::LowestReport) {
+    if config.has_bug(Bug::LowestReport) {
         report.ballot < best.ballot
     } else {
         best.ballot < report.ballot

@@ -8,7 +8,7 @@ use protocol::{Effects, NodeId, NodeSet};
 use crate::message::Message;
 use crate::node::Node;
 use crate::note::{Note, ValueSource};
-use crate::role::{Open, Role};
+use crate::role::{InFlight, Role};
 use crate::server::Server;
 use crate::slot::{Proposal, Slot, Value};
 
@@ -34,10 +34,10 @@ impl Server {
         }
         let (slot, state) = (leading.next, self.replica.state());
         let promises = &mut leading.promises;
-        let is_dropped = promises.dropped().is_some_and(|(dropped, _)| slot <= dropped);
+        let is_compacted = promises.compacted().is_some_and(|(compacted, _)| slot <= compacted);
         // The members of later slots are not known yet (3).
         if last < slot
-            || is_dropped
+            || is_compacted
             || !promises.has_quorum(state.members_of(slot, &self.config), &self.config)
         {
             return None;
@@ -55,13 +55,13 @@ impl Server {
             return None;
         };
         let proposal = Proposal { slot, ballot: promises.ballot(), value };
-        let open = Open { proposal: proposal.clone(), accepted: NodeSet::default() };
-        leading.open.insert(slot, open);
+        let open = InFlight { proposal: proposal.clone(), accepted: NodeSet::default() };
+        leading.in_flight.insert(slot, open);
         leading.next = slot.next();
         Some((proposal, source))
     }
 
-    /// Notes that values have to wait, if they do.
+    /// Emits a note if queued values are waiting for the window to advance.
     pub(crate) fn note_full_window(&self, out: &mut impl Effects<Node>) {
         let (last, Role::Leading(leading)) = (self.window_end(), &self.role) else { return };
         if last < leading.next && !leading.queue.is_empty() {
@@ -71,7 +71,7 @@ impl Server {
 
     /// Counts an acceptor that has accepted a proposal. With the last one of a quorum the value is
     /// chosen, and all servers are notified.
-    pub(crate) fn count_accepted(
+    pub(crate) fn on_accepted(
         &mut self,
         acceptor: NodeId,
         ballot: Ballot,
@@ -80,7 +80,7 @@ impl Server {
     ) {
         let Role::Leading(leading) = &mut self.role else { return };
         let is_current = leading.promises.ballot() == ballot;
-        let Some(open) = leading.open.get_mut(slot).filter(|_| is_current) else { return };
+        let Some(open) = leading.in_flight.get_mut(slot).filter(|_| is_current) else { return };
         if !open.accepted.insert(acceptor) {
             return;
         }
@@ -91,7 +91,7 @@ impl Server {
         if have < need {
             return;
         }
-        let Some(Open { proposal, .. }) = leading.open.remove(slot) else { return };
+        let Some(InFlight { proposal, .. }) = leading.in_flight.remove(slot) else { return };
         let value = proposal.value.clone();
         out.note(Note::FoundChosen { proposal, quorum });
         let chosen: Rc<[(Slot, Value)]> = Rc::from([(slot, value.clone())]);
@@ -103,22 +103,22 @@ impl Server {
         self.execute(out);
     }
 
-    /// Repeats the requests that an acceptor has not answered since the previous heartbeat.
-    pub(crate) fn repeat_lost(&mut self, out: &mut impl Effects<Node>) {
-        if self.ask_new_members(out) {
-            self.ask_others(out);
+    /// Retransmits the requests that an acceptor has not acknowledged since the previous heartbeat.
+    pub(crate) fn retransmit(&mut self, out: &mut impl Effects<Node>) {
+        if self.prepare_new_members(out) {
+            self.request_chosen_from_all(out);
         }
         let Role::Leading(leading) = &self.role else { return };
         let mut lost = Vec::new();
         let is_old = |slot: Slot| slot < leading.at_last_heartbeat.next;
-        for (slot, open) in leading.open.iter().filter(|(slot, _)| is_old(*slot)) {
+        for (slot, open) in leading.in_flight.iter().filter(|(slot, _)| is_old(*slot)) {
             let members = self.replica.state().members_of(slot, &self.config);
             lost.push((members.without(open.accepted), Message::Accept(open.proposal.clone())));
         }
         lost.iter().for_each(|(to, message)| self.send_all(*to, message, out));
     }
 
-    /// Proposes new members. They decide from a window later on (3).
+    /// Proposes a membership change, which takes effect a window later (3).
     pub(crate) fn change_members(&mut self, members: NodeSet, out: &mut impl Effects<Node>) {
         let is_possible = !members.is_empty() && members.without(self.config.servers).is_empty();
         match &mut self.role {

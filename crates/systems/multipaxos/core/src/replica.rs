@@ -49,12 +49,12 @@ impl Replica {
         &self.checkpoint
     }
 
-    /// Does it know what is chosen for this slot?
+    /// Whether the chosen value of this slot is known.
     pub fn knows(&self, slot: Slot) -> bool {
         slot <= self.executed() || self.chosen.get(slot).is_some()
     }
 
-    /// Learns what is chosen for a slot. Returns false if it knew that.
+    /// Learns the chosen value of a slot. Returns false if it was already known.
     pub(crate) fn learn(
         &mut self,
         slot: Slot,
@@ -65,7 +65,7 @@ impl Replica {
         if slot <= self.checkpoint.executed() || known == Some(value) {
             return false;
         }
-        // A second value is reported too, but it changes nothing any more.
+        // A conflicting value is reported for the invariants, but does not replace the first.
         out.output(Output::Chosen { slot, value: value.clone() });
         let is_new = known.is_none();
         if is_new {
@@ -74,7 +74,7 @@ impl Replica {
         is_new
     }
 
-    /// Executes the next slot, if it knows what is chosen for it. Returns that.
+    /// Executes the next slot if its value is known, and returns that value.
     pub(crate) fn execute(
         &mut self,
         config: &Config,
@@ -84,10 +84,10 @@ impl Replica {
         let value = self.chosen.get(slot)?.clone();
         let applied = self.state.execute(&value, config);
         out.note(match applied {
-            Some(Applied::Before(answer)) => {
-                Note::ExecutedBefore { slot, value: value.clone(), answer }
+            Some(Applied::Duplicate(answer)) => {
+                Note::SkippedDuplicate { slot, value: value.clone(), answer }
             }
-            Some(Applied::Now(answer)) => {
+            Some(Applied::Fresh(answer)) => {
                 Note::Executed { slot, value: value.clone(), answer: Some(answer) }
             }
             None => Note::Executed { slot, value: value.clone(), answer: None },

@@ -12,14 +12,14 @@ use crate::slot::{Proposal, Slot, Value};
 /// The current role of a server. Its acceptor has a ballot of its own, in each of them (PMMC 4.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// It waits for a leader, or follows one.
+    /// Follows a leader, or waits for one.
     Following {
         /// The leader, if it knows one.
         leader: Option<NodeId>,
     },
-    /// Phase 1: it waits for the promises of a quorum.
+    /// Phase 1: waits for promises from a quorum.
     Preparing(Promises),
-    /// Phase 2: it proposes a value for each slot.
+    /// Phase 2: proposes a value for each slot.
     Leading(Leadership),
 }
 
@@ -31,28 +31,28 @@ pub struct Leadership {
     /// The first slot that it has not proposed yet.
     pub next: Slot,
     /// The slots that it has proposed and not found chosen yet.
-    pub open: SortedMap<Slot, Open>,
+    pub in_flight: SortedMap<Slot, InFlight>,
     /// The values that wait for a slot.
     pub queue: VecDeque<Value>,
     /// Its lease, if leases are on.
     pub(crate) lease: Lease,
     /// Its progress at the last heartbeat. Messages since then may still be in flight, so only what
     /// is older is presumed lost.
-    pub(crate) at_last_heartbeat: Progress,
+    pub(crate) at_last_heartbeat: LeaderProgress,
 }
 
-/// An open slot of a leader.
+/// A proposal that is not known to be chosen yet.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Open {
+pub struct InFlight {
     /// The proposal.
     pub proposal: Proposal,
     /// The acceptors that have accepted it.
     pub accepted: NodeSet,
 }
 
-/// How far a leader has come.
+/// A leader's last executed slot and next free slot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Progress {
+pub(crate) struct LeaderProgress {
     pub(crate) executed: Slot,
     pub(crate) next: Slot,
 }

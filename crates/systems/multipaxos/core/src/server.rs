@@ -8,13 +8,13 @@ use paxos::Ballot;
 use protocol::{Effects, Input, Micros, NodeId, NodeSet, Now, SortedMap};
 
 use crate::acceptor::Acceptor;
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::lease::Grant;
 use crate::message::Message;
 use crate::node::{Command, Disk, Node, Timer};
 use crate::note::{BallotReason, Note};
-use crate::own_messages::OwnMessages;
+use crate::own_messages::Loopback;
 use crate::replica::Replica;
 use crate::role::Role;
 use crate::slot::{Proposal, Slot};
@@ -32,12 +32,11 @@ pub struct Server {
     pub(crate) acceptor: Acceptor,
     grant: Option<Grant>,
     pub(crate) replica: Replica,
-    /// The requests that it has proposed, each with the slot. It answers them, also if it does not
-    /// lead any more.
+    /// The requests that it has proposed, by slot. It replies to them even after stepping down.
     pub(crate) waiting: SortedMap<Slot, Request>,
     /// The slot after which each server last asked for many chosen values.
-    pub(crate) asked_after: SortedMap<NodeId, Slot>,
-    own_messages: OwnMessages,
+    pub(crate) last_catch_up: SortedMap<NodeId, Slot>,
+    loopback: Loopback,
 }
 
 impl Server {
@@ -52,8 +51,8 @@ impl Server {
             grant: None,
             replica: Replica::boot(Rc::clone(&disk.checkpoint)),
             waiting: SortedMap::default(),
-            asked_after: SortedMap::default(),
-            own_messages: OwnMessages::default(),
+            last_catch_up: SortedMap::default(),
+            loopback: Loopback::default(),
         }
     }
 
@@ -67,7 +66,7 @@ impl Server {
         &self.acceptor
     }
 
-    /// What its acceptor has granted to a leader, if leases are on.
+    /// The lease that its acceptor has granted, if leases are enabled.
     pub const fn grant(&self) -> Option<Grant> {
         self.grant
     }
@@ -77,7 +76,7 @@ impl Server {
         &self.replica
     }
 
-    /// The requests that it has proposed and will answer, each with its slot.
+    /// The requests that it has proposed and not replied to yet, by slot.
     pub const fn waiting(&self) -> &SortedMap<Slot, Request> {
         &self.waiting
     }
@@ -103,34 +102,34 @@ impl Server {
             grant,
             replica,
             waiting,
-            asked_after,
-            own_messages,
+            last_catch_up,
+            loopback,
         } = self;
-        (id, round, role, acceptor, grant, replica, waiting, asked_after).hash(hasher);
-        own_messages.view(hasher);
+        (id, round, role, acceptor, grant, replica, waiting, last_catch_up).hash(hasher);
+        loopback.view(hasher);
     }
 
     pub(crate) fn step(&mut self, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
         match input {
             Input::Start => self.start(now, out),
             Input::Message { from, message } => self.receive(now, from, message, out),
-            Input::Timer(Timer::Election) => self.time_out(out),
+            Input::Timer(Timer::Election) => self.on_election_timeout(out),
             Input::Timer(Timer::Heartbeat) => self.send_heartbeats(now, out),
-            Input::Command(Command::Ballot) => self.prepare(BallotReason::Ordered, out),
+            Input::Command(Command::Ballot) => self.prepare(BallotReason::Manual, out),
             Input::Command(Command::Members(members)) => self.change_members(members, out),
-            Input::Synced(write) => self.own_messages.synced(write),
+            Input::Synced(write) => self.loopback.synced(write),
             Input::Timer(Timer::Client(_))
             | Input::Command(Command::Client(_))
             | Input::Closed { .. } => {}
         }
-        while let Some(message) = self.own_messages.deliver() {
+        while let Some(message) = self.loopback.deliver() {
             self.receive(now, self.id, message, out);
         }
     }
 
     fn start(&mut self, now: Now, out: &mut impl Effects<Node>) {
         // Writes from before a restart are on its disk or lost.
-        self.own_messages.synced(out.last_write());
+        self.loopback.synced(out.last_write());
         out.note(Note::Started {
             round: self.round,
             promised: self.acceptor.promised(),
@@ -139,23 +138,23 @@ impl Server {
         });
         // It may have granted a lease just before it crashed.
         self.grant_lease(None, now);
-        self.wait_for_leader(out);
+        self.reset_election_timer(out);
     }
 
     fn receive(&mut self, now: Now, from: NodeId, message: Message, out: &mut impl Effects<Node>) {
         match message {
             Message::Client(message) => self.serve(now, from, message, out),
             Message::Prepare { ballot, from: first } => {
-                self.answer_prepare(now, from, ballot, first, out);
+                self.on_prepare(now, from, ballot, first, out);
             }
-            Message::Promise(promise) => self.count_promise(now, from, &promise, out),
-            Message::Accept(proposal) => self.answer_accept(from, proposal, out),
-            Message::Accepted { ballot, slot } => self.count_accepted(from, ballot, slot, out),
-            Message::Refused { ballot, promised } => self.take_refusal(from, ballot, promised, out),
-            Message::Chosen(values) => self.hear_chosen(from, &values, out),
+            Message::Promise(promise) => self.on_promise(now, from, &promise, out),
+            Message::Accept(proposal) => self.on_accept(from, proposal, out),
+            Message::Accepted { ballot, slot } => self.on_accepted(from, ballot, slot, out),
+            Message::Refused { ballot, promised } => self.on_refusal(from, ballot, promised, out),
+            Message::Chosen(values) => self.on_chosen(from, &values, out),
             Message::Heartbeat { ballot, executed, round } => {
-                self.answer_heartbeat(now, from, ballot, round, out);
-                self.ask_if_behind(from, executed, out);
+                self.on_heartbeat(now, from, ballot, round, out);
+                self.catch_up_if_behind(from, executed, out);
             }
             Message::Extended { ballot, round } => self.extend_lease(from, ballot, round),
             Message::Ask { executed } => self.send_missing(from, executed, out),
@@ -163,7 +162,7 @@ impl Server {
         }
     }
 
-    fn answer_prepare(
+    fn on_prepare(
         &mut self,
         now: Now,
         from: NodeId,
@@ -173,33 +172,33 @@ impl Server {
     ) {
         let granted = self.grant.filter(|grant| now.monotonic < grant.until);
         if let Some(Grant { holder, .. }) = granted.filter(|grant| grant.holder != Some(from))
-            && !self.config.breaks(Flaw::LeaseBroken)
+            && !self.config.has_bug(Bug::LeaseBroken)
         {
             out.note(Note::KeptLease { ballot, holder });
             return;
         }
-        let answer = self.acceptor.prepare(ballot, first, &self.config, out);
-        if matches!(answer, Message::Promise(_)) {
+        let reply = self.acceptor.prepare(ballot, first, &self.config, out);
+        if matches!(reply, Message::Promise(_)) {
             self.round = self.round.max(ballot.round);
             if from != self.id && !matches!(self.role, Role::Leading(_)) {
-                self.wait_for_leader(out);
+                self.reset_election_timer(out);
             }
         }
-        self.send(from, answer, out);
+        self.send(from, reply, out);
     }
 
-    fn answer_accept(&mut self, from: NodeId, proposal: Proposal, out: &mut impl Effects<Node>) {
+    fn on_accept(&mut self, from: NodeId, proposal: Proposal, out: &mut impl Effects<Node>) {
         let ballot = proposal.ballot;
-        let answer = self.acceptor.accept(proposal, &self.config, out);
-        if from != self.id && matches!(answer, Message::Accepted { .. }) {
+        let reply = self.acceptor.accept(proposal, &self.config, out);
+        if from != self.id && matches!(reply, Message::Accepted { .. }) {
             self.follow(from, ballot, out);
         }
-        self.send(from, answer, out);
+        self.send(from, reply, out);
     }
 
-    /// Follows the leader, unless its acceptor has promised a higher ballot. Then the leader learns
-    /// of that.
-    fn answer_heartbeat(
+    /// Follows the leader, unless its acceptor has promised a higher ballot. In that case it
+    /// refuses the leader's ballot.
+    fn on_heartbeat(
         &mut self,
         now: Now,
         from: NodeId,
@@ -224,7 +223,7 @@ impl Server {
     /// Promises no ballot of another server for some time, if leases are on (PMMC 4.4).
     fn grant_lease(&mut self, holder: Option<NodeId>, now: Now) {
         let until = |length: Micros| Micros(now.monotonic.0 + length.0);
-        self.grant = self.config.lease.map(|terms| Grant { holder, until: until(terms.length) });
+        self.grant = self.config.lease.map(|lease| Grant { holder, until: until(lease.length) });
     }
 
     pub(crate) fn send_all(
@@ -239,7 +238,7 @@ impl Server {
     /// Sends a message once everything written so far is durable, to its own roles too.
     pub(crate) fn send(&mut self, to: NodeId, message: Message, out: &mut impl Effects<Node>) {
         if to == self.id {
-            self.own_messages.send_after(out.last_write(), message);
+            self.loopback.send_after(out.last_write(), message);
         } else {
             out.send(to, message);
         }

@@ -1,11 +1,11 @@
-//! How a server answers clients (PMMC figure 1).
+//! How a server handles client requests (PMMC figure 1).
 
 use std::rc::Rc;
 
 use kv_store::{Answer, Command, How, Operation, Outcome, Request, Serial};
 use protocol::{Effects, NodeId, Now};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::message::Message;
 use crate::node::Node;
 use crate::note::{LostRequest, Note};
@@ -22,33 +22,33 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         match message {
-            kv_store::Message::Request(request) => self.take_request(request, out),
-            kv_store::Message::Read { serial, key, how } => {
+            kv_store::Message::Request(request) => self.on_request(request, out),
+            kv_store::Message::Read { serial, key, mode } => {
                 let operation = Operation::Get { key };
                 let command = Command { client: from, serial, operation, session: None };
-                self.read(now, command, how, out);
+                self.read(now, command, mode, out);
             }
-            // A mistaken sender is not the server's fault.
+            // Misdirected messages are ignored.
             kv_store::Message::Reply { .. } => {}
         }
     }
 
-    /// Proposes a request if it leads, and redirects the client otherwise. It answers one that is
-    /// executed already, and proposes none twice.
-    fn take_request(&mut self, request: Request, out: &mut impl Effects<Node>) {
-        if !self.config.breaks(Flaw::RepeatsExecuted) {
+    /// Proposes a request as leader, and otherwise redirects the client. A duplicate gets the
+    /// cached result, and is never proposed twice.
+    fn on_request(&mut self, request: Request, out: &mut impl Effects<Node>) {
+        if !self.config.has_bug(Bug::DuplicatesExecuted) {
             if let Some(answer) = self.replica.state().answer_to(&request) {
-                Self::answer(request, answer, out);
+                Self::reply_applied(request, answer, out);
                 return;
             }
-            if self.knows_request(&request) {
-                out.note(Note::KnowsRequest { request });
+            if self.is_pending(&request) {
+                out.note(Note::AlreadyPending { request });
                 return;
             }
         }
         match &mut self.role {
             Role::Leading(leading) => {
-                // A client has one request at a time, so it has given up an earlier one.
+                // A client has one request at a time, so it has abandoned an earlier one.
                 let is_earlier = |value: &Value| {
                     matches!(value, Value::Request(queued)
                         if queued.client == request.client && queued.serial < request.serial)
@@ -63,36 +63,35 @@ impl Server {
         }
     }
 
-    /// True if it will answer this request or find it a slot. A client that asks again must not
-    /// be told that nothing was done.
-    fn knows_request(&self, request: &Request) -> bool {
-        let is_it = |value: &Value| matches!(value, Value::Request(queued) if queued == request);
+    /// Whether this request is queued or proposed. A retry must then not be reported as rejected.
+    fn is_pending(&self, request: &Request) -> bool {
+        let is_same = |value: &Value| matches!(value, Value::Request(queued) if queued == request);
         let queued =
-            matches!(&self.role, Role::Leading(leading) if leading.queue.iter().any(is_it));
+            matches!(&self.role, Role::Leading(leading) if leading.queue.iter().any(is_same));
         queued || self.waiting.values().any(|waiting| waiting == request)
     }
 
     /// Reads from its own state if the client wants that or a lease allows it (PMMC 4.4). Otherwise
     /// the read takes a slot.
-    fn read(&mut self, now: Now, command: Command, how: How, out: &mut impl Effects<Node>) {
-        let may_read = match how {
+    fn read(&mut self, now: Now, command: Command, mode: How, out: &mut impl Effects<Node>) {
+        let may_read = match mode {
             How::Local => true,
             How::Lease => self.may_read(now),
             How::ReadIndex | How::Log => false,
         };
         let Some(key) = command.operation.key().filter(|_| may_read) else {
-            self.take_request(Rc::new(command), out);
+            self.on_request(Rc::new(command), out);
             return;
         };
         let (client, state) = (command.client, self.replica.state());
-        out.note(Note::Read { client, key, how, slot: state.executed() });
-        let outcome = Outcome::Read { value: state.machine().read(key), how };
+        out.note(Note::Read { client, key, how: mode, slot: state.executed() });
+        let outcome = Outcome::Read { value: state.machine().read(key), mode };
         reply(client, command.serial, outcome, out);
     }
 
-    /// Answers the requests that it has proposed for executed slots. One that has lost its slot
+    /// Replies to the requests that it has proposed for executed slots. One that has lost its slot
     /// needs another (PMMC figure 1).
-    pub(crate) fn answer_waiting(&mut self, out: &mut impl Effects<Node>) {
+    pub(crate) fn reply_to_waiting(&mut self, out: &mut impl Effects<Node>) {
         let executed = self.replica.executed();
         let ready = self.waiting.iter().take_while(|(slot, _)| *slot <= executed);
         let ready: Vec<(Slot, Request)> =
@@ -100,34 +99,36 @@ impl Server {
         self.waiting.retain(|slot, _| executed < slot);
         for (slot, request) in ready {
             match self.replica.state().answer_to(&request) {
-                Some(answer) => Self::answer(request, answer, out),
-                None => self.find_slot_again(slot, request, out),
+                Some(answer) => Self::reply_applied(request, answer, out),
+                None => self.reassign(slot, request, out),
             }
         }
     }
 
-    fn find_slot_again(&mut self, slot: Slot, request: Request, out: &mut impl Effects<Node>) {
-        let goes = match &self.role {
-            Role::Leading(_) => LostRequest::Again,
-            Role::Following { leader: Some(leader) } => LostRequest::PassedOn(*leader),
+    fn reassign(&mut self, slot: Slot, request: Request, out: &mut impl Effects<Node>) {
+        let outcome = match &self.role {
+            Role::Leading(_) => LostRequest::Requeued,
+            Role::Following { leader: Some(leader) } => LostRequest::Forwarded(*leader),
             Role::Following { leader: None } | Role::Preparing(_) => LostRequest::Refused,
         };
-        out.note(Note::LostSlot { request: Rc::clone(&request), slot, goes });
-        match (goes, &mut self.role) {
-            (LostRequest::PassedOn(leader), _) => {
+        out.note(Note::LostSlot { request: Rc::clone(&request), slot, outcome });
+        match (outcome, &mut self.role) {
+            (LostRequest::Forwarded(leader), _) => {
                 out.send_at_once(leader, Message::Client(kv_store::Message::Request(request)));
             }
-            (LostRequest::Again, Role::Leading(leading)) => {
+            (LostRequest::Requeued, Role::Leading(leading)) => {
                 leading.queue.push_back(Value::Request(request));
             }
-            (LostRequest::Again | LostRequest::Refused, _) => Self::redirect(&request, None, out),
+            (LostRequest::Requeued | LostRequest::Refused, _) => {
+                Self::redirect(&request, None, out)
+            }
         }
     }
 
-    fn answer(request: Request, answer: Answer, out: &mut impl Effects<Node>) {
+    fn reply_applied(request: Request, reply_applied: Answer, out: &mut impl Effects<Node>) {
         let (client, serial) = (request.client, request.serial);
-        out.note(Note::Answered { request, answer });
-        reply(client, serial, Outcome::Applied(answer), out);
+        out.note(Note::Answered { request, answer: reply_applied });
+        reply(client, serial, Outcome::Applied(reply_applied), out);
     }
 
     pub(crate) fn redirect(
@@ -140,8 +141,8 @@ impl Server {
     }
 }
 
-/// Replies without waiting for this disk: a quorum has what is executed, and a refusal promises
-/// nothing.
+/// Replies without waiting for the local disk: executed slots are durable on a quorum, and a
+/// rejection makes no durability promise.
 fn reply(client: NodeId, serial: Serial, outcome: Outcome, out: &mut impl Effects<Node>) {
     out.send_at_once(client, Message::Client(kv_store::Message::Reply { serial, outcome }));
 }

@@ -5,7 +5,7 @@ use protocol::NodeSet;
 
 use paxos::Ballot;
 
-/// A place in the sequence of commands, counted from 1. Each one is an instance of Basic Paxos (3).
+/// A position in the log, counted from 1. Each slot is an instance of Basic Paxos (3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot(pub u64);
 
@@ -16,10 +16,10 @@ impl Slot {
         self.after(1)
     }
 
-    /// The slot so many places after this one.
+    /// The slot `count` positions after this one.
     #[must_use]
-    pub const fn after(self, places: u64) -> Self {
-        Self(self.0 + places)
+    pub const fn after(self, count: u64) -> Self {
+        Self(self.0 + count)
     }
 }
 
@@ -30,7 +30,7 @@ pub enum Value {
     NoOp,
     /// A client's request.
     Request(Request),
-    /// The acceptors of all slots from a window later on (3).
+    /// A membership change, which takes effect a window later (3).
     Members(NodeSet),
 }
 

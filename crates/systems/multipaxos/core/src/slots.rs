@@ -6,8 +6,8 @@ use rpds::RedBlackTreeMap;
 
 use crate::slot::Slot;
 
-/// A map from slots. Copies share their entries: every saved state of a run has one, and a run
-/// without checkpoints drops no slot.
+/// A map from slots. Clones share their entries, because the simulator keeps many clones and the
+/// map grows without bound unless checkpoints are enabled.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Slots<T> {
     tree: RedBlackTreeMap<Slot, T>,
@@ -25,7 +25,7 @@ impl<T: Clone> Slots<T> {
         self.tree.get(&slot)
     }
 
-    /// The last slot of which something is known.
+    /// The highest slot in the map.
     pub fn last(&self) -> Option<Slot> {
         self.tree.last().map(|(slot, _)| *slot)
     }
@@ -33,7 +33,7 @@ impl<T: Clone> Slots<T> {
     /// Slots greater than this one.
     pub fn after(&self, slot: Slot) -> impl Iterator<Item = (Slot, &T)> {
         let later = self.tree.range((Bound::Excluded(slot), Bound::Unbounded));
-        later.map(|(slot, known)| (*slot, known))
+        later.map(|(slot, value)| (*slot, value))
     }
 
     /// The number of slots.
@@ -41,13 +41,13 @@ impl<T: Clone> Slots<T> {
         self.tree.size()
     }
 
-    /// Is nothing known?
+    /// Whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.tree.is_empty()
     }
 
-    pub(crate) fn insert(&mut self, slot: Slot, known: T) {
-        self.tree.insert_mut(slot, known);
+    pub(crate) fn insert(&mut self, slot: Slot, value: T) {
+        self.tree.insert_mut(slot, value);
     }
 
     /// Drops all slots up to this one.

@@ -4,7 +4,7 @@
 use kv_store::{Answer, Applied, Command, Machine, Operation, Serial};
 use protocol::{NodeId, NodeSet, SortedMap};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::slot::{Slot, Value};
 
@@ -13,10 +13,10 @@ use crate::slot::{Slot, Value};
 pub struct State {
     executed: Slot,
     machine: Machine,
-    /// The last request of each client, and the answer to it. A client has one request at a time.
+    /// The last request of each client, and its cached result. A client has one request at a time.
     answers: SortedMap<NodeId, (Serial, Answer)>,
-    /// The members from a slot on, as far as they matter for slots that are not executed yet. Those
-    /// of the settings are not among them.
+    /// The membership changes that affect unexecuted slots, by their first slot. The initial
+    /// members are not included.
     members: SortedMap<Slot, NodeSet>,
 }
 
@@ -31,12 +31,12 @@ impl State {
         &self.machine
     }
 
-    /// The last answer to each client.
+    /// The last result for each client.
     pub const fn answers(&self) -> &SortedMap<NodeId, (Serial, Answer)> {
         &self.answers
     }
 
-    /// The changes of members, each with the first slot in which it counts.
+    /// The membership changes, by the first slot in which each applies.
     pub const fn changes(&self) -> &SortedMap<Slot, NodeSet> {
         &self.members
     }
@@ -58,7 +58,7 @@ impl State {
         self.members.get(self.executed).is_some_and(|members| !members.contains(server))
     }
 
-    /// The answer to a request, if that or a later one of the same client has been executed.
+    /// The cached result of a request, if it or a later one from the same client has been executed.
     pub fn answer_to(&self, command: &Command) -> Option<Answer> {
         let (last, answer) = *self.answers.get(command.client)?;
         if last == command.serial {
@@ -68,7 +68,7 @@ impl State {
         }
     }
 
-    /// Executes the next slot. Returns the answer if it holds a request.
+    /// Executes the next slot. Returns the result if it holds a request.
     pub fn execute(&mut self, value: &Value, config: &Config) -> Option<Applied> {
         self.executed = self.executed.next();
         match value {
@@ -88,17 +88,17 @@ impl State {
     /// Applies a request at most once, however many slots hold it (PMMC figure 1, `perform`).
     fn apply(&mut self, command: &Command, config: &Config) -> Applied {
         let Command { client, serial, operation, session } = *command;
-        let repeats = config.breaks(Flaw::RepeatsExecuted);
-        if let Some(answer) = self.answer_to(command).filter(|_| !repeats) {
-            return Applied::Before(answer);
+        let executes_duplicates = config.has_bug(Bug::DuplicatesExecuted);
+        if let Some(answer) = self.answer_to(command).filter(|_| !executes_duplicates) {
+            return Applied::Duplicate(answer);
         }
         let index = self.executed.0;
         let applied = match (operation, session) {
-            (Operation::Register, _) => Applied::Now(self.machine.register(index)),
-            (_, Some(session)) if !repeats => {
+            (Operation::Register, _) => Applied::Fresh(self.machine.register(index)),
+            (_, Some(session)) if !executes_duplicates => {
                 self.machine.apply_once(index, session, serial, operation)
             }
-            (_, _) => Applied::Now(self.machine.apply(operation)),
+            (_, _) => Applied::Fresh(self.machine.apply(operation)),
         };
         if self.answers.get(client).is_none_or(|(last, _)| *last <= serial) {
             self.answers.insert(client, (serial, applied.answer()));
@@ -142,7 +142,7 @@ mod tests {
     }
 
     #[test]
-    fn a_request_in_two_slots_is_applied_once() {
+    fn duplicate_request_applies_once() {
         let word = |text: &str| text.parse().expect("a short word");
         let operation = Operation::Append { key: word("x"), value: word("a") };
         let request = |serial| {
@@ -151,10 +151,10 @@ mod tests {
         };
         let mut state = State::default();
         for (serial, expected) in [
-            (1, Applied::Now(Answer::Done)),
-            (1, Applied::Before(Answer::Done)),
-            (2, Applied::Now(Answer::Done)),
-            (1, Applied::Before(Answer::Superseded)),
+            (1, Applied::Fresh(Answer::Done)),
+            (1, Applied::Duplicate(Answer::Done)),
+            (2, Applied::Fresh(Answer::Done)),
+            (1, Applied::Duplicate(Answer::Superseded)),
         ] {
             assert_eq!(state.execute(&request(serial), &config()), Some(expected));
         }
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn new_members_decide_a_window_later() {
+    fn membership_changes_one_window_later() {
         let (config, mut state) = (config(), State::default());
         let set = |nodes: &[u8]| -> NodeSet { nodes.iter().copied().map(NodeId).collect() };
         state.execute(&Value::Members(set(&[0, 1])), &config);
@@ -172,6 +172,6 @@ mod tests {
         assert_eq!((members(&state, 4), members(&state, 5)), (set(&[0, 1]), set(&[0])));
         (0..3).for_each(|_| assert_eq!(state.execute(&Value::NoOp, &config), None));
         state.execute(&Value::Members(set(&[2])), &config);
-        assert_eq!(state.changes().len(), 2, "only those of slots to come are kept");
+        assert_eq!(state.changes().len(), 2, "only changes that affect future slots are kept");
     }
 }

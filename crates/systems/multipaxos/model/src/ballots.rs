@@ -1,4 +1,4 @@
-//! The table of the latest ballots: the leader of each, and the answers of the acceptors.
+//! The table of the latest ballots: the leader of each, and the replies of the acceptors.
 
 use lab::kit::{Config, RoundEvent, RoundEventKind, Rounds};
 use multipaxos::{Note, Proposal};
@@ -29,7 +29,7 @@ pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
         }
         _ => return None,
     };
-    Some(RoundEvent::new(ballot.place(), kind, text))
+    Some(RoundEvent::new(ballot.rank(), kind, text))
 }
 
 /// The table has no value column: a ballot covers many slots, and the log shows their values.

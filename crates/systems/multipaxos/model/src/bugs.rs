@@ -1,10 +1,10 @@
 //! The bugs that can be injected into Multi-Paxos.
 
 use lab::Flaw;
-use multipaxos::Flaw as Kind;
+use multipaxos::Bug as CoreBug;
 
-/// The defaults of all bugs.
-const FLAW: Flaw = Flaw {
+/// The default fields of a bug.
+const DEFAULT: Flaw = Flaw {
     name: "",
     label: "",
     instead: "",
@@ -16,7 +16,7 @@ const FLAW: Flaw = Flaw {
 };
 
 /// All bugs, in the order of the menu.
-pub(crate) const FLAWS: &[Flaw] = &[
+pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "prepare-not-promised",
         label: "Promises are not recorded",
@@ -24,7 +24,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "The old and the new leader can get different values chosen for the same slot.",
         source: "Paxos Made Simple §2.2",
         breaks: &["Kept promises", "Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "reports-ignored",
@@ -33,7 +33,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "It can overwrite a value that is already chosen.",
         source: "Paxos Made Simple §3; §2.2, P2c",
         breaks: &["Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "lowest-report",
@@ -42,7 +42,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "A stale value that was never chosen can overwrite the chosen one.",
         source: "Paxos Made Simple §2.2, P2c; Paxos Made Moderately Complex §2",
         breaks: &["Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "acceptor-forgets",
@@ -51,7 +51,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "After a restart it no longer reports a chosen value, so a second one can be chosen.",
         source: "Paxos Made Simple §2.5",
         breaks: &["Kept promises", "Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "ballots-collide",
@@ -60,7 +60,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "Two leaders propose different values for one slot in one ballot.",
         source: "Paxos Made Simple §2.5",
         breaks: &["One value per ballot", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "checkpoint-ignored",
@@ -70,7 +70,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         source: "Paxos Made Moderately Complex §4.2",
         breaks: &["Safe proposals", "Agreement"],
         needs: &[("checkpoint", "5")],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "repeats-executed",
@@ -79,7 +79,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "A duplicated request changes the store twice.",
         source: "Paxos Made Moderately Complex, Figure 1",
         breaks: &["Execution in order", "Linearizability"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "lease-broken",
@@ -89,7 +89,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         source: "Paxos Made Moderately Complex §4.4",
         breaks: &["Linearizability"],
         needs: &[("reads", "lease")],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "members-at-once",
@@ -99,12 +99,12 @@ pub(crate) const FLAWS: &[Flaw] = &[
         source: "Paxos Made Simple §3",
         breaks: &["Agreement", "Safe proposals"],
         needs: &[("spare", "2")],
-        ..FLAW
+        ..DEFAULT
     },
 ];
 
-/// The notes that show each bug at work.
-pub(crate) const SHOW: &[(&str, &[&str])] = &[
+/// The notes that each bug affects.
+pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
     ("prepare-not-promised", &["promised", "promised-reporting"]),
     ("reports-ignored", &["leads"]),
     ("lowest-report", &["proposed-reported"]),
@@ -116,17 +116,17 @@ pub(crate) const SHOW: &[(&str, &[&str])] = &[
     ("members-at-once", &["executed-members", "proposed-change"]),
 ];
 
-/// The switch in the protocol that injects a bug.
-pub(crate) fn kind(flaw: &Flaw) -> Kind {
-    match flaw.name {
-        "prepare-not-promised" => Kind::PrepareNotPromised,
-        "reports-ignored" => Kind::ReportsIgnored,
-        "lowest-report" => Kind::LowestReport,
-        "acceptor-forgets" => Kind::AcceptorForgets,
-        "ballots-collide" => Kind::BallotsCollide,
-        "checkpoint-ignored" => Kind::CheckpointIgnored,
-        "repeats-executed" => Kind::RepeatsExecuted,
-        "lease-broken" => Kind::LeaseBroken,
-        _ => Kind::MembersAtOnce,
+/// The core's variant for a bug.
+pub(crate) fn core_bug(bug: &Flaw) -> CoreBug {
+    match bug.name {
+        "prepare-not-promised" => CoreBug::PrepareNotPromised,
+        "reports-ignored" => CoreBug::ReportsIgnored,
+        "lowest-report" => CoreBug::LowestReport,
+        "acceptor-forgets" => CoreBug::AcceptorForgets,
+        "ballots-collide" => CoreBug::BallotsCollide,
+        "checkpoint-ignored" => CoreBug::CheckpointIgnored,
+        "repeats-executed" => CoreBug::DuplicatesExecuted,
+        "lease-broken" => CoreBug::LeaseBroken,
+        _ => CoreBug::MembersAtOnce,
     }
 }

@@ -42,8 +42,8 @@ impl CommandLine for MultiPaxos {
         node: NodeId,
         text: &str,
     ) -> Result<Box<kit::Message>, ActionError> {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let parsed = command(config, node, &words).map(|command| config.command(command));
+        let tokens: Vec<&str> = text.split_whitespace().collect();
+        let parsed = command(config, node, &tokens).map(|command| config.command(command));
         parsed.ok_or_else(|| kit::unknown_command(self, config, node))
     }
 
@@ -62,7 +62,7 @@ impl CommandLine for MultiPaxos {
 /// Why a node would ignore or reject a command.
 pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
     let Choice::Command(node, command) = &step.choice else { return None };
-    let why = match (world.process(*node)?.get(), command.get()) {
+    let reason = match (world.process(*node)?.get(), command.get()) {
         (Node::Client(client), Command::Client(_)) if client.is_full() => kv_history::QUEUE_FULL,
         (Node::Server(server), Command::Members(_))
             if !matches!(server.role(), Role::Leading(_)) =>
@@ -71,13 +71,13 @@ pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<
         }
         (_, _) => return None,
     };
-    Some(format!("{} {why}", world.name(*node)))
+    Some(format!("{} {reason}", world.name(*node)))
 }
 
-fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {
+fn command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {
     let multipaxos::Config { servers, members, .. } = *nodes(config);
     let named = |name: &str| config.roster.node(name).filter(|it| servers.contains(*it));
-    match (servers.contains(node), words) {
+    match (servers.contains(node), tokens) {
         (true, ["prepare"]) => Some(Command::Ballot),
         (true, ["members", "all"]) => (members != servers).then_some(Command::Members(servers)),
         (true, ["members", "first"]) => (members != servers).then_some(Command::Members(members)),
@@ -86,12 +86,12 @@ fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {
             members.map(Command::Members)
         }
         (true, _) => None,
-        (false, words) => {
-            let (words, server) = match words {
-                [words @ .., "to", name] => (words, Some(named(name)?)),
-                words => (words, None),
+        (false, tokens) => {
+            let (tokens, server) = match tokens {
+                [tokens @ .., "to", name] => (tokens, Some(named(name)?)),
+                tokens => (tokens, None),
             };
-            let operation = Operation::read(words).ok()?;
+            let operation = Operation::parse(tokens).ok()?;
             Some(Command::Client(ClientCommand { operation, server }))
         }
     }

@@ -1,4 +1,4 @@
-//! The appearance of servers and clients. Colours stand for ballots.
+//! The appearance of servers and clients. Colours represent ballots.
 
 use kv_store::{Answer, Client, How, Outcome, Phase};
 use lab::kit::{Cluster, Value};
@@ -16,8 +16,8 @@ use crate::tag::reply;
 /// The appearance of a node, running or not.
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     match world.process(node).map(Value::get) {
-        Some(Node::Server(server)) => of_server(world, node, server),
-        Some(Node::Client(client)) => of_client(world, client),
+        Some(Node::Server(server)) => server_view(world, node, server),
+        Some(Node::Client(client)) => client_view(world, client),
         None if nodes(world.config()).servers.contains(node) => {
             let is_new = world.host(node).is_none_or(|host| host.boots == 0);
             let disk = disk(world, node);
@@ -31,7 +31,7 @@ pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     }
 }
 
-fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeView {
+fn server_view(world: &World<Cluster>, node: NodeId, server: &Server) -> NodeView {
     let members = server.members();
     let role = match server.role() {
         Role::Leading(_) => "Leader",
@@ -81,7 +81,7 @@ fn accepted_line(acceptor: &Acceptor, executed: Slot) -> Option<StateLine> {
     Some(StateLine::strong(format!("accepted slot {}", slot.0), tone(ballot)))
 }
 
-/// The promises for a server's ballot, or the acceptances of a leader's first open slot.
+/// The promises for a server's ballot, or the acceptances of a leader's first slot in flight.
 fn tally(config: &Config, server: &Server) -> Option<Tally> {
     let size = |count: u64| usize::try_from(count).expect("there are at most 128 nodes");
     let tally = |label, agreed: NodeSet, members: NodeSet, need| Tally {
@@ -97,23 +97,23 @@ fn tally(config: &Config, server: &Server) -> Option<Tally> {
             server.members(),
             config.quorums.promises(server.members()),
         )),
-        Role::Leading(leading) => leading.open.iter().next().map(|(slot, open)| {
+        Role::Leading(leading) => leading.in_flight.iter().next().map(|(slot, open)| {
             let members = server.replica().state().members_of(slot, config);
             tally("accepted", open.accepted, members, config.quorums.acceptances(members))
         }),
     }
 }
 
-fn of_client(world: &World<Cluster>, client: &Client) -> NodeView {
+fn client_view(world: &World<Cluster>, client: &Client) -> NodeView {
     let (caption, tone) = match (client.phase(), client.last()) {
-        (Phase::Asking { request, server, .. }, _) => {
+        (Phase::Pending { request, server, .. }, _) => {
             (format!("{} → {}", request.operation.short(), world.name(*server)), Tone::Doubt)
         }
         (Phase::Idle, Some((operation, outcome))) => {
             let tone = match outcome {
                 Some(Outcome::NotLeader(_)) => Tone::Bad,
                 Some(
-                    Outcome::Read { how: How::Local, .. }
+                    Outcome::Read { mode: How::Local, .. }
                     | Outcome::Unknown
                     | Outcome::Applied(Answer::NoSession | Answer::Superseded),
                 )

@@ -45,22 +45,22 @@ pub(crate) const TERMS: &[Term] = &[
 ];
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
-pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
+pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     let config = world.config();
     let mut groups = Vec::new();
     if nodes(config).servers.contains(node) {
         let executed = server(world, node).map_or(Slot(0), |it| it.replica().executed());
-        groups.push(facts("On disk: survives a crash", on_disk(&disk(world, node), executed)));
+        groups.push(facts("On disk: survives a crash", disk_fields(&disk(world, node), executed)));
     }
     let subtitle = match world.process(node).map(lab::kit::Value::get) {
         None => "Down: volatile state lost",
         Some(Node::Client(client)) => {
-            groups.push(facts("In memory: lost in a crash", of_client(config, client)));
+            groups.push(facts("In memory: lost in a crash", client_fields(config, client)));
             "Client: sends one request at a time"
         }
         Some(Node::Server(server)) => {
-            groups.push(facts("Ballots", of_role(config, server)));
-            groups.push(facts("Slots", of_replica(server)));
+            groups.push(facts("Ballots", role_fields(config, server)));
+            groups.push(facts("Slots", replica_fields(server)));
             "Server"
         }
     };
@@ -68,7 +68,7 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<Fact
 }
 
 /// Accepted slots that are already executed are omitted.
-fn on_disk(disk: &multipaxos::Disk, executed: Slot) -> Fields {
+fn disk_fields(disk: &multipaxos::Disk, executed: Slot) -> Fields {
     let accepted = disk.acceptor.accepted().after(executed).map(|(slot, _)| slot);
     vec![
         ("Promised", disk.acceptor.promised().map_or("nothing".to_owned(), |it| it.to_string())),
@@ -78,24 +78,24 @@ fn on_disk(disk: &multipaxos::Disk, executed: Slot) -> Fields {
     ]
 }
 
-fn of_role(config: &Config, server: &Server) -> Fields {
-    let now = |what: &str| ("Now it", what.to_owned());
+fn role_fields(config: &Config, server: &Server) -> Fields {
+    let state = |value: &str| ("Now it", value.to_owned());
     match server.role() {
         Role::Following { leader } => {
             let leader = leader.map_or("unknown".to_owned(), |it| config.roster.name(it));
-            vec![now("follows"), ("Leader", leader)]
+            vec![state("follows"), ("Leader", leader)]
         }
         Role::Preparing(promises) => vec![
-            now("prepares"),
+            state("prepares"),
             ("Own ballot", promises.ballot().to_string()),
             ("Promised by", config.roster.names(promises.acceptors().iter())),
         ],
         Role::Leading(leading) => {
             let mut fields = vec![
-                now("leads"),
+                state("leads"),
                 ("Own ballot", leading.promises.ballot().to_string()),
                 ("Promised by", config.roster.names(leading.promises.acceptors().iter())),
-                ("Open", list(leading.open.iter().map(|(slot, _)| slot))),
+                ("Open", list(leading.in_flight.iter().map(|(slot, _)| slot))),
                 ("May propose up to", server.window_end().0.to_string()),
                 ("Values that wait", leading.queue.len().to_string()),
             ];
@@ -106,7 +106,7 @@ fn of_role(config: &Config, server: &Server) -> Fields {
     }
 }
 
-fn of_replica(server: &Server) -> Fields {
+fn replica_fields(server: &Server) -> Fields {
     let replica = server.replica();
     let mut fields = vec![("Executed", replica.executed().0.to_string())];
     fields.extend(gap(replica).map(|slot| ("Lacks", slot.0.to_string())));
@@ -134,16 +134,16 @@ pub(crate) fn list(slots: impl Iterator<Item = Slot>) -> String {
     if slots.is_empty() { "none".to_owned() } else { slots.join(", ") }
 }
 
-fn of_client(config: &Config, client: &Client) -> Fields {
+fn client_fields(config: &Config, client: &Client) -> Fields {
     let mut fields = match client.phase() {
         Phase::Idle => vec![("Now it", "is idle".to_owned())],
-        Phase::Asking { request, server, attempts, .. } => vec![
+        Phase::Pending { request, server, attempts, .. } => vec![
             ("Asks for", request.operation.to_string()),
             ("Server", config.roster.name(*server)),
             ("Attempts", attempts.to_string()),
         ],
     };
-    fields.push(("Believes to lead", config.roster.name(client.favourite())));
+    fields.push(("Believes to lead", config.roster.name(client.leader_hint())));
     fields.push(("Operations that wait", client.queued().to_string()));
     fields.extend(client.session().map(|session| ("Session", session.0.to_string())));
     if let Some((operation, outcome)) = client.last() {

@@ -21,7 +21,7 @@ pub(crate) const FUZZ: FuzzSpec = FuzzSpec {
         ("checkpoint", &["off", "5", "20"]),
         ("election-timeout", &["100ms", "150ms", "300ms"]),
         ("reads", &["log", "log", "lease", "local"]),
-        // Faults make clocks differ by up to so much.
+        // The maximum clock drift that fuzz runs inject.
         ("clock-drift", &["223"]),
         ("think", &["5ms", "50ms", "500ms", "off"]),
         ("timeout", &["100ms", "300ms"]),
@@ -74,17 +74,18 @@ impl Fuzzing for MultiPaxos {
         &self,
         memo: &mut Memo,
         world: &World<Cluster>,
-        core: NodeSet,
+        majority: NodeSet,
         events: &[Event<kit::Node>],
     ) {
-        memo.change::<Observations>().observe(world, core, events);
+        memo.change::<Observations>().observe(world, majority, events);
     }
 
-    fn diagnose(&self, memo: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
-        memo.get::<Observations>().copied().unwrap_or_default().diagnose(world, core)
+    fn diagnose(&self, memo: &Memo, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
+        memo.get::<Observations>().copied().unwrap_or_default().diagnose(world, majority)
     }
 
-    /// Any servers but one that still have their disks. Others may lose theirs before a later order.
+    /// Proposes all servers that still have their disks, except a random one. It draws no deferred
+    /// command, because more disks may be lost by then.
     fn order(
         &self,
         world: &World<Cluster>,
@@ -95,8 +96,8 @@ impl Fuzzing for MultiPaxos {
         let (leader, _) = highest_proposer(world).filter(|_| later.is_none())?;
         let has_disk = |node: &NodeId| world.host(*node).is_some_and(|host| host.lost.is_none());
         let all: Vec<NodeId> = config.servers.iter().filter(has_disk).collect();
-        let out = rng.pick(&all)?;
-        let members: NodeSet = all.into_iter().filter(|node| *node != out).collect();
+        let removed = rng.pick(&all)?;
+        let members: NodeSet = all.into_iter().filter(|node| *node != removed).collect();
         let is_possible = config.servers != config.members && !members.is_empty();
         is_possible.then(|| format!("{} members {}", world.name(leader), servers(members)))
     }
@@ -123,7 +124,7 @@ pub(crate) fn quorums(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
         Role::Leading(leading) => Some(leading),
         Role::Following { .. } | Role::Preparing(_) => None,
     });
-    let open = leaders.clone().flat_map(|it| it.open.values().map(|open| &open.proposal));
+    let open = leaders.clone().flat_map(|it| it.in_flight.values().map(|open| &open.proposal));
     let all = accepted.chain(in_flight).chain(open);
     let later = all.filter(|it| latest.executed() < it.slot).map(|it| &it.value);
     let values = later.chain(leaders.flat_map(|it| &it.queue));

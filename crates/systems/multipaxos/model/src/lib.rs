@@ -1,5 +1,4 @@
-//! The Multi-Paxos lab: servers that agree on a sequence of requests, their clients, their invariants,
-//! and the texts and pictures for them. It is described with [`lab::kit`].
+//! The model of Multi-Paxos: its settings, invariants, texts and pictures.
 
 mod ballots;
 mod bugs;

@@ -45,18 +45,18 @@ pub(crate) const fn kind(message: &Message) -> &'static str {
     }
 }
 
-/// A message as people see it.
+/// The label, tag and fields of a message.
 pub(crate) fn text(message: &Message) -> MessageText {
-    let (letter, kind, about, template, fields) = match message {
+    let (letter, kind, tone_ballot, template, fields) = match message {
         Message::Client(it) => return client(it, tag(message)),
         Message::Prepare { ballot: it, from } => {
             let label = "Prepare {ballot}, from slot {slot}";
             ('P', Request, Some(*it), label, vec![ballot(*it), slot(*from)])
         }
-        Message::Promise(Promise { ballot: it, dropped, accepted }) => {
+        Message::Promise(Promise { ballot: it, compacted, accepted }) => {
             let values = accepted.iter().map(|it| (it.slot, &it.value));
             let fields =
-                vec![ballot(*it), ("accepted", list(values)), ("dropped", dropped.0.to_string())];
+                vec![ballot(*it), ("accepted", list(values)), ("dropped", compacted.0.to_string())];
             ('P', Granted, Some(*it), "Promise {ballot}, accepted {accepted}", fields)
         }
         Message::Accept(it) => {
@@ -98,13 +98,13 @@ pub(crate) fn text(message: &Message) -> MessageText {
             ('L', Granted, None, "Checkpoint after slot {slot}", vec![slot(state.executed())])
         }
     };
-    let label = fill(template, &[words(message), fields.clone()].concat());
-    let view = MessageView { letter, kind, tone: tone(about), label, tag: tag(message) };
+    let label = fill(template, &[detailed_fields(message), fields.clone()].concat());
+    let view = MessageView { letter, kind, tone: tone(tone_ballot), label, tag: tag(message) };
     MessageText { view, fields }
 }
 
-/// The fields that people read in more detail than a trace has them.
-pub(crate) fn words(message: &Message) -> Fields {
+/// The fields that the page shows in more detail than a trace does.
+pub(crate) fn detailed_fields(message: &Message) -> Fields {
     let Message::Promise(promise) = message else { return Fields::new() };
     vec![("accepted", reports(&promise.accepted))]
 }
@@ -116,10 +116,10 @@ fn client(message: &kv_store::Message, tag: String) -> MessageText {
             let operation = request.operation.to_string();
             (Request, operation.clone(), vec![("operation", operation)])
         }
-        kv_store::Message::Read { key, how, .. } => (
+        kv_store::Message::Read { key, mode, .. } => (
             Request,
-            format!("Read {key} {}", how.describe()),
-            vec![("key", key.to_string()), ("how", how.to_string())],
+            format!("Read {key} {}", mode.describe()),
+            vec![("key", key.to_string()), ("how", mode.to_string())],
         ),
         kv_store::Message::Reply { outcome, .. } => {
             let kind = match outcome {
@@ -138,7 +138,7 @@ pub(crate) fn outcome_text(outcome: Outcome) -> String {
         |value: Option<kv_store::Word>| value.map_or("unset".to_owned(), |value| value.to_string());
     match outcome {
         Outcome::Applied(Answer::Value(value)) => found(value),
-        Outcome::Read { value, how } => format!("{}, {how}", found(value)),
+        Outcome::Read { value, mode } => format!("{}, {mode}", found(value)),
         Outcome::Applied(Answer::Done) => "done".to_owned(),
         Outcome::Applied(Answer::Differs(value)) => format!("not done, it is {}", found(value)),
         Outcome::Applied(Answer::Full) => "not done, it does not fit".to_owned(),

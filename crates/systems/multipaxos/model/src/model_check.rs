@@ -2,23 +2,23 @@
 
 use lab::kit::{self, ModelChecking, Search};
 use lab::search::Disks;
-use multipaxos::Flaw;
+use multipaxos::Bug;
 
 use crate::system::{MultiPaxos, nodes};
 
 /// Two servers start a ballot, and each has a client that writes.
-const TWO: Search = Search {
+const TWO_LEADERS: Search = Search {
     settings: &[("clients", "2"), ("think", "off")],
     workload: &["s1 prepare", "c1 put x 1 to s1", "s2 prepare", "c2 put x 2 to s2"],
     ..Search::PLAIN
 };
 
-/// The same for violations that are some twenty steps away.
-const DEEP: Search = Search { disks: Disks::Fast, ..TWO };
+/// Bounds for violations that are about twenty steps deep.
+const DEEP: Search = Search { disks: Disks::Fast, ..TWO_LEADERS };
 
-const SEARCHES: &[Search] = &[
-    TWO,
-    Search { flaw: "acceptor-forgets", crashes: 1, ..TWO },
+const MODEL_CHECKS: &[Search] = &[
+    TWO_LEADERS,
+    Search { flaw: "acceptor-forgets", crashes: 1, ..TWO_LEADERS },
     Search { flaw: "reports-ignored", ..DEEP },
     Search {
         flaw: "lowest-report",
@@ -57,13 +57,13 @@ const SEARCHES: &[Search] = &[
 
 impl ModelChecking for MultiPaxos {
     fn searches(&self) -> &'static [Search] {
-        SEARCHES
+        MODEL_CHECKS
     }
 
-    /// An acceptor that keeps leases promises nothing for some time after it starts.
+    /// An acceptor that grants leases promises nothing for some time after it starts.
     fn needs_clock(&self, config: &kit::Config) -> Option<&'static str> {
         let config = nodes(config);
-        (config.lease.is_some() && config.flaw != Some(Flaw::LeaseBroken)).then_some(
+        (config.lease.is_some() && config.flaw != Some(Bug::LeaseBroken)).then_some(
             "Setting “reads”: a lease runs by the clock, which a model check does not advance",
         )
     }

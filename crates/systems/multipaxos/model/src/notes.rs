@@ -12,8 +12,8 @@ use scene::Tone;
 type Field = (&'static str, String);
 
 /// The colour of a ballot.
-pub(crate) fn tone(of: Option<Ballot>) -> Tone {
-    of.map_or(Tone::Plain, |ballot| Tone::Term(ballot.place()))
+pub(crate) fn tone(ballot: Option<Ballot>) -> Tone {
+    ballot.map_or(Tone::Plain, |ballot| Tone::Term(ballot.rank()))
 }
 
 pub(crate) fn ballot(it: Ballot) -> Field {
@@ -37,7 +37,7 @@ pub(crate) fn short(value: &Value) -> String {
     }
 }
 
-/// `s1,s2`. Servers have the first numbers, and this letter.
+/// Formats servers as `s1,s2`. Servers have the lowest node ids.
 pub(crate) fn servers(set: NodeSet) -> String {
     set.iter().map(|it| format!("s{}", it.0 + 1)).collect::<Vec<_>>().join(",")
 }
@@ -77,7 +77,7 @@ fn request(it: &Request) -> Field {
 }
 
 fn answer(it: &Request, answer: Answer) -> Field {
-    ("answer", answer.about(it.operation))
+    ("answer", answer.trace_text(it.operation))
 }
 
 /// The code of a note and its fields.
@@ -101,7 +101,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
                 BallotReason::NoLeader => "prepared",
                 BallotReason::TimedOut => "prepared-late",
                 BallotReason::NoCheckpoint => "prepared-lacking",
-                BallotReason::Ordered => "prepared-ordered",
+                BallotReason::Manual => "prepared-ordered",
             };
             (code, vec![ballot(*it), slot(*from)])
         }
@@ -112,8 +112,8 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
         Note::AskedNewMembers { ballot: it, members } => {
             ("asked-new-members", vec![quorum(*members), ballot(*it)])
         }
-        Note::Leads { ballot: it, quorum: who, last, .. } => {
-            ("leads", vec![ballot(*it), quorum(*who), slot(last.next())])
+        Note::BecameLeader { ballot: it, quorum: nodes, last, .. } => {
+            ("leads", vec![ballot(*it), quorum(*nodes), slot(last.next())])
         }
         Note::Proposed { proposal: it, source } => {
             let mut fields = vec![slot(it.slot), ballot(it.ballot), value(&it.value)];
@@ -135,11 +135,11 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             let fields = vec![node(*acceptor), slot(*at), ballot(*it), count(*have, *need)];
             ("counted-accepted", fields)
         }
-        Note::FoundChosen { proposal: it, quorum: who } => {
-            let fields = vec![slot(it.slot), ballot(it.ballot), value(&it.value), quorum(*who)];
+        Note::FoundChosen { proposal: it, quorum: nodes } => {
+            let fields = vec![slot(it.slot), ballot(it.ballot), value(&it.value), quorum(*nodes)];
             ("found-chosen", fields)
         }
-        Note::GaveUp { ballot: it, acceptor, promised } => {
+        Note::Preempted { ballot: it, acceptor, promised } => {
             ("gave-up", vec![ballot(*it), node(*acceptor), higher(*promised)])
         }
         Note::Followed { leader, ballot: it } => ("followed", vec![node(*leader), ballot(*it)]),
@@ -165,7 +165,7 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
                 vec![slot(it.slot), ballot(it.ballot), value(&it.value), higher(*promised)];
             ("refused-accept", fields)
         }
-        Note::HeardChosen { slot: at, value: it, from } => {
+        Note::ReceivedChosen { slot: at, value: it, from } => {
             ("heard-chosen", vec![slot(*at), value(it), node(*from)])
         }
         Note::Executed { slot: at, value: it, .. } => {
@@ -175,17 +175,17 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             };
             (code, vec![slot(*at), value(it)])
         }
-        Note::ExecutedBefore { slot: at, value: it, .. } => {
+        Note::SkippedDuplicate { slot: at, value: it, .. } => {
             ("executed-before", vec![slot(*at), value(it)])
         }
         Note::SavedCheckpoint { slot: at } => ("saved-checkpoint", vec![slot(*at)]),
-        Note::AskedForChosen { server, executed } => {
+        Note::RequestedChosen { server, executed } => {
             ("asked-for-chosen", vec![node(*server), slot(*executed)])
         }
-        Note::Helped { server, checkpoint: None, values: count } => {
+        Note::SentCatchUp { server, checkpoint: None, values: count } => {
             ("helped", vec![node(*server), ("values", values(*count))])
         }
-        Note::Helped { server, checkpoint: Some(at), values: count } => {
+        Note::SentCatchUp { server, checkpoint: Some(at), values: count } => {
             ("helped-checkpoint", vec![node(*server), slot(*at), ("values", values(*count))])
         }
         Note::InstalledCheckpoint { slot: at, from } => {
@@ -195,17 +195,19 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             ("redirected", vec![node(*client), ("leader", roster.name(*leader))])
         }
         Note::Redirected { client, leader: None } => ("turned-away", vec![node(*client)]),
-        Note::KnowsRequest { request: it } => ("knows-request", vec![request(it), node(it.client)]),
-        Note::LostSlot { request: it, slot: at, goes } => {
-            let goes = match goes {
-                LostRequest::Again => "it proposes it for another one".to_owned(),
-                LostRequest::PassedOn(leader) => format!("{} gets it", roster.name(*leader)),
+        Note::AlreadyPending { request: it } => {
+            ("knows-request", vec![request(it), node(it.client)])
+        }
+        Note::LostSlot { request: it, slot: at, outcome } => {
+            let outcome = match outcome {
+                LostRequest::Requeued => "it proposes it for another one".to_owned(),
+                LostRequest::Forwarded(leader) => format!("{} gets it", roster.name(*leader)),
                 LostRequest::Refused => "the client must ask another server".to_owned(),
             };
-            ("lost-slot", vec![request(it), slot(*at), ("goes", goes)])
+            ("lost-slot", vec![request(it), slot(*at), ("goes", outcome)])
         }
-        Note::Answered { request: it, answer: given } => {
-            ("answered", vec![node(it.client), answer(it, *given)])
+        Note::Answered { request: it, answer: result } => {
+            ("answered", vec![node(it.client), answer(it, *result)])
         }
         Note::Read { client, key, how, slot: at } => {
             let fields =
@@ -219,47 +221,51 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
 fn client(roster: &Roster, note: &ClientNote) -> (&'static str, Fields) {
     let node = |it: NodeId| ("node", roster.name(it));
     match note {
-        ClientNote::Asked { request: it, server } => ("asked", vec![node(*server), request(it)]),
-        ClientNote::AskedAgain { request: it, server } => {
+        ClientNote::Sent { request: it, server } => ("asked", vec![node(*server), request(it)]),
+        ClientNote::Retried { request: it, server } => {
             ("asked-again", vec![node(*server), request(it)])
         }
-        ClientNote::Heard { request: it, answer: given } => ("heard", vec![answer(it, *given)]),
-        ClientNote::HeardRead { request: it, value, how } => {
-            ("heard-read", vec![answer(it, Answer::Value(*value)), ("how", how.to_string())])
+        ClientNote::ReceivedReply { request: it, answer: result } => {
+            ("heard", vec![answer(it, *result)])
         }
-        ClientNote::SentOn { by, to } => ("sent-on", vec![node(*by), ("next", roster.name(*to))]),
+        ClientNote::ReceivedRead { request: it, value, mode } => {
+            ("heard-read", vec![answer(it, Answer::Value(*value)), ("how", mode.to_string())])
+        }
+        ClientNote::Redirected { by, to } => {
+            ("sent-on", vec![node(*by), ("next", roster.name(*to))])
+        }
         ClientNote::Unknown { request: it } => ("unknown", vec![request(it)]),
         ClientNote::Registered { session } => {
             ("registered", vec![("session", session.0.to_string())])
         }
-        ClientNote::SessionGone { request: it } => ("session-gone", vec![request(it)]),
+        ClientNote::SessionExpired { request: it } => ("session-gone", vec![request(it)]),
         ClientNote::Failed { request: it } => ("failed", vec![request(it)]),
     }
 }
 
 /// The fields that only the sentence of a note needs.
-pub(crate) fn wording(roster: &Roster, note: &Note) -> Data {
+pub(crate) fn sentence_fields(roster: &Roster, note: &Note) -> Data {
     if let Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. } = note
     {
         let surplus = (need < have).then(|| ("surplus", "yes".into()));
         [("have", (*have).into()), ("need", (*need).into())].into_iter().chain(surplus).collect()
     } else if let Note::Promised { accepted, .. } = note {
         vec![("reports", reports(accepted).into())]
-    } else if let Note::Leads { is_member: false, .. } = note {
+    } else if let Note::BecameLeader { is_member: false, .. } = note {
         vec![("outsider", "yes".into())]
-    } else if let Note::LostSlot { goes, .. } = note {
-        let next = match goes {
-            LostRequest::Again => "proposes it again".to_owned(),
-            LostRequest::PassedOn(leader) => format!("forwards it to {}", roster.name(*leader)),
+    } else if let Note::LostSlot { outcome, .. } = note {
+        let next = match outcome {
+            LostRequest::Requeued => "proposes it again".to_owned(),
+            LostRequest::Forwarded(leader) => format!("forwards it to {}", roster.name(*leader)),
             LostRequest::Refused => "rejects it".to_owned(),
         };
         vec![("next", next.into())]
     } else if let Note::Read { how, .. } = note {
         vec![mode(*how)]
-    } else if let Note::Client(ClientNote::HeardRead { request, value, how }) = note {
+    } else if let Note::Client(ClientNote::ReceivedRead { request, value, mode: how }) = note {
         vec![mode(*how), result(request, Answer::Value(*value))]
     } else if let Note::Answered { request, answer }
-    | Note::Client(ClientNote::Heard { request, answer }) = note
+    | Note::Client(ClientNote::ReceivedReply { request, answer }) = note
     {
         vec![result(request, *answer)]
     } else {
@@ -285,13 +291,18 @@ fn result(request: &Request, answer: Answer) -> (&'static str, Datum) {
 pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
     if matches!(
         note,
-        Note::Prepared { .. } | Note::Leads { .. } | Note::GaveUp { .. } | Note::Resigned { .. }
+        Note::Prepared { .. }
+            | Note::BecameLeader { .. }
+            | Note::Preempted { .. }
+            | Note::Resigned { .. }
     ) {
         Some(MarkKind::Role)
     } else if matches!(note, Note::FoundChosen { .. }) {
         Some(MarkKind::Commit)
-    } else if matches!(note, Note::Client(ClientNote::Heard { .. } | ClientNote::HeardRead { .. }))
-    {
+    } else if matches!(
+        note,
+        Note::Client(ClientNote::ReceivedReply { .. } | ClientNote::ReceivedRead { .. })
+    ) {
         Some(MarkKind::Answer)
     } else {
         None

@@ -25,7 +25,7 @@ pub(crate) fn all(world: &World<Cluster>, rounds: &Rounds, window: Window) -> Ve
 
 /// The slots of all servers. A value is solid if its server knows that it is chosen.
 fn slots(world: &World<Cluster>, servers: NodeSet, window: Window) -> LogPanel {
-    let last = |node: NodeId| Known::of(world, node).last().0;
+    let last = |node: NodeId| SlotState::new(world, node).last().0;
     let last = servers.iter().map(last).max().unwrap_or(0);
     let first = LogPanel::first(window.log_first, last);
     let row = |node: NodeId| row(world, node, Slot(first));
@@ -34,13 +34,13 @@ fn slots(world: &World<Cluster>, servers: NodeSet, window: Window) -> LogPanel {
 }
 
 /// A server's knowledge of each slot. For a crashed server, that is its disk.
-struct Known<'a> {
+struct SlotState<'a> {
     replica: Option<&'a Replica>,
     acceptor: multipaxos::Acceptor,
 }
 
-impl<'a> Known<'a> {
-    fn of(world: &'a World<Cluster>, node: NodeId) -> Self {
+impl<'a> SlotState<'a> {
+    fn new(world: &'a World<Cluster>, node: NodeId) -> Self {
         let server = server(world, node);
         let acceptor =
             server.map_or_else(|| disk(world, node).acceptor, |it| it.acceptor().clone());
@@ -50,7 +50,7 @@ impl<'a> Known<'a> {
     fn last(&self) -> Slot {
         let accepted = self.acceptor.accepted().last();
         let chosen = self.replica.and_then(|it| it.chosen().last());
-        let executed = self.replica.map_or(self.acceptor.dropped(), Replica::executed);
+        let executed = self.replica.map_or(self.acceptor.compacted(), Replica::executed);
         executed.max(accepted.unwrap_or_default()).max(chosen.unwrap_or_default())
     }
 
@@ -67,25 +67,25 @@ impl<'a> Known<'a> {
 }
 
 fn row(world: &World<Cluster>, node: NodeId, first: Slot) -> LogRow {
-    let known = Known::of(world, node);
+    let state = SlotState::new(world, node);
     let cell = |slot: Slot| {
-        let (value, ballot, committed) = known.value(slot)?;
+        let (value, ballot, committed) = state.value(slot)?;
         let ballot = ballot.or_else(|| ballot_of(world, slot, value));
         Some(Cell {
             index: slot.0,
-            term: ballot.map_or(0, Ballot::place),
+            term: ballot.map_or(0, Ballot::rank),
             term_name: ballot.map_or("?".to_owned(), |it| it.to_string()),
             name: slot.0.to_string(),
             text: if let Value::Members(it) = value { servers(*it) } else { short(value) },
             committed,
         })
     };
-    let executed = known.replica.map_or(Slot(0), Replica::executed).0;
-    let last = known.last();
+    let executed = state.replica.map_or(Slot(0), Replica::executed).0;
+    let last = state.last();
     LogRow {
         actor: node.0,
-        cells: (0..LogPanel::COLUMNS_MAX).filter_map(|place| cell(first.after(place))).collect(),
-        compacted: known.acceptor.dropped().0,
+        cells: (0..LogPanel::COLUMNS_MAX).filter_map(|offset| cell(first.after(offset))).collect(),
+        compacted: state.acceptor.compacted().0,
         length: last.0,
         commit: executed,
         applied: executed,
@@ -114,7 +114,7 @@ pub(crate) fn highest_proposer(world: &World<Cluster>) -> Option<(NodeId, &Serve
 /// The promises for the highest ballot, and the acceptances of its last slot.
 fn quorum(world: &World<Cluster>) -> QuorumPanel {
     let config = nodes(world.config());
-    let about = "A quorum of promises makes a server the leader for all slots. A value is chosen \
+    let caption = "A quorum of promises makes a server the leader for all slots. A value is chosen \
                  for a slot when a quorum accepts it in one ballot.";
     let proposer = highest_proposer(world).map(|(_, it)| it);
     let (members, promised) = match proposer.map(|it| (it.members(), it.role())) {
@@ -143,7 +143,7 @@ fn quorum(world: &World<Cluster>) -> QuorumPanel {
     }
     let others: Vec<u8> = config.servers.without(members).iter().map(|node| node.0).collect();
     let others = if others.is_empty() { vec![] } else { vec![("Non-members".to_owned(), others)] };
-    QuorumPanel { title: "Quorum".to_owned(), about: about.to_owned(), parts, others }
+    QuorumPanel { title: "Quorum".to_owned(), about: caption.to_owned(), parts, others }
 }
 
 fn part(name: String, members: NodeSet, agree: NodeSet, need: u64) -> QuorumPart {

@@ -1,4 +1,4 @@
-//! The entry of this lab in the catalog, and its scenario files.
+//! The entry of this system in the catalog, and its scenario files.
 
 use lab::fuzz::Fuzzer;
 use lab::kit::AsFacts;
@@ -6,18 +6,18 @@ use lab::search::ModelChecker;
 use lab::{Scenario, SystemEntry};
 use run_format::SavedRun;
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 use crate::fuzz::FUZZ;
 use crate::system::{MultiPaxos, SPEC};
 
-/// This lab in the catalog.
+/// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
     name: SPEC.name,
     title: SPEC.title,
     open: lab::open::<MultiPaxos>,
     first,
     scenarios: SCENARIOS,
-    flaws: FLAWS,
+    flaws: BUGS,
     sentences: SPEC.sentences,
     has_tree: false,
     has_leader: true,

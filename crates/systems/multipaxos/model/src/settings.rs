@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use kv_store::{How, Workload};
 use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values};
-use multipaxos::{Config, LeaseTerms};
+use multipaxos::{Config, LeaseConfig};
 use paxos_model::quorums;
 use protocol::{Micros, NodeId, NodeSet, Span};
 
-use crate::bugs::{FLAWS, kind};
+use crate::bugs::{BUGS, core_bug};
 
 /// All settings, in the order of the form.
 pub(crate) const SETTINGS: &[SettingSpec] = &[
@@ -112,7 +112,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(FLAWS),
+        Values::Flaw(BUGS),
         "none",
         "Disables one rule of Multi-Paxos to show why it is needed",
     ),
@@ -120,14 +120,15 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 
 /// The nodes of a run and their configuration.
 pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String> {
-    let number = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
+    let number =
+        |key| u8::try_from(settings.number(key)).expect("the setting's limit fits in a byte");
     let us = |key| settings.us(key).map(Micros);
     let (members, servers) = (number("servers"), number("servers") + number("spare"));
     let first = |count| (0..count).map(NodeId).collect::<NodeSet>();
     let roster =
         Roster::new(vec![NodeGroup::servers(servers), NodeGroup::clients(number("clients"))]);
     let span = |min: Micros| Span { min, max: Micros(2 * min.0) };
-    let election = us("election-timeout").expect("it is never off");
+    let election = us("election-timeout").expect("the timeout cannot be off");
     let reads = match settings.text("reads") {
         "lease" => How::Lease,
         "local" => How::Local,
@@ -136,14 +137,14 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
     let workload = Workload {
         servers: first(servers).iter().collect(),
         think: us("think").map(span),
-        timeout: us("timeout").expect("it is never off"),
+        timeout: us("timeout").expect("the timeout cannot be off"),
         backoff: Micros::from_millis(20),
         attempts: 12,
         reads,
         sessions: settings.text("sessions") == "on",
     };
     // A lease ends before any server that has granted it starts a ballot.
-    let terms = LeaseTerms { length: election, drift_permille: settings.number("clock-drift") };
+    let lease = LeaseConfig { length: election, drift_permille: settings.number("clock-drift") };
     let config = Config {
         servers: first(servers),
         members: first(members),
@@ -151,10 +152,10 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
         window: settings.number("window"),
         checkpoint_every: settings.text("checkpoint").parse().ok(),
         election: span(election),
-        heartbeat: us("heartbeat-interval").expect("it is never off"),
-        lease: (reads == How::Lease).then_some(terms),
+        heartbeat: us("heartbeat-interval").expect("the interval cannot be off"),
+        lease: (reads == How::Lease).then_some(lease),
         workload: Rc::new(workload),
-        flaw: settings.flaw().map(kind),
+        flaw: settings.flaw().map(core_bug),
     };
     Ok((roster, Rc::new(config)))
 }

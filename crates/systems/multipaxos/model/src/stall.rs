@@ -1,5 +1,6 @@
-//! Why a healthy majority answers no client. Paxos needs a single proposer that reaches a majority
-//! (Paxos Made Simple §2.4), servers that know their members, and clients that find the leader.
+//! Why a healthy majority replies to no client. Paxos needs a single proposer that reaches a
+//! majority (Paxos Made Simple §2.4), servers that know their members, and clients that find the
+//! leader.
 
 use kv_store::Phase;
 use lab::fuzz::{Diagnosis, Expected, StallCause};
@@ -58,7 +59,7 @@ pub(crate) struct Observations {
     /// When it last had no leader of its own.
     leaderless: Option<Micros>,
     /// When its leader received the first request since its last reply.
-    asked: Option<Micros>,
+    first_request: Option<Micros>,
     /// When such a request last went without a reply for an election timeout.
     ignored: Option<Micros>,
 }
@@ -67,51 +68,53 @@ impl Observations {
     pub(crate) fn observe(
         &mut self,
         world: &World<Cluster>,
-        core: NodeSet,
+        majority: NodeSet,
         events: &[Event<Node>],
     ) {
         let (config, now) = (nodes(world.config()), world.now());
-        if self.asked.take_if(|at| at.0 + config.election.min.0 < now.0).is_some() {
+        if self.first_request.take_if(|at| at.0 + config.election.min.0 < now.0).is_some() {
             self.ignored = Some(now);
         }
         if let Some(id) = world.arrived()
             && !config.servers.contains(id.from())
-            && leaders(world, core).contains(id.to())
+            && leaders(world, majority).contains(id.to())
         {
-            self.asked.get_or_insert(now);
+            self.first_request.get_or_insert(now);
         }
-        for (_, note) in notes(events).filter(|(node, _)| core.contains(*node)) {
-            if matches!(note, Note::Promised { ballot, .. } if !core.contains(ballot.proposer)) {
+        for (_, note) in notes(events).filter(|(node, _)| majority.contains(*node)) {
+            if matches!(note, Note::Promised { ballot, .. } if !majority.contains(ballot.proposer))
+            {
                 self.promised = Some(now);
-            } else if let Note::Answered { .. } | Note::Read { .. } | Note::GaveUp { .. } = note {
-                self.asked = None;
+            } else if let Note::Answered { .. } | Note::Read { .. } | Note::Preempted { .. } = note
+            {
+                self.first_request = None;
             }
         }
-        let follows_outside = core.iter().filter_map(|node| server(world, node)).any(
-            |it| matches!(it.role(), Role::Following { leader: Some(leader) } if !core.contains(*leader)),
+        let follows_outside = majority.iter().filter_map(|node| server(world, node)).any(
+            |it| matches!(it.role(), Role::Following { leader: Some(leader) } if !majority.contains(*leader)),
         );
         if follows_outside {
             self.followed = Some(now);
         }
-        if leaders(world, core).is_empty() {
+        if leaders(world, majority).is_empty() {
             self.leaderless = Some(now);
         }
     }
 
     /// An observation explains nothing if the majority has had half of its time limit since.
-    pub(crate) fn diagnose(self, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
+    pub(crate) fn diagnose(self, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
         let timeout_us = nodes(world.config()).election.max.0;
         let within = |timeouts: u64, at: Option<Micros>| {
             at.is_some_and(|at| world.now().0 <= at.0 + timeouts * timeout_us)
         };
         let is_ready = !within(1, self.leaderless) && !within(5, self.ignored);
-        let (stall, expected) = if has_missed_change(world, core) {
+        let (stall, expected) = if has_missed_change(world, majority) {
             (Stall::MissedChange, Expected::WhileBroken)
         } else if within(5, self.followed) && self.promised <= self.followed {
             (Stall::OutsideLeader, Expected::WhileDisturbed)
         } else if within(5, self.promised) {
             (Stall::CompetingBallots, Expected::WhileDisturbed)
-        } else if is_ready && has_open_request(world) {
+        } else if is_ready && has_pending_request(world) {
             (Stall::NoRequests, Expected::WhileBroken)
         } else {
             (Stall::NoProgress, Expected::Never)
@@ -120,25 +123,25 @@ impl Observations {
     }
 }
 
-fn leaders(world: &World<Cluster>, core: NodeSet) -> NodeSet {
+fn leaders(world: &World<Cluster>, majority: NodeSet) -> NodeSet {
     let leads = |node: &NodeId| {
         server(world, *node).is_some_and(|it| matches!(it.role(), Role::Leading(_)))
     };
-    core.iter().filter(leads).collect()
+    majority.iter().filter(leads).collect()
 }
 
-/// Whether the majority is no quorum of the members that its most advanced server knows.
-fn has_missed_change(world: &World<Cluster>, core: NodeSet) -> bool {
+/// Whether the majority is not a quorum of the members that its most advanced server knows.
+fn has_missed_change(world: &World<Cluster>, majority: NodeSet) -> bool {
     let config = nodes(world.config());
-    let states = core.iter().filter_map(|node| Some(server(world, node)?.replica().state()));
+    let states = majority.iter().filter_map(|node| Some(server(world, node)?.replica().state()));
     states.max_by_key(|state| state.executed()).is_some_and(|state| {
         let members = state.members_of(state.executed().next(), config);
-        members.intersection(core).count() < config.quorums.both(members)
+        members.intersection(majority).count() < config.quorums.both(members)
     })
 }
 
 /// Whether a client is in the middle of a request.
-fn has_open_request(world: &World<Cluster>) -> bool {
+fn has_pending_request(world: &World<Cluster>) -> bool {
     let mut clients = world.config().roster.clients().filter_map(|node| world.process(node));
     clients.any(|it| {
         it.get::<multipaxos::Node>().client().is_some_and(|it| *it.phase() != Phase::Idle)

@@ -12,7 +12,7 @@ use crate::notes::servers;
 use crate::system::{disk, nodes, server};
 
 /// The epoch of a server is the last ballot that its acceptor has promised.
-pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
+pub(crate) fn status(world: &World<Cluster>, node: NodeId) -> Status {
     if world.config().roster.is_client(node) {
         return Status::new(Role::Client);
     }
@@ -31,14 +31,14 @@ pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
 }
 
 fn epoch(ballot: Ballot) -> Epoch {
-    Epoch::ballot(ballot.place(), ballot.round, ballot.proposer.0 + 1)
+    Epoch::ballot(ballot.rank(), ballot.round, ballot.proposer.0 + 1)
 }
 
 /// A promise or an acceptance counts once it is on disk.
 pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
     let mut facts = match world.process(node).map(Value::get) {
         None => Fields::new(),
-        Some(Node::Server(server)) => of_server(server),
+        Some(Node::Server(server)) => server_facts(server),
         Some(Node::Client(client)) => {
             client.last().iter().map(|(operation, _)| ("ended", operation.short())).collect()
         }
@@ -54,13 +54,13 @@ pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
     facts
 }
 
-fn of_server(server: &Server) -> Fields {
+fn server_facts(server: &Server) -> Fields {
     let mut facts = match server.role() {
         multipaxos::Role::Following { .. } => vec![("follows", String::new())],
         multipaxos::Role::Preparing(_) => vec![("prepares", String::new())],
         multipaxos::Role::Leading(leading) => vec![
             ("leads", String::new()),
-            ("open", list(leading.open.iter().map(|(slot, _)| slot))),
+            ("open", list(leading.in_flight.iter().map(|(slot, _)| slot))),
         ],
     };
     facts.push(("executed", server.replica().executed().0.to_string()));

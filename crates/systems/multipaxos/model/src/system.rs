@@ -1,4 +1,4 @@
-//! Multi-Paxos as a system of [`lab::kit`].
+//! Multi-Paxos as a system that the engine can run.
 
 use std::hash::Hasher;
 use std::rc::Rc;
@@ -80,7 +80,7 @@ pub(crate) const SPEC: Spec = Spec {
         "ended x=1",
         "ended get x",
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::SHOW },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::AFFECTED_NOTES },
 };
 
 impl Protocol for MultiPaxos {
@@ -118,7 +118,7 @@ impl Description for MultiPaxos {
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
-        status::of(world, node)
+        status::status(world, node)
     }
 
     fn quorums(&self, world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
@@ -157,7 +157,7 @@ impl Description for MultiPaxos {
     }
 
     fn history_event(&self, output: &kit::Message) -> Option<Heard> {
-        if let Output::Client(output) = output.get() { kv_history::heard(output) } else { None }
+        if let Output::Client(output) = output.get() { kv_history::event(output) } else { None }
     }
 
     /// Local reads may be stale, and disjoint quorums may choose two values. The quorums of a subset
@@ -190,7 +190,7 @@ impl Description for MultiPaxos {
 
 impl LeaderElection for MultiPaxos {
     fn elects_leader(&self, note: &kit::Note) -> bool {
-        matches!(note.get(), Note::Leads { .. })
+        matches!(note.get(), Note::BecameLeader { .. })
     }
 
     /// A leader that has promised a higher ballot abandons its own at its next proposal.
@@ -206,7 +206,7 @@ impl ReplicatedLog for MultiPaxos {
 
     fn has_uncommitted(&self, node: &kit::Node) -> bool {
         let role = node.get::<Node>().server().map(Server::role);
-        matches!(role, Some(multipaxos::Role::Leading(leading)) if !leading.open.is_empty())
+        matches!(role, Some(multipaxos::Role::Leading(leading)) if !leading.in_flight.is_empty())
     }
 }
 
@@ -220,12 +220,16 @@ impl Presentation for MultiPaxos {
     }
 
     fn message_words(&self, message: &kit::Message) -> Fields {
-        messages::words(message.get())
+        messages::detailed_fields(message.get())
     }
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields: texts(fields), more: notes::wording(&config.roster, note.get()) }
+        NoteData {
+            code,
+            fields: texts(fields),
+            more: notes::sentence_fields(&config.roster, note.get()),
+        }
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
@@ -241,19 +245,19 @@ impl Presentation for MultiPaxos {
     }
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        facts::of_node(world, node)
+        facts::node_facts(world, node)
     }
 
     fn inspector_terms(&self) -> &'static [Term] {
         facts::TERMS
     }
 
-    fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {
-        panels::all(world, &seen.rounds, window)
+    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel> {
+        panels::all(world, &observed.rounds, window)
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
-        waits::of(world, node)
+        waits::wait(world, node)
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {

@@ -5,7 +5,7 @@ use multipaxos::{Message, Promise, Slot, Value};
 
 use crate::notes::{servers, short};
 
-/// The most characters in [`lab::MessageView::tag`].
+/// The maximum length of [`lab::MessageView::tag`], in characters.
 const TAG_MAX: usize = 24;
 
 /// The label of a message. Heartbeats and their replies have none.
@@ -44,7 +44,7 @@ fn entry(slot: Slot, value: &Value) -> String {
     format!("#{} {value}", slot.0)
 }
 
-/// The outcome of a request, in a few words.
+/// A short label for the outcome of a request.
 pub(crate) fn reply(outcome: Outcome) -> String {
     let found =
         |value: Option<Word>| value.map_or("not found".to_owned(), |it| format!("value {it}"));

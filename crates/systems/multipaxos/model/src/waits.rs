@@ -16,37 +16,37 @@ const ACCEPT: Exchange =
     Exchange { request: ("Accept", &["accept"]), reply: ("acceptance", &["accepted", "refused"]) };
 const HEARTBEAT: Exchange = Exchange::unasked("heartbeat", &["heartbeat", "accept"]);
 
-pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
+pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     match world.process(node)?.get::<Node>() {
-        Node::Server(server) => of_server(world, node, server),
+        Node::Server(server) => server_wait(world, node, server),
         Node::Client(client) => match client.phase() {
-            Phase::Asking { server, .. } => Some(Wait::reply(world, node, *server, REQUEST)),
+            Phase::Pending { server, .. } => Some(Wait::reply(world, node, *server, REQUEST)),
             Phase::Idle => None,
         },
     }
 }
 
-fn of_server(world: &World<Cluster>, node: NodeId, own: &Server) -> Option<Wait> {
+fn server_wait(world: &World<Cluster>, node: NodeId, local: &Server) -> Option<Wait> {
     let (config, name) = (nodes(world.config()), world.name(node));
-    let (question, requirement) = match own.role() {
-        Role::Following { .. } if !own.members().contains(node) => return None,
+    let (question, requirement) = match local.role() {
+        Role::Following { .. } if !local.members().contains(node) => return None,
         Role::Following { leader } => return Wait::leader(world, node, *leader, HEARTBEAT),
         Role::Preparing(promises) => {
-            let what = format!("Promises for ballot {}", promises.ballot());
-            let quorum = (own.members(), config.quorums.promises(own.members()));
-            let requirement = Requirement::quorum(what, quorum, promises.acceptors(), PREPARE);
+            let label = format!("Promises for ballot {}", promises.ballot());
+            let quorum = (local.members(), config.quorums.promises(local.members()));
+            let requirement = Requirement::quorum(label, quorum, promises.acceptors(), PREPARE);
             (format!("Why is {name} not the leader?"), requirement)
         }
         Role::Leading(leading) => {
-            let (slot, open) = leading.open.iter().next()?;
-            let members = own.replica().state().members_of(slot, config);
-            let what = format!("Acceptances for slot {}", slot.0);
+            let (slot, open) = leading.in_flight.iter().next()?;
+            let members = local.replica().state().members_of(slot, config);
+            let label = format!("Acceptances for slot {}", slot.0);
             let quorum = (members, config.quorums.acceptances(members));
-            let requirement = Requirement::quorum(what, quorum, open.accepted, ACCEPT);
+            let requirement = Requirement::quorum(label, quorum, open.accepted, ACCEPT);
             (format!("Why has {name} not decided slot {}?", slot.0), requirement)
         }
     };
-    let ballot = own.role().ballot()?;
+    let ballot = local.role().ballot()?;
     let superseded = |acceptor| {
         let higher = server(world, acceptor)?.acceptor().promised().filter(|it| ballot < *it)?;
         Some(format!("has promised the higher ballot {higher}"))

@@ -6,9 +6,9 @@ use scene::{Scene, Tally};
 use synod_multipaxos_model::{ENTRY, SCENARIOS};
 
 fn scene_at(run: &SavedRun, at_us: u64) -> Scene {
-    let mut lab = (ENTRY.open)(run).expect("the run opens");
-    lab.travel(Travel::To(at_us), u32::MAX);
-    lab.frame(Window::default()).scene
+    let mut sim = (ENTRY.open)(run).expect("the run opens");
+    sim.travel(Travel::To(at_us), u32::MAX);
+    sim.frame(Window::default()).scene
 }
 
 fn scenario(slug: &str, at_us: u64) -> Scene {
@@ -25,7 +25,7 @@ fn has_tag(scene: &Scene, tag: &str) -> bool {
 }
 
 #[test]
-fn a_leader_counts_the_acceptances_of_its_open_slot() {
+fn leader_shows_acceptance_tally() {
     let scene = scenario("one-phase", 47_000);
     assert!(has_tag(&scene, "Accept(1.1, #1 x=1)"));
     assert_eq!(state(&scene, 0), ["ballot 1.1", "accepted slot 1"]);
@@ -34,7 +34,7 @@ fn a_leader_counts_the_acceptances_of_its_open_slot() {
 }
 
 #[test]
-fn a_takeover_shows_the_reported_slot_and_the_disk_of_the_crashed_leader() {
+fn takeover_shows_reported_slot() {
     let scene = scenario("adopted-slot", 70_000);
     assert!(has_tag(&scene, "Promise(2.3, #1 x=1)"));
     assert_eq!(state(&scene, 0), ["promised 1.1", "accepted slot 1"]);
@@ -42,12 +42,12 @@ fn a_takeover_shows_the_reported_slot_and_the_disk_of_the_crashed_leader() {
 }
 
 #[test]
-fn a_long_tag_is_shortened() {
+fn long_tag_is_shortened() {
     assert!(has_tag(&scenario("members-at-once", 70_000), "Promise(2.3, #1 s1,s4,…)"));
 }
 
 #[test]
-fn the_first_run_elects_a_leader_in_one_ballot() {
+fn default_run_elects_in_one_ballot() {
     let scene = scene_at(&(ENTRY.first)(), 2_000_000);
     assert_eq!(scene.actors.iter().filter(|actor| actor.is_leader).count(), 1);
     let ballots = scene.panels.iter().find_map(|panel| {

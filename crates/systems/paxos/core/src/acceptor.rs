@@ -3,7 +3,7 @@
 use protocol::{Effects, NodeId, NodeSet};
 
 use crate::ballot::{Ballot, Proposal};
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::message::Message;
 use crate::node::{Node, Record};
@@ -29,8 +29,8 @@ impl Acceptor {
         self.accepted
     }
 
-    /// Promises a ballot above all that it has promised before, and reports what it has accepted.
-    /// Refuses a lower one (phase 1b).
+    /// Promises a ballot that is higher than any before, and reports the accepted proposal. Refuses
+    /// a lower ballot (phase 1b).
     pub(crate) fn prepare(
         &mut self,
         ballot: Ballot,
@@ -41,19 +41,19 @@ impl Acceptor {
             out.note(Note::RefusedPrepare { ballot, promised });
             return Some(Message::Refused { ballot, promised });
         }
-        if self.promised == Some(ballot) && !config.breaks(Flaw::BallotsCollide) {
+        if self.promised == Some(ballot) && !config.has_bug(Bug::BallotsCollide) {
             out.note(Note::IgnoredPrepare { ballot });
             return None;
         }
-        if !config.breaks(Flaw::PrepareNotPromised) {
+        if !config.has_bug(Bug::PrepareNotPromised) {
             self.save(Record::Promised(ballot), config, out);
         }
         out.note(Note::Promised { ballot, accepted: self.accepted });
         Some(Message::Promise { ballot, accepted: self.accepted })
     }
 
-    /// Accepts a proposal, unless it has promised a higher ballot (phase 2b). Returns the answer and
-    /// its receivers. A repeated request gets the same answer.
+    /// Accepts a proposal, unless it has promised a higher ballot (phase 2b). Returns the reply and
+    /// its recipients. A duplicate request gets the same reply.
     pub(crate) fn accept(
         &mut self,
         from: NodeId,
@@ -67,7 +67,7 @@ impl Acceptor {
             return (Message::Refused { ballot, promised }, [from].into_iter().collect());
         }
         if self.accepted != Some(proposal) {
-            let record = if config.breaks(Flaw::AcceptWithoutPromise) {
+            let record = if config.has_bug(Bug::AcceptWithoutPromise) {
                 Record::AcceptedWithoutPromise(proposal)
             } else {
                 Record::Accepted(proposal)
@@ -78,20 +78,20 @@ impl Acceptor {
         (Message::Accepted(proposal), config.accepted_recipients(from))
     }
 
-    /// Changes its state and writes the change. The answer waits for the write (2.5).
+    /// Updates the state and persists the change. The reply waits for the write (2.5).
     fn save(&mut self, record: Record, config: &Config, out: &mut impl Effects<Node>) {
         self.write(record);
-        if !config.breaks(Flaw::AcceptorForgets) {
+        if !config.has_bug(Bug::AcceptorForgets) {
             out.persist(record);
         }
     }
 
-    /// Applies a record: to its state at once, to its disk once that is durable.
+    /// Applies a record, to the state in memory or to the disk.
     pub(crate) fn write(&mut self, record: Record) {
         match record {
             Record::Promised(ballot) => self.promised = Some(ballot),
             Record::Accepted(proposal) => {
-                // To accept a ballot is to promise it too.
+                // Accepting a ballot implies promising it.
                 self.promised = Some(proposal.ballot);
                 self.accepted = Some(proposal);
             }

@@ -6,20 +6,19 @@ use protocol::{Canonical, Digest, NodeId};
 
 use crate::value::Value;
 
-/// The number of a proposal. The round decides, then the proposer, so no two proposers share a
-/// ballot (2.5).
+/// A proposal number, ordered by round and then by proposer, so that it is unique (2.5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    /// Rises with each ballot of a proposer, from 1 on.
+    /// Increases with each ballot of a proposer, starting at 1.
     pub round: u32,
     /// The proposer that started it.
     pub proposer: NodeId,
 }
 
 impl Ballot {
-    /// Its place among the ballots of nine proposers, counted from 1. With nine, the six colours of the
-    /// next round begin with other ones.
-    pub fn place(self) -> u64 {
+    /// The ballot's 1-based rank, assuming nine proposers. Nine is not a multiple of the six ballot
+    /// colours, so consecutive rounds start with different colours.
+    pub fn rank(self) -> u64 {
         9 * u64::from(self.round - 1) + u64::from(self.proposer.0) + 1
     }
 }
@@ -59,9 +58,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_round_decides_then_the_proposer() {
+    fn ballots_order_by_round_then_proposer() {
         let ballot = |round, proposer| Ballot { round, proposer: NodeId(proposer) };
-        let rising = [ballot(1, 0), ballot(1, 2), ballot(2, 0), ballot(2, 1), ballot(10, 0)];
-        assert!(rising.is_sorted_by(|lower, higher| lower < higher), "{rising:?}");
+        let ascending = [ballot(1, 0), ballot(1, 2), ballot(2, 0), ballot(2, 1), ballot(10, 0)];
+        assert!(ascending.is_sorted_by(|lower, higher| lower < higher), "{ascending:?}");
     }
 }

@@ -2,9 +2,9 @@
 
 /// An injected bug: a rule of Paxos that the cluster violates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Flaw {
-    /// An acceptor answers a prepare request without promising anything: it still accepts proposals
-    /// of lower ballots (2.2, phase 1b).
+pub enum Bug {
+    /// An acceptor replies to Prepare without promising anything: it still accepts proposals of
+    /// lower ballots (2.2, phase 1b).
     PrepareNotPromised,
     /// A proposer proposes its own value, though acceptors reported others (2.2, P2c).
     ReportsIgnored,

@@ -7,17 +7,10 @@ use crate::node::{Command, Output, Record, Timer};
 impl Canonical for Record {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Round(round) => {
-                digest.word(1);
-                digest.word(u64::from(*round));
-            }
-            Self::Promised(ballot) => {
-                digest.word(2);
-                ballot.canonical(digest);
-            }
+            Self::Round(round) => digest.variant(1, &u64::from(*round)),
+            Self::Promised(ballot) => digest.variant(2, ballot),
             Self::Accepted(proposal) | Self::AcceptedWithoutPromise(proposal) => {
-                digest.word(3);
-                proposal.canonical(digest);
+                digest.variant(3, proposal)
             }
         }
     }
@@ -29,7 +22,7 @@ impl Canonical for Timer {
             Self::Ballot => 1,
             Self::Ask => 2,
             Self::Think => 3,
-            Self::Answer => 4,
+            Self::Timeout => 4,
         });
     }
 }
@@ -38,8 +31,7 @@ impl Canonical for Command {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Propose { value, proposer } => {
-                digest.word(1);
-                value.canonical(digest);
+                digest.variant(1, value);
                 digest.word(proposer.map_or(0, |node| u64::from(node.0) + 1));
             }
             Self::Ballot => digest.word(2),
@@ -50,12 +42,10 @@ impl Canonical for Command {
 
 impl Canonical for Output {
     fn canonical(&self, digest: &mut Digest) {
-        let (kind, value) = match self {
-            Self::Learned(value) => (1, value),
-            Self::Invoked(value) => (2, value),
-            Self::Answered(value) => (3, value),
-        };
-        digest.word(kind);
-        value.canonical(digest);
+        match self {
+            Self::Learned(value) => digest.variant(1, value),
+            Self::Invoked(value) => digest.variant(2, value),
+            Self::Answered(value) => digest.variant(3, value),
+        }
     }
 }

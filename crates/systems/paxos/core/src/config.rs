@@ -1,9 +1,9 @@
-//! Settings of a cluster: the roles of its servers, its waiting times, and its optional rules.
+//! Settings of a cluster: the roles of its servers, its timeouts, and its optional rules.
 
 use protocol::{Micros, NodeId, NodeSet, Span};
 
 use crate::ballot::Ballot;
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::quorums::Quorums;
 
 /// The settings that a node starts with. Servers have the lowest node numbers, clients the next.
@@ -19,38 +19,38 @@ pub struct Config {
     pub quorums: Quorums,
     /// The recipients of Accepted messages.
     pub learning: Learning,
-    /// The time after which a learner that knows no chosen value asks for a ballot, again and again
-    /// (2.3). None if it asks only on command.
+    /// The interval at which a learner without a chosen value requests a ballot (2.3). With `None`,
+    /// it does so only on command.
     pub ask: Option<Span>,
     /// The time after which a proposer gives up a ballot and starts the next one.
     pub ballot_timeout: Micros,
-    /// The longest wait of a proposer after its first ballot is refused (2.4). It is drawn at
-    /// random, and doubles with each further ballot, up to six times. Ballot timeouts grow by as
-    /// much. None if a refused proposer starts the next ballot at once, and all its ballots have
-    /// the same timeout: then two proposers can go on refusing each other forever.
+    /// The maximum random backoff after a proposer's first refused ballot (2.4). It doubles with
+    /// each further ballot, up to six times, and ballot timeouts grow by the same amount. With
+    /// `None`, a refused proposer retries immediately and with a fixed timeout, so two proposers
+    /// can livelock.
     pub backoff: Option<Micros>,
-    /// The time after which a client proposes a value of its own. None if it acts only on command.
+    /// The time after which a client proposes its default value. None if it acts only on command.
     pub think: Option<Span>,
-    /// The time after which a client without an answer asks the next proposer.
+    /// The time after which a client without a reply tries the next proposer.
     pub client_timeout: Micros,
     /// The injected bug, if any.
-    pub flaw: Option<Flaw>,
+    pub bug: Option<Bug>,
 }
 
 /// The recipients of Accepted messages (2.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Learning {
-    /// Each acceptor tells every learner.
+    /// Each acceptor notifies every learner.
     AllToAll,
-    /// Each acceptor tells the first learner, and that one tells the others which value is chosen.
-    /// While it is down, nobody learns anything.
+    /// Each acceptor notifies the first learner, which announces the chosen value to the others.
+    /// While it is down, no value is learned.
     Distinguished,
-    /// Each acceptor tells only the proposer. A learner has to ask for a ballot.
-    Asking,
+    /// Each acceptor notifies only the proposer. A learner has to request a ballot.
+    OnRequest,
 }
 
 impl Config {
-    /// Settings in which every server plays all roles (2.5): all acceptors tell all learners, and
+    /// Settings in which every server plays all roles (2.5): all acceptors notify all learners, and
     /// refused proposers back off randomly.
     pub fn paper(servers: impl IntoIterator<Item = NodeId>) -> Self {
         let servers = servers.into_iter().collect();
@@ -65,7 +65,7 @@ impl Config {
             backoff: Some(Micros::from_millis(50)),
             think: None,
             client_timeout: Micros::from_millis(1_000),
-            flaw: None,
+            bug: None,
         }
     }
 
@@ -85,20 +85,20 @@ impl Config {
     }
 
     /// Whether this bug is injected.
-    pub fn breaks(&self, rule: Flaw) -> bool {
-        self.flaw == Some(rule)
+    pub fn has_bug(&self, bug: Bug) -> bool {
+        self.bug == Some(bug)
     }
 
-    /// The nodes that an acceptor tells of a proposal by this proposer.
+    /// The nodes that an acceptor notifies when it accepts this proposer's proposal.
     pub(crate) fn accepted_recipients(&self, proposer: NodeId) -> NodeSet {
         match self.learning {
             Learning::AllToAll => self.proposers.union(self.learners),
             Learning::Distinguished => self.learners.first().into_iter().collect(),
-            Learning::Asking => [proposer].into_iter().collect(),
+            Learning::OnRequest => [proposer].into_iter().collect(),
         }
     }
 
-    /// The nodes that this one tells which value is chosen.
+    /// The nodes to which this learner announces the chosen value.
     pub(crate) fn chosen_recipients(&self, learner: NodeId) -> NodeSet {
         if self.learning == Learning::Distinguished && self.learners.first() == Some(learner) {
             self.proposers.union(self.learners)
@@ -109,7 +109,7 @@ impl Config {
 
     /// The ballot of a proposer in a round.
     pub(crate) fn ballot(&self, round: u32, proposer: NodeId) -> Ballot {
-        let common = self.proposers.first().filter(|_| self.breaks(Flaw::BallotsCollide));
+        let common = self.proposers.first().filter(|_| self.has_bug(Bug::BallotsCollide));
         Ballot { round, proposer: common.unwrap_or(proposer) }
     }
 
@@ -119,13 +119,13 @@ impl Config {
         next.or_else(|| self.proposers.first()).expect("a cluster has a proposer")
     }
 
-    /// The time that a proposer gives its nth ballot, counted from 1.
+    /// The timeout of a proposer's nth ballot, counted from 1.
     pub(crate) fn ballot_span(&self, nth: u32) -> Span {
-        let more = self.backoff_span(nth).map_or(0, |wait| wait.max.0);
-        Span { min: self.ballot_timeout, max: Micros(self.ballot_timeout.0 + more) }
+        let extra = self.backoff_span(nth).map_or(0, |wait| wait.max.0);
+        Span { min: self.ballot_timeout, max: Micros(self.ballot_timeout.0 + extra) }
     }
 
-    /// The wait after the nth ballot, counted from 1, is refused.
+    /// The backoff after the nth ballot, counted from 1, is refused.
     pub(crate) fn backoff_span(&self, nth: u32) -> Option<Span> {
         let longest = |first: Micros| Micros(first.0 << (nth - 1).min(6));
         self.backoff.map(|first| Span { min: Micros(0), max: longest(first) })
@@ -137,7 +137,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_wait_after_a_refusal_doubles_up_to_six_times() {
+    fn backoff_doubles_up_to_six_times() {
         let config = Config { backoff: Some(Micros(10)), ..Config::paper([NodeId(0)]) };
         for (nth, longest) in [(1, 10), (2, 20), (3, 40), (7, 640), (8, 640), (u32::MAX, 640)] {
             let (wait, ballot) = (config.backoff_span(nth), config.ballot_span(nth));

@@ -4,7 +4,7 @@ use protocol::{Effects, NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
 
 use crate::ballot::Proposal;
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::node::{Node, Output};
 use crate::note::Note;
@@ -19,7 +19,7 @@ pub struct Learner {
 }
 
 impl Learner {
-    /// The chosen value, if it knows that.
+    /// The chosen value, once it is learned.
     pub const fn chosen(&self) -> Option<Value> {
         self.chosen
     }
@@ -43,7 +43,7 @@ impl Learner {
             return None;
         }
         self.accepted.insert_mut(proposal, quorum);
-        if config.breaks(Flaw::BallotsMixed) {
+        if config.has_bug(Bug::BallotsMixed) {
             quorum = self.supporters_in_any_ballot(proposal.value);
         }
         let (have, need) = (quorum.count(), config.acceptances_needed());

@@ -3,7 +3,7 @@
 //! "PMMC".
 //!
 //! The three roles are three types, each in a file of its own: [`Proposer`], [`Acceptor`] and
-//! [`Learner`]. A [`Server`] plays any of them and carries their messages. A [`Client`] proposes a
+//! [`Learner`]. A [`Server`] plays any of them and routes their messages. A [`Client`] proposes a
 //! value through a proposer and waits until it learns which one is chosen.
 //!
 //! Invariant: no message reveals a ballot, a promise or an acceptance before it is durable on its
@@ -11,7 +11,7 @@
 //!
 //! Invariant: a proposer uses no ballot twice, also after a restart.
 //!
-//! One bug at a time can be injected: see [`Flaw`].
+//! One bug at a time can be injected: see [`Bug`].
 //!
 //! Left out: a sequence of values (3), an elected distinguished proposer (2.4).
 
@@ -32,13 +32,13 @@ mod value;
 
 pub use acceptor::Acceptor;
 pub use ballot::{Ballot, Proposal};
-pub use bug::Flaw;
+pub use bug::Bug;
 pub use client::Client;
 pub use config::{Config, Learning};
 pub use learner::Learner;
 pub use message::Message;
 pub use node::{Command, Disk, Node, Output, Record, Timer};
-pub use note::{AnswerIgnored, BallotReason, Note, ValueSource};
+pub use note::{BallotReason, IgnoreReason, Note, ValueSource};
 pub use proposer::{Phase, Proposer};
 pub use quorums::Quorums;
 pub use server::Server;

@@ -14,7 +14,7 @@ pub enum Message {
     Ask,
     /// A proposer asks an acceptor for a promise (2.2, phase 1a).
     Prepare(Ballot),
-    /// The acceptor promises to accept nothing below this ballot (2.2, phase 1b).
+    /// An acceptor promises to accept nothing below this ballot (2.2, phase 1b).
     Promise {
         /// The ballot.
         ballot: Ballot,
@@ -23,13 +23,13 @@ pub enum Message {
     },
     /// A proposer asks an acceptor to accept this proposal (2.2, phase 2a).
     Accept(Proposal),
-    /// The acceptor has accepted it (2.2, phase 2b).
+    /// An acceptor has accepted this proposal (2.2, phase 2b).
     Accepted(Proposal),
     /// The acceptor refuses this ballot, because it has promised a higher one (2.2).
     Refused {
         /// The refused ballot.
         ballot: Ballot,
-        /// The higher one.
+        /// The higher ballot that was promised.
         promised: Ballot,
     },
     /// This value is chosen.
@@ -39,39 +39,19 @@ pub enum Message {
 impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Propose(value) => {
-                digest.word(1);
-                value.canonical(digest);
-            }
+            Self::Propose(value) => digest.variant(1, value),
             Self::Ask => digest.word(2),
-            Self::Prepare(ballot) => {
-                digest.word(3);
-                ballot.canonical(digest);
-            }
+            Self::Prepare(ballot) => digest.variant(3, ballot),
             Self::Promise { ballot, accepted } => {
-                digest.word(4);
-                ballot.canonical(digest);
+                digest.variant(4, ballot);
                 if let Some(accepted) = accepted {
                     accepted.canonical(digest);
                 }
             }
-            Self::Accept(proposal) => {
-                digest.word(5);
-                proposal.canonical(digest);
-            }
-            Self::Accepted(proposal) => {
-                digest.word(6);
-                proposal.canonical(digest);
-            }
-            Self::Refused { ballot, promised } => {
-                digest.word(7);
-                ballot.canonical(digest);
-                promised.canonical(digest);
-            }
-            Self::Chosen(value) => {
-                digest.word(8);
-                value.canonical(digest);
-            }
+            Self::Accept(proposal) => digest.variant(5, proposal),
+            Self::Accepted(proposal) => digest.variant(6, proposal),
+            Self::Refused { ballot, promised } => digest.variant(7, &(ballot, promised)),
+            Self::Chosen(value) => digest.variant(8, value),
         }
     }
 }

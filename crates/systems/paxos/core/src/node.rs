@@ -30,25 +30,25 @@ pub enum Timer {
     Ballot,
     /// A learner that knows no chosen value asks for a ballot.
     Ask,
-    /// A client proposes a value of its own.
+    /// A client proposes its default value.
     Think,
-    /// A client got no answer.
-    Answer,
+    /// A client's request timed out.
+    Timeout,
 }
 
 /// A command from the user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Tells a client to propose a value now.
+    /// Makes a client propose a value now.
     Propose {
         /// The value.
         value: Value,
         /// The proposer to ask first; none for the one that the client asked last.
         proposer: Option<NodeId>,
     },
-    /// Tells a proposer to start a ballot now, in any state.
+    /// Makes a proposer start a ballot now, in any state.
     Ballot,
-    /// Tells a learner to ask for a ballot now, unless it knows the chosen value.
+    /// Makes a learner ask for a ballot now, unless it knows the chosen value.
     Ask,
 }
 
@@ -112,7 +112,7 @@ impl Node {
         }
     }
 
-    /// Hashes the part of the node that a model check compares, without the numbers of its writes.
+    /// Hashes the state that a model check compares, which excludes write ids.
     pub fn view(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Server(server) => server.view(hasher),

@@ -1,5 +1,4 @@
-//! Notes about each action of a node and its reason. The page puts them into words, with the
-//! section of the paper.
+//! Notes: typed records of what a node did and why, from which the event log is written.
 
 use protocol::{NodeId, NodeSet};
 
@@ -8,14 +7,14 @@ use crate::node::Disk;
 use crate::value::Value;
 
 /// Something a node did.
-#[expect(missing_docs, reason = "the fields are said by the line of their variant")]
+#[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// A server started with this on its disk (2.5).
+    /// A server started from this disk (2.5).
     Started { disk: Disk, is_acceptor: bool },
 
-    /// A proposer took a client's value as its own.
-    TookValue { client: NodeId, value: Value },
+    /// A proposer adopted a client's value.
+    AdoptedClientValue { client: NodeId, value: Value },
     /// A proposer has a value already. The client will learn which one is chosen.
     KeptValue { client: NodeId, value: Value, own: Value },
     /// A proposer started a ballot and asks for promises (2.2, phase 1a).
@@ -28,15 +27,15 @@ pub enum Note {
         have: u64,
         need: u64,
     },
-    /// A proposer ignored an answer.
-    IgnoredAnswer { acceptor: NodeId, ballot: Ballot, why: AnswerIgnored },
+    /// A proposer ignored a reply.
+    IgnoredReply { acceptor: NodeId, ballot: Ballot, reason: IgnoreReason },
     /// This quorum promised, so a proposer proposes a value (2.2, phase 2a).
     Proposed { proposal: Proposal, source: ValueSource, quorum: NodeSet },
-    /// This quorum promised and has accepted nothing. Nor has the proposer a value, so it stops.
+    /// This quorum reported no value and the proposer has none, so it stops.
     FoundNothing { ballot: Ballot, quorum: NodeSet },
-    /// An acceptor refused a ballot, so its proposer gives it up (2.2).
-    GaveUp { ballot: Ballot, acceptor: NodeId, promised: Ballot },
-    /// A proposer told a client or a learner which value is chosen.
+    /// An acceptor refused a ballot, so its proposer abandons it (2.2).
+    Preempted { ballot: Ballot, acceptor: NodeId, promised: Ballot },
+    /// A proposer sent the chosen value to a client or a learner.
     Answered { to: NodeId, value: Value },
 
     /// An acceptor promised to accept nothing below this ballot, and reported what it has accepted
@@ -44,7 +43,7 @@ pub enum Note {
     Promised { ballot: Ballot, accepted: Option<Proposal> },
     /// An acceptor refused a promise, because it has promised a higher ballot (2.2, phase 1b).
     RefusedPrepare { ballot: Ballot, promised: Ballot },
-    /// An acceptor has promised this very ballot, so it does not answer again (2.2, phase 1b).
+    /// An acceptor ignored a duplicate Prepare (2.2, phase 1b).
     IgnoredPrepare { ballot: Ballot },
     /// An acceptor accepted a proposal (2.2, phase 2b). It cannot know whether that is chosen.
     Accepted { proposal: Proposal },
@@ -55,19 +54,19 @@ pub enum Note {
     CountedAccepted { acceptor: NodeId, proposal: Proposal, have: u64, need: u64 },
     /// A learner found a value chosen, because this quorum has accepted it under one ballot (2.3).
     FoundChosen { proposal: Proposal, quorum: NodeSet },
-    /// A learner was told which value is chosen (2.3).
-    HeardChosen { value: Value, from: NodeId },
+    /// A learner received the chosen value from another node (2.3).
+    ReceivedChosen { value: Value, from: NodeId },
     /// A learner asked a proposer to find out the chosen value by a ballot (2.3).
     AskedForBallot { proposer: NodeId },
 
     /// A client asked a proposer to propose its value.
     AskedToPropose { value: Value, proposer: NodeId },
-    /// A client got no answer in time and asked the next proposer.
+    /// A client timed out and tried the next proposer.
     AskedNextProposer { value: Value, proposer: NodeId },
     /// A client learned which value is chosen: its own or another one.
-    HeardAnswer { own: Value, chosen: Value },
-    /// A client still waits for an answer to an earlier value, so it proposes no other one.
-    StillWaits { own: Value, refused: Value },
+    ReceivedReply { own: Value, chosen: Value },
+    /// A client dropped a value, because its earlier request is still pending.
+    StillPending { own: Value, refused: Value },
 }
 
 /// Why a proposer started a ballot.
@@ -76,22 +75,22 @@ pub enum BallotReason {
     /// This client or learner asked.
     Asked(NodeId),
     /// The user requested it.
-    Ordered,
+    Manual,
     /// Its last ballot was refused.
     Refused,
     /// Its last ballot took too long.
     TimedOut,
 }
 
-/// Why a proposer ignores an answer.
+/// Why a proposer ignores a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum AnswerIgnored {
-    /// It is about an earlier ballot.
+pub enum IgnoreReason {
+    /// The reply is for an earlier ballot.
     OldBallot,
-    /// It is a promise, and a quorum has promised already.
+    /// The promise arrived after the quorum was complete.
     HasQuorum,
     /// This acceptor's promise is counted already.
-    Repeated,
+    Duplicate,
 }
 
 /// Where a proposed value comes from (2.2, P2c).

@@ -3,11 +3,11 @@
 use protocol::{Effects, NodeId, NodeSet};
 
 use crate::ballot::{Ballot, Proposal};
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::message::Message;
 use crate::node::{Node, Record, Timer};
-use crate::note::{AnswerIgnored, BallotReason, Note, ValueSource};
+use crate::note::{BallotReason, IgnoreReason, Note, ValueSource};
 use crate::value::Value;
 
 /// A proposer. Only its round is on its disk.
@@ -27,20 +27,20 @@ pub struct Proposer {
 /// The current activity of a proposer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// No ballot is open.
+    /// No ballot is in progress.
     Idle,
-    /// It waits for the promises of a quorum.
+    /// Waiting for promises from a quorum.
     Preparing {
         /// The ballot.
         ballot: Ballot,
         /// The acceptors that have promised it.
         promises: NodeSet,
-        /// The reported proposal that counts so far, and the acceptor that reported it.
+        /// The highest reported proposal so far, and the acceptor that reported it.
         reported: Option<(Proposal, NodeId)>,
     },
-    /// It has proposed a value, and waits to learn that it is chosen.
+    /// Waiting to learn that the proposed value is chosen.
     Proposing(Proposal),
-    /// Its last ballot was refused, and it waits to start the next one.
+    /// Waiting to retry after a refusal.
     BackingOff,
 }
 
@@ -61,7 +61,7 @@ impl Proposer {
         self.value
     }
 
-    /// Its current activity.
+    /// The current phase.
     pub const fn phase(&self) -> Phase {
         self.phase
     }
@@ -71,8 +71,8 @@ impl Proposer {
         self.waiting
     }
 
-    /// Remembers who is waiting for the chosen value. Takes a client's value if it has none yet.
-    pub(crate) fn take_request(
+    /// Records who is waiting for the chosen value. Adopts a client's value if it has none yet.
+    pub(crate) fn on_request(
         &mut self,
         from: NodeId,
         value: Option<Value>,
@@ -81,7 +81,7 @@ impl Proposer {
         self.waiting.insert(from);
         let Some(value) = value else { return };
         match self.value {
-            None => out.note(Note::TookValue { client: from, value }),
+            None => out.note(Note::AdoptedClientValue { client: from, value }),
             Some(own) => out.note(Note::KeptValue { client: from, value, own }),
         }
         self.value.get_or_insert(value);
@@ -115,8 +115,8 @@ impl Proposer {
         config: &Config,
         out: &mut impl Effects<Node>,
     ) -> Option<Message> {
-        if let Some(why) = self.ignores(acceptor, ballot) {
-            out.note(Note::IgnoredAnswer { acceptor, ballot, why });
+        if let Some(reason) = self.ignore_reason(acceptor, ballot) {
+            out.note(Note::IgnoredReply { acceptor, ballot, reason });
             return None;
         }
         let Phase::Preparing { promises, reported, .. } = &mut self.phase else { return None };
@@ -132,19 +132,19 @@ impl Proposer {
         if have < need {
             return None;
         }
-        self.propose(ballot, quorum, reported.filter(|_| !config.breaks(Flaw::ReportsIgnored)), out)
+        self.propose(ballot, quorum, reported.filter(|_| !config.has_bug(Bug::ReportsIgnored)), out)
     }
 
-    fn ignores(&self, acceptor: NodeId, ballot: Ballot) -> Option<AnswerIgnored> {
+    fn ignore_reason(&self, acceptor: NodeId, ballot: Ballot) -> Option<IgnoreReason> {
         match self.phase {
             Phase::Preparing { ballot: current, promises, .. } if current == ballot => {
-                promises.contains(acceptor).then_some(AnswerIgnored::Repeated)
+                promises.contains(acceptor).then_some(IgnoreReason::Duplicate)
             }
             Phase::Proposing(proposal) if proposal.ballot == ballot => {
-                Some(AnswerIgnored::HasQuorum)
+                Some(IgnoreReason::HasQuorum)
             }
             Phase::Idle | Phase::Preparing { .. } | Phase::Proposing(_) | Phase::BackingOff => {
-                Some(AnswerIgnored::OldBallot)
+                Some(IgnoreReason::OldBallot)
             }
         }
     }
@@ -168,7 +168,7 @@ impl Proposer {
         };
         let Some((value, source)) = choice else {
             out.note(Note::FoundNothing { ballot, quorum });
-            self.close(out);
+            self.reset(out);
             return None;
         };
         let proposal = Proposal { ballot, value };
@@ -177,9 +177,9 @@ impl Proposer {
         Some(Message::Accept(proposal))
     }
 
-    /// Gives up a refused ballot (2.2). Returns true if the next one starts at once, and otherwise
+    /// Abandons a refused ballot (2.2). Returns true if the next one starts at once, and otherwise
     /// sets a timer for it (2.4).
-    pub(crate) fn take_refusal(
+    pub(crate) fn on_refusal(
         &mut self,
         acceptor: NodeId,
         ballot: Ballot,
@@ -194,11 +194,11 @@ impl Proposer {
             Phase::Idle | Phase::BackingOff => None,
         };
         if current != Some(ballot) {
-            let why = AnswerIgnored::OldBallot;
-            out.note(Note::IgnoredAnswer { acceptor, ballot, why });
+            let reason = IgnoreReason::OldBallot;
+            out.note(Note::IgnoredReply { acceptor, ballot, reason });
             return false;
         }
-        out.note(Note::GaveUp { ballot, acceptor, promised });
+        out.note(Note::Preempted { ballot, acceptor, promised });
         self.phase = Phase::BackingOff;
         let wait = config.backoff_span(self.ballots);
         wait.iter().for_each(|wait| out.set_timer(Timer::Ballot, *wait));
@@ -207,20 +207,20 @@ impl Proposer {
 
     /// Stops, because a value is chosen. Returns the nodes that are waiting for it.
     pub(crate) fn stop(&mut self, out: &mut impl Effects<Node>) -> NodeSet {
-        self.close(out);
+        self.reset(out);
         std::mem::take(&mut self.waiting)
     }
 
-    fn close(&mut self, out: &mut impl Effects<Node>) {
+    fn reset(&mut self, out: &mut impl Effects<Node>) {
         self.phase = Phase::Idle;
         self.ballots = 0;
         out.cancel_timer(Timer::Ballot);
     }
 }
 
-/// Does this report count more than the best one so far? The higher ballot does (P2c).
+/// Whether a report supersedes the best one so far. The higher ballot wins (P2c).
 fn outranks(report: Proposal, best: Proposal, config: &Config) -> bool {
-    if config.breaks(Flaw::LowestReport) {
+    if config.has_bug(Bug::LowestReport) {
         report.ballot < best.ballot
     } else {
         best.ballot < report.ballot

@@ -25,9 +25,9 @@ pub struct Server {
     proposer: Option<Proposer>,
     acceptor: Option<Acceptor>,
     learner: Option<Learner>,
-    /// Messages from one of its roles to another, with the write that each waits for, like those
-    /// to other servers.
-    own_messages: VecDeque<(WriteId, Message)>,
+    /// Messages between this server's own roles. Each waits for a write, like those to other
+    /// servers.
+    loopback: VecDeque<(WriteId, Message)>,
     synced: WriteId,
     /// The proposer that it last asked for a ballot.
     asked: NodeId,
@@ -44,7 +44,7 @@ impl Server {
             acceptor: config.acceptors.contains(id).then_some(disk.acceptor),
             learner: learns.then(Learner::default),
             config,
-            own_messages: VecDeque::new(),
+            loopback: VecDeque::new(),
             synced: WriteId(0),
             asked: id,
         }
@@ -67,25 +67,24 @@ impl Server {
 
     /// See [`Node::view`].
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        let Self { config: _, id, proposer, acceptor, learner, own_messages, synced: _, asked } =
-            self;
+        let Self { config: _, id, proposer, acceptor, learner, loopback, synced: _, asked } = self;
         (id, proposer, acceptor, learner, asked).hash(hasher);
-        own_messages.iter().for_each(|(_, message)| message.hash(hasher));
+        loopback.iter().for_each(|(_, message)| message.hash(hasher));
     }
 
     pub(crate) fn step(&mut self, input: &Input<Node>, out: &mut impl Effects<Node>) {
         match *input {
             Input::Start => self.start(out),
             Input::Message { from, message } => self.receive(from, message, out),
-            Input::Timer(Timer::Ballot) => self.time_out(out),
+            Input::Timer(Timer::Ballot) => self.on_ballot_timeout(out),
             Input::Timer(Timer::Ask) | Input::Command(Command::Ask) => self.ask(out),
-            Input::Command(Command::Ballot) => self.begin_ballot(BallotReason::Ordered, out),
+            Input::Command(Command::Ballot) => self.start_ballot(BallotReason::Manual, out),
             Input::Synced(write) => self.synced = write,
-            Input::Timer(Timer::Think | Timer::Answer)
+            Input::Timer(Timer::Think | Timer::Timeout)
             | Input::Command(Command::Propose { .. })
             | Input::Closed { .. } => {}
         }
-        self.deliver_own(out);
+        self.deliver_loopback(out);
     }
 
     fn start(&mut self, out: &mut impl Effects<Node>) {
@@ -97,54 +96,54 @@ impl Server {
             disk: Disk { round, acceptor },
             is_acceptor: self.acceptor.is_some(),
         });
-        self.wait_to_ask(out);
+        self.set_ask_timer(out);
     }
 
     fn receive(&mut self, from: NodeId, message: Message, out: &mut impl Effects<Node>) {
         match message {
-            Message::Propose(value) => self.take_request(from, Some(value), out),
-            Message::Ask => self.take_request(from, None, out),
-            Message::Prepare(ballot) => self.answer_prepare(from, ballot, out),
+            Message::Propose(value) => self.on_request(from, Some(value), out),
+            Message::Ask => self.on_request(from, None, out),
+            Message::Prepare(ballot) => self.on_prepare(from, ballot, out),
             Message::Promise { ballot, accepted } => {
-                self.count_promise(from, ballot, accepted, out);
+                self.on_promise(from, ballot, accepted, out);
             }
-            Message::Accept(proposal) => self.answer_accept(from, proposal, out),
-            Message::Accepted(proposal) => self.count_accepted(from, proposal, out),
-            Message::Refused { ballot, promised } => self.take_refusal(from, ballot, promised, out),
+            Message::Accept(proposal) => self.on_accept(from, proposal, out),
+            Message::Accepted(proposal) => self.on_accepted(from, proposal, out),
+            Message::Refused { ballot, promised } => self.on_refusal(from, ballot, promised, out),
             Message::Chosen(value) => {
-                out.note(Note::HeardChosen { value, from });
+                out.note(Note::ReceivedChosen { value, from });
                 self.learn(value, out);
             }
         }
     }
 
-    /// Answers with the chosen value if it knows that. Otherwise it finds out by a ballot.
-    fn take_request(&mut self, from: NodeId, value: Option<Value>, out: &mut impl Effects<Node>) {
+    /// Replies with the chosen value if it is known, and otherwise starts a ballot.
+    fn on_request(&mut self, from: NodeId, value: Option<Value>, out: &mut impl Effects<Node>) {
         let Some(proposer) = &mut self.proposer else { return };
         if let Some(chosen) = self.learner.as_ref().and_then(Learner::chosen) {
-            self.answer(from, chosen, out);
+            self.send_chosen(from, chosen, out);
             return;
         }
-        proposer.take_request(from, value, out);
+        proposer.on_request(from, value, out);
         if proposer.phase() == Phase::Idle {
-            self.begin_ballot(BallotReason::Asked(from), out);
+            self.start_ballot(BallotReason::Asked(from), out);
         }
     }
 
-    fn begin_ballot(&mut self, reason: BallotReason, out: &mut impl Effects<Node>) {
+    fn start_ballot(&mut self, reason: BallotReason, out: &mut impl Effects<Node>) {
         let Some(proposer) = &mut self.proposer else { return };
         let request = proposer.prepare(reason, &self.config, out);
         self.send_all(self.config.acceptors, request, out);
     }
 
-    fn answer_prepare(&mut self, from: NodeId, ballot: Ballot, out: &mut impl Effects<Node>) {
+    fn on_prepare(&mut self, from: NodeId, ballot: Ballot, out: &mut impl Effects<Node>) {
         let Some(acceptor) = &mut self.acceptor else { return };
-        if let Some(answer) = acceptor.prepare(ballot, &self.config, out) {
-            self.send(from, answer, out);
+        if let Some(reply) = acceptor.prepare(ballot, &self.config, out) {
+            self.send(from, reply, out);
         }
     }
 
-    fn count_promise(
+    fn on_promise(
         &mut self,
         from: NodeId,
         ballot: Ballot,
@@ -157,13 +156,13 @@ impl Server {
         }
     }
 
-    fn answer_accept(&mut self, from: NodeId, proposal: Proposal, out: &mut impl Effects<Node>) {
+    fn on_accept(&mut self, from: NodeId, proposal: Proposal, out: &mut impl Effects<Node>) {
         let Some(acceptor) = &mut self.acceptor else { return };
-        let (answer, to) = acceptor.accept(from, proposal, &self.config, out);
-        self.send_all(to, answer, out);
+        let (reply, to) = acceptor.accept(from, proposal, &self.config, out);
+        self.send_all(to, reply, out);
     }
 
-    fn count_accepted(&mut self, from: NodeId, proposal: Proposal, out: &mut impl Effects<Node>) {
+    fn on_accepted(&mut self, from: NodeId, proposal: Proposal, out: &mut impl Effects<Node>) {
         let Some(learner) = &mut self.learner else { return };
         if let Some(value) = learner.count(from, proposal, &self.config, out) {
             self.learn(value, out);
@@ -173,7 +172,7 @@ impl Server {
         }
     }
 
-    fn take_refusal(
+    fn on_refusal(
         &mut self,
         from: NodeId,
         ballot: Ballot,
@@ -181,31 +180,31 @@ impl Server {
         out: &mut impl Effects<Node>,
     ) {
         let Some(proposer) = &mut self.proposer else { return };
-        if proposer.take_refusal(from, ballot, promised, &self.config, out) {
-            self.begin_ballot(BallotReason::Refused, out);
+        if proposer.on_refusal(from, ballot, promised, &self.config, out) {
+            self.start_ballot(BallotReason::Refused, out);
         }
     }
 
-    fn time_out(&mut self, out: &mut impl Effects<Node>) {
+    fn on_ballot_timeout(&mut self, out: &mut impl Effects<Node>) {
         match self.proposer.as_ref().map(Proposer::phase) {
-            Some(Phase::BackingOff) => self.begin_ballot(BallotReason::Refused, out),
+            Some(Phase::BackingOff) => self.start_ballot(BallotReason::Refused, out),
             Some(Phase::Preparing { .. } | Phase::Proposing(_)) => {
-                self.begin_ballot(BallotReason::TimedOut, out);
+                self.start_ballot(BallotReason::TimedOut, out);
             }
             Some(Phase::Idle) | None => {}
         }
     }
 
-    /// Learns the chosen value, stops proposing, and answers those who wait for the value.
+    /// Learns the chosen value, stops proposing, and notifies the waiting nodes.
     fn learn(&mut self, value: Value, out: &mut impl Effects<Node>) {
         self.learner.iter_mut().for_each(|learner| learner.learn(value, out));
         let Some(proposer) = &mut self.proposer else { return };
         let mut waiting = proposer.stop(out);
         waiting.remove(self.id);
-        waiting.iter().for_each(|to| self.answer(to, value, out));
+        waiting.iter().for_each(|to| self.send_chosen(to, value, out));
     }
 
-    fn answer(&mut self, to: NodeId, value: Value, out: &mut impl Effects<Node>) {
+    fn send_chosen(&mut self, to: NodeId, value: Value, out: &mut impl Effects<Node>) {
         out.note(Note::Answered { to, value });
         self.send(to, Message::Chosen(value), out);
     }
@@ -220,10 +219,10 @@ impl Server {
         }
         out.note(Note::AskedForBallot { proposer: self.asked });
         self.send(self.asked, Message::Ask, out);
-        self.wait_to_ask(out);
+        self.set_ask_timer(out);
     }
 
-    fn wait_to_ask(&self, out: &mut impl Effects<Node>) {
+    fn set_ask_timer(&self, out: &mut impl Effects<Node>) {
         if let Some(ask) = self.config.ask
             && self.config.learners.contains(self.id)
         {
@@ -238,16 +237,15 @@ impl Server {
     /// Sends a message once everything written so far is durable, to its own roles too.
     fn send(&mut self, to: NodeId, message: Message, out: &mut impl Effects<Node>) {
         if to == self.id {
-            self.own_messages.push_back((out.last_write(), message));
+            self.loopback.push_back((out.last_write(), message));
         } else {
             out.send(to, message);
         }
     }
 
-    fn deliver_own(&mut self, out: &mut impl Effects<Node>) {
+    fn deliver_loopback(&mut self, out: &mut impl Effects<Node>) {
         let synced = self.synced;
-        while let Some((_, message)) = self.own_messages.pop_front_if(|(write, _)| *write <= synced)
-        {
+        while let Some((_, message)) = self.loopback.pop_front_if(|(write, _)| *write <= synced) {
             self.receive(self.id, message, out);
         }
     }

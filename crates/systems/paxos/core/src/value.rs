@@ -1,4 +1,4 @@
-//! The values that clients propose: short words that need no allocation.
+//! The values that clients propose: short strings that are stored inline.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,15 +9,15 @@ use protocol::{Canonical, Digest};
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Value([u8; Self::BYTES_MAX]);
 
-/// The reason why a text is not a valid value.
+/// Why a string is not a valid [`Value`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ValueError {
-    /// It is empty.
+    /// The string is empty.
     Empty,
-    /// It has more than 8 bytes.
+    /// The string has more than 8 bytes.
     TooLong,
-    /// It has a character that is not printable ASCII, or a space.
-    BadCharacter,
+    /// The string contains a space, or a character that is not printable ASCII.
+    InvalidCharacter,
 }
 
 impl Value {
@@ -29,7 +29,7 @@ impl Value {
         std::str::from_utf8(&self.0[..len]).expect("a value is ASCII")
     }
 
-    /// The own value of the nth client, counted from 0: x, y, z, a, b and so on.
+    /// The default value of the nth client, counted from 0: x, y, z, a, b and so on.
     pub(crate) const fn letter(nth: u8) -> Self {
         Self([b'a' + (nth % 26 + 23) % 26, 0, 0, 0, 0, 0, 0, 0])
     }
@@ -43,7 +43,7 @@ impl FromStr for Value {
             return Err(ValueError::Empty);
         }
         if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
-            return Err(ValueError::BadCharacter);
+            return Err(ValueError::InvalidCharacter);
         }
         let mut bytes = [0; Self::BYTES_MAX];
         bytes.get_mut(..text.len()).ok_or(ValueError::TooLong)?.copy_from_slice(text.as_bytes());
@@ -56,7 +56,7 @@ impl fmt::Display for ValueError {
         f.write_str(match self {
             Self::Empty => "is empty",
             Self::TooLong => "is longer than 8 characters",
-            Self::BadCharacter => "may contain only printable ASCII characters and no spaces",
+            Self::InvalidCharacter => "may contain only printable ASCII characters and no spaces",
         })
     }
 }
@@ -84,16 +84,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_value_is_short_printable_ascii() {
+    fn parses_short_printable_ascii() {
         for (text, expected) in [
             ("x", Ok("x")),
             ("0", Ok("0")),
             ("8letters", Ok("8letters")),
-            ("9 letters", Err(ValueError::BadCharacter)),
+            ("9 letters", Err(ValueError::InvalidCharacter)),
             ("9-letters", Err(ValueError::TooLong)),
             ("", Err(ValueError::Empty)),
-            ("é", Err(ValueError::BadCharacter)),
-            ("a\0", Err(ValueError::BadCharacter)),
+            ("é", Err(ValueError::InvalidCharacter)),
+            ("a\0", Err(ValueError::InvalidCharacter)),
         ] {
             let value: Result<Value, ValueError> = text.parse();
             let read = value.as_ref().map(Value::as_str).map_err(|error| *error);
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn each_client_has_a_letter() {
+    fn default_values_start_at_x() {
         let letters: String = (0..5).map(|nth| Value::letter(nth).to_string()).collect();
         assert_eq!(letters, "xyzab");
     }

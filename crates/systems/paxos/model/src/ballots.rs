@@ -38,19 +38,19 @@ pub(crate) fn round_event(note: &Note) -> Option<RoundEvent> {
         }
         _ => return None,
     };
-    let mut event = RoundEvent::new(ballot.place(), kind, text);
+    let mut event = RoundEvent::new(ballot.rank(), kind, text);
     event.tone = tone;
     Some(event)
 }
 
 /// The ballot table and the quorums. “Chosen” has the same meaning here as in the invariants.
-pub(crate) fn panels(config: &Config, Seen { rounds, own }: &Seen) -> Vec<Panel> {
+pub(crate) fn panels(config: &Config, Seen { rounds, own: memo }: &Seen) -> Vec<Panel> {
     let paxos::Config { acceptors, quorums: sizes, .. } = *nodes(config);
-    let past = own.get::<Past>();
+    let past = memo.get::<Past>();
     let chosen = || past.into_iter().flat_map(|past| past.chosen(nodes(config)));
     let mut table = rounds.table("Ballots", &config.roster, acceptors);
     for (round, row) in rounds.numbers().into_iter().zip(&mut table.rows) {
-        if let Some(cell) = chosen_cell(chosen().filter(|it| it.ballot.place() == round)) {
+        if let Some(cell) = chosen_cell(chosen().filter(|it| it.ballot.rank() == round)) {
             row.cells[0] = cell;
         }
     }
@@ -58,11 +58,11 @@ pub(crate) fn panels(config: &Config, Seen { rounds, own }: &Seen) -> Vec<Panel>
     if let Some(cell) = chosen_cell(chosen()) {
         table.title = format!("Ballots: {}", cell.text);
     }
-    let about = "The proposer of the highest ballot needs a quorum of promises to propose a value. \
+    let caption = "The proposer of the highest ballot needs a quorum of promises to propose a value. \
                  The value is chosen when a quorum accepts it.";
     let phases =
         [("Promises", sizes.promises(acceptors)), ("Acceptances", sizes.acceptances(acceptors))];
-    let quorums = rounds.quorums(about, phases, acceptors);
+    let quorums = rounds.quorums(caption, phases, acceptors);
     vec![Panel::Grid(table), Panel::Quorum(quorums)]
 }
 

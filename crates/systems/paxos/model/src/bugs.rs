@@ -1,10 +1,10 @@
 //! The bugs that can be injected into Paxos.
 
 use lab::Flaw;
-use paxos::Flaw as Kind;
+use paxos::Bug as CoreBug;
 
-/// The defaults of all bugs.
-const FLAW: Flaw = Flaw {
+/// The default fields of a bug.
+const DEFAULT: Flaw = Flaw {
     name: "",
     label: "",
     instead: "",
@@ -16,7 +16,7 @@ const FLAW: Flaw = Flaw {
 };
 
 /// All bugs, in the order of the menu.
-pub(crate) const FLAWS: &[Flaw] = &[
+pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "prepare-not-promised",
         label: "Promises are not recorded",
@@ -24,7 +24,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "A lower ballot can choose a value that the higher one never saw, so two values are chosen.",
         source: "Paxos Made Simple §2.2",
         breaks: &["Kept promises", "Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "reports-ignored",
@@ -33,7 +33,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "It can overwrite a value that is already chosen.",
         source: "Paxos Made Simple §2.2, P2c",
         breaks: &["Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "lowest-report",
@@ -42,7 +42,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "A stale value that was never chosen can overwrite the chosen one.",
         source: "Paxos Made Simple §2.2, P2c",
         breaks: &["Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "acceptor-forgets",
@@ -51,7 +51,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "After a restart it no longer reports a chosen value, so a second one can be chosen.",
         source: "Paxos Made Simple §2.5",
         breaks: &["Kept promises", "Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "ballots-collide",
@@ -60,7 +60,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "Two proposers propose different values in one ballot, and both can be chosen.",
         source: "Paxos Made Simple §2.5",
         breaks: &["One value per ballot", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "ballots-mixed",
@@ -69,7 +69,7 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "It learns a value that is not chosen, while another one can still be chosen.",
         source: "Paxos Made Simple §2.2",
         breaks: &["Learner safety"],
-        ..FLAW
+        ..DEFAULT
     },
     Flaw {
         name: "accept-without-promise",
@@ -78,12 +78,12 @@ pub(crate) const FLAWS: &[Flaw] = &[
         cost: "A delayed Accept of a lower ballot overwrites the chosen value, and a later ballot chooses another.",
         source: "Paxos Made Simple §2.2, P2c",
         breaks: &["Safe proposals", "Agreement"],
-        ..FLAW
+        ..DEFAULT
     },
 ];
 
-/// The notes that show each bug at work.
-pub(crate) const SHOW: &[(&str, &[&str])] = &[
+/// The notes that each bug affects.
+pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
     ("prepare-not-promised", &["promised", "promised-reporting"]),
     ("reports-ignored", &["proposed"]),
     ("lowest-report", &["proposed-reported", "proposed-instead"]),
@@ -93,15 +93,15 @@ pub(crate) const SHOW: &[(&str, &[&str])] = &[
     ("accept-without-promise", &["accepted"]),
 ];
 
-/// The switch in the protocol that injects a bug.
-pub(crate) fn kind(flaw: &Flaw) -> Kind {
-    match flaw.name {
-        "prepare-not-promised" => Kind::PrepareNotPromised,
-        "reports-ignored" => Kind::ReportsIgnored,
-        "lowest-report" => Kind::LowestReport,
-        "acceptor-forgets" => Kind::AcceptorForgets,
-        "ballots-collide" => Kind::BallotsCollide,
-        "accept-without-promise" => Kind::AcceptWithoutPromise,
-        _ => Kind::BallotsMixed,
+/// The core's variant for a bug.
+pub(crate) fn core_bug(bug: &Flaw) -> CoreBug {
+    match bug.name {
+        "prepare-not-promised" => CoreBug::PrepareNotPromised,
+        "reports-ignored" => CoreBug::ReportsIgnored,
+        "lowest-report" => CoreBug::LowestReport,
+        "acceptor-forgets" => CoreBug::AcceptorForgets,
+        "ballots-collide" => CoreBug::BallotsCollide,
+        "accept-without-promise" => CoreBug::AcceptWithoutPromise,
+        _ => CoreBug::BallotsMixed,
     }
 }

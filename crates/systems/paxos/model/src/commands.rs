@@ -35,8 +35,8 @@ impl CommandLine for Paxos {
         node: NodeId,
         text: &str,
     ) -> Result<Box<kit::Message>, ActionError> {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let parsed = command(config, node, &words).map(|command| config.command(command));
+        let tokens: Vec<&str> = text.split_whitespace().collect();
+        let parsed = command(config, node, &tokens).map(|command| config.command(command));
         parsed.ok_or_else(|| kit::unknown_command(self, config, node))
     }
 
@@ -65,17 +65,17 @@ pub(crate) fn ignores(world: &World<Cluster>, step: &Step<kit::Node>) -> Option<
         | Choice::Close(..)
         | Choice::Fault(_) => return None,
     };
-    let why = match world.process(node)?.get::<paxos::Node>().server()?.learner() {
+    let reason = match world.process(node)?.get::<paxos::Node>().server()?.learner() {
         None => "is not a learner",
         Some(learner) => learner.chosen().map(|_| "already knows the chosen value")?,
     };
-    Some(format!("{} {why}", world.name(node)))
+    Some(format!("{} {reason}", world.name(node)))
 }
 
-fn command(config: &Config, node: NodeId, words: &[&str]) -> Option<Command> {
+fn command(config: &Config, node: NodeId, tokens: &[&str]) -> Option<Command> {
     let proposer = |node: &NodeId| nodes(config).proposers.contains(*node);
     let named = |name: &str| config.roster.node(name).filter(proposer);
-    match (nodes(config).servers().contains(node), words) {
+    match (nodes(config).servers().contains(node), tokens) {
         (true, ["prepare"]) => proposer(&node).then_some(Command::Ballot),
         (true, ["learn"]) => Some(Command::Ask),
         (false, ["propose", value]) => {

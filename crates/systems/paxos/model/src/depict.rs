@@ -1,7 +1,7 @@
 //! The appearance of servers and clients.
 //!
-//! Colour stands for a value and never for a ballot, so that a value can be followed from one ballot
-//! to the next. A node takes a colour when it proposes, accepts or learns a value.
+//! A colour represents a value and never for a ballot, so that a value can be followed from one
+//! ballot to the next. A node takes a colour when it proposes, accepts or learns a value.
 
 use lab::kit::{self, Cluster};
 use lab::{Narration, NodeView};
@@ -14,7 +14,7 @@ use sim::World;
 
 use crate::system::{disk, nodes};
 
-/// The most characters in a [`StateLine`].
+/// The maximum length of a [`StateLine`], in characters.
 const LINE_MAX: usize = 20;
 
 /// The colour of a value. The default values of the clients all differ in it.
@@ -28,7 +28,7 @@ pub(crate) fn tone(value: Value) -> Tone {
 pub(crate) fn node_view(world: &World<Cluster>, node: NodeId) -> NodeView {
     let config = nodes(world.config());
     match world.process(node).map(kit::Value::get) {
-        Some(Node::Server(server)) => of_server(config, server),
+        Some(Node::Server(server)) => server_view(config, server),
         Some(Node::Client(client)) => view("Client", vec![client_line(client)]),
         None if config.servers().contains(node) => {
             let is_new = world.host(node).is_none_or(|host| host.boots == 0);
@@ -63,7 +63,7 @@ fn view(role: &str, state: Vec<StateLine>) -> NodeView {
     }
 }
 
-fn of_server(config: &Config, server: &Server) -> NodeView {
+fn server_view(config: &Config, server: &Server) -> NodeView {
     let phase = server.proposer().map_or(Phase::Idle, Proposer::phase);
     let learned = server.learner().and_then(Learner::chosen);
     let (idle, state) = match (server.acceptor(), server.proposer()) {
@@ -118,7 +118,7 @@ fn learner_line(learned: Option<Value>) -> StateLine {
 }
 
 fn client_line(client: &Client) -> StateLine {
-    match (client.open(), client.chosen()) {
+    match (client.pending(), client.chosen()) {
         (Some(value), _) => StateLine::plain(format!("wants {value}")),
         (None, Some(value)) => StateLine::strong(format!("learned {value}"), tone(value)),
         (None, None) => StateLine::plain("idle"),

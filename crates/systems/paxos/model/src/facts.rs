@@ -37,43 +37,43 @@ pub(crate) const TERMS: &[Term] = &[
 ];
 
 /// A subtitle and groups of facts. Facts that survive a crash have a group of their own.
-pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
+pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     let config = world.config();
     let mut groups = Vec::new();
     if nodes(config).servers().contains(node) {
         let disk: Disk = world.host(node).expect("every node has a machine").disk.get();
-        let mut kept = of_acceptor(&disk.acceptor);
-        kept.push(("Last round of its proposer", disk.round.to_string()));
-        groups.push(facts("On disk: survives a crash", kept));
+        let mut persistent = acceptor_fields(&disk.acceptor);
+        persistent.push(("Last round of its proposer", disk.round.to_string()));
+        groups.push(facts("On disk: survives a crash", persistent));
     }
     let subtitle = match world.process(node).map(lab::kit::Value::get) {
         None => "Down: volatile state lost",
         Some(Node::Client(client)) => {
-            groups.push(facts("In memory: lost in a crash", of_client(config, client)));
+            groups.push(facts("In memory: lost in a crash", client_fields(config, client)));
             "Client: proposes a value and learns which one is chosen"
         }
         Some(Node::Server(server)) => {
-            groups.extend(of_server(config, server));
+            groups.extend(server_facts(config, server));
             "Server"
         }
     };
     (subtitle.to_owned(), groups)
 }
 
-fn of_server(config: &Config, server: &Server) -> Vec<FactGroup> {
-    let proposer = server.proposer().map(|it| facts("Proposer", of_proposer(config, it)));
-    let acceptor = server.acceptor().map(|it| facts("Acceptor", of_acceptor(it)));
+fn server_facts(config: &Config, server: &Server) -> Vec<FactGroup> {
+    let proposer = server.proposer().map(|it| facts("Proposer", proposer_fields(config, it)));
+    let acceptor = server.acceptor().map(|it| facts("Acceptor", acceptor_fields(it)));
     let learner = server.learner().map(|learner| {
-        let heard = learner.accepted().iter().map(|(it, who)| {
-            let who = config.roster.names(who.iter());
+        let proposals = learner.accepted().iter().map(|(it, acceptors)| {
+            let acceptors = config.roster.names(acceptors.iter());
             (
                 "Heard of",
-                format!("“{}” in ballot {}, accepted by {who}", it.value, number(it.ballot)),
+                format!("“{}” in ballot {}, accepted by {acceptors}", it.value, number(it.ballot)),
             )
         });
         facts(
             "Learner",
-            std::iter::once(("Learned", or_none(learner.chosen()))).chain(heard).collect(),
+            std::iter::once(("Learned", or_none(learner.chosen()))).chain(proposals).collect(),
         )
     });
     [proposer, acceptor, learner].into_iter().flatten().collect()
@@ -83,7 +83,7 @@ fn or_none(value: Option<Value>) -> String {
     value.map_or("nothing".to_owned(), |value| value.to_string())
 }
 
-fn of_acceptor(acceptor: &Acceptor) -> Fields {
+fn acceptor_fields(acceptor: &Acceptor) -> Fields {
     let (promised, accepted) = (acceptor.promised(), acceptor.accepted());
     vec![
         ("Promised", promised.map_or("nothing".to_owned(), number)),
@@ -92,7 +92,7 @@ fn of_acceptor(acceptor: &Acceptor) -> Fields {
     ]
 }
 
-fn of_proposer(config: &Config, proposer: &Proposer) -> Fields {
+fn proposer_fields(config: &Config, proposer: &Proposer) -> Fields {
     let names = |nodes: protocol::NodeSet| config.roster.names(nodes.iter());
     let mut fields = vec![
         ("Own value", or_none(proposer.value())),
@@ -117,9 +117,9 @@ fn of_proposer(config: &Config, proposer: &Proposer) -> Fields {
     fields
 }
 
-fn of_client(config: &Config, client: &Client) -> Fields {
+fn client_fields(config: &Config, client: &Client) -> Fields {
     vec![
-        ("Waits for an answer about", or_none(client.open())),
+        ("Waits for an answer about", or_none(client.pending())),
         ("Answered", or_none(client.chosen())),
         ("Proposer", config.roster.name(client.proposer())),
     ]

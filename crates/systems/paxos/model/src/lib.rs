@@ -1,5 +1,4 @@
-//! The Paxos lab: servers that choose one value, their clients, their invariants, and the texts and
-//! pictures for them. It is built on [`lab::kit`].
+//! The model of Basic Paxos: its settings, invariants, texts and pictures.
 
 mod ballots;
 mod bugs;

@@ -11,7 +11,7 @@ use crate::depict::tone;
 use crate::notes::{ballot, number, proposal, value};
 use crate::system::nodes;
 
-/// The most characters in [`MessageView::tag`].
+/// The maximum length of [`MessageView::tag`], in characters.
 const TAG_MAX: usize = 24;
 
 /// The kinds of messages, as scripts name them: `lose promise 1000`.
@@ -43,7 +43,7 @@ pub(crate) fn senders(config: &Config, kind: &str) -> NodeSet {
     }
 }
 
-/// A message as people see it.
+/// The label, tag and fields of a message.
 pub(crate) fn text(message: &Message) -> MessageText {
     let nothing = "nothing".to_owned();
     let (letter, kind, carried, template, fields) = match *message {

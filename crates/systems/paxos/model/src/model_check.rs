@@ -5,8 +5,8 @@ use lab::search::Disks;
 
 use crate::system::Paxos;
 
-/// Two clients want two values, through two proposers.
-const TWO: Search = Search {
+/// Two clients propose different values, through two proposers.
+const TWO_BALLOTS: Search = Search {
     settings: &[("clients", "2"), ("think", "off"), ("learning", "asking")],
     workload: &["c1 propose x to s1", "c2 propose y to s2"],
     ..Search::PLAIN
@@ -14,35 +14,35 @@ const TWO: Search = Search {
 
 /// Only a third ballot can receive reports of two values, which tests the rule for choosing between
 /// them. The state limit is high enough to complete this check.
-const THREE: Search = Search {
+const THREE_BALLOTS: Search = Search {
     disks: Disks::Fast,
     workload: &["c1 propose x to s1", "c2 propose y to s2", "s2 prepare"],
     states: 13_000_000,
-    ..TWO
+    ..TWO_BALLOTS
 };
 
-const SEARCHES: &[Search] = &[
-    THREE,
-    Search { flaw: "lowest-report", ..THREE },
+const MODEL_CHECKS: &[Search] = &[
+    THREE_BALLOTS,
+    Search { flaw: "lowest-report", ..THREE_BALLOTS },
     Search {
         flaw: "accept-without-promise",
         workload: &["c1 propose x to s1", "c2 propose y to s2", "s1 prepare"],
-        ..THREE
+        ..THREE_BALLOTS
     },
-    Search { flaw: "prepare-not-promised", ..TWO },
-    Search { flaw: "reports-ignored", ..TWO },
-    Search { flaw: "acceptor-forgets", crashes: 1, ..TWO },
-    Search { flaw: "ballots-collide", ..TWO },
+    Search { flaw: "prepare-not-promised", ..TWO_BALLOTS },
+    Search { flaw: "reports-ignored", ..TWO_BALLOTS },
+    Search { flaw: "acceptor-forgets", crashes: 1, ..TWO_BALLOTS },
+    Search { flaw: "ballots-collide", ..TWO_BALLOTS },
     Search {
         flaw: "ballots-mixed",
         settings: &[("clients", "2"), ("think", "off")],
         timeouts: &[("ballot", 1)],
-        ..TWO
+        ..TWO_BALLOTS
     },
 ];
 
 impl ModelChecking for Paxos {
     fn searches(&self) -> &'static [Search] {
-        SEARCHES
+        MODEL_CHECKS
     }
 }

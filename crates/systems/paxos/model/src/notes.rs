@@ -6,13 +6,13 @@ use paxos::{Ballot, BallotReason, Disk, Note, Proposal, Value, ValueSource};
 use protocol::{NodeId, NodeSet};
 
 /// `2.1`: the round and the number of the proposer.
-pub(crate) fn number(of: Ballot) -> String {
-    of.to_string()
+pub(crate) fn number(ballot: Ballot) -> String {
+    ballot.to_string()
 }
 
 /// `“x” in ballot 2.1`.
-pub(crate) fn proposal(of: Proposal) -> String {
-    format!("“{}” in ballot {}", of.value, number(of.ballot))
+pub(crate) fn proposal(proposal: Proposal) -> String {
+    format!("“{}” in ballot {}", proposal.value, number(proposal.ballot))
 }
 
 pub(crate) fn ballot(it: Ballot) -> (&'static str, String) {
@@ -50,11 +50,13 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             fields.extend((!is_acceptor).then(|| ("round", round.to_string())));
             ("restarted", fields)
         }
-        Note::TookValue { client, value: it } => ("took-value", vec![node(client), value(it)]),
+        Note::AdoptedClientValue { client, value: it } => {
+            ("took-value", vec![node(client), value(it)])
+        }
         Note::KeptValue { client, own: it, .. } => ("kept-value", vec![node(client), own(it)]),
         Note::Prepared { ballot: it, reason } => {
             let code = match reason {
-                BallotReason::Asked(_) | BallotReason::Ordered => "prepared",
+                BallotReason::Asked(_) | BallotReason::Manual => "prepared",
                 BallotReason::Refused => "prepared-again",
                 BallotReason::TimedOut => "prepared-late",
             };
@@ -64,11 +66,11 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             let fields = vec![node(acceptor), ballot(it), accepted(report), count(have, need)];
             ("counted-promise", fields)
         }
-        Note::IgnoredAnswer { acceptor, ballot: it, .. } => {
+        Note::IgnoredReply { acceptor, ballot: it, .. } => {
             ("ignored-answer", vec![node(acceptor), ballot(it)])
         }
-        Note::Proposed { proposal: it, source, quorum: who } => {
-            let mut fields = vec![ballot(it.ballot), value(it.value), quorum(who)];
+        Note::Proposed { proposal: it, source, quorum: nodes } => {
+            let mut fields = vec![ballot(it.ballot), value(it.value), quorum(nodes)];
             let ValueSource::Reported { acceptor, ballot: earlier, instead_of } = source else {
                 return ("proposed", fields);
             };
@@ -77,10 +79,10 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
             let is_other = instead_of.is_some();
             (if is_other { "proposed-instead" } else { "proposed-reported" }, fields)
         }
-        Note::FoundNothing { ballot: it, quorum: who } => {
-            ("found-nothing", vec![ballot(it), quorum(who)])
+        Note::FoundNothing { ballot: it, quorum: nodes } => {
+            ("found-nothing", vec![ballot(it), quorum(nodes)])
         }
-        Note::GaveUp { ballot: it, acceptor, promised } => {
+        Note::Preempted { ballot: it, acceptor, promised } => {
             ("gave-up", vec![ballot(it), node(acceptor), higher(promised)])
         }
         Note::Answered { to, value: it } => ("answered", vec![node(to), value(it)]),
@@ -101,10 +103,10 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
                 vec![node(acceptor), ballot(it.ballot), value(it.value), count(have, need)];
             ("counted-accepted", fields)
         }
-        Note::FoundChosen { proposal: it, quorum: who } => {
-            ("found-chosen", vec![ballot(it.ballot), value(it.value), quorum(who)])
+        Note::FoundChosen { proposal: it, quorum: nodes } => {
+            ("found-chosen", vec![ballot(it.ballot), value(it.value), quorum(nodes)])
         }
-        Note::HeardChosen { value: it, from } => ("heard-chosen", vec![value(it), node(from)]),
+        Note::ReceivedChosen { value: it, from } => ("heard-chosen", vec![value(it), node(from)]),
         Note::AskedForBallot { proposer } => ("asked-for-ballot", vec![node(proposer)]),
         Note::AskedToPropose { value: it, proposer } => {
             ("asked-to-propose", vec![value(it), node(proposer)])
@@ -112,16 +114,16 @@ pub(crate) fn fields(roster: &Roster, note: &Note) -> (&'static str, Fields) {
         Note::AskedNextProposer { value: it, proposer } => {
             ("asked-next-proposer", vec![value(it), node(proposer)])
         }
-        Note::HeardAnswer { own: mine, chosen } => {
-            let code = if mine == chosen { "heard-own" } else { "heard-other" };
-            (code, vec![value(chosen), own(mine)])
+        Note::ReceivedReply { own: proposed, chosen } => {
+            let code = if proposed == chosen { "heard-own" } else { "heard-other" };
+            (code, vec![value(chosen), own(proposed)])
         }
-        Note::StillWaits { own: it, .. } => ("still-waits", vec![own(it)]),
+        Note::StillPending { own: it, .. } => ("still-waits", vec![own(it)]),
     }
 }
 
 /// The fields that only the sentence of a note needs.
-pub(crate) fn wording(note: &Note) -> Data {
+pub(crate) fn sentence_fields(note: &Note) -> Data {
     if let Note::CountedPromise { have, need, .. } | Note::CountedAccepted { have, need, .. } =
         *note
     {
@@ -133,11 +135,11 @@ pub(crate) fn wording(note: &Note) -> Data {
 
 /// The kind of mark that a note gets on the timeline, if any.
 pub(crate) const fn mark(note: &Note) -> Option<MarkKind> {
-    if matches!(note, Note::Prepared { .. } | Note::Proposed { .. } | Note::GaveUp { .. }) {
+    if matches!(note, Note::Prepared { .. } | Note::Proposed { .. } | Note::Preempted { .. }) {
         Some(MarkKind::Role)
     } else if matches!(note, Note::FoundChosen { .. }) {
         Some(MarkKind::Commit)
-    } else if matches!(note, Note::HeardAnswer { .. }) {
+    } else if matches!(note, Note::ReceivedReply { .. }) {
         Some(MarkKind::Answer)
     } else {
         None

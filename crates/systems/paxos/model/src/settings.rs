@@ -6,7 +6,7 @@ use lab::kit::{NodeGroup, Roster, SettingSpec, Settings, Values, Zone};
 use paxos::{Config, Learning};
 use protocol::{Micros, NodeId, NodeSet, Span};
 
-use crate::bugs::{FLAWS, kind};
+use crate::bugs::{BUGS, core_bug};
 use crate::quorums;
 
 /// All settings, in the order of the form.
@@ -86,7 +86,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(FLAWS),
+        Values::Flaw(BUGS),
         "none",
         "Disables one rule of Paxos to show why it is needed",
     ),
@@ -94,7 +94,8 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
 
 /// The nodes of a run and their configuration.
 pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String> {
-    let number = |key| u8::try_from(settings.number(key)).expect("its limit is lower");
+    let number =
+        |key| u8::try_from(settings.number(key)).expect("the setting's limit fits in a byte");
     let acceptors = number("servers");
     let set = |from, count| (from..from + count).map(NodeId).collect::<NodeSet>();
     let (servers, clients) = (NodeGroup::servers(acceptors), NodeGroup::clients(number("clients")));
@@ -127,15 +128,15 @@ pub(crate) fn build(settings: &Settings) -> Result<(Roster, Rc<Config>), String>
         quorums: quorums::read(settings)?,
         learning: match settings.text("learning") {
             "distinguished" => Learning::Distinguished,
-            "asking" => Learning::Asking,
+            "asking" => Learning::OnRequest,
             _ => Learning::AllToAll,
         },
         ask: span("ask"),
-        ballot_timeout: us("ballot-timeout").expect("it is never off"),
+        ballot_timeout: us("ballot-timeout").expect("the timeout cannot be off"),
         backoff: us("backoff"),
         think: span("think"),
-        client_timeout: us("timeout").expect("it is never off"),
-        flaw: settings.flaw().map(kind),
+        client_timeout: us("timeout").expect("the timeout cannot be off"),
+        bug: settings.flaw().map(core_bug),
     };
     Ok((Roster::new(groups), Rc::new(config)))
 }

@@ -8,8 +8,8 @@ use sim::World;
 
 use crate::system::{disk, nodes};
 
-/// The epoch of an acceptor is its last promise; that of a mere proposer is its open ballot.
-pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
+/// The epoch of an acceptor is its last promise; that of a pure proposer is its current ballot.
+pub(crate) fn status(world: &World<Cluster>, node: NodeId) -> Status {
     if world.config().roster.is_client(node) {
         return Status::new(Role::Client);
     }
@@ -33,24 +33,24 @@ pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Status {
 }
 
 fn epoch(ballot: Ballot) -> Epoch {
-    Epoch::ballot(ballot.place(), ballot.round, ballot.proposer.0 + 1)
+    Epoch::ballot(ballot.rank(), ballot.round, ballot.proposer.0 + 1)
 }
 
 /// A promise or an acceptance counts in memory and on disk.
 pub(crate) fn script_facts(world: &World<Cluster>, node: NodeId) -> Fields {
-    let of_acceptor = |acceptor: &Acceptor| {
+    let acceptor_facts = |acceptor: &Acceptor| {
         let accepted = acceptor.accepted().map(|proposal| proposal.value);
         [("promised", text(acceptor.promised())), ("accepted", text(accepted))]
     };
     let mut facts = Fields::new();
     if world.config().roster.has_disk(node) {
-        facts.extend(of_acceptor(&disk(world, node).acceptor));
+        facts.extend(acceptor_facts(&disk(world, node).acceptor));
     }
     match world.process(node).map(Value::get) {
         None => {}
         Some(Node::Client(client)) => facts.push(("answered", text(client.chosen()))),
         Some(Node::Server(server)) => {
-            facts.extend(server.acceptor().into_iter().flat_map(of_acceptor));
+            facts.extend(server.acceptor().into_iter().flat_map(acceptor_facts));
             facts.extend(server.learner().map(|learner| ("learned", text(learner.chosen()))));
             match server.proposer().map(Proposer::phase) {
                 Some(Phase::Preparing { .. }) => facts.push(("prepares", String::new())),

@@ -1,4 +1,4 @@
-//! Basic Paxos as a system of [`lab::kit`].
+//! Basic Paxos as a system that the engine can run.
 
 use std::hash::Hasher;
 use std::rc::Rc;
@@ -68,7 +68,7 @@ pub(crate) const SPEC: Spec = Spec {
         "learned x",
         "answered x",
     ],
-    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::SHOW },
+    sentences: Sentences { files: &[include_str!("notes.txt")], of_flaws: bugs::AFFECTED_NOTES },
 };
 
 impl Protocol for Paxos {
@@ -79,7 +79,7 @@ impl Protocol for Paxos {
         TimerSpec::dial("ballot", Timer::Ballot),
         TimerSpec::dial("ask", Timer::Ask),
         TimerSpec::dial("think", Timer::Think),
-        TimerSpec::dial("answer", Timer::Answer),
+        TimerSpec::dial("answer", Timer::Timeout),
     ];
 
     fn build(settings: &mut Settings) -> Result<(Roster, Rc<paxos::Config>), String> {
@@ -105,7 +105,7 @@ impl Description for Paxos {
     }
 
     fn status(&self, world: &World<Cluster>, node: NodeId) -> Status {
-        status::of(world, node)
+        status::status(world, node)
     }
 
     /// Progress needs a proposer too, and saved scripts count all servers in `minority` and `halves`.
@@ -123,11 +123,11 @@ impl Description for Paxos {
 
     fn talks(&self, config: &Config, low: NodeId, high: NodeId) -> bool {
         let paxos::Config { proposers, acceptors, learners, learning, ask, .. } = *nodes(config);
-        let joins = |one: NodeSet, other: NodeSet| one.contains(low) && other.contains(high);
-        joins(proposers, config.roster.clients().collect())
-            || joins(proposers, acceptors)
-            || joins(acceptors, learners) && learning != Learning::Asking
-            || joins(proposers, learners) && (learning != Learning::AllToAll || ask.is_some())
+        let links = |one: NodeSet, other: NodeSet| one.contains(low) && other.contains(high);
+        links(proposers, config.roster.clients().collect())
+            || links(proposers, acceptors)
+            || links(acceptors, learners) && learning != Learning::OnRequest
+            || links(proposers, learners) && (learning != Learning::AllToAll || ask.is_some())
     }
 
     fn peer_timeout(&self, config: &Config) -> Option<Micros> {
@@ -175,7 +175,7 @@ impl Presentation for Paxos {
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
         let (code, fields) = notes::fields(&config.roster, note.get());
-        NoteData { code, fields: texts(fields), more: notes::wording(note.get()) }
+        NoteData { code, fields: texts(fields), more: notes::sentence_fields(note.get()) }
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
@@ -186,32 +186,32 @@ impl Presentation for Paxos {
         ballots::round_event(note.get())
     }
 
-    fn watch(&self, own: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
-        own.change::<Past>().take_in(world, events);
+    fn watch(&self, memo: &mut Memo, world: &World<Cluster>, events: &[Event<kit::Node>]) {
+        memo.change::<Past>().take_in(world, events);
     }
 
-    fn node_view(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> NodeView {
+    fn node_view(&self, world: &World<Cluster>, observed: &Seen, node: NodeId) -> NodeView {
         let has_chosen = |it: &Past| it.has_chosen(node, nodes(world.config()));
         NodeView {
-            in_quorum: seen.own.get().is_some_and(has_chosen),
+            in_quorum: observed.own.get().is_some_and(has_chosen),
             ..depict::node_view(world, node)
         }
     }
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        facts::of_node(world, node)
+        facts::node_facts(world, node)
     }
 
     fn inspector_terms(&self) -> &'static [Term] {
         facts::TERMS
     }
 
-    fn panels(&self, world: &World<Cluster>, seen: &Seen, _: Window) -> Vec<Panel> {
-        ballots::panels(world.config(), seen)
+    fn panels(&self, world: &World<Cluster>, observed: &Seen, _: Window) -> Vec<Panel> {
+        ballots::panels(world.config(), observed)
     }
 
     fn wait(&self, world: &World<Cluster>, node: NodeId) -> Option<kit::Wait> {
-        waits::of(world, node)
+        waits::wait(world, node)
     }
 
     fn diagnosis(&self, world: &World<Cluster>) -> Option<String> {

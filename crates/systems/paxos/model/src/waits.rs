@@ -15,19 +15,19 @@ const ACCEPT: Exchange =
     Exchange { request: ("Accept", &["accept"]), reply: ("acceptance", &["accepted", "refused"]) };
 const CHOSEN: Exchange = Exchange::unasked("chosen value", &["chosen"]);
 
-pub(crate) fn of(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
+pub(crate) fn wait(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     match world.process(node)?.get::<Node>() {
         Node::Client(client) => {
-            client.open().map(|_| Wait::reply(world, node, client.proposer(), PROPOSE))
+            client.pending().map(|_| Wait::reply(world, node, client.proposer(), PROPOSE))
         }
-        Node::Server(server) => of_server(world, node, server),
+        Node::Server(server) => server_wait(world, node, server),
     }
 }
 
-fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
+fn server_wait(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wait> {
     let (config, name) = (nodes(world.config()), world.name(node));
-    let votes = |what, need, have, exchange, ballot: Ballot| {
-        Requirement::quorum(what, (config.acceptors, need), have, exchange).unless(&|acceptor| {
+    let votes = |label, need, have, exchange, ballot: Ballot| {
+        Requirement::quorum(label, (config.acceptors, need), have, exchange).unless(&|acceptor| {
             let acceptor = world.process(acceptor).map(Value::get).and_then(Node::server)?;
             let higher = acceptor.acceptor()?.promised().filter(|it| ballot < *it)?;
             Some(format!("has promised the higher ballot {higher}"))
@@ -35,8 +35,8 @@ fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wa
     };
     let phase = server.proposer().map_or(Phase::Idle, Proposer::phase);
     if let Phase::Preparing { ballot, promises, .. } = phase {
-        let what = format!("Promises for ballot {ballot}");
-        let promises = votes(what, config.promises_needed(), promises, PREPARE, ballot);
+        let label = format!("Promises for ballot {ballot}");
+        let promises = votes(label, config.promises_needed(), promises, PREPARE, ballot);
         return Some(Wait::new(format!("Why has {name} not proposed a value?"), promises));
     }
     let learner = server.learner().filter(|it| it.chosen().is_none())?;
@@ -51,10 +51,10 @@ fn of_server(world: &World<Cluster>, node: NodeId, server: &Server) -> Option<Wa
         return Some(Wait::on(world, question, first, CHOSEN));
     }
     let have: NodeSet = learner.accepted().get(&proposal).copied().unwrap_or_default();
-    let what = format!("Acceptances of {} in ballot {}", proposal.value, proposal.ballot);
+    let label = format!("Acceptances of {} in ballot {}", proposal.value, proposal.ballot);
     Some(Wait::new(
         question,
-        votes(what, config.acceptances_needed(), have, ACCEPT, proposal.ballot),
+        votes(label, config.acceptances_needed(), have, ACCEPT, proposal.ballot),
     ))
 }
 

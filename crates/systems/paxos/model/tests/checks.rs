@@ -1,10 +1,10 @@
-//! Fuzz runs: the honest system keeps every property.
+//! Fuzz runs of the correct system violate no invariant.
 
 use lab::fuzz::Report;
 use synod_paxos_model::ENTRY;
 
 #[test]
-fn fuzz_runs_violate_nothing_and_reach_every_goal() {
+fn fuzzing_is_safe_and_covers_goals() {
     let fuzzer = ENTRY.fuzz.expect("Paxos is fuzzed");
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in 0..test_tier::pick(200, 3_000) {

@@ -6,19 +6,19 @@ use synod_paxos_model::ENTRY;
 
 /// In this run a1 alone accepts x in ballot 1.1. At 122 ms a1 and a2 accept it in ballot 1.2, and their
 /// disks take 1 ms.
-fn adopted_value(more: &str, at_us: u64) -> Scene {
+fn adopted_value(command: &str, at_us: u64) -> Scene {
     let text = include_str!("../scenarios/adopted-value.toml");
     let run = run_format::file::read(text).expect("a scenario is valid");
-    let mut lab = (ENTRY.open)(&run).expect("a scenario opens");
-    if !more.is_empty() {
-        lab.travel(Travel::To(122_500), u32::MAX);
-        lab.intervene(more).expect("it is possible then");
+    let mut sim = (ENTRY.open)(&run).expect("a scenario opens");
+    if !command.is_empty() {
+        sim.travel(Travel::To(122_500), u32::MAX);
+        sim.intervene(command).expect("the command is valid at that time");
     }
-    lab.travel(Travel::To(at_us), u32::MAX);
-    lab.frame(Window::default()).scene
+    sim.travel(Travel::To(at_us), u32::MAX);
+    sim.frame(Window::default()).scene
 }
 
-fn lit(scene: &Scene) -> Vec<&str> {
+fn highlighted(scene: &Scene) -> Vec<&str> {
     scene.actors.iter().filter(|actor| actor.in_quorum).map(|actor| &*actor.name).collect()
 }
 
@@ -40,20 +40,20 @@ fn tags(scene: &Scene) -> Vec<&str> {
 }
 
 #[test]
-fn a_value_is_shown_as_chosen_once_the_acceptances_are_durable() {
-    for (more, at_us) in [("", 100_000), ("", 122_500), ("power a2", 124_000)] {
-        let scene = adopted_value(more, at_us);
-        assert_eq!(lit(&scene), [""; 0], "{more} {at_us}");
-        assert_eq!(table(&scene).title, "Ballots", "{more} {at_us}");
+fn chosen_appears_after_fsync() {
+    for (command, at_us) in [("", 100_000), ("", 122_500), ("power a2", 124_000)] {
+        let scene = adopted_value(command, at_us);
+        assert_eq!(highlighted(&scene), [""; 0], "{more} {at_us}");
+        assert_eq!(table(&scene).title, "Ballots", "{command} {at_us}");
     }
     let scene = adopted_value("", 124_000);
-    assert_eq!(lit(&scene), ["a1", "a2"]);
+    assert_eq!(highlighted(&scene), ["a1", "a2"]);
     assert_eq!(table(&scene).title, "Ballots: x is chosen");
     assert_eq!(table(&scene).rows[1].cells[0].text, "x is chosen");
 }
 
 #[test]
-fn phase_1_shows_the_reported_value() {
+fn phase_1_shows_reported_value() {
     let scene = adopted_value("", 107_000);
     assert_eq!(tags(&scene), ["Promise(1.2, x in 1.1)", "Promise(1.2)"]);
     assert_eq!(state(&scene, "a1"), ["promised 1.2", "accepted x in 1.1"]);
@@ -64,7 +64,7 @@ fn phase_1_shows_the_reported_value() {
 }
 
 #[test]
-fn an_adopted_value_keeps_its_colour_in_the_next_ballot() {
+fn adopted_value_keeps_colour() {
     let scene = adopted_value("", 117_000);
     let row = &table(&scene).rows[1];
     let cells: Vec<&str> = row.cells.iter().map(|cell| &*cell.text).collect();
@@ -77,10 +77,10 @@ fn an_adopted_value_keeps_its_colour_in_the_next_ballot() {
 }
 
 #[test]
-fn the_first_run_chooses_a_value_in_one_ballot() {
-    let mut lab = (ENTRY.open)(&(ENTRY.first)()).expect("the first run opens");
-    lab.travel(Travel::To(1_000_000), u32::MAX);
-    let scene = lab.frame(Window::default()).scene;
+fn default_run_chooses_in_one_ballot() {
+    let mut sim = (ENTRY.open)(&(ENTRY.first)()).expect("the first run opens");
+    sim.travel(Travel::To(1_000_000), u32::MAX);
+    let scene = sim.frame(Window::default()).scene;
     assert_eq!(table(&scene).rows.len(), 1);
     assert_eq!(state(&scene, "l1"), ["learned x"]);
 }

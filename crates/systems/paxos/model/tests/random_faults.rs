@@ -25,30 +25,34 @@ fn draw(rng: &mut RandomFaults, seed: u64) -> SavedRun {
         ("backoff", &["5ms", "50ms"]),
         ("think", &["5ms", "50ms", "500ms"]),
     ] {
-        let place = usize::try_from(rng.below(values.len() as u64)).expect("it is a place");
-        run.config.push(Setting { key: key.to_owned(), value: values[place].to_owned() });
+        let index = usize::try_from(rng.below(values.len() as u64)).expect("the index is small");
+        run.config.push(Setting { key: key.to_owned(), value: values[index].to_owned() });
     }
     run
 }
 
 /// Plays until this time, and checks the sentence of every note.
-fn play(run: &mut Run<Cluster>, plan: &Plan<Cluster>, until: Micros) {
+fn play(run: &mut Run<Cluster>, script: &Plan<Cluster>, until: Micros) {
     let mut events = Vec::new();
-    while run.step(plan, until, &mut events).is_some() {
+    while run.step(script, until, &mut events).is_some() {
         for event in &events {
             let Event::Note { node, note } = event else { continue };
-            let said = Cluster::say(run.world(), *node, note);
-            assert!(!said.text.contains(['{', '}']), "{}", said.text);
-            assert_eq!(said.rule.is_empty(), !said.rule.contains("Paxos Made Simple §2."));
-            assert!(said.weight != Weight::Meaningful || !said.rule.is_empty(), "{}", said.text);
+            let sentence = Cluster::say(run.world(), *node, note);
+            assert!(!sentence.text.contains(['{', '}']), "{}", sentence.text);
+            assert_eq!(sentence.rule.is_empty(), !sentence.rule.contains("Paxos Made Simple §2."));
+            assert!(
+                sentence.weight != Weight::Meaningful || !sentence.rule.is_empty(),
+                "{}",
+                sentence.text
+            );
         }
     }
 }
 
-fn force(run: &mut Run<Cluster>, plan: &Plan<Cluster>, at: Micros, fault: Fault) {
+fn force(run: &mut Run<Cluster>, script: &Plan<Cluster>, at: Micros, fault: Fault) {
     let choice = Choice::Fault(Box::new(fault));
     if run.world().check(&choice).is_ok() {
-        run.force(plan, Step { at, choice }, &mut Vec::new()).expect("it was checked");
+        run.force(script, Step { at, choice }, &mut Vec::new()).expect("it was checked");
     }
 }
 
@@ -63,7 +67,10 @@ fn learners(world: &World<Cluster>) -> impl Iterator<Item = bool> {
 fn assert_learned(world: &World<Cluster>, saved: &SavedRun) {
     for client in world.config().roster.clients() {
         let client = world.process(client).and_then(|node| node.get::<Node>().client());
-        assert!(client.is_some_and(|it| it.chosen().is_some() && it.open().is_none()), "{saved:?}");
+        assert!(
+            client.is_some_and(|it| it.chosen().is_some() && it.pending().is_none()),
+            "{saved:?}"
+        );
     }
     if saved.config.iter().any(|setting| setting.key == "ask" && setting.value != "off") {
         assert!(learners(world).all(|knows| knows), "{saved:?}");
@@ -71,36 +78,36 @@ fn assert_learned(world: &World<Cluster>, saved: &SavedRun) {
 }
 
 #[test]
-fn random_faults_violate_nothing_and_every_client_learns_the_value() {
+fn clients_learn_despite_random_faults() {
     let (seeds, mut decided) = (test_tier::pick(300, 10_000), 0);
     for seed in 0..seeds {
         let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
         let saved = draw(&mut rng, seed);
         let config = Cluster::read(&Paxos, &saved).expect("the settings are valid");
-        let plan = Plan::read(&saved, &config).expect("it has no script");
+        let script = Plan::read(&saved, &config).expect("it has no script");
         let servers = config.roster.servers().count();
         let mut faults = RandomFaults::new(seed, u8::try_from(servers).expect("there are few"));
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
-        let mut run = Run::new(World::new(config, setup), &plan);
+        let mut run = Run::new(World::new(config, setup), &script);
         let mut now = Micros(0);
         while now < Micros::from_millis(1_500) {
             now = faults.pause(now);
-            play(&mut run, &plan, now);
+            play(&mut run, &script, now);
             if let Some(fault) = faults.fault(run.world()) {
-                force(&mut run, &plan, now, fault);
+                force(&mut run, &script, now, fault);
             }
         }
         decided += u64::from(learners(run.world()).any(|knows| knows));
         for node in (0..servers).map(|node| NodeId(u8::try_from(node).expect("there are few"))) {
             for fault in [Fault::Resume(node), Fault::Restart(node), Fault::Normal(node)] {
-                force(&mut run, &plan, now, fault);
+                force(&mut run, &script, now, fault);
             }
-            force(&mut run, &plan, now, Fault::Fsync(node, None));
+            force(&mut run, &script, now, Fault::Fsync(node, None));
         }
         for fault in [Fault::HealAll, Fault::Loss(0), Fault::Delay(None, saved.network.delay)] {
-            force(&mut run, &plan, now, fault);
+            force(&mut run, &script, now, fault);
         }
-        play(&mut run, &plan, Micros(now.0 + 60_000_000));
+        play(&mut run, &script, Micros(now.0 + 60_000_000));
         assert_eq!(run.violations(), [], "seed {seed}: {:?}", saved.config);
         assert_learned(run.world(), &saved);
     }

@@ -9,14 +9,8 @@ impl<O: Canonical> Canonical for Entry<O> {
         self.term.canonical(digest);
         match (&self.op, &self.configuration) {
             (None, None) => digest.word(0),
-            (Some(op), _) => {
-                digest.word(1);
-                op.canonical(digest);
-            }
-            (None, Some(configuration)) => {
-                digest.word(2);
-                configuration.canonical(digest);
-            }
+            (Some(op), _) => digest.variant(1, op),
+            (None, Some(configuration)) => digest.variant(2, configuration),
         }
     }
 }
@@ -25,33 +19,17 @@ impl<O: Canonical + Clone + Eq> Canonical for Record<O> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
             Self::Vote { term, voted_for } => {
-                digest.word(1);
-                term.canonical(digest);
+                digest.variant(1, term);
                 digest.word(voted_for.map_or(0, |node| u64::from(node.0) + 1));
             }
             Self::Entries { kept, entries } => {
-                digest.word(2);
-                kept.canonical(digest);
-                digest.word(entries.len());
+                digest.variant(2, &(kept, entries.len()));
                 entries.iter().for_each(|entry| entry.canonical(digest));
             }
-            Self::Snapshot { snapshot, start } => {
-                digest.word(3);
-                snapshot.canonical(digest);
-                start.canonical(digest);
-            }
-            Self::Configured(index) => {
-                digest.word(5);
-                index.canonical(digest);
-            }
-            Self::Forced(index) => {
-                digest.word(6);
-                index.canonical(digest);
-            }
-            Self::Installed { snapshot } => {
-                digest.word(4);
-                snapshot.canonical(digest);
-            }
+            Self::Snapshot { snapshot, start } => digest.variant(3, &(snapshot, start)),
+            Self::Configured(index) => digest.variant(5, index),
+            Self::Forced(index) => digest.variant(6, index),
+            Self::Installed { snapshot } => digest.variant(4, snapshot),
         }
     }
 }
@@ -70,28 +48,11 @@ impl Canonical for Timer {
 impl<O: Canonical + Clone + Eq> Canonical for Output<O> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Committed { index, entry } => {
-                digest.word(1);
-                index.canonical(digest);
-                entry.canonical(digest);
-            }
-            Self::ReadReady { read, index } => {
-                digest.word(5);
-                digest.word(read.0);
-                index.canonical(digest);
-            }
-            Self::ReadRefused { read } => {
-                digest.word(6);
-                digest.word(read.0);
-            }
-            Self::Restored { snapshot } => {
-                digest.word(4);
-                snapshot.canonical(digest);
-            }
-            Self::Deposed { term } => {
-                digest.word(2);
-                term.canonical(digest);
-            }
+            Self::Committed { index, entry } => digest.variant(1, &(index, entry)),
+            Self::ReadReady { read, index } => digest.variant(5, &(read.0, index)),
+            Self::ReadRefused { read } => digest.variant(6, &read.0),
+            Self::Restored { snapshot } => digest.variant(4, snapshot),
+            Self::Deposed { term } => digest.variant(2, term),
             Self::NotLeader(NotLeader { leader }) => {
                 digest.word(3);
                 digest.word(leader.map_or(0, |node| u64::from(node.0) + 1));

@@ -2,50 +2,50 @@
 
 use protocol::{Micros, NodeId, Span, majority};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::configuration::Configuration;
 use crate::membership::Effective;
 
 /// The settings that a server starts with.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a rule of its own")]
+#[expect(clippy::struct_excessive_bools, reason = "each enables an independent feature")]
 pub struct Config {
-    /// The servers of the first configuration, in ascending order.
+    /// The servers of the initial configuration, in ascending order.
     pub members: Vec<NodeId>,
     /// The election timeout, drawn at random each time (5.2).
     pub election: Span,
-    /// The longest time between two heartbeats of a leader.
+    /// The heartbeat interval.
     pub heartbeat: Micros,
-    /// Does a new leader append a no-op at once (8)?
+    /// Whether a new leader appends a no-op entry (8).
     pub noop: bool,
-    /// The most entries in one message, at least 1.
+    /// The maximum number of entries per message, at least 1.
     pub batch: u64,
-    /// Does a server ask whether it could win before it starts a new term (thesis 9.6)?
+    /// Whether elections begin with a pre-vote (thesis 9.6).
     pub pre_vote: bool,
-    /// Do servers that hear a leader ignore candidates (6, last paragraph; thesis 4.2.3)?
+    /// Leader stickiness: whether servers with an active leader ignore candidates (6, last
+    /// paragraph; thesis 4.2.3).
     pub ignore_candidates: bool,
-    /// Does a leader step down when no majority answers it (thesis 6.2)? In etcd, `CheckQuorum` is
-    /// both rules.
+    /// Whether a leader steps down when no majority responds (thesis 6.2). etcd's `CheckQuorum`
+    /// combines this with leader stickiness.
     pub step_down: bool,
-    /// The most messages with entries in flight to a follower that keeps up (etcd's `max-inflight`,
-    /// at least 1). None for the way of the paper: each message waits for the answer to the one
-    /// before, and heartbeats carry missing entries.
+    /// The pipelining limit per follower (etcd's `max-inflight`), at least 1. With `None`, each
+    /// message waits for the reply to the previous one, and heartbeats carry missing entries.
     pub inflight: Option<u64>,
     /// The number of applied entries between two snapshots (etcd's `snapshot-count`, at least 1).
     /// Half as many entries before a snapshot stay in the log. None for no snapshots.
     pub snapshot_count: Option<u64>,
-    /// Turns on leases for reads (thesis 6.4.1). One clock may run faster than another by this many
-    /// thousandths. Needs `ignore_candidates`.
+    /// Enables lease reads (thesis 6.4.1), assuming at most this much clock drift between any two
+    /// servers. Requires `ignore_candidates`.
     pub lease_drift_permille: Option<u64>,
-    /// When does a change of membership take effect?
+    /// When a membership change takes effect.
     pub effective: Effective,
-    /// The rule that is switched off, if one is.
-    pub flaw: Option<Flaw>,
+    /// The injected bug, if any.
+    pub bug: Option<Bug>,
 }
 
 impl Config {
-    /// The settings of the paper, without any option: election timeouts of 150 to 300 ms (9.3), a
-    /// heartbeat every 50 ms, at most 8 entries in a message.
+    /// The paper's settings, without extensions: election timeouts of 150 to 300 ms (9.3), a
+    /// heartbeat every 50 ms, and at most 8 entries per message.
     pub const fn paper(members: Vec<NodeId>) -> Self {
         Self {
             members,
@@ -59,25 +59,25 @@ impl Config {
             inflight: None,
             snapshot_count: None,
             lease_drift_permille: None,
-            effective: Effective::Appended,
-            flaw: None,
+            effective: Effective::OnAppend,
+            bug: None,
         }
     }
 
-    /// Is this rule switched off?
-    pub fn breaks(&self, rule: Flaw) -> bool {
-        self.flaw == Some(rule)
+    /// Whether this bug is injected.
+    pub fn has_bug(&self, bug: Bug) -> bool {
+        self.bug == Some(bug)
     }
 
-    /// The configuration that a server starts with: all members, or none if it is not one of them.
-    pub fn first_configuration(&self, server: NodeId) -> Configuration {
+    /// The configuration that a server starts with, which is empty if it is not a member.
+    pub fn initial_configuration(&self, server: NodeId) -> Configuration {
         let servers = self.members.iter().copied().filter(|_| self.members.contains(&server));
         Configuration::of(servers)
     }
 
-    /// How many servers make a majority.
+    /// The size of a majority.
     pub fn majority(&self) -> u64 {
         let servers = self.members.len() as u64;
-        if self.breaks(Flaw::HalfQuorum) { (servers / 2).max(1) } else { majority(servers) }
+        if self.has_bug(Bug::HalfQuorum) { (servers / 2).max(1) } else { majority(servers) }
     }
 }

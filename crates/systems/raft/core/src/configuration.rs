@@ -1,14 +1,14 @@
 //! Configurations and their quorums (Raft 6, thesis 4; etcd's `quorum` and `confchange`).
 //!
-//! Pure functions: a quorum is one majority or, while a configuration is *joint*, two. `membership`
+//! A quorum is one majority, or two while the configuration is *joint*. The `membership` module
 //! decides which configuration a server uses.
 
 use protocol::{Canonical, Digest, NodeId, NodeSet, majority, reached_by};
 
-use crate::tally::Verdict;
+use crate::tally::VoteResult;
 
-/// Up to this many voters are counted without allocating memory: more than any real cluster has.
-const FEW: usize = 9;
+/// Up to this many voters are counted without allocating.
+const INLINE_VOTERS: usize = 9;
 
 /// The servers of a cluster.
 ///
@@ -21,23 +21,23 @@ pub struct Configuration {
     demoted: NodeSet,
 }
 
-/// How quorums are counted. All but the first are flaws.
+/// How quorums are counted. All variants but the first are injected bugs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counting {
-    /// More than half of the voters; while joint, of the old ones and of the new ones (6).
+    /// A majority of the voters; while joint, of both the old and the new voters (6).
     Majorities,
     /// Half of them, rounded down, is enough.
-    Halves,
-    /// While joint, more than half of old and new voters taken together.
+    Half,
+    /// While joint, a single majority of the old and new voters combined.
     Union,
 }
 
-/// A change that an operator asks for.
+/// A membership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
-    /// One more voter, which may have been a learner.
+    /// Adds a voter, which may have been a learner.
     Add(NodeId),
-    /// One more learner: it gets the log and is not counted (thesis 4.2.1).
+    /// Adds a learner, which receives the log but does not count towards a quorum (thesis 4.2.1).
     AddLearner(NodeId),
     /// A learner becomes a voter.
     Promote(NodeId),
@@ -52,14 +52,14 @@ pub enum Change {
     },
 }
 
-/// Why a change is impossible in a configuration.
+/// Why a change is invalid in a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadChange {
     /// The configuration is joint, and must be left first (6).
     Joint,
-    /// The configuration is like that already.
+    /// The change would have no effect.
     Already,
-    /// The server is no member.
+    /// The server is not a member.
     NoMember,
     /// No voter would be left.
     NoVoters,
@@ -71,32 +71,32 @@ impl Configuration {
         Self { voters: voters.into_iter().collect(), ..Self::default() }
     }
 
-    /// The voters; while it is joint, the new ones.
+    /// The voters; in a joint configuration, the new voters.
     pub const fn voters(&self) -> NodeSet {
         self.voters
     }
 
-    /// The old voters while it is joint, whose majority is needed too; otherwise none.
+    /// The old voters of a joint configuration; otherwise empty.
     pub const fn outgoing(&self) -> NodeSet {
         self.outgoing
     }
 
-    /// The servers that get the log and have no vote.
+    /// The non-voting members.
     pub const fn learners(&self) -> NodeSet {
         self.learners
     }
 
-    /// Does a quorum need two majorities?
+    /// Whether a quorum needs two majorities.
     pub const fn is_joint(&self) -> bool {
         !self.outgoing.is_empty()
     }
 
-    /// True for a server that has never heard of a configuration.
+    /// Whether there are no voters, as on a server that has not joined a cluster yet.
     pub const fn is_empty(&self) -> bool {
         self.voters.is_empty()
     }
 
-    /// Does this server have a vote?
+    /// Whether this server is an old or a new voter.
     pub const fn is_voter(&self, node: NodeId) -> bool {
         self.voters.contains(node) || self.outgoing.contains(node)
     }
@@ -106,60 +106,61 @@ impl Configuration {
         self.voters.union(self.outgoing)
     }
 
-    /// All servers that get the log.
+    /// All voters and learners.
     pub fn members(&self) -> NodeSet {
         self.all_voters().union(self.learners)
     }
 
-    /// Do these servers make a quorum?
-    pub fn has_quorum(&self, counting: Counting, of: NodeSet) -> bool {
-        self.verdict(counting, of, NodeSet::default()) == Verdict::Won
+    /// Whether these servers form a quorum.
+    pub fn has_quorum(&self, rule: Counting, nodes: NodeSet) -> bool {
+        self.vote_result(rule, nodes, NodeSet::default()) == VoteResult::Won
     }
 
     /// The result of granted and refused votes. Only votes of voters count.
-    pub fn verdict(&self, counting: Counting, granted: NodeSet, refused: NodeSet) -> Verdict {
-        let mut verdict = Verdict::Won;
-        for half in self.halves(counting) {
-            let need = counting.needed(half.count());
+    pub fn vote_result(&self, rule: Counting, granted: NodeSet, refused: NodeSet) -> VoteResult {
+        let mut result = VoteResult::Won;
+        for half in self.voter_sets(rule) {
+            let need = rule.needed(half.count());
             let lost = half.count() - half.intersection(refused).count() < need;
             if half.is_empty() || lost {
-                return Verdict::Lost;
+                return VoteResult::Lost;
             }
             if half.intersection(granted).count() < need {
-                verdict = Verdict::Open;
+                result = VoteResult::Pending;
             }
         }
-        verdict
+        result
     }
 
-    /// The highest value that a quorum has reached, given what each voter has reached.
-    pub fn reached(&self, counting: Counting, by: &dyn Fn(NodeId) -> u64) -> u64 {
+    /// The highest value that a quorum has reached, such as the commit index given each match
+    /// index.
+    pub fn quorum_value(&self, rule: Counting, value_of: &dyn Fn(NodeId) -> u64) -> u64 {
         let part = |(voters, need): (NodeSet, u64)| {
-            let many = usize::try_from(need).unwrap_or(usize::MAX);
-            let mut few = [0; FEW];
+            let quorum_size = usize::try_from(need).unwrap_or(usize::MAX);
+            let mut inline = [0; INLINE_VOTERS];
             let mut count = 0;
-            for (place, node) in few.iter_mut().zip(voters.iter()) {
-                (*place, count) = (by(node), count + 1);
+            for (slot, node) in inline.iter_mut().zip(voters.iter()) {
+                (*slot, count) = (value_of(node), count + 1);
             }
             if count as u64 == voters.count() {
-                return reached_by(&mut few[..count], many).unwrap_or(0);
+                return reached_by(&mut inline[..count], quorum_size).unwrap_or(0);
             }
-            let mut reached: Vec<u64> = voters.iter().map(by).collect();
-            reached_by(&mut reached, many).unwrap_or(0)
+            let mut values: Vec<u64> = voters.iter().map(value_of).collect();
+            reached_by(&mut values, quorum_size).unwrap_or(0)
         };
-        self.parts(counting).map(part).min().unwrap_or(0)
+        self.majorities(rule).map(part).min().unwrap_or(0)
     }
 
-    /// The number of voters among these servers, and the number needed for a majority. While joint,
-    /// both are of the half that lacks more.
-    pub fn support(&self, counting: Counting, of: NodeSet) -> (u64, u64) {
+    /// The number of voters among `nodes`, and the number needed. In a joint configuration, both
+    /// refer to the voter set that is further from its majority.
+    pub fn vote_count(&self, rule: Counting, nodes: NodeSet) -> (u64, u64) {
         let part = |half: NodeSet| {
-            let need = counting.needed(half.count());
-            (half.intersection(of).count(), need)
+            let need = rule.needed(half.count());
+            (half.intersection(nodes).count(), need)
         };
-        let most =
-            self.halves(counting).map(part).max_by_key(|(have, need)| need.saturating_sub(*have));
-        most.unwrap_or((0, 1))
+        let weakest =
+            self.voter_sets(rule).map(part).max_by_key(|(have, need)| need.saturating_sub(*have));
+        weakest.unwrap_or((0, 1))
     }
 
     /// The configuration after a change. Checks only the change itself, not whether a leader may
@@ -185,40 +186,40 @@ impl Configuration {
                 next.learners.remove(node);
                 next.voters.remove(node);
             }
-            Change::Replace { voters, learners } => next = self.joint(voters, learners),
+            Change::Replace { voters, learners } => next = self.enter_joint(voters, learners),
         }
         if next.voters.is_empty() {
             return Err(BadChange::NoVoters);
         }
-        if next == *self || (next.is_joint() && next.left() == *self) {
+        if next == *self || (next.is_joint() && next.leave_joint() == *self) {
             return Err(BadChange::Already);
         }
         Ok(next)
     }
 
-    /// The joint configuration that leads to these voters and learners. An old voter that becomes a
-    /// learner keeps its vote until that configuration is left (etcd's `LearnersNext`).
-    fn joint(&self, voters: NodeSet, learners: NodeSet) -> Self {
+    /// The joint configuration for a transition to these voters and learners. An old voter that
+    /// becomes a learner keeps its vote until that configuration is left (etcd's `LearnersNext`).
+    fn enter_joint(&self, voters: NodeSet, learners: NodeSet) -> Self {
         let learners = learners.without(voters);
         let demoted = learners.intersection(self.voters);
         Self { voters, outgoing: self.voters, learners: learners.without(demoted), demoted }
     }
 
-    /// The configuration after a joint one: the new half alone (6, `C_new`).
+    /// The configuration that follows a joint one (6, `C_new`).
     #[must_use]
-    pub fn left(&self) -> Self {
+    pub fn leave_joint(&self) -> Self {
         let learners = self.learners.union(self.demoted);
         Self { voters: self.voters, learners, ..Self::default() }
     }
 
-    /// The sets of voters that must each agree, the old voters last, and the number needed in each.
-    pub fn parts(&self, counting: Counting) -> impl Iterator<Item = (NodeSet, u64)> + use<> {
-        self.halves(counting).map(move |half| (half, counting.needed(half.count())))
+    /// Each voter set with the size of its majority. The old voters come last.
+    pub fn majorities(&self, rule: Counting) -> impl Iterator<Item = (NodeSet, u64)> + use<> {
+        self.voter_sets(rule).map(move |half| (half, rule.needed(half.count())))
     }
 
-    fn halves(&self, counting: Counting) -> impl Iterator<Item = NodeSet> + use<> {
-        let (first, second) = match counting {
-            Counting::Majorities | Counting::Halves => (self.voters, self.outgoing),
+    fn voter_sets(&self, rule: Counting) -> impl Iterator<Item = NodeSet> + use<> {
+        let (first, second) = match rule {
+            Counting::Majorities | Counting::Half => (self.voters, self.outgoing),
             Counting::Union => (self.all_voters(), NodeSet::default()),
         };
         std::iter::once(first).chain((!second.is_empty()).then_some(second))
@@ -230,8 +231,8 @@ impl Counting {
     pub const fn needed(self, voters: u64) -> u64 {
         match self {
             Self::Majorities | Self::Union => majority(voters),
-            Self::Halves if voters < 2 => 1,
-            Self::Halves => voters / 2,
+            Self::Half if voters < 2 => 1,
+            Self::Half => voters / 2,
         }
     }
 }
@@ -267,16 +268,15 @@ impl Canonical for Change {
 mod tests {
     use super::*;
 
-    const ALL: Counting = Counting::Majorities;
+    const MAJORITIES: Counting = Counting::Majorities;
 
     fn set(bits: u32) -> NodeSet {
         (0..32).filter(|bit| bits & 1 << bit != 0).map(NodeId).collect()
     }
 
-    /// Every configuration of up to five voters and, while joint, up to five old ones, with every
-    /// overlap of the two. One numbering of the servers is enough. With each come the bits of its
-    /// halves.
-    fn all_up_to_five_and_five() -> Vec<(Configuration, Vec<u32>)> {
+    /// Every configuration of up to five new and five old voters, with every size of overlap. Each
+    /// comes with the bit masks of its voter sets.
+    fn small_configurations() -> Vec<(Configuration, Vec<u32>)> {
         let mut all = Vec::new();
         for voters in 1..=5_u32 {
             for outgoing in 0..=5_u32 {
@@ -285,8 +285,8 @@ mod tests {
                     let old = ((1 << outgoing) - 1) << (voters - shared);
                     let mut configuration = Configuration::of(set(new).iter());
                     configuration.outgoing = set(old);
-                    let halves = if old == 0 { vec![new] } else { vec![new, old] };
-                    all.push((configuration, halves));
+                    let voter_sets = if old == 0 { vec![new] } else { vec![new, old] };
+                    all.push((configuration, voter_sets));
                 }
             }
         }
@@ -294,56 +294,63 @@ mod tests {
     }
 
     #[test]
-    fn many_voters_are_counted_like_few() {
+    fn quorum_value_beyond_inline_capacity() {
         for voters in [1, 8, 9, 10, 31] {
             let configuration = Configuration::of((0..voters).map(NodeId));
-            let by = |node: NodeId| u64::from(node.0 * 7 % 31);
-            let mut sorted: Vec<u64> = (0..voters).map(|node| by(NodeId(node))).collect();
+            let value_of = |node: NodeId| u64::from(node.0 * 7 % 31);
+            let mut sorted: Vec<u64> = (0..voters).map(|node| value_of(NodeId(node))).collect();
             sorted.sort_unstable();
-            let most = sorted[(usize::from(voters) - 1) / 2];
-            assert_eq!(configuration.reached(ALL, &by), most, "{voters} voters");
+            let median = sorted[(usize::from(voters) - 1) / 2];
+            assert_eq!(
+                configuration.quorum_value(MAJORITIES, &value_of),
+                median,
+                "{voters} voters"
+            );
         }
     }
 
     /// The definition of a win: in each half, more servers agree than do not.
-    fn wins(halves: &[u32], agree: u32) -> bool {
-        halves.iter().all(|half| (half & agree).count_ones() > (half & !agree).count_ones())
+    fn wins(voter_sets: &[u32], agree: u32) -> bool {
+        voter_sets.iter().all(|half| (half & agree).count_ones() > (half & !agree).count_ones())
     }
 
-    fn parts(of: u32) -> impl Iterator<Item = u32> {
-        let mut next = Some(of);
+    fn subsets(set: u32) -> impl Iterator<Item = u32> {
+        let mut next = Some(set);
         std::iter::from_fn(move || {
             let part = next?;
-            next = (part != 0).then(|| (part - 1) & of);
+            next = (part != 0).then(|| (part - 1) & set);
             Some(part)
         })
     }
 
     #[test]
-    fn a_vote_is_won_or_lost_as_all_ways_to_go_on_say() {
-        for (configuration, halves) in all_up_to_five_and_five() {
-            let members = halves.iter().fold(0, |all, half| all | half);
-            for granted in parts(members) {
-                for refused in parts(members & !granted) {
+    fn vote_result_matches_brute_force() {
+        for (configuration, voter_sets) in small_configurations() {
+            let members = voter_sets.iter().fold(0, |all, half| all | half);
+            for granted in subsets(members) {
+                for refused in subsets(members & !granted) {
                     let open = members & !granted & !refused;
-                    let expected = if wins(&halves, granted) {
-                        Verdict::Won
-                    } else if parts(open).any(|more| wins(&halves, granted | more)) {
-                        Verdict::Open
+                    let expected = if wins(&voter_sets, granted) {
+                        VoteResult::Won
+                    } else if subsets(open).any(|more| wins(&voter_sets, granted | more)) {
+                        VoteResult::Pending
                     } else {
-                        Verdict::Lost
+                        VoteResult::Lost
                     };
-                    let verdict = configuration.verdict(ALL, set(granted), set(refused));
-                    assert_eq!(verdict, expected, "{halves:?}: {granted:b} for, {refused:b} not");
+                    let result = configuration.vote_result(MAJORITIES, set(granted), set(refused));
+                    assert_eq!(
+                        result, expected,
+                        "{voter_sets:?}: {granted:b} for, {refused:b} not"
+                    );
                 }
             }
         }
     }
 
     #[test]
-    fn a_quorum_has_reached_what_a_winning_set_has() {
-        for (configuration, halves) in all_up_to_five_and_five() {
-            let members = halves.iter().fold(0_u32, |all, half| all | half);
+    fn quorum_value_matches_brute_force() {
+        for (configuration, voter_sets) in small_configurations() {
+            let members = voter_sets.iter().fold(0_u32, |all, half| all | half);
             let count = members.count_ones();
             for number in 0..3_u64.pow(count) {
                 let at = |node: NodeId| number / 3_u64.pow(u32::from(node.0)) % 3;
@@ -353,53 +360,66 @@ mod tests {
                         .filter(|node| at(NodeId(*node)) >= value)
                         .fold(0, |set, node| set | 1 << node)
                 };
-                let expected = (0..3).rev().find(|value| wins(&halves, has(*value)));
-                let reached = configuration.reached(ALL, &at);
-                assert_eq!(Some(reached), expected, "{halves:?}: {number}");
+                let expected = (0..3).rev().find(|value| wins(&voter_sets, has(*value)));
+                let value = configuration.quorum_value(MAJORITIES, &at);
+                assert_eq!(Some(value), expected, "{voter_sets:?}: {number}");
             }
         }
     }
 
     #[test]
-    fn quorums_of_a_configuration_and_of_the_joint_one_after_it_share_a_server() {
-        for (joint, halves) in all_up_to_five_and_five() {
-            let members = halves.iter().fold(0, |all, half| all | half);
-            for quorum in parts(members).filter(|part| joint.has_quorum(ALL, set(*part))) {
-                for half in &halves {
+    fn joint_quorums_intersect_both_sides() {
+        for (joint, voter_sets) in small_configurations() {
+            let members = voter_sets.iter().fold(0, |all, half| all | half);
+            for quorum in subsets(members).filter(|part| joint.has_quorum(MAJORITIES, set(*part))) {
+                for half in &voter_sets {
                     let alone = Configuration::of(set(*half).iter());
-                    let apart = half & !quorum;
-                    assert!(!alone.has_quorum(ALL, set(apart)), "{halves:?}: {quorum:b}");
+                    let complement = half & !quorum;
+                    assert!(
+                        !alone.has_quorum(MAJORITIES, set(complement)),
+                        "{voter_sets:?}: {quorum:b}"
+                    );
                 }
             }
         }
     }
 
     #[test]
-    fn learners_and_strangers_do_not_count() {
+    fn learners_and_non_members_never_count() {
         let configuration =
             Configuration { learners: set(0b11000), ..Configuration::of(set(0b00111).iter()) };
-        assert_eq!(configuration.verdict(ALL, set(0b11001), set(0)), Verdict::Open);
-        assert_eq!(configuration.verdict(ALL, set(0), set(0b1111_1000)), Verdict::Open);
-        assert_eq!(configuration.reached(ALL, &|node| u64::from(node.0)), 1);
-        assert_eq!(Configuration::default().verdict(ALL, set(1), set(0)), Verdict::Lost);
-    }
-
-    #[test]
-    fn halves_and_unions_let_two_sets_decide_that_share_nobody() {
-        let four = Configuration::of(set(0b1111).iter());
-        assert!(four.has_quorum(Counting::Halves, set(0b0011)));
-        assert!(four.has_quorum(Counting::Halves, set(0b1100)));
-        let wide = Configuration::of(set(0b111).iter());
-        let voters = set(0b11111);
-        let joint = wide.after(Change::Replace { voters, learners: set(0) }).unwrap();
-        assert!(
-            joint.has_quorum(Counting::Union, set(0b11001)) && !joint.has_quorum(ALL, set(0b11001))
+        assert_eq!(
+            configuration.vote_result(MAJORITIES, set(0b11001), set(0)),
+            VoteResult::Pending
         );
-        assert!(wide.has_quorum(ALL, set(0b00110)), "it shares nobody with 0, 3 and 4");
+        assert_eq!(
+            configuration.vote_result(MAJORITIES, set(0), set(0b1111_1000)),
+            VoteResult::Pending
+        );
+        assert_eq!(configuration.quorum_value(MAJORITIES, &|node| u64::from(node.0)), 1);
+        assert_eq!(
+            Configuration::default().vote_result(MAJORITIES, set(1), set(0)),
+            VoteResult::Lost
+        );
     }
 
     #[test]
-    fn a_change_changes_one_server_or_leads_through_a_joint_configuration() {
+    fn buggy_rules_allow_disjoint_quorums() {
+        let four = Configuration::of(set(0b1111).iter());
+        assert!(four.has_quorum(Counting::Half, set(0b0011)));
+        assert!(four.has_quorum(Counting::Half, set(0b1100)));
+        let three = Configuration::of(set(0b111).iter());
+        let voters = set(0b11111);
+        let joint = three.after(Change::Replace { voters, learners: set(0) }).unwrap();
+        assert!(
+            joint.has_quorum(Counting::Union, set(0b11001))
+                && !joint.has_quorum(MAJORITIES, set(0b11001))
+        );
+        assert!(three.has_quorum(MAJORITIES, set(0b00110)), "disjoint from 0, 3 and 4");
+    }
+
+    #[test]
+    fn applies_or_rejects_changes() {
         let three = Configuration::of(set(0b111).iter());
         let with = |voters, learners| Configuration {
             learners: set(learners),
@@ -425,21 +445,24 @@ mod tests {
         }
         let change = Change::Replace { voters: set(0b11010), learners: set(0b00100) };
         let joint = three.after(change).unwrap();
-        assert!(joint.is_joint() && joint.is_voter(NodeId(2)), "it votes until the end");
+        assert!(
+            joint.is_joint() && joint.is_voter(NodeId(2)),
+            "a demoted server votes while joint"
+        );
         assert_eq!(joint.after(Change::Add(NodeId(9))), Err(BadChange::Joint));
-        assert_eq!(joint.left(), with(0b11010, 0b00100));
+        assert_eq!(joint.leave_joint(), with(0b11010, 0b00100));
         let same = Change::Replace { voters: set(0b111), learners: set(0) };
         assert_eq!(three.after(same), Err(BadChange::Already));
     }
 
     #[test]
-    fn the_part_that_lacks_most_says_how_many_are_missing() {
+    fn vote_count_reports_weaker_majority() {
         let three = Configuration::of(set(0b111).iter());
         let change = Change::Replace { voters: set(0b1111_1000), learners: set(0) };
         let joint = three.after(change).unwrap();
-        for (of, support) in [(0b111, (0, 3)), (0b1111_1000, (0, 2)), (0b11_1001, (1, 2))] {
-            assert_eq!(joint.support(ALL, set(of)), support, "{of:b}");
+        for (nodes, expected) in [(0b111, (0, 3)), (0b1111_1000, (0, 2)), (0b11_1001, (1, 2))] {
+            assert_eq!(joint.vote_count(MAJORITIES, set(nodes)), expected, "{nodes:b}");
         }
-        assert_eq!(three.support(ALL, set(0b1001)), (1, 2));
+        assert_eq!(three.vote_count(MAJORITIES, set(0b1001)), (1, 2));
     }
 }

@@ -10,7 +10,7 @@
 //! Invariant: a server tells others of a vote, or acknowledges an entry, only when it is on its
 //! disk. A candidate counts its own vote, and a leader its own entry, only then.
 //!
-//! One rule at a time can be switched off: see [`Flaw`].
+//! One rule at a time can be switched off: see [`Bug`].
 //!
 //! Snapshots compact the log (7). Membership changes one server at a time (thesis 4.1) or through a
 //! joint configuration (6); [`Effective`] says when a change takes effect. A leader transfers its
@@ -45,16 +45,16 @@ mod tally;
 mod ticks;
 mod transfer;
 
-pub use bug::Flaw;
+pub use bug::Bug;
 pub use config::Config;
 pub use configuration::{BadChange, Change, Configuration, Counting};
 pub use election::Abstention;
 pub use membership::{Effective, Membership};
 pub use message::{
-    Append, AppendReply, AppendResult, Confirm, InstallSnapshot, Message, ReadAnswer, ReadQuestion,
-    RequestVote, TimeoutNow, VoteReply,
+    Append, AppendReply, AppendResult, Confirm, InstallSnapshot, Message, ReadIndexReply,
+    ReadIndexRequest, RequestVote, TimeoutNow, VoteReply,
 };
-pub use note::{AppendRefusal, CampaignReason, Note, ReplyIgnored, VoteRefusal};
+pub use note::{AppendRefusal, CampaignReason, IgnoreReason, Note, VoteRefusal};
 pub use numbers::{Index, Position, Term};
 pub use progress::{Flow, Progress};
 pub use reads::{ReadId, Reads};
@@ -62,5 +62,5 @@ pub use reconfigure::ChangeRefusal;
 pub use server::{Disk, Entry, NotLeader, Output, Raft, Record, Role, Timer};
 pub use snapshot::Snapshot;
 pub use state::{Encoded, State};
-pub use tally::{Tally, Verdict, Vote};
+pub use tally::{Tally, Vote, VoteResult};
 pub use transfer::{Transfer, TransferRefusal};

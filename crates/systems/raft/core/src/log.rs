@@ -1,11 +1,11 @@
-//! The rules about logs, as pure functions (Raft 5.3, 5.4.1).
+//! Pure functions on logs: matching, conflict hints and truncation (Raft 5.3, 5.4.1).
 
 use protocol::{Log, Slice};
 
 use crate::numbers::{Index, Position, Term};
 use crate::server::Entry;
 
-/// The last entry; zero and zero for an empty log.
+/// The position of the last entry; term 0 and index 0 for an empty log.
 pub fn last<O: Clone + Eq>(log: &Log<Entry<O>>) -> Position {
     position(log, Index(log.len())).unwrap_or_default()
 }
@@ -23,15 +23,15 @@ pub fn position<O: Clone + Eq>(log: &Log<Entry<O>>, index: Index) -> Option<Posi
     log.with(index.0, read)
 }
 
-/// The last entry at or before `index` whose term is at most `term`. A log with an entry of `term`
-/// at `index` cannot agree with this log after it. So a follower sends it as a hint, and a leader
-/// goes on from it, with at most one probe for each term (Raft 5.3, end).
+/// The last entry at or before `index` whose term is at most `term`. A log that has `term` at
+/// `index` cannot match this log beyond that entry. A follower sends it as a conflict hint, so the
+/// leader needs at most one probe per term (Raft 5.3, end).
 pub fn last_at_most<O: Clone + Eq>(log: &Log<Entry<O>>, index: Index, term: Term) -> Position {
     let mut at = Index(index.0.min(log.len()));
     loop {
         match position(log, at) {
             Some(found) if found.term <= term => return found,
-            // The search ends at the compacted entries.
+            // Compacted entries cannot be inspected.
             Some(_) | None if at.0 <= log.start() => return Position::default(),
             Some(_) | None => at = at.previous(),
         }
@@ -43,29 +43,30 @@ pub fn last_at_most<O: Clone + Eq>(log: &Log<Entry<O>>, index: Index, term: Term
 pub struct Stored {
     /// The first entry that was dropped, if any.
     pub dropped_from: Option<Index>,
-    /// The log is unchanged up to here.
+    /// The last index of the unchanged prefix.
     pub kept: Index,
-    /// How many of the entries were new.
+    /// The number of new entries.
     pub added: u64,
 }
 
 /// Stores entries after `previous`, which the log has. Drops entries only from the first conflict
-/// on, and adds the missing ones (Raft figure 2, `AppendEntries` steps 3 and 4). Entries that are
-/// there already change nothing, so an old, short or repeated message does no harm.
+/// on, and adds the missing ones (Raft figure 2, `AppendEntries` steps 3 and 4). Existing entries
+/// are kept, so a stale or duplicate message is harmless.
 pub fn store<O: Clone + Eq>(
     log: &mut Log<Entry<O>>,
     previous: Index,
     entries: &Slice<Entry<O>>,
 ) -> Stored {
-    let there = |nth: u64| log.with(previous.0 + nth + 1, |entry| entry.term);
-    let sent = |nth: u64| entries.with(nth, |entry| entry.term);
-    let same = (0..entries.len()).take_while(|nth| there(*nth) == sent(*nth)).count() as u64;
-    let (at, added) = (Index(previous.0 + same), entries.len() - same);
+    let existing_term = |nth: u64| log.with(previous.0 + nth + 1, |entry| entry.term);
+    let sent_term = |nth: u64| entries.with(nth, |entry| entry.term);
+    let matching =
+        (0..entries.len()).take_while(|nth| existing_term(*nth) == sent_term(*nth)).count() as u64;
+    let (at, added) = (Index(previous.0 + matching), entries.len() - matching);
     let dropped_from = (added > 0 && log.len() > at.0).then(|| at.next());
     if dropped_from.is_some() {
         log.truncate(at.0);
     }
-    log.extend(entries, same);
+    log.extend(entries, matching);
     Stored { dropped_from, kept: at, added }
 }
 
@@ -102,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn entries_are_dropped_from_the_first_conflict_only() {
+    fn truncates_only_from_first_conflict() {
         type Case<'a> = (&'a [u64], u64, &'a [u64], &'a [u64], Option<u64>);
         let cases: [Case<'_>; 9] = [
             (&[], 0, &[1, 1], &[1, 1], None),
@@ -124,7 +125,7 @@ mod tests {
     }
 
     #[test]
-    fn a_hint_skips_a_whole_term_at_once() {
+    fn conflict_hint_skips_whole_term() {
         let follower = log(&[1, 1, 2, 2, 2, 5]);
         for (index, term, hint_index, hint_term) in
             [(9, 9, 6, 5), (6, 4, 5, 2), (5, 1, 2, 1), (2, 1, 2, 1), (3, 0, 0, 0), (0, 0, 0, 0)]

@@ -16,27 +16,27 @@ use crate::snapshot::Snapshot;
 pub enum Message<O: Clone + Eq> {
     /// A candidate asks for a vote.
     RequestVote(RequestVote),
-    /// The answer.
+    /// The reply to `RequestVote`.
     VoteReply(VoteReply),
     /// A leader sends entries, or none as a heartbeat.
     Append(Append<O>),
-    /// The answer.
+    /// The reply to `AppendEntries`.
     AppendReply(AppendReply),
-    /// A server asks whether it could win the next term, which it has not begun (thesis 9.6).
+    /// A server asks whether it could win the next term, without starting it (thesis 9.6).
     PreVote(RequestVote),
-    /// The answer. If granted, its term is the one that was asked about.
+    /// The reply to `PreVote`. If granted, it carries the requested term.
     PreVoteReply(VoteReply),
-    /// A leader asks whether it still leads (thesis 6.4).
+    /// A leader checks that it is still the leader (thesis 6.4).
     Confirm(Confirm),
-    /// The answer.
+    /// The reply to `Confirm`.
     Confirmed(Confirm),
     /// A follower asks its leader for the read index (thesis 6.4).
-    ReadIndex(ReadQuestion),
-    /// The answer.
-    ReadIndexReply(ReadAnswer),
-    /// A leader tells a server to ask for votes at once (thesis 3.10).
+    ReadIndex(ReadIndexRequest),
+    /// The reply to `ReadIndex`.
+    ReadIndexReply(ReadIndexReply),
+    /// A leader makes a follower campaign immediately (thesis 3.10).
     TimeoutNow(TimeoutNow),
-    /// A leader sends its snapshot (7). The answer is an `AppendReply`.
+    /// A leader sends its snapshot (7). The reply is an `AppendReply`.
     Snapshot(InstallSnapshot<O>),
 }
 
@@ -47,12 +47,12 @@ pub struct RequestVote {
     pub term: Term,
     /// The term and index of the candidate's last entry.
     pub last: Position,
-    /// True if the leader told it to ask. Then servers vote even if they hear a leader (thesis
+    /// Whether this election is a leadership transfer, which overrides leader stickiness (thesis
     /// 3.10).
     pub transfer: bool,
-    /// True if the candidate counts the receiver's vote. Learners are asked too, and may learn from
+    /// Whether the candidate counts the receiver's vote. Learners are asked too, and may learn from
     /// this that they were promoted.
-    pub counts: bool,
+    pub receiver_is_voter: bool,
 }
 
 /// The results of `RequestVote`.
@@ -60,7 +60,7 @@ pub struct RequestVote {
 pub struct VoteReply {
     /// The voter's term.
     pub term: Term,
-    /// Did it grant its vote?
+    /// Whether the vote was granted.
     pub granted: bool,
 }
 
@@ -77,32 +77,32 @@ pub struct Append<O: Clone + Eq> {
     pub commit: Index,
 }
 
-/// A leader's question whether it still leads. The answer repeats both fields.
+/// A leadership check. The reply echoes both fields.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Confirm {
     /// The leader's term.
     pub term: Term,
-    /// The number of the round, used once in that term.
+    /// The round number, unique within the term.
     pub round: u64,
 }
 
-/// A follower's question for the read index.
+/// A follower's request for the read index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct ReadQuestion {
+pub struct ReadIndexRequest {
     /// The follower's term.
     pub term: Term,
-    /// The owner's id for the read.
+    /// The caller's id for the read.
     pub read: ReadId,
 }
 
-/// The answer to a [`ReadQuestion`].
+/// The leader's reply with the read index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct ReadAnswer {
+pub struct ReadIndexReply {
     /// The leader's term.
     pub term: Term,
-    /// The owner's id for the read.
+    /// The caller's id for the read.
     pub read: ReadId,
-    /// The read index: it must be applied before the read is answered.
+    /// The index that must be applied before the read is served.
     pub index: Index,
 }
 
@@ -113,7 +113,7 @@ pub struct TimeoutNow {
     pub term: Term,
 }
 
-/// The arguments of `InstallSnapshot`; `leaderId` is the sender. It comes in one piece.
+/// The arguments of `InstallSnapshot`; `leaderId` is the sender. The snapshot is not chunked.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct InstallSnapshot<O: Clone + Eq> {
     /// The leader's term.
@@ -129,8 +129,8 @@ pub struct AppendReply {
     pub term: Term,
     /// Whether the follower's log matched.
     pub result: AppendResult,
-    /// True if it accepts an `AppendEntries` without entries. Only observers read this, so
-    /// equality, hash and digest ignore it.
+    /// Whether this acknowledges a heartbeat. Only observers read it, so equality, hash and digest
+    /// ignore it.
     pub to_heartbeat: bool,
 }
 
@@ -146,15 +146,15 @@ impl Hash for AppendReply {
     }
 }
 
-/// Whether a follower's log matched. The paper answers only true or false. The fields here repeat
-/// what the leader would have to remember of its request, and add the hint of 5.3.
+/// Whether a follower's log matched. In the paper the reply is a boolean. These fields spare the
+/// leader from remembering its request, and add the conflict hint (5.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AppendResult {
     /// The follower's log matches the leader's up to this index.
     Matched(Index),
-    /// The follower has no entry that matches `previous`, or the leader's term is over.
+    /// The follower has no entry that matches `previous`, or the leader's term is stale.
     Refused {
-        /// The `previous` index that it was asked for.
+        /// The rejected `prevLogIndex`.
         probed: Index,
         /// Its last entry at or before that index with at most the term of `previous`. The logs
         /// cannot agree between this entry and `probed`.
@@ -177,135 +177,70 @@ impl<O: Clone + Eq> Message<O> {
             Self::ReadIndexReply(message) => message.term,
         }
     }
-}
 
-impl<O: Clone + Eq> Message<O> {
-    /// True if perhaps no server has started its term yet. Receiving it then starts no new term.
+    /// Whether the message carries a term that may not have started, and so must not be adopted.
     pub const fn is_prospective(&self) -> bool {
-        match self {
-            Self::PreVote(_) => true,
-            Self::PreVoteReply(reply) => reply.granted,
-            Self::RequestVote(_)
-            | Self::VoteReply(_)
-            | Self::Append(_)
-            | Self::AppendReply(_)
-            | Self::Snapshot(_)
-            | Self::Confirm(_)
-            | Self::Confirmed(_)
-            | Self::ReadIndex(_)
-            | Self::ReadIndexReply(_)
-            | Self::TimeoutNow(_) => false,
-        }
+        matches!(self, Self::PreVote(_) | Self::PreVoteReply(VoteReply { granted: true, .. }))
     }
-}
 
-impl<O: Clone + Eq> Message<O> {
-    /// True if it asks for an election that the leader did not order. Servers that hear a leader may
-    /// ignore it (6, thesis 4.2.3, 3.10).
-    pub const fn disturbs(&self) -> bool {
-        match self {
-            Self::RequestVote(request) | Self::PreVote(request) => !request.transfer,
-            Self::VoteReply(_)
-            | Self::PreVoteReply(_)
-            | Self::Append(_)
-            | Self::AppendReply(_)
-            | Self::Snapshot(_)
-            | Self::Confirm(_)
-            | Self::Confirmed(_)
-            | Self::ReadIndex(_)
-            | Self::ReadIndexReply(_)
-            | Self::TimeoutNow(_) => false,
-        }
+    /// Whether the message requests an election other than a leadership transfer. Servers with an
+    /// active leader may ignore it (6, thesis 4.2.3, 3.10).
+    pub const fn is_disruptive(&self) -> bool {
+        matches!(self, Self::RequestVote(request) | Self::PreVote(request) if !request.transfer)
     }
 }
 
 impl<O: Canonical + Clone + Eq> Canonical for Message<O> {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::RequestVote(request) => request.canonical_as(1, digest),
-            Self::VoteReply(reply) => reply.canonical_as(2, digest),
-            Self::PreVote(request) => request.canonical_as(5, digest),
-            Self::PreVoteReply(reply) => reply.canonical_as(6, digest),
+            Self::RequestVote(request) => request.canonical_with_tag(1, digest),
+            Self::VoteReply(reply) => digest.variant(2, reply),
+            Self::PreVote(request) => request.canonical_with_tag(5, digest),
+            Self::PreVoteReply(reply) => digest.variant(6, reply),
             Self::Append(Append { term, previous, entries, commit }) => {
-                digest.word(3);
-                term.canonical(digest);
-                previous.canonical(digest);
-                commit.canonical(digest);
+                digest.variant(3, &(term, previous, commit));
                 digest.word(entries.len());
                 entries.iter().for_each(|entry| entry.canonical(digest));
             }
             Self::AppendReply(AppendReply { term, result, to_heartbeat: _ }) => {
-                digest.word(4);
-                term.canonical(digest);
-                result.canonical(digest);
+                digest.variant(4, &(term, result));
             }
-            Self::Confirm(confirm) => confirm.canonical_as(9, digest),
-            Self::Confirmed(confirm) => confirm.canonical_as(10, digest),
-            Self::ReadIndex(ReadQuestion { term, read }) => {
-                digest.word(11);
-                term.canonical(digest);
-                digest.word(read.0);
+            Self::Confirm(Confirm { term, round }) => digest.variant(9, &(term, round)),
+            Self::Confirmed(Confirm { term, round }) => digest.variant(10, &(term, round)),
+            Self::ReadIndex(request) => digest.variant(11, &(request.term, request.read.0)),
+            Self::ReadIndexReply(reply) => {
+                digest.variant(12, &(reply.term, reply.read.0, reply.index))
             }
-            Self::ReadIndexReply(ReadAnswer { term, read, index }) => {
-                digest.word(12);
-                term.canonical(digest);
-                digest.word(read.0);
-                index.canonical(digest);
-            }
-            Self::TimeoutNow(TimeoutNow { term }) => {
-                digest.word(8);
-                term.canonical(digest);
-            }
+            Self::TimeoutNow(TimeoutNow { term }) => digest.variant(8, term),
             Self::Snapshot(InstallSnapshot { term, snapshot }) => {
-                digest.word(7);
-                term.canonical(digest);
-                snapshot.canonical(digest);
+                digest.variant(7, &(term, snapshot))
             }
         }
     }
 }
 
 impl RequestVote {
-    fn canonical_as(&self, kind: u64, digest: &mut Digest) {
-        digest.word(kind);
-        self.term.canonical(digest);
-        self.last.canonical(digest);
-        // `counts` follows from the candidate's log. `transfer` is hashed only if it is true, so
-        // that runs without a transfer keep their digest.
+    fn canonical_with_tag(&self, kind: u64, digest: &mut Digest) {
+        digest.variant(kind, &(self.term, self.last));
+        // `receiver_is_voter` follows from the candidate's log. `transfer` is hashed only if it is
+        // true, so that runs without a transfer keep their digest.
         if self.transfer {
             digest.word(1);
         }
     }
 }
 
-impl Confirm {
-    fn canonical_as(&self, kind: u64, digest: &mut Digest) {
-        digest.word(kind);
-        self.term.canonical(digest);
-        digest.word(self.round);
-    }
-}
-
-impl VoteReply {
-    fn canonical_as(&self, kind: u64, digest: &mut Digest) {
-        digest.word(kind);
-        self.term.canonical(digest);
-        digest.word(u64::from(self.granted));
+impl Canonical for VoteReply {
+    fn canonical(&self, digest: &mut Digest) {
+        (self.term, u64::from(self.granted)).canonical(digest);
     }
 }
 
 impl Canonical for AppendResult {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Matched(index) => {
-                digest.word(1);
-                index.canonical(digest);
-            }
-            Self::Refused { probed, hint } => {
-                digest.word(2);
-                probed.canonical(digest);
-                hint.canonical(digest);
-            }
+            Self::Matched(index) => digest.variant(1, index),
+            Self::Refused { probed, hint } => digest.variant(2, &(probed, hint)),
         }
     }
 }

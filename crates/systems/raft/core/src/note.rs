@@ -1,5 +1,4 @@
-//! Notes about each action of a server and its reason. The page puts them into words, with the
-//! section of the paper.
+//! Notes: typed records of what a server did and why, from which the event log is written.
 
 use protocol::{NodeId, NodeSet};
 
@@ -9,124 +8,123 @@ use crate::numbers::{Index, Position, Term};
 use crate::reconfigure::ChangeRefusal;
 use crate::transfer::TransferRefusal;
 
-/// Something a server did.
+/// An action of a server, which is the subject of each variant's description.
 #[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// It started from its disk (figure 2).
+    /// Started from its disk (figure 2).
     Started { term: Term, last: Position },
-    /// It heard of a later term and adopted it (5.1).
+    /// Adopted a higher term (5.1).
     AdoptedTerm { term: Term, from: NodeId },
-    /// It stopped leading or asking to lead (5.1, 5.2).
-    SteppedDown { term: Term, led: bool, from: NodeId },
-    /// It asks for votes (5.2).
+    /// Reverted from leader or candidate to follower (5.1, 5.2).
+    SteppedDown { term: Term, was_leader: bool, from: NodeId },
+    /// Started an election (5.2).
     Campaigned { term: Term, last: Position, reason: CampaignReason },
-    /// Its election timer expired and it asks whether it could win this next term (thesis 9.6).
+    /// Started a pre-vote for this term (thesis 9.6).
     PreCampaigned { term: Term, last: Position, reason: CampaignReason },
-    /// Its election timer expired, but it starts no election because of a lease (thesis 6.4.1).
-    Abstained { why: Abstention },
-    /// It would vote for this candidate in this next term (thesis 9.6).
-    WouldGrant { candidate: NodeId, term: Term },
-    /// A server would vote for it (thesis 9.6).
+    /// Timed out, but did not campaign because of a lease (thesis 6.4.1).
+    Abstained { reason: Abstention },
+    /// Granted a pre-vote for this term (thesis 9.6).
+    GrantedPreVote { candidate: NodeId, term: Term },
+    /// Received a pre-vote (thesis 9.6).
     CountedPreVote { voter: NodeId, term: Term, have: u64, need: u64 },
-    /// It ignored a candidate, because it hears a leader or has just restarted (thesis 4.2.3,
+    /// Ignored a candidate, because it has an active leader or has just restarted (thesis 4.2.3,
     /// 6.4.1).
     IgnoredCandidate { candidate: NodeId, leader: Option<NodeId> },
-    /// As leader it heard no majority for an election timeout, and stepped down (thesis 6.2).
+    /// Stepped down, because no majority responded within an election timeout (thesis 6.2).
     LostQuorum { term: Term, have: u64, need: u64 },
-    /// It granted its vote (5.2, 5.4.1).
-    Granted { candidate: NodeId, term: Term },
-    /// It refused its vote.
-    RefusedVote { candidate: NodeId, term: Term, why: VoteRefusal },
-    /// A vote for it was counted; its own once it is on disk (5.2).
+    /// Granted its vote (5.2, 5.4.1).
+    GrantedVote { candidate: NodeId, term: Term },
+    /// Refused its vote.
+    RefusedVote { candidate: NodeId, term: Term, reason: VoteRefusal },
+    /// Counted a vote. Its own vote counts once it is durable (5.2).
     CountedVote { voter: NodeId, term: Term, have: u64, need: u64 },
-    /// A server refused it a vote.
-    HeardRefusal { voter: NodeId, term: Term },
-    /// It won (5.2).
+    /// Was denied a vote.
+    VoteDenied { voter: NodeId, term: Term },
+    /// Won an election (5.2).
     Won { term: Term, voters: NodeSet, servers: u64 },
-    /// As leader it appended an entry to its own log (5.3), or a no-op (8).
+    /// Appended an entry (5.3) or a no-op (8) as leader.
     Appended { at: Position, noop: bool },
-    /// It sent entries to a follower (5.3).
+    /// Sent entries to a follower (5.3).
     Sent { to: NodeId, after: Index, entries: u64 },
-    /// It sent a heartbeat to everyone (5.2).
+    /// Broadcast a heartbeat (5.2).
     Heartbeat { term: Term },
-    /// It stored entries (5.3).
+    /// Stored entries from the leader (5.3).
     Stored { leader: NodeId, kept: Index, added: u64, dropped_from: Option<Index> },
-    /// It had every entry already (figure 2).
-    HadAll { leader: NodeId, matched: Index },
-    /// It refused entries.
-    RefusedAppend { leader: NodeId, term: Term, why: AppendRefusal },
-    /// A follower's log matches up to here (5.3).
+    /// Received only entries that it already had (figure 2).
+    AlreadyStored { leader: NodeId, matched: Index },
+    /// Rejected `AppendEntries`.
+    RefusedAppend { leader: NodeId, term: Term, reason: AppendRefusal },
+    /// Advanced a follower's match index (5.3).
     Matched { follower: NodeId, matched: Index },
-    /// A follower keeps up, so its leader no longer waits for each answer (etcd: replicate).
+    /// Started pipelining to a follower (etcd's `StateReplicate`).
     Pipelined { follower: NodeId },
-    /// A follower's log differs; it will send from an earlier entry (5.3).
-    BackedUp { follower: NodeId, probed: Index, next: Index },
-    /// It ignored an answer.
-    IgnoredReply { from: NodeId, why: ReplyIgnored },
-    /// Its own disk has its entries up to here (thesis 10.2.1).
+    /// Lowered a follower's next index after a rejection (5.3).
+    LoweredNextIndex { follower: NodeId, probed: Index, next: Index },
+    /// Ignored a reply.
+    IgnoredReply { from: NodeId, reason: IgnoreReason },
+    /// Synced its own log up to this index (thesis 10.2.1).
     OwnEntriesDurable { index: Index },
-    /// As leader it committed up to here: a majority has this entry of the leader's term (5.3,
-    /// 5.4.2).
-    Committed { at: Position, copies: u64, servers: u64 },
-    /// A majority has this entry, but the leader does not commit it: it is of an earlier term
-    /// (5.4.2).
-    NotCommitted { at: Position, copies: u64, term: Term },
-    /// As follower it learned that entries up to here are committed (5.3).
+    /// Committed an entry of its current term that a majority stores (5.3, 5.4.2).
+    Committed { at: Position, replicas: u64, servers: u64 },
+    /// Did not commit an entry that a majority stores, because it is from an earlier term (5.4.2).
+    NotCommitted { at: Position, replicas: u64, term: Term },
+    /// Learned the commit index from the leader (5.3).
     LearnedCommit { index: Index },
-    /// After a restart it knows this of its last applied configuration (etcd).
-    RecalledCommit { index: Index },
-    /// It saved a snapshot of its own, and compacted its log up to `start` (7).
+    /// Restored its commit index up to the last applied configuration after a restart (etcd).
+    RestoredCommit { index: Index },
+    /// Saved a snapshot, and compacted its log up to `start` (7).
     SavedSnapshot { last: Position, start: Index },
-    /// As leader it sent its snapshot, since the follower needs entries that are compacted (7).
+    /// Sent its snapshot to a follower that needs compacted entries (7).
     SentSnapshot { to: NodeId, last: Position },
-    /// It replaced its log with a snapshot (7).
+    /// Replaced its log with a snapshot (7).
     InstalledSnapshot { leader: NodeId, last: Position, dropped: u64 },
-    /// It kept its log, since that has the last entry of the snapshot, which is now committed (7).
+    /// Kept its log, which already contains the snapshot's last entry, and committed that entry
+    /// (7).
     KeptLog { leader: NodeId, last: Position },
-    /// As leader it appended a configuration (6).
+    /// Appended a configuration as leader (6).
     AppendedConfiguration { at: Position, joint: bool },
-    /// Another configuration took effect on it (6, thesis 4.1).
+    /// Activated another configuration (6, thesis 4.1).
     InForce { joint: bool, voters: NodeSet, learners: NodeSet },
-    /// It refused a change of membership, and appended nothing.
-    RefusedChange { change: Change, why: ChangeRefusal },
-    /// It stopped leading, because a committed configuration gives it no vote (6).
+    /// Rejected a membership change.
+    RefusedChange { change: Change, reason: ChangeRefusal },
+    /// Stepped down, because it is not a voter in the committed configuration (6).
     LeftCluster { term: Term },
-    /// A candidate that counts its vote lacks entries that it has. So it will campaign, though it
-    /// has no vote by its own log, unless it first hears a leader or grants a vote (thesis 4.2.2).
-    Needed { candidate: NodeId },
-    /// A person made it the only voter, by this entry (etcd's `--force-new-cluster`).
+    /// Found that a candidate needs its vote but lacks its entries. It will campaign despite being
+    /// a non-voter, unless a leader contacts it or it grants a vote first (thesis 4.2.2).
+    NeededForElection { candidate: NodeId },
+    /// Was made the only voter by an operator (etcd's `--force-new-cluster`).
     ForcedNewCluster { at: Position },
-    /// It asked its leader for the read index (thesis 6.4).
-    AskedReadIndex { leader: NodeId },
-    /// As leader it asked everyone whether it still leads (thesis 6.4).
-    BeganRound { round: u64 },
-    /// A quorum has answered: a read may be answered once `index` is applied (thesis 6.4).
-    ReadReady { asker: NodeId, index: Index },
-    /// As leader it began a leadership transfer, and accepts no operations meanwhile (thesis 3.10).
+    /// Requested the read index from its leader (thesis 6.4).
+    RequestedReadIndex { leader: NodeId },
+    /// Started a round of leadership confirmation (thesis 6.4).
+    StartedRound { round: u64 },
+    /// Confirmed its leadership, so a read may be served once `index` is applied (thesis 6.4).
+    ReadReady { requester: NodeId, index: Index },
+    /// Started a leadership transfer, during which it rejects proposals (thesis 3.10).
     Transferring { to: NodeId },
-    /// It told the target, which has its whole log, to ask for votes at once (thesis 3.10).
+    /// Sent `TimeoutNow` to the up-to-date transfer target (thesis 3.10).
     SentTimeoutNow { to: NodeId },
-    /// Its leader told it to ask for votes at once (thesis 3.10).
+    /// Received `TimeoutNow` (thesis 3.10).
     ReceivedTimeoutNow { leader: NodeId, term: Term },
-    /// It gave up a leadership transfer (thesis 3.10).
+    /// Aborted a leadership transfer (thesis 3.10).
     TransferAborted { to: NodeId },
-    /// It refused a leadership transfer.
-    RefusedTransfer { to: NodeId, why: TransferRefusal },
-    /// It refused an operation, because it does not lead (thesis 6.2).
+    /// Rejected a leadership transfer.
+    RefusedTransfer { to: NodeId, reason: TransferRefusal },
+    /// Rejected a proposal, because it is not the leader (thesis 6.2).
     NotLeading { leader: Option<NodeId> },
 }
 
-/// Why a server asks for votes.
+/// Why a server campaigns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CampaignReason {
     /// Its election timer expired (5.2).
     TimedOut,
-    /// The same, and a change that may not be committed takes its vote away (thesis 4.2.2).
+    /// Its timer expired, and the change that removes it may be uncommitted (thesis 4.2.2).
     Leaving,
-    /// The same, and others need its entries, though it has no vote: see [`Note::Needed`].
+    /// Its timer expired, and voters need its entries although it is a non-voter (thesis 4.2.2).
     Needed,
-    /// A majority said that it would vote for it (thesis 9.6).
+    /// A majority granted its pre-vote (thesis 9.6).
     WonPreVote,
     /// Its leader sent it `TimeoutNow` (thesis 3.10).
     Transfer,
@@ -135,50 +133,50 @@ pub enum CampaignReason {
 /// Why a vote was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum VoteRefusal {
-    /// The candidate's term is over (5.1).
+    /// The candidate's term is stale (5.1).
     OldTerm,
-    /// It has voted in this term, for this server (5.2).
+    /// The voter has already voted for this server in this term (5.2).
     VotedFor(NodeId),
-    /// It is a learner; only with `Flaw::LearnerRefuses` (etcd).
+    /// The voter is a learner. This happens only with an injected bug.
     Learner,
-    /// It hears a leader, so no election is needed (thesis 9.6).
-    HearsLeader,
-    /// The candidate's log is not as up to date as its own (5.4.1).
+    /// The voter has an active leader (thesis 9.6).
+    LeaderActive,
+    /// The candidate's log is less up to date than the voter's (5.4.1).
     LogBehind {
-        /// Its own last entry.
-        own: Position,
-        /// The candidate's.
-        theirs: Position,
+        /// The voter's last entry.
+        voter_last: Position,
+        /// The candidate's last entry.
+        candidate_last: Position,
     },
 }
 
 /// Why entries were refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AppendRefusal {
-    /// The leader's term is over (5.1).
+    /// The leader's term is stale (5.1).
     OldTerm,
-    /// It leads this term itself: two leaders in one term, which no honest cluster has.
-    Leads,
-    /// It does not have the entry before them (5.3).
+    /// The receiver is the leader itself.
+    ReceiverIsLeader,
+    /// The log consistency check failed (5.3).
     NoMatch {
-        /// The entry before them.
+        /// The entry that precedes the new ones in the leader's log.
         previous: Position,
-        /// The term of its own entry there; none if it has none.
-        own: Option<Term>,
+        /// The term of the follower's entry at that index, if it has one.
+        local_term: Option<Term>,
     },
 }
 
-/// Why an answer was ignored.
+/// Why a reply was ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ReplyIgnored {
-    /// It belongs to an earlier term, or to a role it no longer has (5.1).
+pub enum IgnoreReason {
+    /// The reply is for an earlier term or role (5.1).
     OldTerm,
-    /// A later answer has overtaken it (5.3).
+    /// A later reply has overtaken this one (5.3).
     Stale,
-    /// It matches more entries than this server has, which has lost some since it sent them.
-    Beyond,
-    /// Its sender is no member, as far as this server knows (6).
-    NoMember,
-    /// It is a vote of a server that has none, such as a learner (thesis 4.2.1).
-    NoVote,
+    /// The match index exceeds the log, so this server has lost entries since it sent them.
+    BeyondLog,
+    /// The sender is not in this server's configuration (6).
+    NotMember,
+    /// The vote is from a non-voter, such as a learner (thesis 4.2.1).
+    NonVoter,
 }

@@ -6,18 +6,18 @@ use protocol::{Canonical, Digest};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Term(pub u64);
 
-/// The place of an entry in a log, from 1 on; 0 is the place before the first.
+/// A log index. The first entry has index 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Index(pub u64);
 
 impl Index {
-    /// The place after this one.
+    /// The next index.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0 + 1)
     }
 
-    /// The place before this one; 0 stays 0.
+    /// The previous index, saturating at 0.
     #[must_use]
     pub const fn previous(self) -> Self {
         Self(self.0.saturating_sub(1))
@@ -58,12 +58,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_later_term_is_more_up_to_date_then_the_longer_log() {
+    fn positions_order_by_term_then_index() {
         let at = |term, index| Position { term: Term(term), index: Index(index) };
         let cases = [
             (at(2, 1), at(1, 9), true, "a later term beats a longer log"),
             (at(1, 9), at(2, 1), false, "and not the other way round"),
-            (at(2, 3), at(2, 2), true, "in the same term the longer log"),
+            (at(2, 3), at(2, 2), true, "within a term, the longer log wins"),
             (at(2, 2), at(2, 2), true, "the same log is up to date enough"),
             (at(0, 0), at(0, 0), true, "two empty logs"),
         ];

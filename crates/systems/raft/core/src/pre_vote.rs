@@ -1,28 +1,30 @@
 //! Pre-vote (thesis 9.6): a server asks whether it could win before it starts a new term. So a
-//! server that was cut off does not depose a good leader when it returns.
+//! server that was partitioned does not depose a healthy leader when it returns.
 
 use std::fmt::Debug;
 use std::hash::Hash;
 
 use protocol::{Canonical, Effects, Micros, NodeId, Now};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::log;
 use crate::message::{Message, RequestVote, VoteReply};
-use crate::note::{CampaignReason, Note, ReplyIgnored, VoteRefusal};
+use crate::note::{CampaignReason, IgnoreReason, Note, VoteRefusal};
 use crate::numbers::Term;
 use crate::server::{Raft, Role};
-use crate::tally::{Tally, Verdict, Vote};
+use crate::tally::{Tally, Vote, VoteResult};
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
-    /// True if it leads, or has heard its leader within the shortest election timeout. With leases,
-    /// the leader of an earlier term counts too, because it may still have a lease (thesis 6.4.1).
-    pub(crate) fn hears_leader(&self, now: Now) -> bool {
-        let counts = self.leader.is_some() || (self.takes_leases() && self.heard > Micros(0));
-        self.leads() || (counts && !self.has_timed_out(self.heard, now))
+    /// Whether this server is the leader, or was contacted by one within the minimum election
+    /// timeout. With leases, a leader of an earlier term counts too, as its lease may still be
+    /// valid (thesis 6.4.1).
+    pub(crate) fn has_active_leader(&self, now: Now) -> bool {
+        let knows_leader =
+            self.leader.is_some() || (self.uses_leases() && self.last_leader_contact > Micros(0));
+        self.leads() || (knows_leader && !self.has_timed_out(self.last_leader_contact, now))
     }
 
-    pub(crate) fn takes_leases(&self) -> bool {
+    pub(crate) fn uses_leases(&self) -> bool {
         self.config.lease_drift_permille.is_some()
     }
 
@@ -32,18 +34,17 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.leader = None;
         self.role = Role::PreCandidate { tally: Tally::default() };
         out.note(Note::PreCampaigned { term, last, reason });
-        self.wait_for_leader(out);
+        self.reset_election_timer(out);
         for peer in self.peers() {
-            let counts = self.configuration().is_voter(peer);
-            let request = RequestVote { term, last, transfer: false, counts };
+            let receiver_is_voter = self.configuration().is_voter(peer);
+            let request = RequestVote { term, last, transfer: false, receiver_is_voter };
             out.send(peer, Message::PreVote(request));
         }
-        self.count_pre(self.id, Vote::Granted, out);
+        self.record_pre_vote(self.id, Vote::Granted, out);
     }
 
-    /// Answers whether it would vote for this candidate in that term, which may be its own. Its own
-    /// term and vote do not change.
-    pub(crate) fn answer_pre_vote(
+    /// Replies whether it would vote for this candidate. Its own term and vote do not change.
+    pub(crate) fn on_pre_vote(
         &mut self,
         now: Now,
         candidate: NodeId,
@@ -55,65 +56,65 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             Some(VoteRefusal::OldTerm)
         } else if let Some(other) = voted.filter(|_| request.term == self.term) {
             Some(VoteRefusal::VotedFor(other))
-        } else if self.hears_leader(now) {
-            Some(VoteRefusal::HearsLeader)
+        } else if self.has_active_leader(now) {
+            Some(VoteRefusal::LeaderActive)
         } else {
-            self.log_behind(request)
+            self.check_log_up_to_date(request)
         };
         let (term, granted) = match refusal {
             None => (request.term, true),
             Some(_) => (self.term, false),
         };
         out.note(match refusal {
-            None => Note::WouldGrant { candidate, term },
-            Some(why) => Note::RefusedVote { candidate, term, why },
+            None => Note::GrantedPreVote { candidate, term },
+            Some(reason) => Note::RefusedVote { candidate, term, reason },
         });
-        if let Some(why) = refusal {
-            self.notice_if_needed(candidate, request, why, out);
+        if let Some(reason) = refusal {
+            self.campaign_if_needed(candidate, request, reason, out);
         }
         out.send(candidate, Message::PreVoteReply(VoteReply { term, granted }));
     }
 
-    pub(crate) fn count_pre_vote(
+    pub(crate) fn on_pre_vote_reply(
         &mut self,
         voter: NodeId,
         reply: VoteReply,
         out: &mut impl Effects<Self>,
     ) {
-        if self.breaks(Flaw::PreVoteCounted)
+        if self.has_bug(Bug::PreVoteCounted)
             && matches!(self.role, Role::Candidate { .. })
             && reply.granted
             && reply.term == self.term
         {
-            self.count(voter, Vote::Granted, out);
+            self.record_vote(voter, Vote::Granted, out);
             return;
         }
         // A refusal carries the voter's own term, which may be behind.
-        let other = reply.granted && reply.term != self.next_term();
-        if other || !matches!(self.role, Role::PreCandidate { .. }) {
-            out.note(Note::IgnoredReply { from: voter, why: ReplyIgnored::OldTerm });
+        let wrong_term = reply.granted && reply.term != self.next_term();
+        if wrong_term || !matches!(self.role, Role::PreCandidate { .. }) {
+            out.note(Note::IgnoredReply { from: voter, reason: IgnoreReason::OldTerm });
             return;
         }
         let vote = if reply.granted { Vote::Granted } else { Vote::Refused };
-        self.count_pre(voter, vote, out);
+        self.record_pre_vote(voter, vote, out);
     }
 
-    fn count_pre(&mut self, voter: NodeId, vote: Vote, out: &mut impl Effects<Self>) {
-        let (configuration, counting) = (*self.configuration(), self.counting());
+    fn record_pre_vote(&mut self, voter: NodeId, vote: Vote, out: &mut impl Effects<Self>) {
+        let (configuration, rule) = (*self.configuration(), self.quorum_rule());
         let term = self.next_term();
         let Role::PreCandidate { tally } = &mut self.role else { return };
-        tally.count(voter, vote);
-        let (have, need) = tally.support(&configuration, counting);
+        tally.record(voter, vote);
+        let (have, need) = tally.vote_count(&configuration, rule);
         out.note(match vote {
             _ if !configuration.is_voter(voter) => {
-                Note::IgnoredReply { from: voter, why: ReplyIgnored::NoVote }
+                Note::IgnoredReply { from: voter, reason: IgnoreReason::NonVoter }
             }
             Vote::Granted => Note::CountedPreVote { voter, term, have, need },
-            Vote::Refused => Note::HeardRefusal { voter, term },
+            Vote::Refused => Note::VoteDenied { voter, term },
         });
-        match tally.verdict(&configuration, counting) {
-            Verdict::Won => self.ask_for_votes(CampaignReason::WonPreVote, out),
-            Verdict::Lost | Verdict::Open => {}
+        match tally.result(&configuration, rule) {
+            VoteResult::Won => self.campaign(CampaignReason::WonPreVote, out),
+            VoteResult::Lost | VoteResult::Pending => {}
         }
     }
 

@@ -2,41 +2,40 @@
 
 use crate::numbers::Index;
 
-/// The next entry to send to a follower, and up to where its log is known to match.
+/// The next entry to send to a follower, and the last entry known to match.
 ///
-/// Invariant: `matched` never falls within a term, and `next` is always greater.
+/// Invariant: `matched` never decreases within a term, and `next` is always greater.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Progress {
     next: Index,
     matched: Index,
-    /// Is an answer outstanding? New entries then wait for it, or for the next heartbeat.
+    /// Whether a reply is outstanding. New entries then wait for it, or for the next heartbeat.
     pub waiting: bool,
     flow: Flow,
 }
 
-/// How entries flow to a follower.
+/// The flow control state of a follower.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Flow {
-    /// The plain way: one message with entries at a time, sent again with each heartbeat.
-    OneByOne,
-    /// It is unknown where its log matches: one message at a time, until one is accepted (etcd).
+    /// No pipelining: one batch at a time, retransmitted with each heartbeat.
+    StopAndWait,
+    /// The match index is unknown, so one message is sent at a time until one is accepted (etcd).
     Probe,
-    /// It keeps up: several messages may be in flight, and `next` assumes that they arrive (etcd).
+    /// Pipelining: several messages may be in flight, and `next` advances optimistically (etcd).
     Replicate {
         /// The last entry of each message in flight, in the order they were sent.
         in_flight: Vec<Index>,
     },
-    /// It was sent a snapshot, and gets no entries until it has that (etcd).
+    /// A snapshot is in flight, and replication pauses until it is acknowledged (etcd).
     Snapshot {
-        /// The last entry in it.
+        /// The snapshot's last index.
         last: Index,
     },
 }
 
 impl Progress {
-    /// The state at the election of a leader whose last entry is `last`: no match is known, and the
-    /// first message assumes equal logs.
-    pub const fn at_election(last: Index, flow: Flow) -> Self {
+    /// The initial progress, which assumes that the follower has the leader's log up to `last`.
+    pub const fn new(last: Index, flow: Flow) -> Self {
         Self { next: last.next(), matched: Index(0), waiting: false, flow }
     }
 
@@ -45,12 +44,12 @@ impl Progress {
         self.next
     }
 
-    /// Up to here the follower's log matches.
+    /// The last index known to match the leader's log.
     pub const fn matched(&self) -> Index {
         self.matched
     }
 
-    /// How entries flow to it.
+    /// The flow control state.
     pub const fn flow(&self) -> &Flow {
         &self.flow
     }
@@ -58,16 +57,16 @@ impl Progress {
     /// True if another message with entries may be sent, with at most `inflight` in flight.
     pub const fn is_ready(&self, inflight: u64) -> bool {
         match &self.flow {
-            Flow::OneByOne | Flow::Probe => !self.waiting,
+            Flow::StopAndWait | Flow::Probe => !self.waiting,
             Flow::Replicate { in_flight } => (in_flight.len() as u64) < inflight,
             Flow::Snapshot { last: _ } => false,
         }
     }
 
-    /// Entries up to `last` were sent to it.
-    pub fn sent(&mut self, last: Index) {
+    /// Records that entries up to `last` were sent.
+    pub fn on_sent(&mut self, last: Index) {
         match &mut self.flow {
-            Flow::OneByOne | Flow::Probe => self.waiting = true,
+            Flow::StopAndWait | Flow::Probe => self.waiting = true,
             Flow::Replicate { in_flight } => {
                 in_flight.push(last);
                 self.next = last.next();
@@ -76,10 +75,10 @@ impl Progress {
         }
     }
 
-    /// A snapshot that ends with `last` was sent to it.
-    pub fn sent_snapshot(&mut self, last: Index) {
+    /// Records that a snapshot up to `last` was sent.
+    pub fn on_snapshot_sent(&mut self, last: Index) {
         match self.flow {
-            Flow::OneByOne => self.waiting = true,
+            Flow::StopAndWait => self.waiting = true,
             Flow::Probe | Flow::Replicate { .. } | Flow::Snapshot { .. } => {
                 self.flow = Flow::Snapshot { last };
                 self.next = last.next();
@@ -87,12 +86,12 @@ impl Progress {
         }
     }
 
-    /// Handles an answer: messages up to `matched` have arrived. Returns true if the follower has
-    /// just changed to [`Flow::Replicate`].
-    pub fn answered(&mut self) -> bool {
+    /// Handles an acknowledgement: messages up to `matched` have arrived. Returns true if the
+    /// follower has just changed to [`Flow::Replicate`].
+    pub fn on_ack(&mut self) -> bool {
         self.waiting = false;
         match &mut self.flow {
-            Flow::OneByOne => false,
+            Flow::StopAndWait => false,
             Flow::Snapshot { last } if self.matched < *last => false,
             Flow::Probe | Flow::Snapshot { .. } => {
                 self.flow = Flow::Replicate { in_flight: Vec::new() };
@@ -108,30 +107,28 @@ impl Progress {
     }
 
     /// Records that the follower's log matches up to `index`. Returns false if that was known.
-    pub fn matches(&mut self, index: Index) -> bool {
+    pub fn update_match(&mut self, index: Index) -> bool {
         self.next = self.next.max(index.next());
-        let news = index > self.matched;
+        let changed = index > self.matched;
         self.matched = self.matched.max(index);
-        news
+        changed
     }
 
-    /// Records that the follower refused entries after `probed`, and that the logs cannot agree
-    /// after `agreed`. Returns false for a stale answer, which changes nothing. `next` never falls
-    /// to an index that is known to match.
-    pub fn refused(&mut self, probed: Index, agreed: Index) -> bool {
+    /// Records that the follower rejected `probed`, and that the logs cannot match after `hint`.
+    /// Returns false for a stale reply. `next` never drops to an index that is known to match.
+    pub fn on_reject(&mut self, probed: Index, hint: Index) -> bool {
         if let Flow::Replicate { .. } | Flow::Snapshot { .. } = self.flow {
             if probed <= self.matched {
                 return false;
             }
-            // A message that was assumed to arrive was lost or is late: go back to the last known
-            // match.
+            // A pipelined message was lost or reordered, so resume from the last known match.
             (self.flow, self.next) = (Flow::Probe, self.matched.next());
             return true;
         }
         if probed <= self.matched || probed != self.next.previous() {
             return false;
         }
-        self.next = agreed.min(probed.previous()).next().max(self.matched.next());
+        self.next = hint.min(probed.previous()).next().max(self.matched.next());
         true
     }
 }
@@ -145,26 +142,30 @@ mod tests {
             next: Index(next),
             matched: Index(matched),
             waiting: false,
-            flow: Flow::OneByOne,
+            flow: Flow::StopAndWait,
         }
     }
 
     #[test]
-    fn a_match_never_goes_back() {
-        for (before, index, after, news) in [
+    fn match_index_never_decreases() {
+        for (before, index, after, changed) in [
             (progress(5, 0), 4, progress(5, 4), true),
             (progress(5, 4), 4, progress(5, 4), false),
             (progress(5, 4), 2, progress(5, 4), false),
             (progress(3, 2), 7, progress(8, 7), true),
         ] {
             let mut progress = before.clone();
-            assert_eq!((progress.matches(Index(index)), progress), (news, after), "{before:?}");
+            assert_eq!(
+                (progress.update_match(Index(index)), progress),
+                (changed, after),
+                "{before:?}"
+            );
         }
     }
 
     #[test]
-    fn a_refusal_moves_next_back_but_never_to_what_matches() {
-        for (before, probed, agreed, after, news) in [
+    fn rejection_keeps_next_above_match() {
+        for (before, probed, hint, after, changed) in [
             (progress(9, 0), 8, 3, progress(4, 0), true),
             (progress(9, 0), 8, 8, progress(8, 0), true),
             (progress(9, 5), 8, 3, progress(6, 5), true),
@@ -173,8 +174,8 @@ mod tests {
             (progress(2, 0), 1, 0, progress(1, 0), true),
         ] {
             let mut progress = before.clone();
-            let said = progress.refused(Index(probed), Index(agreed));
-            assert_eq!((said, progress), (news, after), "{before:?} refused {probed}");
+            let result = progress.on_reject(Index(probed), Index(hint));
+            assert_eq!((result, progress), (changed, after), "{before:?} refused {probed}");
         }
     }
 }

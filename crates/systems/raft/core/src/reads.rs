@@ -1,156 +1,163 @@
 //! Reads without the log (thesis 6.4): the read index, and leases (6.4.1).
 //!
-//! A leader asks in rounds whether it still leads. If a quorum answers a round that began after a
-//! read came, no other server had replaced the leader at that time. Each round of a term has its
-//! own number, so an answer is never taken for the answer to another round.
+//! A leader confirms its leadership in numbered rounds. If a quorum acknowledges a round that
+//! started after a read arrived, no other leader existed when the read arrived. Round numbers are
+//! unique within a term, so a late reply cannot confirm a later round.
 //!
-//! A follower asks its leader for the read index. Its owner answers the read once that is applied.
+//! A follower requests the read index from its leader, and serves the read once it is applied.
 
 use std::fmt::Debug;
 use std::hash::Hash;
 
 use protocol::{Canonical, Effects, Micros, NodeId, Now, SortedMap};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::log;
-use crate::message::{Confirm, Message, ReadAnswer, ReadQuestion};
-use crate::note::{Note, ReplyIgnored};
+use crate::message::{Confirm, Message, ReadIndexReply, ReadIndexRequest};
+use crate::note::{IgnoreReason, Note};
 use crate::numbers::Index;
 use crate::server::{Output, Raft, Role};
 
-/// The owner's id for a read, never used again.
+/// The caller's unique id for a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ReadId(pub u64);
 
 /// The state of a leader's rounds, lease and waiting reads.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Reads {
-    /// The last round that it began.
+    /// The last round started.
     round: u64,
-    /// The last round that each server has answered.
-    answered: SortedMap<NodeId, u64>,
-    /// The start times of the rounds that no quorum has answered yet. Kept only for leases.
-    began: Vec<(u64, Micros)>,
-    /// The start time of the last round that a quorum has answered.
-    lease_from: Option<Micros>,
-    waiting: Vec<Waiting>,
+    /// The last round that each server has acknowledged.
+    acked: SortedMap<NodeId, u64>,
+    /// The start times of unconfirmed rounds. Kept only for leases.
+    started: Vec<(u64, Micros)>,
+    /// The start time of the last confirmed round.
+    lease_start: Option<Micros>,
+    pending: Vec<PendingRead>,
 }
 
-/// A read that waits for a round.
+/// A read that waits for its round to be confirmed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Waiting {
+struct PendingRead {
     read: ReadId,
-    /// The server that asked: the leader itself, or a follower.
-    asker: NodeId,
+    /// The leader itself, or a follower.
+    requester: NodeId,
     /// The read index, and the round that confirms it. None until the leader has committed an entry
     /// of its own term.
-    shown_by: Option<(Index, u64)>,
+    index_and_round: Option<(Index, u64)>,
 }
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
-    /// Finds the index that must be applied before this read may be answered (6.4). It comes as an
-    /// output, or never: then the client asks again.
+    /// Requests the index that must be applied before this read is served (thesis 6.4). The result
+    /// is an [`Output::ReadReady`]. If a message is lost there is none, and the client must retry.
     pub fn read_index(&mut self, now: Now, read: ReadId, out: &mut impl Effects<Self>) {
         match (self.leads(), self.leader) {
             (true, _) => self.begin_read(now, self.id, read, out),
             (false, Some(leader)) => {
-                out.note(Note::AskedReadIndex { leader });
-                let question = ReadQuestion { term: self.term, read };
-                out.send(leader, Message::ReadIndex(question));
+                out.note(Note::RequestedReadIndex { leader });
+                let request = ReadIndexRequest { term: self.term, read };
+                out.send(leader, Message::ReadIndex(request));
             }
             (false, None) => out.output(Output::ReadRefused { read }),
         }
     }
 
-    /// True if it may answer a read at once, because by its own clock no other server can lead yet
-    /// (6.4.1). A leader that has told another server to ask for votes has no lease any more.
+    /// Whether this leader may serve a read locally, because by its clock no other leader can exist
+    /// yet (thesis 6.4.1). Sending `TimeoutNow` forfeits the lease.
     pub fn has_lease(&self, now: Now) -> bool {
         let Role::Leader { reads, sent_timeout_now, .. } = &self.role else { return false };
-        let lasts = self.lease_us();
-        let fresh = |from: Micros| now.monotonic.0 < from.0 + lasts;
+        let lease_us = self.lease_us();
+        let is_valid = |from: Micros| now.monotonic.0 < from.0 + lease_us;
         !*sent_timeout_now
             && !self.is_transferring()
-            && self.has_own_commit()
-            && reads.lease_from.is_some_and(fresh)
+            && self.has_committed_in_term()
+            && reads.lease_start.is_some_and(is_valid)
     }
 
-    /// The length of a lease: the shortest election timeout, shortened by the largest difference in
-    /// speed that two clocks may have.
+    /// The lease duration: the minimum election timeout, shortened by the maximum clock drift.
     fn lease_us(&self) -> u64 {
         let drift = self.config.lease_drift_permille.unwrap_or(0);
-        let drift = if self.breaks(Flaw::LeaseWithoutDrift) { 0 } else { drift };
+        let drift = if self.has_bug(Bug::LeaseWithoutDrift) { 0 } else { drift };
         self.config.election.min.0 * 1_000 / (1_000 + drift)
     }
 
-    /// True shortly after a start, while a leader may still hold a lease on an answer that this
-    /// server gave before (6.4.1).
-    pub(crate) const fn is_silent(&self, now: Now) -> bool {
-        now.monotonic.0 < self.silent_until.0
+    /// Whether a leader may still hold a lease that this server granted before it restarted (thesis
+    /// 6.4.1).
+    pub(crate) const fn is_in_restart_grace(&self, now: Now) -> bool {
+        now.monotonic.0 < self.restart_grace_until.0
     }
 
-    /// True if it has committed an entry of its own term. Before that, a new leader does not know
-    /// which entries are committed.
-    pub(crate) fn has_own_commit(&self) -> bool {
+    /// Whether an entry of the current term is committed. Until then, a new leader's commit index
+    /// may be stale.
+    pub(crate) fn has_committed_in_term(&self) -> bool {
         log::position(&self.log, self.commit).is_some_and(|at| at.term == self.term)
     }
 
-    fn begin_read(&mut self, now: Now, asker: NodeId, read: ReadId, out: &mut impl Effects<Self>) {
+    fn begin_read(
+        &mut self,
+        now: Now,
+        requester: NodeId,
+        read: ReadId,
+        out: &mut impl Effects<Self>,
+    ) {
         let Role::Leader { reads, .. } = &mut self.role else { return };
-        reads.waiting.retain(|waiting| waiting.read != read);
-        reads.waiting.push(Waiting { read, asker, shown_by: None });
-        self.index_reads(now, out);
+        reads.pending.retain(|pending| pending.read != read);
+        reads.pending.push(PendingRead { read, requester, index_and_round: None });
+        self.assign_read_indexes(now, out);
     }
 
-    /// Gives waiting reads their index once an entry of its own term is committed, and begins a
-    /// round for them.
-    pub(crate) fn index_reads(&mut self, now: Now, out: &mut impl Effects<Self>) {
-        let knows = self.has_own_commit() || self.breaks(Flaw::ReadWithoutOwnCommit);
+    /// Assigns the commit index to pending reads once it is current, and starts a round for them.
+    pub(crate) fn assign_read_indexes(&mut self, now: Now, out: &mut impl Effects<Self>) {
+        let commit_is_current =
+            self.has_committed_in_term() || self.has_bug(Bug::ReadBeforeFirstCommit);
         let commit = self.commit;
         let Role::Leader { reads, .. } = &mut self.role else { return };
         let next = reads.round + 1;
-        let mut fresh = false;
-        for waiting in
-            reads.waiting.iter_mut().filter(|waiting| knows && waiting.shown_by.is_none())
+        let mut needs_round = false;
+        for pending in reads
+            .pending
+            .iter_mut()
+            .filter(|pending| commit_is_current && pending.index_and_round.is_none())
         {
-            (waiting.shown_by, fresh) = (Some((commit, next)), true);
+            (pending.index_and_round, needs_round) = (Some((commit, next)), true);
         }
-        if fresh {
-            self.begin_round(now, out);
+        if needs_round {
+            self.start_round(now, out);
         }
     }
 
-    /// Asks everyone whether it still leads.
-    fn begin_round(&mut self, now: Now, out: &mut impl Effects<Self>) {
+    /// Broadcasts a leadership check.
+    fn start_round(&mut self, now: Now, out: &mut impl Effects<Self>) {
         let Role::Leader { reads, .. } = &mut self.role else { return };
         reads.round += 1;
         let round = reads.round;
         if self.config.lease_drift_permille.is_some() {
-            reads.began.push((round, now.monotonic));
+            reads.started.push((round, now.monotonic));
         }
-        out.note(Note::BeganRound { round });
+        out.note(Note::StartedRound { round });
         for peer in self.peers() {
-            // A question promises nothing, so it need not wait for the disk.
+            // The check makes no durability promise, so it need not wait for the disk.
             out.send_at_once(peer, Message::Confirm(Confirm { term: self.term, round }));
         }
-        self.count_round(out);
+        self.complete_rounds(out);
     }
 
-    /// Begins another round with each heartbeat, if reads wait or leases are on.
-    pub(crate) fn ask_again(&mut self, now: Now, out: &mut impl Effects<Self>) {
+    /// Starts another round with each heartbeat, if reads are pending or leases are enabled.
+    pub(crate) fn confirm_on_heartbeat(&mut self, now: Now, out: &mut impl Effects<Self>) {
         let Role::Leader { reads, .. } = &self.role else { return };
         let round = reads.round;
-        if reads.waiting.is_empty() && self.config.lease_drift_permille.is_none() {
+        if reads.pending.is_empty() && self.config.lease_drift_permille.is_none() {
             return;
         }
-        self.index_reads(now, out);
+        self.assign_read_indexes(now, out);
         if matches!(&self.role, Role::Leader { reads, .. } if reads.round == round) {
-            self.begin_round(now, out);
+            self.start_round(now, out);
         }
     }
 
-    /// Answers a leader that asks whether it still leads. Like any message of a leader, this
-    /// restarts the election timer.
-    pub(crate) fn answer_confirm(
+    /// Acknowledges a leadership check. Like any message from the leader, it resets the election
+    /// timer.
+    pub(crate) fn on_confirm(
         &mut self,
         now: Now,
         leader: NodeId,
@@ -158,78 +165,78 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         out: &mut impl Effects<Self>,
     ) {
         if confirm.term < self.term || self.leads() {
-            out.note(Note::IgnoredReply { from: leader, why: ReplyIgnored::OldTerm });
+            out.note(Note::IgnoredReply { from: leader, reason: IgnoreReason::OldTerm });
             return;
         }
-        self.hear_leader(now, leader, out);
+        self.on_leader_contact(now, leader, out);
         out.send(leader, Message::Confirmed(confirm));
     }
 
-    pub(crate) fn take_confirmed(
+    pub(crate) fn on_confirmed(
         &mut self,
         from: NodeId,
         reply: Confirm,
         out: &mut impl Effects<Self>,
     ) {
-        let Role::Leader { reads, heard, .. } = &mut self.role else {
-            out.note(Note::IgnoredReply { from, why: ReplyIgnored::OldTerm });
+        let Role::Leader { reads, active, .. } = &mut self.role else {
+            out.note(Note::IgnoredReply { from, reason: IgnoreReason::OldTerm });
             return;
         };
         if reply.term < self.term || reads.round < reply.round {
-            out.note(Note::IgnoredReply { from, why: ReplyIgnored::OldTerm });
+            out.note(Note::IgnoredReply { from, reason: IgnoreReason::OldTerm });
             return;
         }
-        heard.insert(from);
-        let last = reads.answered.entry(from);
+        active.insert(from);
+        let last = reads.acked.entry(from);
         *last = reply.round.max(*last);
-        self.count_round(out);
+        self.complete_rounds(out);
     }
 
-    /// Releases the reads whose round a quorum has answered, and renews the lease.
-    fn count_round(&mut self, out: &mut impl Effects<Self>) {
-        let (configuration, counting, own) = (*self.configuration(), self.counting(), self.id);
+    /// Releases the reads whose round a quorum has acknowledged, and renews the lease.
+    fn complete_rounds(&mut self, out: &mut impl Effects<Self>) {
+        let (configuration, rule, id) = (*self.configuration(), self.quorum_rule(), self.id);
         let Role::Leader { reads, .. } = &mut self.role else { return };
-        let by = |node: NodeId| {
-            if node == own { reads.round } else { reads.answered.get(node).copied().unwrap_or(0) }
+        let acked_round = |node: NodeId| {
+            if node == id { reads.round } else { reads.acked.get(node).copied().unwrap_or(0) }
         };
-        let shown = configuration.reached(counting, &by);
-        let began = reads.began.iter().rev().find(|(round, _)| *round <= shown);
-        reads.lease_from = began.map(|(_, at)| *at).or(reads.lease_from);
-        reads.began.retain(|(round, _)| shown < *round);
-        let is_ready =
-            |waiting: &Waiting| waiting.shown_by.is_some_and(|(_, round)| round <= shown);
-        let ready: Vec<Waiting> = reads.waiting.iter().copied().filter(is_ready).collect();
-        reads.waiting.retain(|waiting| !is_ready(waiting));
-        for Waiting { read, asker, shown_by } in ready {
-            let index = shown_by.map_or(Index(0), |(index, _)| index);
-            out.note(Note::ReadReady { asker, index });
-            if asker == own {
+        let confirmed = configuration.quorum_value(rule, &acked_round);
+        let started = reads.started.iter().rev().find(|(round, _)| *round <= confirmed);
+        reads.lease_start = started.map(|(_, at)| *at).or(reads.lease_start);
+        reads.started.retain(|(round, _)| confirmed < *round);
+        let is_ready = |pending: &PendingRead| {
+            pending.index_and_round.is_some_and(|(_, round)| round <= confirmed)
+        };
+        let ready: Vec<PendingRead> = reads.pending.iter().copied().filter(is_ready).collect();
+        reads.pending.retain(|pending| !is_ready(pending));
+        for PendingRead { read, requester, index_and_round } in ready {
+            let index = index_and_round.map_or(Index(0), |(index, _)| index);
+            out.note(Note::ReadReady { requester, index });
+            if requester == id {
                 out.output(Output::ReadReady { read, index });
             } else {
-                let answer = ReadAnswer { term: self.term, read, index };
-                out.send_at_once(asker, Message::ReadIndexReply(answer));
+                let reply = ReadIndexReply { term: self.term, read, index };
+                out.send_at_once(requester, Message::ReadIndexReply(reply));
             }
         }
     }
 
-    /// Handles a follower's question for the read index.
-    pub(crate) fn answer_read_index(
+    pub(crate) fn on_read_index(
         &mut self,
         now: Now,
         from: NodeId,
-        question: ReadQuestion,
+        request: ReadIndexRequest,
         out: &mut impl Effects<Self>,
     ) {
-        if self.leads() && question.term == self.term {
-            self.begin_read(now, from, question.read, out);
+        if self.leads() && request.term == self.term {
+            self.begin_read(now, from, request.read, out);
         } else {
-            out.note(Note::IgnoredReply { from, why: ReplyIgnored::OldTerm });
+            out.note(Note::IgnoredReply { from, reason: IgnoreReason::OldTerm });
         }
     }
 
-    /// Handles the read index from the leader. It stays valid whatever has happened since, because
-    /// a read may be answered with any newer state.
-    pub(crate) fn take_read_index(answer: ReadAnswer, out: &mut impl Effects<Self>) {
-        out.output(Output::ReadReady { read: answer.read, index: answer.index });
+    /// The read index stays valid even if the leader has changed, since any newer state may be
+    /// read.
+    pub(crate) fn on_read_index_reply(reply: ReadIndexReply, out: &mut impl Effects<Self>) {
+        out.output(Output::ReadReady { read: reply.read, index: reply.index });
     }
 }

@@ -1,6 +1,6 @@
 //! Membership changes: one server at a time (thesis 4.1), through a joint configuration (Raft 6),
-//! and with learners (thesis 4.2.1). They take effect when appended, as there, or when applied, as
-//! in etcd.
+//! and with learners (thesis 4.2.1). They take effect when appended, as in the paper, or when
+//! applied, as in etcd.
 //!
 //! An entry holds the whole configuration; etcd's entries hold only the change. A change that must
 //! wait is refused; etcd appends an empty entry instead.
@@ -9,8 +9,8 @@
 //! restarted server, which forgets its commit index as in the paper, would return to an old
 //! configuration.
 //!
-//! Left out: the thesis' rounds of catching up; a learner is promoted when it has nine tenths of
-//! the log, as in etcd.
+//! Left out: the thesis's catch-up rounds. As in etcd, a learner can be promoted once it has 90% of
+//! the log.
 
 use std::fmt::Debug;
 use std::hash::Hash;
@@ -18,9 +18,8 @@ use std::rc::Rc;
 
 use protocol::{Canonical, Effects, NodeId, SortedMap};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::configuration::{BadChange, Change, Configuration, Counting};
-use crate::log;
 use crate::membership::Effective;
 use crate::message::RequestVote;
 use crate::note::{Note, VoteRefusal};
@@ -31,18 +30,18 @@ use crate::server::{Entry, Raft, Record, Role, Timer};
 /// Why a change was refused. Nothing was appended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChangeRefusal {
-    /// This server does not lead.
+    /// This server is not the leader.
     NotLeader,
     /// A leadership transfer is in progress (thesis 3.10).
     Transferring,
     /// The previous change is not committed yet (thesis 4.1).
     Pending,
-    /// The leader has committed nothing of its own term, so it may not know of a change that an
-    /// earlier leader began (erratum to thesis 4.1).
+    /// The leader has not committed an entry in its term, so it may not know of an earlier leader's
+    /// change (erratum to thesis 4.1).
     NoOwnCommit,
-    /// The learner has too little of the log yet (etcd).
+    /// The learner has not caught up yet (etcd).
     LearnerBehind,
-    /// The change is impossible in this configuration.
+    /// The change is invalid in this configuration.
     Bad(BadChange),
 }
 
@@ -53,14 +52,15 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         change: Change,
         out: &mut impl Effects<Self>,
     ) -> Result<Position, ChangeRefusal> {
-        let next = self.allowed(change);
-        let next = next.inspect_err(|why| out.note(Note::RefusedChange { change, why: *why }))?;
+        let next = self.validate_change(change);
+        let next =
+            next.inspect_err(|reason| out.note(Note::RefusedChange { change, reason: *reason }))?;
         let at = self.append_configuration(next, out);
         self.send_to_ready(out);
         Ok(at)
     }
 
-    fn allowed(&self, change: Change) -> Result<Configuration, ChangeRefusal> {
+    fn validate_change(&self, change: Change) -> Result<Configuration, ChangeRefusal> {
         let Role::Leader { progress, .. } = &self.role else {
             return Err(ChangeRefusal::NotLeader);
         };
@@ -71,17 +71,16 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         if self.commit < index {
             return Err(ChangeRefusal::Pending);
         }
-        let own = log::position(&self.log, self.commit).is_some_and(|at| at.term == self.term);
-        let needs_own = match self.config.effective {
-            Effective::Appended => !self.breaks(Flaw::ChangeWithoutOwnCommit),
+        let needs_commit = match self.config.effective {
+            Effective::OnAppend => !self.has_bug(Bug::ChangeBeforeFirstCommit),
             Effective::Applied => false,
         };
-        if needs_own && !own {
+        if needs_commit && !self.has_committed_in_term() {
             return Err(ChangeRefusal::NoOwnCommit);
         }
         let next = latest.after(change).map_err(ChangeRefusal::Bad)?;
         if let Change::Promote(learner) = change {
-            let matched = progress.get(learner).map_or(0, |known| known.matched().0);
+            let matched = progress.get(learner).map_or(0, |follower| follower.matched().0);
             if 10 * matched < 9 * self.log.len() {
                 return Err(ChangeRefusal::LearnerBehind);
             }
@@ -99,26 +98,26 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         out.note(Note::AppendedConfiguration { at, joint: configuration.is_joint() });
         let configuration = Some(Rc::new(configuration));
         self.log.push(Entry { configuration, ..Entry::noop(self.term) });
-        self.log_grew(kept, out);
+        self.on_log_change(kept, out);
         self.save_entries(kept, out);
         at
     }
 
-    /// Updates the configurations after the log has changed behind `kept`.
-    pub(crate) fn log_grew(&mut self, kept: Index, out: &mut impl Effects<Self>) {
-        self.membership.truncated(kept);
+    /// Updates the configurations after the log has changed after `kept`.
+    pub(crate) fn on_log_change(&mut self, kept: Index, out: &mut impl Effects<Self>) {
+        self.membership.truncate(kept);
         for index in kept.0 + 1..=self.log.len() {
             let found = self.log.with(index, |entry| entry.configuration.clone()).flatten();
             if let Some(configuration) = found {
-                self.membership.appended(Index(index), *configuration);
+                self.membership.append(Index(index), *configuration);
             }
         }
-        self.settle(out);
+        self.update_configuration(out);
     }
 
-    /// Updates the configuration in force. A leader then sends to exactly its members.
-    fn settle(&mut self, out: &mut impl Effects<Self>) {
-        if !self.membership.settle(self.commit) {
+    /// Updates the active configuration. A leader then sends to exactly its members.
+    fn update_configuration(&mut self, out: &mut impl Effects<Self>) {
+        if !self.membership.update_active(self.commit) {
             return;
         }
         if self.config.effective == Effective::Applied {
@@ -133,63 +132,63 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             voters: configuration.voters(),
             learners: configuration.learners(),
         });
-        // A server without a vote cannot lead, so a transfer to it ends (etcd,
+        // A non-voter cannot become leader, so a transfer to it is aborted (etcd's
         // `TestLeaderTransferRemoveNode`).
         if self.transfer_target().is_some_and(|to| !configuration.is_voter(to)) {
             out.cancel_timer(Timer::Transfer);
             self.abort_transfer(out);
         }
-        let flow = self.first_flow();
-        let (own, left) = (self.id, self.left_at());
-        let Role::Leader { progress, left_at, .. } = &mut self.role else { return };
-        *left_at = left;
+        let flow = self.initial_flow();
+        let (id, removed_now) = (self.id, self.removed_at());
+        let Role::Leader { progress, removed_at, .. } = &mut self.role else { return };
+        *removed_at = removed_now;
         progress.retain(|node, _| configuration.members().contains(node));
-        for node in configuration.members().iter().filter(|node| *node != own) {
+        for node in configuration.members().iter().filter(|node| *node != id) {
             if !progress.contains(node) {
                 let last = Index(self.log.len());
-                progress.insert(node, Progress::at_election(last, flow.clone()));
+                progress.insert(node, Progress::new(last, flow.clone()));
             }
         }
     }
 
-    /// After a restart, commits again up to the last configuration that it has applied. A server
-    /// with a later configuration in its log must have the earlier ones in force. Otherwise voters
-    /// of an old one could elect it without the present voters (etcd keeps its commit index on
-    /// disk).
-    pub(crate) fn recall_configured(&mut self, out: &mut impl Effects<Self>) {
-        let known = self.membership.committed().min(Index(self.log.len()));
-        if self.config.effective == Effective::Applied && self.commit < known {
-            out.note(Note::RecalledCommit { index: known });
-            self.advance_commit(known, out);
+    /// After a restart, restores the commit index up to the last applied configuration. A server
+    /// with a later configuration in its log must have activated the earlier ones. Otherwise the
+    /// voters of an old one could elect it without the current voters (etcd persists its commit
+    /// index).
+    pub(crate) fn restore_applied_configuration(&mut self, out: &mut impl Effects<Self>) {
+        let applied = self.membership.committed().min(Index(self.log.len()));
+        if self.config.effective == Effective::Applied && self.commit < applied {
+            out.note(Note::RestoredCommit { index: applied });
+            self.advance_commit(applied, out);
         }
     }
 
     /// Handles newly committed entries. A leader leaves a joint configuration as soon as that is
-    /// committed (6), and stops leading if it has no vote any more (6, thesis 4.2.2).
-    pub(crate) fn committed_more(&mut self, out: &mut impl Effects<Self>) {
-        self.settle(out);
+    /// committed (6), and steps down if it is no longer a voter (6, thesis 4.2.2).
+    pub(crate) fn on_commit(&mut self, out: &mut impl Effects<Self>) {
+        self.update_configuration(out);
         let (index, latest) = self.membership.latest();
         if !self.leads() || self.commit < index {
             return;
         }
         if latest.is_joint() {
-            self.append_configuration(latest.left(), out);
+            self.append_configuration(latest.leave_joint(), out);
             self.send_to_ready(out);
         } else if !latest.is_voter(self.id) {
-            self.leave(out);
+            self.leave_cluster(out);
         }
     }
 
-    /// Stops leading a cluster in which it has no vote. With [`Effective::Applied`], the new voters
-    /// may not know yet that the change is committed, and would need a majority of the old ones. So
-    /// it first appends an entry and waits until that is committed. A server with this entry knows
-    /// of the commit, and no server without it can win (5.4.1).
-    fn leave(&mut self, out: &mut impl Effects<Self>) {
-        let Role::Leader { left_at, .. } = &self.role else { return };
+    /// Steps down after being removed. With [`Effective::Applied`], the new voters may not know yet
+    /// that the change is committed, and would need a majority of the old ones. So it first appends
+    /// an entry and waits until that is committed. A server with this entry knows of the commit,
+    /// and no server without it can win (5.4.1).
+    fn leave_cluster(&mut self, out: &mut impl Effects<Self>) {
+        let Role::Leader { removed_at, .. } = &self.role else { return };
         let last = Index(self.log.len());
-        if left_at.is_some_and(|left_at| self.commit <= left_at) {
-            if *left_at == Some(last) {
-                self.append_own(None, out);
+        if removed_at.is_some_and(|removed_at| self.commit <= removed_at) {
+            if *removed_at == Some(last) {
+                self.append_as_leader(None, out);
                 self.send_to_ready(out);
             }
             return;
@@ -199,78 +198,75 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.end_transfer(out);
         out.note(Note::LeftCluster { term: self.term });
         self.leader = None;
-        self.follow(out);
+        self.become_follower(out);
     }
 
-    /// The end of its log, if the applied configuration gives it no vote and it must therefore
-    /// leave.
-    pub(crate) fn left_at(&self) -> Option<Index> {
+    /// The last index of the log, if the applied configuration has removed this server as a voter.
+    pub(crate) fn removed_at(&self) -> Option<Index> {
         let applied = self.config.effective == Effective::Applied;
         (applied && !self.configuration().is_voter(self.id)).then(|| Index(self.log.len()))
     }
 
-    /// True if it may campaign: if it is a voter, or a pending change takes its vote away. Until
-    /// that is committed, it may be the only one with the entry (thesis 4.2.2). With
-    /// [`Effective::Applied`] only voters may, because a configuration is in force only after its
-    /// commit.
+    /// Whether this server is a voter, or is being removed by a pending change. Until that change
+    /// is committed, it may be the only server with the entry (thesis 4.2.2). With
+    /// [`Effective::Applied`] only voters campaign, because a configuration is activated only after
+    /// its commit.
     pub(crate) fn may_campaign(&self) -> bool {
-        let votes = |configuration: &Configuration| configuration.is_voter(self.id);
-        votes(self.configuration())
+        let is_voter = |configuration: &Configuration| configuration.is_voter(self.id);
+        is_voter(self.configuration())
             || match self.config.effective {
-                Effective::Appended => self.membership.before_pending().is_some_and(votes),
+                Effective::OnAppend => self.membership.before_pending().is_some_and(is_voter),
                 Effective::Applied => false,
             }
     }
 
-    /// Plans one campaign of a server without a vote, if a candidate that counts its vote lacks
-    /// entries that it has. The change that gave or took its vote is then missing in one of their
-    /// logs, and all others may need the longer one. It needs the majority that it knows of, and
-    /// its own vote does not count. It does not campaign if it hears a leader or grants a vote
-    /// within an election timeout (thesis 4.2.2: a server outside the configuration may still be
-    /// needed).
-    pub(crate) fn notice_if_needed(
+    /// Schedules one campaign by a non-voter, if a candidate needs its vote but lacks its entries.
+    /// One of their logs then misses the change that added or removed this server, and the cluster
+    /// may need the longer log. Its own vote does not count. The campaign is cancelled if a leader
+    /// contacts it, or it grants a vote, within an election timeout (thesis 4.2.2).
+    pub(crate) fn campaign_if_needed(
         &mut self,
         candidate: NodeId,
         request: RequestVote,
-        why: VoteRefusal,
+        reason: VoteRefusal,
         out: &mut impl Effects<Self>,
     ) {
-        let behind = request.counts && matches!(why, VoteRefusal::LogBehind { .. });
-        let decides = self.configuration().is_voter(candidate);
-        let waits = !self.leads() && !self.may_campaign() && !self.needed;
-        if behind && decides && waits {
-            self.needed = true;
-            out.note(Note::Needed { candidate });
-            self.wait_for_leader(out);
+        let behind = request.receiver_is_voter && matches!(reason, VoteRefusal::LogBehind { .. });
+        let candidate_is_voter = self.configuration().is_voter(candidate);
+        let is_passive = !self.leads() && !self.may_campaign() && !self.needed_for_election;
+        if behind && candidate_is_voter && is_passive {
+            self.needed_for_election = true;
+            out.note(Note::NeededForElection { candidate });
+            self.reset_election_timer(out);
         }
     }
 
-    /// How it counts quorums.
-    pub fn counting(&self) -> Counting {
-        if self.breaks(Flaw::HalfQuorum) {
-            Counting::Halves
-        } else if self.breaks(Flaw::UnionMajority) {
+    /// How this server counts quorums.
+    pub fn quorum_rule(&self) -> Counting {
+        if self.has_bug(Bug::HalfQuorum) {
+            Counting::Half
+        } else if self.has_bug(Bug::UnionMajority) {
             Counting::Union
         } else {
             Counting::Majorities
         }
     }
 
-    /// The number of voters, and the number needed for a quorum. While joint: of all voters
-    /// together, and in the larger half.
-    pub fn voters_and_need(&self) -> (u64, u64) {
+    /// The number of voters and the quorum size. In a joint configuration, these are all voters
+    /// combined and the majority of the larger set.
+    pub fn voters_and_quorum(&self) -> (u64, u64) {
         let configuration = self.configuration();
-        let (_, need) = configuration.support(self.counting(), protocol::NodeSet::default());
+        let (_, need) = configuration.vote_count(self.quorum_rule(), protocol::NodeSet::default());
         (configuration.all_voters().count(), need)
     }
 
-    pub(crate) fn first_flow(&self) -> Flow {
-        if self.config.inflight.is_some() { Flow::Probe } else { Flow::OneByOne }
+    pub(crate) fn initial_flow(&self) -> Flow {
+        if self.config.inflight.is_some() { Flow::Probe } else { Flow::StopAndWait }
     }
 
-    /// The progress of all other servers at the election of a leader.
-    pub(crate) fn first_progress(&self) -> SortedMap<NodeId, Progress> {
-        let (last, flow) = (Index(self.log.len()), self.first_flow());
-        self.peers().map(|peer| (peer, Progress::at_election(last, flow.clone()))).collect()
+    /// A new leader's progress for each peer.
+    pub(crate) fn initial_progress(&self) -> SortedMap<NodeId, Progress> {
+        let (last, flow) = (Index(self.log.len()), self.initial_flow());
+        self.peers().map(|peer| (peer, Progress::new(last, flow.clone()))).collect()
     }
 }

@@ -5,18 +5,22 @@ use std::hash::Hash;
 
 use protocol::{Canonical, Effects, NodeId, NodeSet, Now};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::log;
 use crate::message::{Append, AppendReply, AppendResult, Message};
-use crate::note::{AppendRefusal, Note, ReplyIgnored};
+use crate::note::{AppendRefusal, IgnoreReason, Note};
 use crate::numbers::{Index, Position};
 use crate::progress::Flow;
 use crate::server::{Entry, Raft, Role, Timer};
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
-    /// Appends an entry to its own log as leader. A leader never changes earlier entries (figure 3,
+    /// Appends an entry to the leader's log. A leader never changes earlier entries (figure 3,
     /// Leader Append-Only).
-    pub(crate) fn append_own(&mut self, op: Option<O>, out: &mut impl Effects<Self>) -> Position {
+    pub(crate) fn append_as_leader(
+        &mut self,
+        op: Option<O>,
+        out: &mut impl Effects<Self>,
+    ) -> Position {
         let kept = Index(self.log.len());
         let at = Position { term: self.term, index: kept.next() };
         out.note(Note::Appended { at, noop: op.is_none() });
@@ -34,8 +38,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         for peer in self.peers() {
             match self.config.inflight {
                 None => self.send_append(peer, self.config.batch, out),
-                // If no entries may be sent now, the heartbeat is empty. The answer to it shows
-                // what was lost.
+                // If no entries may be sent now, the heartbeat is empty. Its reply reveals any lost
+                // messages.
                 Some(inflight) => {
                     if !self.send_window(peer, inflight, out) {
                         self.send_append(peer, 0, out);
@@ -45,8 +49,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
     }
 
-    /// Tells the followers that keep up the commit index at once, as etcd's leader does. Otherwise
-    /// they learn it with the next entry or heartbeat.
+    /// Sends the commit index to pipelined followers immediately, as etcd does. Otherwise they
+    /// learn it with the next entry or heartbeat.
     pub fn announce_commit(&mut self, out: &mut impl Effects<Self>) {
         for peer in self.peers() {
             let Role::Leader { progress, .. } = &self.role else { return };
@@ -56,14 +60,14 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
     }
 
-    /// Sends new entries to every follower that may get more.
+    /// Sends new entries to every follower that flow control allows.
     pub(crate) fn send_to_ready(&mut self, out: &mut impl Effects<Self>) {
         for peer in self.peers() {
             match self.config.inflight {
                 None => {
-                    let waits = matches!(&self.role, Role::Leader { progress, .. }
-                        if progress.get(peer).is_none_or(|known| known.waiting));
-                    if !waits {
+                    let is_waiting = matches!(&self.role, Role::Leader { progress, .. }
+                        if progress.get(peer).is_none_or(|follower| follower.waiting));
+                    if !is_waiting {
                         self.send_append(peer, self.config.batch, out);
                     }
                 }
@@ -89,8 +93,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
     }
 
-    /// Sends at most `most` entries, beginning with the follower's next one.
-    fn send_append(&mut self, to: NodeId, most: u64, out: &mut impl Effects<Self>) {
+    /// Sends up to `max_entries` entries, starting at the follower's next index.
+    fn send_append(&mut self, to: NodeId, max_entries: u64, out: &mut impl Effects<Self>) {
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let Some(follower) = progress.get_mut(to) else { return };
         let next = follower.next();
@@ -100,10 +104,10 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             self.send_snapshot(to, out);
             return;
         };
-        let entries = self.log.slice(next.0, (next.0 + most).saturating_sub(1));
+        let entries = self.log.slice(next.0, (next.0 + max_entries).saturating_sub(1));
         if !entries.is_empty() {
             let count = entries.len();
-            follower.sent(Index(previous.index.0 + count));
+            follower.on_sent(Index(previous.index.0 + count));
             out.note(Note::Sent { to, after: previous.index, entries: count });
         }
         let append = Append { term: self.term, previous, entries, commit: self.commit };
@@ -112,9 +116,9 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         out.send_at_once(to, Message::Append(append));
     }
 
-    /// Handles `AppendEntries` (figure 2): refuses an old term or a log that does not match, stores
-    /// new entries, learns what is committed, and answers when all is on disk.
-    pub(crate) fn answer_append(
+    /// Handles `AppendEntries` (figure 2): rejects a stale term or a log mismatch, stores new
+    /// entries, advances the commit index, and replies once everything is durable.
+    pub(crate) fn on_append(
         &mut self,
         now: Now,
         leader: NodeId,
@@ -122,14 +126,15 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         out: &mut impl Effects<Self>,
     ) {
         if append.term < self.term || self.leads() {
-            let why = if self.leads() { AppendRefusal::Leads } else { AppendRefusal::OldTerm };
-            out.note(Note::RefusedAppend { leader, term: self.term, why });
+            let reason =
+                if self.leads() { AppendRefusal::ReceiverIsLeader } else { AppendRefusal::OldTerm };
+            out.note(Note::RefusedAppend { leader, term: self.term, reason });
             let hint = log::last(&self.log);
             let probed = append.previous.index;
             self.reply(leader, AppendResult::Refused { probed, hint }, out);
             return;
         }
-        self.hear_leader(now, leader, out);
+        self.on_leader_contact(now, leader, out);
         let trimmed = self.without_compacted(append);
         let append = trimmed.as_ref().unwrap_or(append);
         let previous = append.previous;
@@ -137,46 +142,50 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         if own == Some(previous) {
             self.store(leader, append, out);
         } else {
-            let own = own.map(|position| position.term);
-            let why = AppendRefusal::NoMatch { previous, own };
-            out.note(Note::RefusedAppend { leader, term: self.term, why });
+            let local_term = own.map(|position| position.term);
+            let reason = AppendRefusal::NoMatch { previous, local_term };
+            out.note(Note::RefusedAppend { leader, term: self.term, reason });
             let hint = log::last_at_most(&self.log, previous.index, previous.term);
             self.reply(leader, AppendResult::Refused { probed: previous.index, hint }, out);
         }
     }
 
-    /// Handles any message from the leader of its term: follows it, and restarts the election
-    /// timer.
-    pub(crate) fn hear_leader(&mut self, now: Now, leader: NodeId, out: &mut impl Effects<Self>) {
+    /// Follows the leader of the current term, and resets the election timer.
+    pub(crate) fn on_leader_contact(
+        &mut self,
+        now: Now,
+        leader: NodeId,
+        out: &mut impl Effects<Self>,
+    ) {
         self.step_down(leader, out);
         self.leader = Some(leader);
-        self.heard = now.monotonic;
-        self.needed = false;
-        self.wait_for_leader(out);
+        self.last_leader_contact = now.monotonic;
+        self.needed_for_election = false;
+        self.reset_election_timer(out);
     }
 
     fn store(&mut self, leader: NodeId, append: &Append<O>, out: &mut impl Effects<Self>) {
         let matched = Index(append.previous.index.0 + append.entries.len());
-        let stored = if self.breaks(Flaw::TruncateAlways) {
+        let stored = if self.has_bug(Bug::TruncateAlways) {
             log::replace(&mut self.log, append.previous.index, &append.entries)
         } else {
             log::store(&mut self.log, append.previous.index, &append.entries)
         };
         if stored.added > 0 || stored.dropped_from.is_some() {
-            // Only a flaw, a server that returned without its disk, or a forced cluster can make
-            // it drop a committed entry. The invariants notice that.
+            // Only an injected bug, a server that returned without its disk, or a forced cluster
+            // can make it drop a committed entry. The invariants detect that.
             let log::Stored { dropped_from, kept, added } = stored;
             out.note(Note::Stored { leader, kept, added, dropped_from });
-            self.log_grew(kept, out);
+            self.on_log_change(kept, out);
             self.save_entries(kept, out);
         } else if !append.entries.is_empty() {
-            out.note(Note::HadAll { leader, matched });
+            out.note(Note::AlreadyStored { leader, matched });
         }
-        // Only entries that this message has confirmed are known to be the leader's (figure 2,
+        // Only entries up to the end of this message are known to match the leader's (figure 2,
         // step 5).
-        let known =
-            if self.breaks(Flaw::CommitPastMatch) { Index(self.log.len()) } else { matched };
-        let commit = append.commit.min(known);
+        let verified =
+            if self.has_bug(Bug::CommitPastMatch) { Index(self.log.len()) } else { matched };
+        let commit = append.commit.min(verified);
         if commit > self.commit {
             out.note(Note::LearnedCommit { index: commit });
             self.advance_commit(commit, out);
@@ -191,72 +200,72 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
 
     fn send_reply(&self, leader: NodeId, reply: AppendReply, out: &mut impl Effects<Self>) {
         let reply = Message::AppendReply(reply);
-        if self.breaks(Flaw::AckBeforeDisk) {
+        if self.has_bug(Bug::AckBeforeDisk) {
             out.send_at_once(leader, reply);
         } else {
             out.send(leader, reply);
         }
     }
 
-    pub(crate) fn take_append_reply(
+    pub(crate) fn on_append_reply(
         &mut self,
         from: NodeId,
         reply: AppendReply,
         out: &mut impl Effects<Self>,
     ) {
-        let own_log = &self.log;
-        let old = reply.term < self.term && !self.config.breaks(Flaw::OldAppendReply);
-        let Role::Leader { progress, heard, .. } = &mut self.role else {
-            out.note(Note::IgnoredReply { from, why: ReplyIgnored::OldTerm });
+        let leader_log = &self.log;
+        let is_stale = reply.term < self.term && !self.config.has_bug(Bug::OldAppendReply);
+        let Role::Leader { progress, active, .. } = &mut self.role else {
+            out.note(Note::IgnoredReply { from, reason: IgnoreReason::OldTerm });
             return;
         };
-        if old {
-            out.note(Note::IgnoredReply { from, why: ReplyIgnored::OldTerm });
+        if is_stale {
+            out.note(Note::IgnoredReply { from, reason: IgnoreReason::OldTerm });
             return;
         }
-        heard.insert(from);
+        active.insert(from);
         let Some(follower) = progress.get_mut(from) else {
-            out.note(Note::IgnoredReply { from, why: ReplyIgnored::NoMember });
+            out.note(Note::IgnoredReply { from, reason: IgnoreReason::NotMember });
             return;
         };
-        let (note, news) = match reply.result {
+        let (note, changed) = match reply.result {
             // Possible only if this server has lost entries since it sent them as leader.
-            AppendResult::Matched(matched) if matched.0 > own_log.len() => {
-                (Some(Note::IgnoredReply { from, why: ReplyIgnored::Beyond }), false)
+            AppendResult::Matched(matched) if matched.0 > leader_log.len() => {
+                (Some(Note::IgnoredReply { from, reason: IgnoreReason::BeyondLog }), false)
             }
             AppendResult::Matched(matched) => {
-                let news = follower.matches(matched);
-                (news.then_some(Note::Matched { follower: from, matched }), news)
+                let changed = follower.update_match(matched);
+                (changed.then_some(Note::Matched { follower: from, matched }), changed)
             }
             AppendResult::Refused { probed, hint } => {
-                let agreed = log::last_at_most(own_log, hint.index, hint.term).index;
-                if follower.refused(probed, agreed) {
+                let hint_index = log::last_at_most(leader_log, hint.index, hint.term).index;
+                if follower.on_reject(probed, hint_index) {
                     let next = follower.next();
-                    (Some(Note::BackedUp { follower: from, probed, next }), true)
+                    (Some(Note::LoweredNextIndex { follower: from, probed, next }), true)
                 } else {
-                    (Some(Note::IgnoredReply { from, why: ReplyIgnored::Stale }), false)
+                    (Some(Note::IgnoredReply { from, reason: IgnoreReason::Stale }), false)
                 }
             }
         };
-        let matched = matches!(reply.result, AppendResult::Matched(at) if at.0 <= own_log.len());
-        let found = matched && follower.answered();
-        // Late answers to refused probes still arrive. They must not each cause another probe.
-        if self.config.inflight.is_none() || matched || news {
+        let matched = matches!(reply.result, AppendResult::Matched(at) if at.0 <= leader_log.len());
+        let started_pipelining = matched && follower.on_ack();
+        // Late rejections of earlier probes must not each trigger another probe.
+        if self.config.inflight.is_none() || matched || changed {
             follower.waiting = false;
         }
-        let more = follower.next().0 <= own_log.len();
+        let has_more = follower.next().0 <= leader_log.len();
         if let Some(note) = note {
             out.note(note);
         }
-        if found {
+        if started_pipelining {
             out.note(Note::Pipelined { follower: from });
         }
-        if news {
-            self.commit_by_counting(out);
-            self.tell_target(out);
+        if changed {
+            self.maybe_commit(out);
+            self.maybe_send_timeout_now(out);
         }
         match self.config.inflight {
-            None if more && news => self.send_append(from, self.config.batch, out),
+            None if has_more && changed => self.send_append(from, self.config.batch, out),
             None => {}
             Some(inflight) => {
                 self.send_window(from, inflight, out);
@@ -266,32 +275,32 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
 
     /// Commits the last entry that a majority has on disk, if it is of the leader's own term; the
     /// entries before it are then committed too (5.4.2, figure 8).
-    pub(crate) fn commit_by_counting(&mut self, out: &mut impl Effects<Self>) {
+    pub(crate) fn maybe_commit(&mut self, out: &mut impl Effects<Self>) {
         let Role::Leader { progress, .. } = &self.role else { return };
-        let (configuration, counting) = (self.configuration(), self.counting());
-        // A quick test first, because most answers commit nothing.
-        let further = progress.iter().filter(|(_, known)| self.commit < known.matched());
-        let mut further: NodeSet = further.map(|(node, _)| node).collect();
+        let (configuration, rule) = (self.configuration(), self.quorum_rule());
+        // Fast path: most replies commit nothing.
+        let ahead = progress.iter().filter(|(_, follower)| self.commit < follower.matched());
+        let mut ahead: NodeSet = ahead.map(|(node, _)| node).collect();
         if self.commit < self.durable {
-            further.insert(self.id);
+            ahead.insert(self.id);
         }
-        if !configuration.has_quorum(counting, further) {
+        if !configuration.has_quorum(rule, ahead) {
             return;
         }
-        let reached = |node: NodeId| match progress.get(node) {
+        let match_index = |node: NodeId| match progress.get(node) {
             Some(follower) => follower.matched().0,
             None if node == self.id => self.durable.0,
             None => 0,
         };
-        let index = Index(configuration.reached(counting, &reached));
-        let at = log::position(&self.log, index).expect("what matches is in the leader's log");
+        let index = Index(configuration.quorum_value(rule, &match_index));
+        let at = log::position(&self.log, index).expect("matched entries are in the leader's log");
         let voters = configuration.all_voters();
-        let copies = voters.iter().filter(|node| reached(*node) >= index.0).count() as u64;
-        if at.term == self.term || self.breaks(Flaw::OldTermCommit) {
-            out.note(Note::Committed { at, copies, servers: voters.count() });
+        let replicas = voters.iter().filter(|node| match_index(*node) >= index.0).count() as u64;
+        if at.term == self.term || self.has_bug(Bug::OldTermCommit) {
+            out.note(Note::Committed { at, replicas, servers: voters.count() });
             self.advance_commit(index, out);
         } else {
-            out.note(Note::NotCommitted { at, copies, term: self.term });
+            out.note(Note::NotCommitted { at, replicas, term: self.term });
         }
     }
 }

@@ -1,4 +1,4 @@
-//! A Raft server: its state (Raft figure 2), and the rule that handles each input.
+//! A Raft server: its state (Raft figure 2), and the dispatch of its inputs.
 
 use std::mem::discriminant;
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use protocol::{
 use std::fmt::Debug;
 use std::hash::{Hash, Hasher};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::config::Config;
 use crate::configuration::Configuration;
 use crate::membership::Membership;
@@ -45,18 +45,18 @@ impl<O> Entry<O> {
 /// The state that survives a crash (figure 2: persistent state).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Disk<O: Clone + Eq + Hash> {
-    /// The latest term it has seen.
+    /// The latest term seen (`currentTerm`).
     pub term: Term,
-    /// The server that it voted for in that term.
+    /// The candidate voted for in that term (`votedFor`).
     pub voted_for: Option<NodeId>,
-    /// Its log.
+    /// The log.
     pub log: Log<Entry<O>>,
     /// The last snapshot. The log begins at or before its last entry.
     pub snapshot: Option<Rc<Snapshot<O>>>,
-    /// Configurations up to here are applied. Used only with [`crate::Effective::Applied`]; etcd saves its
-    /// whole commit index instead.
+    /// Configurations up to this index are applied. Used only with [`crate::Effective::Applied`];
+    /// etcd saves its whole commit index instead.
     pub configured: Index,
-    /// True if an operator made this server a cluster of its own.
+    /// Whether an operator forced this server into a new cluster.
     pub forced: bool,
 }
 
@@ -72,21 +72,21 @@ pub enum Record<O: Clone + Eq> {
     },
     /// Entries after `kept`. They replace everything that followed it.
     Entries {
-        /// The log is unchanged up to here.
+        /// The last index of the unchanged prefix.
         kept: Index,
         /// The new entries.
         entries: Slice<Entry<O>>,
     },
-    /// A snapshot that this server made.
+    /// A snapshot taken by this server.
     Snapshot {
         /// The snapshot.
         snapshot: Rc<Snapshot<O>>,
-        /// The log is compacted up to here.
+        /// The log is compacted up to this index.
         start: Index,
     },
-    /// The configurations up to here are applied.
+    /// The configurations up to this index are applied.
     Configured(Index),
-    /// The same, and the last of them was forced on the server by an operator.
+    /// Like `Configured`, for a configuration that an operator forced on the server.
     Forced(Index),
     /// A snapshot from the leader, which replaces the log.
     Installed {
@@ -98,17 +98,17 @@ pub enum Record<O: Clone + Eq> {
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The election timeout: no leader has been heard.
+    /// The election timeout.
     Election,
     /// A leader must send its next heartbeat.
     Heartbeat,
-    /// A leader must check whether a majority still answers.
+    /// A leader must check that a majority still responds.
     Quorum,
     /// A leadership transfer has taken too long.
     Transfer,
 }
 
-/// What a server reports to its owner.
+/// What a server reports to its caller.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Output<O: Clone + Eq> {
     /// This entry is committed: apply it. Sent once for each index, in order, except for those that
@@ -119,33 +119,33 @@ pub enum Output<O: Clone + Eq> {
         /// The entry.
         entry: Entry<O>,
     },
-    /// This snapshot replaces the owner's state. The entries after it follow (7).
+    /// This snapshot replaces the state machine. The entries after it follow (7).
     Restored {
         /// The leader's snapshot.
         snapshot: Rc<Snapshot<O>>,
     },
-    /// A read may be answered once everything up to `index` is applied (thesis 6.4).
+    /// A read may be served once everything up to `index` is applied (thesis 6.4).
     ReadReady {
-        /// The owner's id for it.
+        /// The caller's id for the read.
         read: ReadId,
         /// The read index.
         index: Index,
     },
     /// A read failed, because this server knows no leader to ask for the read index.
     ReadRefused {
-        /// The owner's id for it.
+        /// The caller's id for the read.
         read: ReadId,
     },
-    /// It stopped leading. Entries of this term may never be committed.
+    /// The leader stepped down. Its uncommitted entries may never be committed.
     Deposed {
-        /// The term it led.
+        /// The term of its leadership.
         term: Term,
     },
-    /// It refused a [`Process::Command`], because it does not lead.
+    /// A proposal was rejected, because this server is not the leader.
     NotLeader(NotLeader),
 }
 
-/// The refusal of a server that does not lead.
+/// The error for a proposal to a server that is not the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct NotLeader {
     /// The leader, as far as this server knows.
@@ -155,34 +155,34 @@ pub struct NotLeader {
 /// The role of a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// It only answers leaders and candidates.
+    /// Responds to leaders and candidates.
     Follower,
-    /// It asks whether it could win, without starting a new term (thesis 9.6).
+    /// Requests pre-votes, without starting a new term (thesis 9.6).
     PreCandidate {
-        /// The answers so far, its own included.
+        /// The pre-votes so far, including its own.
         tally: Tally,
     },
-    /// It asks for votes.
+    /// Requests votes.
     Candidate {
-        /// The answers so far.
+        /// The votes so far.
         tally: Tally,
         /// The write of its own vote, which counts once that is durable.
         own_vote: WriteId,
     },
-    /// It leads.
+    /// Accepts proposals and replicates them.
     Leader {
-        /// What it knows about every other server's log.
+        /// The replication progress of each peer.
         progress: SortedMap<NodeId, Progress>,
-        /// The servers that have answered since the last quorum check.
-        heard: NodeSet,
+        /// The servers that have responded since the last quorum check.
+        active: NodeSet,
         /// The leadership transfer in progress, if any (thesis 3.10).
         transfer: Option<Transfer>,
-        /// True once it has sent `TimeoutNow` in this term. The target can win although others
-        /// still hear this leader.
+        /// Whether it has sent `TimeoutNow` in this term, which lets the target override leader
+        /// stickiness.
         sent_timeout_now: bool,
-        /// The length of its log when it found that the applied configuration gives it no vote.
-        left_at: Option<Index>,
-        /// Its rounds, its lease and the reads that wait (thesis 6.4).
+        /// The length of the log when the applied configuration removed this leader as a voter.
+        removed_at: Option<Index>,
+        /// The confirmation rounds, the lease and the pending reads (thesis 6.4).
         reads: Box<Reads>,
     },
 }
@@ -200,33 +200,31 @@ pub struct Raft<O: Clone + Eq + Hash> {
     pub(crate) commit: Index,
     pub(crate) role: Role,
     pub(crate) leader: Option<NodeId>,
-    /// When it last heard that leader, by its own clock.
-    pub(crate) heard: Micros,
-    /// Until this time on its own clock it neither votes nor campaigns. Before its restart it may
-    /// have answered a leader whose lease counts on that (thesis 6.4.1).
-    pub(crate) silent_until: Micros,
-    /// True if it must campaign once, though it normally may not: a voter lacks entries that it
-    /// has.
-    pub(crate) needed: bool,
+    /// When a leader last contacted this server, by the local clock.
+    pub(crate) last_leader_contact: Micros,
+    /// The server neither votes nor campaigns before this time, because it may have granted a lease
+    /// before it restarted (thesis 6.4.1).
+    pub(crate) restart_grace_until: Micros,
+    /// Whether this non-voter must campaign once, because a voter lacks its entries.
+    pub(crate) needed_for_election: bool,
     pub(crate) durable: Index,
     pub(crate) unsynced: Vec<(WriteId, Index)>,
     pub(crate) snapshot: Option<Rc<Snapshot<O>>>,
     pub(crate) membership: Membership,
     pub(crate) forced: bool,
-    /// None unless it counts its timeouts in ticks.
+    /// The tick phase, if timeouts are counted in ticks.
     pub(crate) ticks: Option<Ticks>,
 }
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
-    /// Starts a server from its disk: a follower that knows no leader, and no committed entry after
-    /// its snapshot. Without a snapshot, a server outside the first configuration knows none.
+    /// Boots a follower from its disk. Only entries in the snapshot are known to be committed.
     pub fn boot(config: Rc<Config>, id: NodeId, disk: &Disk<O>) -> Self {
         let base = match &disk.snapshot {
             Some(snapshot) => (snapshot.last.index, snapshot.configuration),
-            None => (Index(0), config.first_configuration(id)),
+            None => (Index(0), config.initial_configuration(id)),
         };
-        let mut membership = Membership::of(config.effective, base, &disk.log);
-        membership.settle(disk.configured.max(membership.followed()));
+        let mut membership = Membership::from_log(config.effective, base, &disk.log);
+        membership.update_active(disk.configured.max(membership.previous_index()));
         Self {
             config,
             id,
@@ -236,9 +234,9 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             commit: base.0,
             role: Role::Follower,
             leader: None,
-            heard: Micros(0),
-            silent_until: Micros(0),
-            needed: false,
+            last_leader_contact: Micros(0),
+            restart_grace_until: Micros(0),
+            needed_for_election: false,
             durable: Index(disk.log.len()),
             unsynced: Vec::new(),
             snapshot: disk.snapshot.clone(),
@@ -248,37 +246,37 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
     }
 
-    /// The configurations of its log.
+    /// The configurations in the log.
     pub const fn membership(&self) -> &Membership {
         &self.membership
     }
 
-    /// The configuration in force on this server.
+    /// The active configuration.
     pub const fn configuration(&self) -> &Configuration {
-        self.membership.in_force()
+        self.membership.active()
     }
 
-    /// Its id.
+    /// This server's id.
     pub const fn id(&self) -> NodeId {
         self.id
     }
 
-    /// The settings of its cluster.
+    /// The cluster's settings.
     pub fn config(&self) -> &Config {
         &self.config
     }
 
-    /// The latest term it has seen.
+    /// The current term.
     pub const fn term(&self) -> Term {
         self.term
     }
 
-    /// The server that it voted for in that term.
+    /// The candidate voted for in the current term.
     pub const fn voted_for(&self) -> Option<NodeId> {
         self.voted_for
     }
 
-    /// Its log.
+    /// The log.
     pub const fn log(&self) -> &Log<Entry<O>> {
         &self.log
     }
@@ -288,22 +286,22 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.commit
     }
 
-    /// Its role.
+    /// The current role.
     pub const fn role(&self) -> &Role {
         &self.role
     }
 
-    /// Does it lead?
+    /// Whether this server is the leader.
     pub const fn leads(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
 
-    /// The leader of its term, as far as it knows.
+    /// The leader of the current term, if known.
     pub const fn leader(&self) -> Option<NodeId> {
         self.leader
     }
 
-    /// Its log is on its own disk up to this index.
+    /// The last index that is synced to disk.
     pub const fn durable(&self) -> Index {
         self.durable
     }
@@ -319,9 +317,9 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             commit,
             role,
             leader,
-            heard,
-            silent_until,
-            needed,
+            last_leader_contact,
+            restart_grace_until,
+            needed_for_election,
             durable,
             unsynced,
             snapshot,
@@ -329,8 +327,10 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             forced,
             ticks,
         } = self;
-        (id, term, voted_for, log, commit, leader, heard, silent_until).hash(hasher);
-        (needed, durable, snapshot, membership, forced, ticks, unsynced.len()).hash(hasher);
+        (id, term, voted_for, log, commit, leader, last_leader_contact, restart_grace_until)
+            .hash(hasher);
+        (needed_for_election, durable, snapshot, membership, forced, ticks, unsynced.len())
+            .hash(hasher);
         unsynced.iter().for_each(|(_, index)| index.hash(hasher));
         match role {
             Role::Candidate { tally, own_vote: _ } => (discriminant(role), tally).hash(hasher),
@@ -353,7 +353,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     pub fn propose(&mut self, op: O, out: &mut impl Effects<Self>) -> Result<Position, NotLeader> {
         let at = self.next_position();
         if at.is_ok() {
-            self.append_own(Some(op), out);
+            self.append_as_leader(Some(op), out);
             self.send_to_ready(out);
         } else if !self.leads() {
             out.note(Note::NotLeading { leader: self.leader });
@@ -368,8 +368,10 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         message: Message<O>,
         out: &mut impl Effects<Self>,
     ) {
-        let silent = self.is_silent(now);
-        if message.disturbs() && self.config.ignore_candidates && (silent || self.hears_leader(now))
+        let in_grace = self.is_in_restart_grace(now);
+        if message.is_disruptive()
+            && self.config.ignore_candidates
+            && (in_grace || self.has_active_leader(now))
         {
             out.note(Note::IgnoredCandidate { candidate: from, leader: self.leader });
             return;
@@ -378,22 +380,22 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             self.adopt_term(message.term(), from, out);
         }
         match message {
-            Message::RequestVote(request) => self.answer_vote(from, request, out),
-            Message::VoteReply(reply) => self.count_vote(from, reply, out),
-            Message::Append(append) => self.answer_append(now, from, &append, out),
-            Message::AppendReply(reply) => self.take_append_reply(from, reply, out),
-            Message::Confirm(confirm) => self.answer_confirm(now, from, confirm, out),
-            Message::Confirmed(reply) => self.take_confirmed(from, reply, out),
-            Message::ReadIndex(question) => self.answer_read_index(now, from, question, out),
-            Message::ReadIndexReply(answer) => Self::take_read_index(answer, out),
-            Message::TimeoutNow(message) => self.campaign_now(from, message, out),
-            Message::Snapshot(install) => self.answer_snapshot(now, from, &install, out),
-            Message::PreVote(request) => self.answer_pre_vote(now, from, request, out),
-            Message::PreVoteReply(reply) => self.count_pre_vote(from, reply, out),
+            Message::RequestVote(request) => self.on_request_vote(from, request, out),
+            Message::VoteReply(reply) => self.on_vote_reply(from, reply, out),
+            Message::Append(append) => self.on_append(now, from, &append, out),
+            Message::AppendReply(reply) => self.on_append_reply(from, reply, out),
+            Message::Confirm(confirm) => self.on_confirm(now, from, confirm, out),
+            Message::Confirmed(reply) => self.on_confirmed(from, reply, out),
+            Message::ReadIndex(request) => self.on_read_index(now, from, request, out),
+            Message::ReadIndexReply(reply) => Self::on_read_index_reply(reply, out),
+            Message::TimeoutNow(message) => self.on_timeout_now(from, message, out),
+            Message::Snapshot(install) => self.on_install_snapshot(now, from, &install, out),
+            Message::PreVote(request) => self.on_pre_vote(now, from, request, out),
+            Message::PreVoteReply(reply) => self.on_pre_vote_reply(from, reply, out),
         }
     }
 
-    fn synced(&mut self, write: WriteId, out: &mut impl Effects<Self>) {
+    fn on_synced(&mut self, write: WriteId, out: &mut impl Effects<Self>) {
         let done = self.unsynced.iter().take_while(|(id, _)| *id <= write).count();
         let durable = self.unsynced.drain(..done).next_back().map(|(_, index)| index);
         if let Some(index) = durable {
@@ -402,7 +404,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.count_own_vote(write, out);
         if durable.is_some() && self.leads() {
             out.note(Note::OwnEntriesDurable { index: self.durable });
-            self.commit_by_counting(out);
+            self.maybe_commit(out);
         }
     }
 
@@ -429,7 +431,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         for (at, entry) in (from.0..).zip(self.log.slice(from.0, index.0).iter()) {
             out.output(Output::Committed { index: Index(at), entry });
         }
-        self.committed_more(out);
+        self.on_commit(out);
     }
 
     pub(crate) fn peers(&self) -> impl Iterator<Item = NodeId> + use<O> {
@@ -438,9 +440,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         peers.iter()
     }
 
-    /// Is this rule switched off?
-    pub(crate) fn breaks(&self, rule: Flaw) -> bool {
-        self.config.breaks(rule)
+    pub(crate) fn has_bug(&self, bug: Bug) -> bool {
+        self.config.has_bug(bug)
     }
 }
 
@@ -461,10 +462,10 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Process for Raft<O> {
         match input {
             Input::Start => self.start(now, out),
             Input::Message { from, message } => self.receive(now, from, message, out),
-            Input::Timer(Timer::Election) => self.time_out(now, out),
+            Input::Timer(Timer::Election) => self.on_election_timeout(now, out),
             Input::Timer(Timer::Heartbeat) => {
                 self.heartbeat(out);
-                self.ask_again(now, out);
+                self.confirm_on_heartbeat(now, out);
             }
             Input::Timer(Timer::Quorum) => self.check_quorum(out),
             Input::Timer(Timer::Transfer) => self.abort_transfer(out),
@@ -473,13 +474,13 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Process for Raft<O> {
                     out.output(Output::NotLeader(refusal));
                 }
             }
-            Input::Synced(write) => self.synced(write, out),
-            // Raft needs no streams, because servers retry (5.1). So a broken one is ignored.
+            Input::Synced(write) => self.on_synced(write, out),
+            // Raft retries lost messages (5.1), so a closed connection needs no handling.
             Input::Closed { peer: _ } => {}
         }
         if committed < self.commit {
-            // A new leader has perhaps committed its first own entry, for which reads wait.
-            self.index_reads(now, out);
+            // Pending reads may have been waiting for the leader's first commit in its term.
+            self.assign_read_indexes(now, out);
         }
     }
 

@@ -1,8 +1,8 @@
 //! Snapshots and log compaction (Raft 7; thesis 5.1).
 //!
-//! The owner of a server provides the state. Raft adds the last entry and the configuration. As in
-//! etcd, some entries before the snapshot stay in the log, so that a follower that is a little
-//! behind needs no snapshot.
+//! The caller provides the state. Raft adds the last entry and the configuration. As in etcd, some
+//! entries before the snapshot stay in the log, so that a follower that is a little behind needs no
+//! snapshot.
 //!
 //! Left out: a snapshot in several chunks; it is one message here, as in etcd.
 
@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 use protocol::{Canonical, Digest, Effects, Log, NodeId, Now};
 
-use crate::bug::Flaw;
+use crate::bug::Bug;
 use crate::configuration::Configuration;
 use crate::log;
 use crate::membership::Membership;
@@ -25,33 +25,33 @@ use crate::state::State;
 /// The state after all entries up to `last`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot<O: Clone + Eq> {
-    /// The last entry in it: `lastIncludedIndex` and `lastIncludedTerm`.
+    /// The last included entry: `lastIncludedIndex` and `lastIncludedTerm`.
     pub last: Position,
     /// The configuration as of that entry.
     pub configuration: Configuration,
-    /// The owner's state, in the owner's own encoding.
+    /// The state machine, in the caller's encoding.
     pub state: State,
     /// The log up to `last`, all of it compacted, so no server can read its entries.
     compacted: Log<Entry<O>>,
 }
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
-    /// Its last snapshot, if any. Its log begins at or before the end of it.
+    /// The latest snapshot, if any. The log starts at or before its last entry.
     pub const fn snapshot(&self) -> Option<&Rc<Snapshot<O>>> {
         self.snapshot.as_ref()
     }
 
-    /// Is it time for a snapshot, with entries up to `applied` in the owner's state?
+    /// Whether a snapshot is due, given the last applied index.
     pub fn needs_snapshot(&self, applied: Index) -> bool {
         let last = self.snapshot.as_ref().map_or(Index(0), |snapshot| snapshot.last.index);
         self.config.snapshot_count.is_some_and(|count| last.0 + count <= applied.0)
     }
 
-    /// Saves the owner's state after the entry `applied`, and compacts the log. Half of
-    /// `snapshot-count` entries before the snapshot stay.
+    /// Saves the state machine as of `applied`, and compacts the log. Half of `snapshot_count`
+    /// entries before the snapshot are retained.
     pub fn save_snapshot(&mut self, applied: Index, state: State, out: &mut impl Effects<Self>) {
-        assert!(applied <= self.commit, "only what is committed is applied");
-        let last = log::position(&self.log, applied).expect("what was just applied is in the log");
+        assert!(applied <= self.commit, "only committed entries are applied");
+        let last = log::position(&self.log, applied).expect("the last applied entry is in the log");
         let mut compacted = self.log.clone();
         compacted.truncate(applied.0);
         compacted.compact(applied.0);
@@ -67,7 +67,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
 
     fn compact(&mut self, start: Index) {
         self.log.compact(start.0);
-        self.membership.compacted(start);
+        self.membership.compact(start);
     }
 
     /// Sends the snapshot to a follower whose next entry is compacted (Raft 7).
@@ -75,18 +75,16 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let Some(follower) = progress.get_mut(to) else { return };
         let snapshot = self.snapshot.as_ref().expect("a compacted log begins with a snapshot");
-        follower.sent_snapshot(snapshot.last.index);
+        follower.on_snapshot_sent(snapshot.last.index);
         out.note(Note::SentSnapshot { to, last: snapshot.last });
         let message = InstallSnapshot { term: self.term, snapshot: Rc::clone(snapshot) };
-        // Everything in it is committed, so a majority has it on disk. This disk need not have it
-        // yet.
+        // The snapshot covers only committed entries, so it need not wait for the local disk.
         out.send_at_once(to, Message::Snapshot(message));
     }
 
     /// Handles `InstallSnapshot` (figure 13): refuses an old term, keeps a log that has the last
-    /// entry of the snapshot, and otherwise replaces the log. Never goes back behind the commit
-    /// index.
-    pub(crate) fn answer_snapshot(
+    /// entry of the snapshot, and otherwise replaces the log. The commit index never decreases.
+    pub(crate) fn on_install_snapshot(
         &mut self,
         now: Now,
         leader: NodeId,
@@ -95,20 +93,21 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     ) {
         let last = install.snapshot.last;
         if install.term < self.term || self.leads() {
-            let why = if self.leads() { AppendRefusal::Leads } else { AppendRefusal::OldTerm };
-            out.note(Note::RefusedAppend { leader, term: self.term, why });
+            let reason =
+                if self.leads() { AppendRefusal::ReceiverIsLeader } else { AppendRefusal::OldTerm };
+            out.note(Note::RefusedAppend { leader, term: self.term, reason });
             let hint = log::last(&self.log);
             self.reply(leader, AppendResult::Refused { probed: last.index, hint }, out);
             return;
         }
-        self.hear_leader(now, leader, out);
+        self.on_leader_contact(now, leader, out);
         if last.index <= self.commit {
-            out.note(Note::HadAll { leader, matched: self.commit });
+            out.note(Note::AlreadyStored { leader, matched: self.commit });
             self.reply(leader, AppendResult::Matched(self.commit), out);
             return;
         }
-        let has_it = log::position(&self.log, last.index) == Some(last);
-        if has_it && !self.breaks(Flaw::SuffixDropped) {
+        let has_last = log::position(&self.log, last.index) == Some(last);
+        if has_last && !self.has_bug(Bug::SuffixDropped) {
             out.note(Note::KeptLog { leader, last });
             self.advance_commit(last.index, out);
         } else {
@@ -133,7 +132,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.unsynced.iter_mut().for_each(|(_, index)| *index = (*index).min(kept));
         self.log = snapshot.compacted.clone();
         let base = (last.index, snapshot.configuration);
-        self.membership = Membership::of(self.config.effective, base, &self.log);
+        self.membership = Membership::from_log(self.config.effective, base, &self.log);
         out.note(Note::InForce {
             joint: snapshot.configuration.is_joint(),
             voters: snapshot.configuration.voters(),
@@ -146,14 +145,15 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         out.output(Output::Restored { snapshot: Rc::clone(snapshot) });
     }
 
-    /// Removes the entries that are compacted here from a message. They are committed, so the
-    /// leader has the same ones. None if there is nothing to remove.
+    /// Strips locally compacted entries from a message. They are committed, so they match the
+    /// leader's. Returns `None` if there are none.
     pub(crate) fn without_compacted(&self, append: &Append<O>) -> Option<Append<O>> {
         let start = Index(self.log.start());
         if start <= append.previous.index {
             return None;
         }
-        let previous = log::position(&self.log, start).expect("it is remembered");
+        let previous =
+            log::position(&self.log, start).expect("the last compacted term is retained");
         let skip = usize::try_from(start.0 - append.previous.index.0).unwrap_or(usize::MAX);
         let entries = append.entries.iter().skip(skip).collect();
         Some(Append { term: append.term, previous, entries, commit: append.commit })

@@ -1,5 +1,5 @@
-//! The owner's state in a snapshot. Raft sees only its encoding, which comes in parts, so that
-//! successive snapshots can share what has not changed.
+//! The opaque state in a snapshot. Its encoding is chunked, so that successive snapshots can share
+//! unchanged chunks.
 
 use std::any::Any;
 use std::fmt::Debug;
@@ -13,7 +13,7 @@ pub trait Encoded: Any + Debug {
     /// The length of the encoding, in bytes.
     fn size(&self) -> usize;
 
-    /// The encoding. It does not matter where it is split.
+    /// The encoding. Chunk boundaries are not significant.
     fn parts(&self) -> Box<dyn Iterator<Item = &[u8]> + '_>;
 }
 
@@ -32,12 +32,12 @@ impl Encoded for Rc<[u8]> {
 pub struct State(Rc<dyn Encoded>);
 
 impl State {
-    /// Wraps what an owner has saved.
+    /// Wraps a saved state machine.
     pub fn new(saved: impl Encoded) -> Self {
         Self(Rc::new(saved))
     }
 
-    /// What the owner has saved.
+    /// The saved state machine.
     pub fn get<T: Encoded>(&self) -> &T {
         let saved: &dyn Any = &*self.0;
         saved.downcast_ref().expect("all servers of a cluster save the same type")
@@ -65,7 +65,7 @@ impl Hash for State {
     }
 }
 
-/// The same words as [`Digest::bytes`] of the joined parts.
+/// Yields the same digest as [`Digest::bytes`] of the concatenated chunks.
 impl Canonical for State {
     fn canonical(&self, digest: &mut Digest) {
         digest.word(self.size() as u64);

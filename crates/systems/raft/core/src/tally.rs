@@ -4,38 +4,38 @@ use protocol::{NodeId, NodeSet};
 
 use crate::configuration::{Configuration, Counting};
 
-/// Votes counted as a set of servers: a repeated answer changes nothing.
+/// The voters of a candidate. Duplicate replies are ignored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Tally {
     granted: NodeSet,
     refused: NodeSet,
-    /// Repeated answers of voters, counted only with `Flaw::VotesCountedTwice`.
-    repeated: u64,
+    /// Duplicate votes, which are counted only with an injected bug.
+    duplicates: u64,
 }
 
-/// One server's answer.
+/// One server's vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Vote {
-    /// Yes.
+    /// The vote was granted.
     Granted,
-    /// No.
+    /// The vote was refused.
     Refused,
 }
 
 /// The result of the votes so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Verdict {
+pub enum VoteResult {
     /// A majority of all servers has granted its vote.
     Won,
     /// So many refused that no majority is left.
     Lost,
-    /// Neither yet.
-    Open,
+    /// The election is undecided.
+    Pending,
 }
 
 impl Tally {
-    /// Counts an answer. The first answer of a server stands.
-    pub const fn count(&mut self, voter: NodeId, vote: Vote) {
+    /// Records a vote. Only the first vote of each server counts.
+    pub const fn record(&mut self, voter: NodeId, vote: Vote) {
         if self.granted.contains(voter) || self.refused.contains(voter) {
             return;
         }
@@ -45,26 +45,26 @@ impl Tally {
         };
     }
 
-    /// Counts a granted answer again, though its voter is counted already.
-    pub const fn count_again(&mut self) {
-        self.repeated += 1;
+    /// Counts a duplicate vote, which is an injected bug.
+    pub const fn record_duplicate(&mut self) {
+        self.duplicates += 1;
     }
 
-    /// The number of votes that count, and the number that it needs. While the configuration is
-    /// joint, both are of the half that lacks more.
-    pub fn support(self, configuration: &Configuration, counting: Counting) -> (u64, u64) {
-        let (have, need) = configuration.support(counting, self.granted);
-        (have + self.repeated, need)
+    /// The number of votes received and needed. In a joint configuration, both refer to the voter
+    /// set that is further from its majority.
+    pub fn vote_count(self, configuration: &Configuration, rule: Counting) -> (u64, u64) {
+        let (have, need) = configuration.vote_count(rule, self.granted);
+        (have + self.duplicates, need)
     }
 
     /// The result in this configuration.
-    pub fn verdict(self, configuration: &Configuration, counting: Counting) -> Verdict {
-        // With the flaw, answers count and not servers.
+    pub fn result(self, configuration: &Configuration, rule: Counting) -> VoteResult {
+        // The injected bug counts replies instead of voters.
         let voters = configuration.all_voters().count();
-        if self.repeated > 0 && self.granted.count() + self.repeated >= counting.needed(voters) {
-            return Verdict::Won;
+        if self.duplicates > 0 && self.granted.count() + self.duplicates >= rule.needed(voters) {
+            return VoteResult::Won;
         }
-        configuration.verdict(counting, self.granted, self.refused)
+        configuration.vote_result(rule, self.granted, self.refused)
     }
 
     /// The servers that granted their vote.
@@ -83,36 +83,36 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_majority_of_all_servers_wins() {
-        let cases: [(u8, &[u8], &[u8], Verdict); 9] = [
-            (1, &[0], &[], Verdict::Won),
-            (2, &[0], &[], Verdict::Open),
-            (2, &[0, 1], &[], Verdict::Won),
-            (2, &[0], &[1], Verdict::Lost),
-            (4, &[0, 1], &[], Verdict::Open),
-            (4, &[0, 1, 2], &[3], Verdict::Won),
-            (5, &[0, 1], &[2, 3], Verdict::Open),
-            (5, &[0, 1], &[2, 3, 4], Verdict::Lost),
-            (5, &[0, 1, 1, 1], &[], Verdict::Open),
+    fn majority_decides_result() {
+        let cases: [(u8, &[u8], &[u8], VoteResult); 9] = [
+            (1, &[0], &[], VoteResult::Won),
+            (2, &[0], &[], VoteResult::Pending),
+            (2, &[0, 1], &[], VoteResult::Won),
+            (2, &[0], &[1], VoteResult::Lost),
+            (4, &[0, 1], &[], VoteResult::Pending),
+            (4, &[0, 1, 2], &[3], VoteResult::Won),
+            (5, &[0, 1], &[2, 3], VoteResult::Pending),
+            (5, &[0, 1], &[2, 3, 4], VoteResult::Lost),
+            (5, &[0, 1, 1, 1], &[], VoteResult::Pending),
         ];
-        let of = |servers: u8| Configuration::of((0..servers).map(NodeId));
-        for (servers, granted, refused, verdict) in cases {
+        let voters = |servers: u8| Configuration::of((0..servers).map(NodeId));
+        for (servers, granted, refused, result) in cases {
             let mut tally = Tally::default();
-            granted.iter().for_each(|voter| tally.count(NodeId(*voter), Vote::Granted));
-            refused.iter().for_each(|voter| tally.count(NodeId(*voter), Vote::Refused));
+            granted.iter().for_each(|voter| tally.record(NodeId(*voter), Vote::Granted));
+            refused.iter().for_each(|voter| tally.record(NodeId(*voter), Vote::Refused));
             assert_eq!(
-                tally.verdict(&of(servers), Counting::Majorities),
-                verdict,
+                tally.result(&voters(servers), Counting::Majorities),
+                result,
                 "{granted:?} of {servers}"
             );
         }
     }
 
     #[test]
-    fn the_first_answer_of_a_server_stands() {
+    fn first_vote_is_final() {
         let mut tally = Tally::default();
-        tally.count(NodeId(1), Vote::Refused);
-        tally.count(NodeId(1), Vote::Granted);
+        tally.record(NodeId(1), Vote::Refused);
+        tally.record(NodeId(1), Vote::Granted);
         assert!(tally.granted().is_empty() && tally.refused().contains(NodeId(1)));
     }
 }

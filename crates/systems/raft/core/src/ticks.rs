@@ -31,12 +31,12 @@ impl Ticks {
 }
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
-    /// Counts timeouts in ticks from now on, with the first tick now. The owner calls it once, at a
-    /// random time after the start.
+    /// Counts timeouts in ticks from now on, with the first tick now. The caller calls it once, at
+    /// a random time after the start.
     pub fn start_ticking(&mut self, now: Now, out: &mut impl Effects<Self>) {
         self.ticks = Some(Ticks { first: now.monotonic, now: now.monotonic });
         if !self.leads() {
-            self.wait_for_leader(out);
+            self.reset_election_timer(out);
         }
     }
 
@@ -50,8 +50,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         out.set_timer(timer, Span::exactly(after));
     }
 
-    /// With ticks, the election timeout of this term: from the shortest up to, but excluding, the
-    /// longest. As in etcd, it lasts for the whole term. The phase supplies the randomness.
+    /// The election timeout for this term when ticking, in `min..max`. As in etcd, it is fixed for
+    /// the whole term. The tick phase supplies the randomness.
     pub(crate) fn timeout_of_term(&self) -> Option<Micros> {
         let (tick, Span { min, max }) = (self.config.heartbeat.0, self.config.election);
         let mut random = Digest::default();
@@ -60,7 +60,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         Some(Micros(min.0 + random.value() % choices * tick))
     }
 
-    /// Has the shortest election timeout passed since this time?
+    /// Whether the minimum election timeout has elapsed since `since`.
     pub(crate) fn has_timed_out(&self, since: Micros, now: Now) -> bool {
         let (tick, timeout) = (self.config.heartbeat, self.config.election.min);
         match self.ticks {

@@ -6,7 +6,7 @@ use std::hash::Hash;
 use protocol::{Canonical, Effects, NodeId, Span};
 
 use crate::message::{Message, TimeoutNow};
-use crate::note::{CampaignReason, Note, ReplyIgnored};
+use crate::note::{CampaignReason, IgnoreReason, Note};
 use crate::numbers::Index;
 use crate::server::{Raft, Role, Timer};
 
@@ -22,14 +22,14 @@ pub struct Transfer {
 /// Why a leadership transfer is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TransferRefusal {
-    /// This server does not lead.
+    /// This server is not the leader.
     NotLeader,
     /// The target is the leader itself.
-    Itself,
+    TargetIsLeader,
     /// A transfer to that server is already in progress.
     InProgress,
-    /// The target has no vote, so it cannot lead.
-    NoVoter,
+    /// The target is not a voter.
+    NonVoter,
 }
 
 impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
@@ -37,9 +37,9 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// election timeout has passed. A new target replaces the first. If the target is the leader
     /// itself, it aborts the current transfer (etcd, `TestLeaderTransferBack`).
     pub fn transfer(&mut self, to: NodeId, out: &mut impl Effects<Self>) {
-        let votes = self.configuration().is_voter(to);
+        let is_voter = self.configuration().is_voter(to);
         let Role::Leader { transfer, .. } = &mut self.role else {
-            out.note(Note::RefusedTransfer { to, why: TransferRefusal::NotLeader });
+            out.note(Note::RefusedTransfer { to, reason: TransferRefusal::NotLeader });
             return;
         };
         if to == self.id && transfer.is_some() {
@@ -48,16 +48,16 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
             return;
         }
         let refusal = if to == self.id {
-            Some(TransferRefusal::Itself)
-        } else if !votes {
-            Some(TransferRefusal::NoVoter)
+            Some(TransferRefusal::TargetIsLeader)
+        } else if !is_voter {
+            Some(TransferRefusal::NonVoter)
         } else if transfer.is_some_and(|in_flight| in_flight.to == to) {
             Some(TransferRefusal::InProgress)
         } else {
             None
         };
-        if let Some(why) = refusal {
-            out.note(Note::RefusedTransfer { to, why });
+        if let Some(reason) = refusal {
+            out.note(Note::RefusedTransfer { to, reason });
             return;
         }
         let before = transfer.replace(Transfer { to, sent_timeout_now: false });
@@ -67,10 +67,9 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         out.note(Note::Transferring { to });
         out.set_timer(Timer::Transfer, Span::exactly(self.config.election.min));
         self.send_to_ready(out);
-        self.tell_target(out);
+        self.maybe_send_timeout_now(out);
     }
 
-    /// Is a leadership transfer in progress?
     pub(crate) const fn is_transferring(&self) -> bool {
         self.transfer_target().is_some()
     }
@@ -86,16 +85,17 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
     }
 
-    /// Tells the target to ask for votes, once it has the whole log.
-    pub(crate) fn tell_target(&mut self, out: &mut impl Effects<Self>) {
+    /// Sends `TimeoutNow` once the target has the whole log.
+    pub(crate) fn maybe_send_timeout_now(&mut self, out: &mut impl Effects<Self>) {
         let last = Index(self.log.len());
         let Role::Leader { transfer: Some(transfer), progress, sent_timeout_now, .. } =
             &mut self.role
         else {
             return;
         };
-        let has_all = progress.get(transfer.to).is_some_and(|known| known.matched() == last);
-        if transfer.sent_timeout_now || !has_all {
+        let is_caught_up =
+            progress.get(transfer.to).is_some_and(|follower| follower.matched() == last);
+        if transfer.sent_timeout_now || !is_caught_up {
             return;
         }
         (transfer.sent_timeout_now, *sent_timeout_now) = (true, true);
@@ -104,17 +104,17 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         out.send_at_once(to, Message::TimeoutNow(TimeoutNow { term: self.term }));
     }
 
-    /// Ends the transfer before this server stops leading by itself: tells the target to ask for
-    /// votes if it has the whole log, and otherwise gives up.
+    /// Completes the transfer if the target has caught up, and aborts it otherwise. A removed
+    /// leader calls this before it steps down.
     pub(crate) fn end_transfer(&mut self, out: &mut impl Effects<Self>) {
-        self.tell_target(out);
+        self.maybe_send_timeout_now(out);
         if matches!(&self.role, Role::Leader { transfer: Some(transfer), .. } if !transfer.sent_timeout_now)
         {
             self.abort_transfer(out);
         }
     }
 
-    /// Gives up the transfer, for example after an election timeout.
+    /// Aborts the transfer, for example after an election timeout.
     pub(crate) fn abort_transfer(&mut self, out: &mut impl Effects<Self>) {
         let Role::Leader { transfer, .. } = &mut self.role else { return };
         if let Some(Transfer { to, sent_timeout_now: _ }) = transfer.take() {
@@ -122,19 +122,20 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
     }
 
-    /// Handles `TimeoutNow` from its leader: asks for votes at once, without a pre-vote.
-    pub(crate) fn campaign_now(
+    /// Campaigns immediately, without a pre-vote.
+    pub(crate) fn on_timeout_now(
         &mut self,
         leader: NodeId,
         message: TimeoutNow,
         out: &mut impl Effects<Self>,
     ) {
-        let follows = matches!(self.role, Role::Follower) && self.configuration().is_voter(self.id);
-        if message.term < self.term || !follows {
-            out.note(Note::IgnoredReply { from: leader, why: ReplyIgnored::OldTerm });
+        let is_voting_follower =
+            matches!(self.role, Role::Follower) && self.configuration().is_voter(self.id);
+        if message.term < self.term || !is_voting_follower {
+            out.note(Note::IgnoredReply { from: leader, reason: IgnoreReason::OldTerm });
             return;
         }
         out.note(Note::ReceivedTimeoutNow { leader, term: self.term });
-        self.ask_for_votes(CampaignReason::Transfer, out);
+        self.campaign(CampaignReason::Transfer, out);
     }
 }

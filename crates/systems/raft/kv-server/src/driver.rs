@@ -1,9 +1,10 @@
 //! The driver between Raft and a state machine: it applies committed entries in order, saves and
 //! restores snapshots, and holds reads until their read index is applied.
 //!
-//! It knows no clients. Its owner passes each input on, and then takes [`Event`]s until none is
-//! left. An entry is applied only when its event is taken, so the owner sees the machine as it is
-//! right after that entry, and may propose or read while it handles the event.
+//! It is independent of clients. The process that owns it forwards each input, and then takes
+//! [`Event`]s until none is left. An entry is applied only when its event is taken, so the owner
+//! sees the machine as it is right after that entry, and may propose or read while it handles the
+//! event.
 
 use std::collections::VecDeque;
 use std::fmt::Debug;
@@ -45,19 +46,19 @@ pub trait Owner<O: Clone + Eq>:
 /// What a driver reports to its owner. `R` is the owner's description of a read.
 #[derive(Debug)]
 pub enum Event<M: StateMachine, R> {
-    /// The leader that this server knows has changed. It comes before the other events of a step.
+    /// The known leader has changed. This event precedes the others of a step.
     LeaderChanged {
         /// The new leader, perhaps this server; none if it knows none.
         leader: Option<NodeId>,
     },
-    /// This server stopped leading. Its entries of this term may never be committed.
+    /// This leader stepped down. Its uncommitted entries may never be committed.
     Deposed {
         /// The term that it led.
         term: Term,
     },
     /// An entry was applied.
     Applied {
-        /// Its index.
+        /// The entry's index.
         index: Index,
         /// The entry.
         entry: Entry<M::Op>,
@@ -66,7 +67,7 @@ pub enum Event<M: StateMachine, R> {
     },
     /// The leader's snapshot replaced the machine. The entries that it covers have no events.
     Restored,
-    /// The machine is recent enough to answer this read (thesis §6.4).
+    /// The machine is recent enough to serve this read (thesis §6.4).
     ReadReady(R),
     /// This read failed, because the server knows no leader to ask for the read index.
     ReadRefused(R),
@@ -81,9 +82,9 @@ pub struct Driver<M: StateMachine, R> {
     raft: Raft<M::Op>,
     machine: M,
     applied: Index,
-    /// The waiting reads, each with its read index once that is known.
+    /// The pending reads, each with its read index once that is known.
     reads: SortedMap<ReadId, (R, Option<Index>)>,
-    /// The leader that the owner was last told of.
+    /// The leader that was last reported to the owner.
     leader: Option<NodeId>,
     /// The outputs of Raft that have not become events yet.
     outputs: VecDeque<raft::Output<M::Op>>,
@@ -125,7 +126,7 @@ impl<M: StateMachine, R> Driver<M, R> {
         self.applied
     }
 
-    /// The reads that wait, in the order of their ids.
+    /// The pending reads, ordered by id.
     pub fn reads(&self) -> impl Iterator<Item = (ReadId, &R)> {
         self.reads.iter().map(|(id, (read, _))| (id, read))
     }
@@ -167,8 +168,8 @@ impl<M: StateMachine, R> Driver<M, R> {
     }
 
     /// Begins a linearizable read; a follower asks its leader for the read index (thesis §6.4). No
-    /// event follows if a message is lost. The same read may then begin again under its id, which
-    /// no other read in the cluster may ever have.
+    /// event follows if a message is lost. The read may then be retried with the same id, which
+    /// must be unique in the cluster.
     pub fn read<P: Owner<M::Op>>(
         &mut self,
         now: Now,
@@ -180,7 +181,7 @@ impl<M: StateMachine, R> Driver<M, R> {
         self.call(out, |raft, out| raft.read_index(now, id, out));
     }
 
-    /// Gives up a read, and returns it if it was waiting.
+    /// Cancels a read, and returns it if it was pending.
     pub fn cancel_read(&mut self, id: ReadId) -> Option<R> {
         self.reads.remove(id).map(|(read, _)| read)
     }

@@ -1,10 +1,10 @@
 //! A replicated key-value store on Raft, and the clients that use it.
 //!
-//! The state machine, its requests and the clients are those of `kv_store`, whose names are exported
-//! here too. A [`Server`] is a Raft server that applies its log to a [`Machine`] and answers
-//! clients. A [`Node`] is a server or a client, as the simulator runs it.
+//! The state machine, its requests and the clients are those of `kv_store`, and are re-exported. A
+//! [`Server`] is a Raft server that applies its log to a [`Machine`] and answers clients. A
+//! [`Node`] is a server or a client, as the simulator runs it.
 //!
-//! The [`Driver`] inside a server serves any [`StateMachine`].
+//! The [`Driver`] inside a server works with any [`StateMachine`].
 //!
 //! Invariant: a client is answered only after its entry is applied (Raft figure 2); a request that
 //! a deposed leader had appended ends as *unknown*, never as *failed*.
@@ -26,7 +26,7 @@ pub use kv_store::{
     Operation, Outcome, Phase, Request, Serial, SessionId, Word, WordError, Workload,
 };
 pub use message::Message;
-pub use node::{Config, Disk, Node, Output, Record, Repeats, Timer};
+pub use node::{Config, Disk, Duplicates, Node, Output, Record, Timer};
 pub use node_command::NodeCommand;
 pub use note::{Note, ServerNote};
 pub use server::Server;

@@ -10,20 +10,20 @@ use protocol::{Canonical, Digest};
 pub enum Message {
     /// A Raft message between two servers.
     Raft(raft::Message<Request>),
-    /// A client asks a server.
+    /// A client's request that goes through the log.
     Request(Request),
-    /// A client asks a server to read something without the log (thesis 6.4).
+    /// A client's read that bypasses the log (thesis 6.4).
     Read {
         /// The serial number of the request.
         serial: Serial,
         /// The key to read.
         key: Word,
-        /// The kind of read.
-        how: How,
+        /// The read mode.
+        mode: How,
     },
-    /// A server answers a client.
+    /// A server's reply to a client.
     Reply {
-        /// The request it answers.
+        /// The serial number of the request.
         serial: Serial,
         /// The result.
         outcome: Outcome,
@@ -40,7 +40,7 @@ impl From<kv_store::Message> for Message {
     fn from(message: kv_store::Message) -> Self {
         match message {
             kv_store::Message::Request(request) => Self::Request(request),
-            kv_store::Message::Read { serial, key, how } => Self::Read { serial, key, how },
+            kv_store::Message::Read { serial, key, mode } => Self::Read { serial, key, mode },
             kv_store::Message::Reply { serial, outcome } => Self::Reply { serial, outcome },
         }
     }
@@ -49,13 +49,9 @@ impl From<kv_store::Message> for Message {
 impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
         let message = match *self {
-            Self::Raft(ref message) => {
-                digest.word(1);
-                message.canonical(digest);
-                return;
-            }
+            Self::Raft(ref message) => return digest.variant(1, message),
             Self::Request(ref request) => kv_store::Message::Request(Rc::clone(request)),
-            Self::Read { serial, key, how } => kv_store::Message::Read { serial, key, how },
+            Self::Read { serial, key, mode } => kv_store::Message::Read { serial, key, mode },
             Self::Reply { serial, outcome } => kv_store::Message::Reply { serial, outcome },
         };
         message.canonical(digest);

@@ -11,7 +11,7 @@ use crate::driver::Owner;
 use crate::message::Message;
 use crate::node_command::NodeCommand;
 use crate::note::Note;
-use crate::reading::Reading;
+use crate::reading::PendingRead;
 use crate::server::Server;
 
 /// Settings of a cluster and its clients.
@@ -21,18 +21,18 @@ pub struct Config {
     pub raft: Rc<raft::Config>,
     /// Number of servers that are not members yet. Their numbers follow those of the members.
     pub spare: u8,
-    /// Treatment of repeated requests.
-    pub repeats: Repeats,
+    /// How duplicate requests are handled.
+    pub duplicates: Duplicates,
     /// Settings of the clients.
     pub workload: Rc<Workload>,
     /// Number of clients. Their numbers follow those of all servers.
     pub clients: u8,
 }
 
-/// How servers treat a request of a session that is in the log more than once.
+/// How servers handle a request of a session that is in the log more than once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Repeats {
-    /// They repeat the answer (thesis 6.3).
+pub enum Duplicates {
+    /// They return the cached result (thesis 6.3).
     Filtered,
     /// They apply it again: an injected bug.
     Applied,
@@ -44,7 +44,7 @@ pub enum Repeats {
     target_pointer_width = "64",
     expect(
         clippy::large_enum_variant,
-        reason = "there are few nodes, and each is looked at every step"
+        reason = "there are few nodes, and boxing would slow down every step"
     )
 )]
 pub enum Node {
@@ -82,11 +82,11 @@ pub enum Output {
     },
     /// A client began an operation.
     Invoked(Request),
-    /// A client received the answer: the operation is applied.
+    /// A client's operation was applied.
     Answered {
         /// The serial number of its request.
         serial: Serial,
-        /// The answer.
+        /// The result.
         answer: Answer,
     },
     /// Every attempt of a client was refused: the operation is certainly not applied.
@@ -94,7 +94,7 @@ pub enum Output {
         /// The serial number of its request.
         serial: Serial,
     },
-    /// A client gave up: the operation may have been applied, may still be, or never.
+    /// A client gave up: the operation may or may not take effect.
     Unknown {
         /// The serial number of its request.
         serial: Serial,
@@ -105,13 +105,13 @@ impl Node {
     /// Boots the node with this number from its disk; `incarnation` counts its boots.
     pub fn boot(config: &Config, id: NodeId, disk: &Disk, incarnation: u32) -> Self {
         if usize::from(id.0) < config.raft.members.len() + usize::from(config.spare) {
-            Self::Server(Server::boot(Rc::clone(&config.raft), config.repeats, id, disk))
+            Self::Server(Server::boot(Rc::clone(&config.raft), config.duplicates, id, disk))
         } else {
             Self::Client(Client::boot(Rc::clone(&config.workload), id, incarnation))
         }
     }
 
-    /// Hashes the part of the node that a search compares, without the numbers of its writes.
+    /// Hashes the state that a model check compares, which excludes write ids.
     pub fn view(&self, hasher: &mut impl Hasher) {
         match self {
             Self::Server(server) => server.view(hasher),
@@ -159,7 +159,7 @@ impl Process for Node {
 
 impl Owner<Request> for Node {}
 
-/// Inputs for clients do nothing to a server: a mistaken sender is not the server's fault.
+/// A server ignores inputs that are addressed to clients.
 fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl Effects<Node>) {
     match input {
         Input::Start => server.drive(now, Input::Start, out),
@@ -169,8 +169,8 @@ fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl
         Input::Message { from: _, message: Message::Request(request) } => {
             server.request(now, request, out);
         }
-        Input::Message { from, message: Message::Read { serial, key, how } } => {
-            server.read(now, Reading { client: from, serial, key }, how, out);
+        Input::Message { from, message: Message::Read { serial, key, mode } } => {
+            server.read(now, PendingRead { client: from, serial, key }, mode, out);
         }
         Input::Timer(Timer::Raft(timer)) => server.drive(now, Input::Timer(timer), out),
         Input::Synced(write) => server.drive(now, Input::Synced(write), out),
@@ -184,7 +184,7 @@ fn step_server(server: &mut Server, now: Now, input: Input<Node>, out: &mut impl
     }
 }
 
-/// Inputs for servers do nothing to a client.
+/// A client ignores inputs that are addressed to servers.
 fn step_client(client: &mut Client, now: Now, input: &Input<Node>, out: &mut impl Effects<Node>) {
     let input = match *input {
         Input::Start => Input::Start,
@@ -239,14 +239,8 @@ impl From<raft::Record<Request>> for Record {
 impl Canonical for Timer {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Raft(timer) => {
-                digest.word(1);
-                timer.canonical(digest);
-            }
-            Self::Client(timer) => {
-                digest.word(2);
-                timer.canonical(digest);
-            }
+            Self::Raft(timer) => digest.variant(1, timer),
+            Self::Client(timer) => digest.variant(2, timer),
         }
     }
 }
@@ -260,12 +254,7 @@ impl Canonical for Record {
 impl Canonical for Output {
     fn canonical(&self, digest: &mut Digest) {
         let output = match *self {
-            Self::Applied { index, ref entry } => {
-                digest.word(1);
-                index.canonical(digest);
-                entry.canonical(digest);
-                return;
-            }
+            Self::Applied { index, ref entry } => return digest.variant(1, &(index, entry)),
             Self::Invoked(ref request) => ClientOutput::Invoked(Rc::clone(request)),
             Self::Answered { serial, answer } => ClientOutput::Answered { serial, answer },
             Self::Failed { serial } => ClientOutput::Failed { serial },

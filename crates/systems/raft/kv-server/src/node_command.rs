@@ -7,13 +7,13 @@ use raft::Change;
 /// A command to a server or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum NodeCommand {
-    /// Tells a client to request an operation.
+    /// Makes a client submit an operation.
     Client(ClientCommand),
-    /// Tells a server to change the membership.
+    /// Makes the leader change the membership.
     Change(Change),
-    /// Tells a server to transfer its leadership to this one (thesis 3.10).
+    /// Makes the leader transfer leadership to this server (thesis 3.10).
     Transfer(NodeId),
-    /// Makes a server a cluster of its own (etcd's `--force-new-cluster`).
+    /// Forces a server into a new single-node cluster (etcd's `--force-new-cluster`).
     ForceNewCluster,
 }
 
@@ -28,14 +28,8 @@ impl Canonical for NodeCommand {
         // A client's command begins with the code of its operation, which is far below 64.
         match self {
             Self::Client(command) => command.canonical(digest),
-            Self::Change(change) => {
-                digest.word(64);
-                change.canonical(digest);
-            }
-            Self::Transfer(node) => {
-                digest.word(65);
-                node.canonical(digest);
-            }
+            Self::Change(change) => digest.variant(64, change),
+            Self::Transfer(node) => digest.variant(65, node),
             Self::ForceNewCluster => digest.word(66),
         }
     }

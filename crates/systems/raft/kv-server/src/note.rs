@@ -7,34 +7,33 @@ use raft::Index;
 /// An action of a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
-    /// By the Raft side of a server.
+    /// An action of a server's Raft layer.
     Raft(raft::Note),
-    /// By the store side of a server.
+    /// An action of a server's key-value layer.
     Server(ServerNote),
-    /// By a client.
+    /// An action of a client.
     Client(ClientNote),
 }
 
-/// An action of the store side of a server.
+/// An action of a server's key-value layer.
 #[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerNote {
-    /// It appended a request to its log.
+    /// Appended a request to the log.
     Accepted { request: Request, index: Index },
-    /// It does not lead and redirected the client (thesis 6.2).
+    /// Redirected a client, because this server is not the leader (thesis 6.2).
     Redirected { client: NodeId, leader: Option<NodeId> },
-    /// A leader turned a client away, because it hands its leadership over (thesis 3.10).
+    /// Rejected a request during a leadership transfer (thesis 3.10).
     Transferring { client: NodeId },
-    /// It applied an entry (Raft 5.3).
+    /// Applied an entry (Raft 5.3).
     Applied { index: Index, request: Option<Request> },
-    /// It skipped an entry, because its request was applied before or its session is closed (thesis
-    /// 6.3).
+    /// Skipped an entry, because it is a duplicate or its session has expired (thesis 6.3).
     Filtered { request: Request, index: Index, answer: Answer },
-    /// It answered a client, after applying (Raft figure 2).
+    /// Replied to a client after applying its request (Raft figure 2).
     Answered { request: Request, answer: Answer },
-    /// It answered a read without the log, with entries up to `index` applied (thesis 6.4).
+    /// Served a read without a log entry, with entries up to `index` applied (thesis 6.4).
     Read { client: NodeId, serial: Serial, key: Word, how: How, index: Index },
-    /// It told a client that the outcome of its request is unknown.
+    /// Replied that the outcome of a request is unknown.
     GaveUp { client: NodeId, index: Index },
 }
 

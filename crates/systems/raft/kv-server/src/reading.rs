@@ -1,4 +1,4 @@
-//! Reads without the log (thesis 6.4), as a server of the store answers them.
+//! Serves reads that bypass the log (thesis 6.4).
 
 use kv_store::{How, Outcome, Serial, Word};
 use protocol::{Effects, NodeId, Now};
@@ -11,7 +11,7 @@ use crate::server::Server;
 
 /// A read that a client waits for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Reading {
+pub(crate) struct PendingRead {
     /// The client.
     pub(crate) client: NodeId,
     /// The serial number of its request.
@@ -20,13 +20,13 @@ pub(crate) struct Reading {
     pub(crate) key: Word,
 }
 
-impl Reading {
+impl PendingRead {
     /// A unique id, because no client uses a serial number twice, even after a crash.
     fn id(self) -> ReadId {
         ReadId(u64::from(self.client.0) << 32 | u64::from(self.serial.0))
     }
 
-    /// Redirects the client, which can safely repeat the read.
+    /// Redirects the client, which can safely retry the read.
     pub(crate) fn refuse(self, leader: Option<NodeId>, out: &mut impl Effects<Node>) {
         let Self { client, serial, key: _ } = self;
         out.note(Note::Server(ServerNote::Redirected { client, leader }));
@@ -35,41 +35,42 @@ impl Reading {
 }
 
 impl Server {
-    /// Answers a read now or as soon as it is allowed, or redirects the client.
+    /// Serves a read now or as soon as it is allowed, or redirects the client.
     pub(crate) fn read(
         &mut self,
         now: Now,
-        asked: Reading,
-        how: How,
+        pending: PendingRead,
+        mode: How,
         out: &mut impl Effects<Node>,
     ) {
-        match how {
-            How::Local => self.answer_read(asked, how, out),
-            How::Lease if self.raft().has_lease(now) => self.answer_read(asked, how, out),
-            How::Lease if !self.raft().leads() => asked.refuse(self.raft().leader(), out),
-            // Without a lease, a leader asks the others. Log reads arrive as ordinary requests.
+        match mode {
+            How::Local => self.serve_read(pending, mode, out),
+            How::Lease if self.raft().has_lease(now) => self.serve_read(pending, mode, out),
+            How::Lease if !self.raft().leads() => pending.refuse(self.raft().leader(), out),
+            // Without a lease, a leader falls back to ReadIndex. Log reads arrive as ordinary
+            // requests.
             How::Lease | How::ReadIndex | How::Log => {
-                self.driver.read(now, asked.id(), asked, out);
+                self.driver.read(now, pending.id(), pending, out);
                 self.handle_events(out);
             }
         }
     }
 
-    pub(crate) fn answer_read(&self, reading: Reading, how: How, out: &mut impl Effects<Node>) {
-        let Reading { client, serial, key } = reading;
+    pub(crate) fn serve_read(&self, read: PendingRead, mode: How, out: &mut impl Effects<Node>) {
+        let PendingRead { client, serial, key } = read;
         let index = self.applied();
-        out.note(Note::Server(ServerNote::Read { client, serial, key, how, index }));
+        out.note(Note::Server(ServerNote::Read { client, serial, key, how: mode, index }));
         let value = self.machine().read(key);
-        // Applied entries are committed, so the answer need not wait for this disk.
-        out.send_at_once(client, Message::Reply { serial, outcome: Outcome::Read { value, how } });
+        // Applied entries are committed, so the reply need not wait for this disk.
+        out.send_at_once(client, Message::Reply { serial, outcome: Outcome::Read { value, mode } });
     }
 
-    /// Refuses all reads, since this server no longer leads.
+    /// Rejects all pending reads after losing leadership.
     pub(crate) fn refuse_reads(&mut self, out: &mut impl Effects<Node>) {
-        let reads: Vec<Reading> = self.driver.reads().map(|(_, reading)| *reading).collect();
-        for reading in reads {
-            self.driver.cancel_read(reading.id());
-            reading.refuse(None, out);
+        let reads: Vec<PendingRead> = self.driver.reads().map(|(_, read)| *read).collect();
+        for read in reads {
+            self.driver.cancel_read(read.id());
+            read.refuse(None, out);
         }
     }
 }

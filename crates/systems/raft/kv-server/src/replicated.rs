@@ -6,37 +6,37 @@ use kv_store::{Applied, Command, Machine, Operation, Request, Sessions};
 use raft::{Index, State};
 
 use crate::driver::StateMachine;
-use crate::node::Repeats;
+use crate::node::Duplicates;
 
-/// The store, with its two rules about sessions that an injected bug can switch off.
+/// The store, with the two session settings that an injected bug can change.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Replicated {
+pub(crate) struct KvStateMachine {
     pub(crate) machine: Machine,
-    repeats: Repeats,
+    duplicates: Duplicates,
     sessions: Sessions,
 }
 
-impl Replicated {
+impl KvStateMachine {
     /// An empty store.
-    pub(crate) fn new(config: &raft::Config, repeats: Repeats) -> Self {
-        let forgets = config.breaks(raft::Flaw::SessionsNotSaved);
-        let sessions = if forgets { Sessions::Forgotten } else { Sessions::Saved };
-        Self { machine: Machine::default(), repeats, sessions }
+    pub(crate) fn new(config: &raft::Config, duplicates: Duplicates) -> Self {
+        let omits_sessions = config.has_bug(raft::Bug::SessionsNotSaved);
+        let sessions = if omits_sessions { Sessions::Omitted } else { Sessions::Saved };
+        Self { machine: Machine::default(), duplicates, sessions }
     }
 }
 
-impl StateMachine for Replicated {
+impl StateMachine for KvStateMachine {
     type Op = Request;
     type Result = Applied;
 
     fn apply(&mut self, index: Index, request: &Request) -> Applied {
         let Command { client: _, serial, operation, session } = **request;
         match (operation, session) {
-            (Operation::Register, _) => Applied::Now(self.machine.register(index.0)),
-            (_, Some(id)) if self.repeats == Repeats::Filtered => {
+            (Operation::Register, _) => Applied::Fresh(self.machine.register(index.0)),
+            (_, Some(id)) if self.duplicates == Duplicates::Filtered => {
                 self.machine.apply_once(index.0, id, serial, operation)
             }
-            (_, _) => Applied::Now(self.machine.apply(operation)),
+            (_, _) => Applied::Fresh(self.machine.apply(operation)),
         }
     }
 

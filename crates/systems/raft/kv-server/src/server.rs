@@ -1,4 +1,4 @@
-//! A Raft server that applies its log to a machine and answers clients.
+//! A Raft server that applies its log to the store and replies to clients.
 
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -9,14 +9,14 @@ use raft::{Entry, Index, NotLeader, Raft, Term};
 
 use crate::driver::{Driver, Event};
 use crate::message::Message;
-use crate::node::{Node, Output, Repeats};
+use crate::node::{Duplicates, Node, Output};
 use crate::note::{Note, ServerNote};
-use crate::reading::Reading;
-use crate::replicated::Replicated;
+use crate::reading::PendingRead;
+use crate::replicated::KvStateMachine;
 
 /// A client that waits for an entry to be applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Waiting {
+struct PendingRequest {
     term: Term,
     client: NodeId,
     serial: Serial,
@@ -25,23 +25,23 @@ struct Waiting {
 /// A server of the store.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
-    pub(crate) driver: Driver<Replicated, Reading>,
-    waiting: SortedMap<Index, Waiting>,
+    pub(crate) driver: Driver<KvStateMachine, PendingRead>,
+    pending: SortedMap<Index, PendingRequest>,
 }
 
 impl Server {
     /// Boots a server from its disk.
     pub fn boot(
         config: Rc<raft::Config>,
-        repeats: Repeats,
+        duplicates: Duplicates,
         id: NodeId,
         disk: &raft::Disk<Request>,
     ) -> Self {
-        let store = Replicated::new(&config, repeats);
-        Self { driver: Driver::boot(config, id, disk, store), waiting: SortedMap::default() }
+        let store = KvStateMachine::new(&config, duplicates);
+        Self { driver: Driver::boot(config, id, disk, store), pending: SortedMap::default() }
     }
 
-    /// Its Raft side.
+    /// The Raft layer.
     pub const fn raft(&self) -> &Raft<Request> {
         self.driver.raft()
     }
@@ -56,19 +56,19 @@ impl Server {
         self.driver.applied()
     }
 
-    /// Number of clients that wait for an answer from this server.
-    pub fn waiting(&self) -> u64 {
-        self.waiting.len() as u64
+    /// Number of requests that wait for their entry to be applied.
+    pub fn pending(&self) -> u64 {
+        self.pending.len() as u64
     }
 
     /// See [`Node::view`].
     pub(crate) fn view(&self, hasher: &mut impl Hasher) {
-        let Self { driver, waiting } = self;
+        let Self { driver, pending } = self;
         driver.view(hasher);
-        waiting.hash(hasher);
+        pending.hash(hasher);
     }
 
-    /// Passes an input to the Raft side and handles what follows.
+    /// Passes an input to Raft and handles the resulting events.
     pub(crate) fn drive(
         &mut self,
         now: Now,
@@ -86,10 +86,10 @@ impl Server {
             Ok(at) => {
                 let accepted = Rc::clone(&request);
                 out.note(Note::Server(ServerNote::Accepted { request: accepted, index: at.index }));
-                self.waiting.insert(at.index, Waiting { term: at.term, client, serial });
+                self.pending.insert(at.index, PendingRequest { term: at.term, client, serial });
                 self.drive(now, Input::Command(Rc::clone(&request)), out);
-                if self.raft().config().breaks(raft::Flaw::AnswerBeforeCommit) {
-                    self.answer_early(at.index, request, out);
+                if self.raft().config().has_bug(raft::Bug::ReplyBeforeCommit) {
+                    self.reply_before_commit(at.index, request, out);
                 }
             }
             Err(NotLeader { leader }) => {
@@ -98,17 +98,22 @@ impl Server {
                 } else {
                     ServerNote::Redirected { client, leader }
                 }));
-                // A refusal promises nothing, so it need not wait for the disk.
+                // A rejection makes no durability promise, so it need not wait for the disk.
                 let outcome = Outcome::NotLeader(leader);
                 out.send_at_once(client, Message::Reply { serial, outcome });
             }
         }
     }
 
-    /// Answers a request that no other server has yet, as if it were applied now.
-    fn answer_early(&mut self, index: Index, request: Request, out: &mut impl Effects<Node>) {
+    /// An injected bug: replies to an unreplicated request as if it were applied.
+    fn reply_before_commit(
+        &mut self,
+        index: Index,
+        request: Request,
+        out: &mut impl Effects<Node>,
+    ) {
         // A cluster of one has committed it already.
-        let Some(waiting) = self.waiting.remove(index) else { return };
+        let Some(pending) = self.pending.remove(index) else { return };
         let mut machine = self.machine().clone();
         let answer = if request.operation == Operation::Register {
             machine.register(index.0)
@@ -116,22 +121,20 @@ impl Server {
             machine.apply(request.operation)
         };
         out.note(Note::Server(ServerNote::Answered { request, answer }));
-        answer_client(waiting, Outcome::Applied(answer), out);
+        reply(pending, Outcome::Applied(answer), out);
     }
 
-    /// Asks the Raft side to change the membership; its notes report the result.
+    /// Changes the membership. Raft's notes report the result.
     pub(crate) fn change(&mut self, change: raft::Change, out: &mut impl Effects<Node>) {
         let (Ok(_) | Err(_)) = self.driver.call(out, |raft, out| raft.change(change, out));
         self.handle_events(out);
     }
 
-    /// Asks the Raft side to transfer its leadership.
     pub(crate) fn transfer(&mut self, to: NodeId, out: &mut impl Effects<Node>) {
         self.driver.call(out, |raft, out| raft.transfer(to, out));
         self.handle_events(out);
     }
 
-    /// Makes this server a cluster of its own.
     pub(crate) fn force_new_cluster(&mut self, out: &mut impl Effects<Node>) {
         self.driver.call(out, |raft, out| raft.force_new_cluster(out));
         self.handle_events(out);
@@ -140,17 +143,19 @@ impl Server {
     pub(crate) fn handle_events(&mut self, out: &mut impl Effects<Node>) {
         while let Some(event) = self.driver.next_event(out) {
             match event {
-                Event::Applied { index, entry, result } => self.report(index, entry, result, out),
-                Event::Deposed { term: _ } => self.give_up(out),
-                Event::ReadReady(reading) => self.answer_read(reading, How::ReadIndex, out),
-                Event::ReadRefused(reading) => reading.refuse(None, out),
+                Event::Applied { index, entry, result } => {
+                    self.on_applied(index, entry, result, out)
+                }
+                Event::Deposed { term: _ } => self.fail_pending(out),
+                Event::ReadReady(read) => self.serve_read(read, How::ReadIndex, out),
+                Event::ReadRefused(read) => read.refuse(None, out),
                 Event::LeaderChanged { leader: _ } | Event::Restored => {}
             }
         }
     }
 
-    /// Reports an applied entry, and answers the client that waits for it.
-    fn report(
+    /// Reports an applied entry, and replies to the client that waits for it.
+    fn on_applied(
         &mut self,
         index: Index,
         entry: Entry<Request>,
@@ -160,36 +165,37 @@ impl Server {
         let (term, request) = (entry.term, entry.op.clone());
         let answer = result.map(Applied::answer);
         out.note(Note::Server(match (&request, result) {
-            (Some(request), Some(Applied::Before(answer))) => {
+            (Some(request), Some(Applied::Duplicate(answer))) => {
                 ServerNote::Filtered { request: Rc::clone(request), index, answer }
             }
             _ => ServerNote::Applied { index, request: request.clone() },
         }));
         out.output(Output::Applied { index, entry });
-        let Some(waiting) = self.waiting.remove(index) else { return };
+        let Some(pending) = self.pending.remove(index) else { return };
         match (request, answer) {
-            (Some(request), Some(answer)) if term == waiting.term => {
+            (Some(request), Some(answer)) if term == pending.term => {
                 out.note(Note::Server(ServerNote::Answered { request, answer }));
-                answer_client(waiting, Outcome::Applied(answer), out);
+                reply(pending, Outcome::Applied(answer), out);
             }
             _ => {
-                out.note(Note::Server(ServerNote::GaveUp { client: waiting.client, index }));
-                answer_client(waiting, Outcome::Unknown, out);
+                out.note(Note::Server(ServerNote::GaveUp { client: pending.client, index }));
+                reply(pending, Outcome::Unknown, out);
             }
         }
     }
 
-    fn give_up(&mut self, out: &mut impl Effects<Node>) {
+    fn fail_pending(&mut self, out: &mut impl Effects<Node>) {
         self.refuse_reads(out);
-        for (index, waiting) in std::mem::take(&mut self.waiting).iter() {
-            out.note(Note::Server(ServerNote::GaveUp { client: waiting.client, index }));
-            answer_client(*waiting, Outcome::Unknown, out);
+        for (index, pending) in std::mem::take(&mut self.pending).iter() {
+            out.note(Note::Server(ServerNote::GaveUp { client: pending.client, index }));
+            reply(*pending, Outcome::Unknown, out);
         }
     }
 }
 
-/// Answers without waiting for this disk: a majority has the entry, or the answer promises nothing.
-fn answer_client(waiting: Waiting, outcome: Outcome, out: &mut impl Effects<Node>) {
-    let Waiting { client, serial, term: _ } = waiting;
+/// Replies without waiting for the local disk: either a majority has the entry, or the outcome is
+/// unknown.
+fn reply(pending: PendingRequest, outcome: Outcome, out: &mut impl Effects<Node>) {
+    let PendingRequest { client, serial, term: _ } = pending;
     out.send_at_once(client, Message::Reply { serial, outcome });
 }

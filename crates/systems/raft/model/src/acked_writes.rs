@@ -14,19 +14,19 @@ use sim::{Event, World};
 use crate::config::ClusterConfig;
 use crate::system::RaftKv;
 
-/// How many writes of each client are remembered.
+/// The number of writes that are remembered per client.
 const WRITES_MAX: usize = 3;
 
 /// The latest acknowledged writes of each client.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct AckedWrites {
-    /// The last answer to each client that it has not received yet.
+    /// The last acknowledgement to each client that is still in flight.
     sent: SortedMap<NodeId, Write>,
-    /// The answers that each client has received, the latest first.
-    heard: SortedMap<NodeId, Vec<Write>>,
+    /// The acknowledgements that each client has received, latest first.
+    received: SortedMap<NodeId, Vec<Write>>,
 }
 
-/// A write, and its place in the log of the server that acknowledged it.
+/// A write, and its position in the log of the server that acknowledged it.
 #[derive(Clone, Debug)]
 struct Write {
     request: Request,
@@ -51,16 +51,16 @@ impl AckedWrites {
         } else if let Some((client, serial)) = heard(events)
             && this.sent.get(client).is_some_and(|write| write.request.serial == serial)
         {
-            Rc::make_mut(this).hear(client);
+            Rc::make_mut(this).on_received(client);
         }
     }
 
-    fn hear(&mut self, client: NodeId) {
+    fn on_received(&mut self, client: NodeId) {
         let Some(write) = self.sent.remove(client) else { return };
-        let mut writes = self.heard.remove(client).unwrap_or_default();
+        let mut writes = self.received.remove(client).unwrap_or_default();
         writes.truncate(WRITES_MAX - 1);
         writes.insert(0, write);
-        self.heard.insert(client, writes);
+        self.received.insert(client, writes);
     }
 
     /// A row for each write of each client, the latest first.
@@ -68,7 +68,7 @@ impl AckedWrites {
         let row = |client: NodeId, write: &Write| {
             (client.0, vec![write.request.operation.to_string(), status(world, write)])
         };
-        let rows: Vec<_> = (self.heard.iter())
+        let rows: Vec<_> = (self.received.iter())
             .flat_map(|(client, writes)| writes.iter().map(move |write| row(client, write)))
             .collect();
         let columns = ["Write", "Status"].map(str::to_owned).to_vec();
@@ -83,7 +83,7 @@ impl AckedWrites {
             value: status(world, write),
             changed: false,
         };
-        let facts = self.heard.get(client)?.iter().map(fact).collect();
+        let facts = self.received.get(client)?.iter().map(fact).collect();
         Some(FactGroup { title: "Acknowledged writes, latest first".to_owned(), facts })
     }
 }
@@ -111,16 +111,18 @@ fn status(world: &World<Cluster>, write: &Write) -> String {
 pub(crate) fn answer(events: &[Event<Node>], len: u64) -> Option<(Request, u64)> {
     let request = events.iter().rev().find_map(|event| {
         let Event::Note { note, .. } = event else { return None };
-        let Note::Server(ServerNote::Answered { request, answer }) = note.get() else {
+        let Note::Server(ServerNote::Answered { request, answer: acknowledged_write }) = note.get()
+        else {
             return None;
         };
-        (!request.operation.only_reads() && *answer != Answer::NoSession).then_some(request)
+        (!request.operation.only_reads() && *acknowledged_write != Answer::NoSession)
+            .then_some(request)
     })?;
     let applied = outputs(events).find_map(|(_, output)| {
         let (index, entry) = RaftKv::applied(output)?;
         (entry.op.as_ref() == Some(request)).then_some(index.0)
     });
-    // A server that answers before it applies has just appended the request.
+    // A server that replies before it applies has just appended the request.
     Some((Rc::clone(request), applied.unwrap_or(len)))
 }
 

@@ -3,8 +3,8 @@
 
 use lab::Flaw;
 
-/// All flaws, in the order of the menu; `docs/results/bugs/raft.md` has a row for each.
-pub(crate) const FLAWS: &[Flaw] = &[
+/// All bugs, in the order of the menu; `docs/results/bugs/raft.md` has a row for each.
+pub(crate) const BUGS: &[Flaw] = &[
     Flaw {
         name: "vote-not-durable",
         label: "Vote before fsync",
@@ -233,35 +233,34 @@ pub(crate) const FLAWS: &[Flaw] = &[
     },
 ];
 
-/// The name of each of [`FLAWS`] in the core, in the same order; none for the flaw of the store,
-/// which is not in Raft.
-pub(crate) const KINDS: &[Option<raft::Flaw>] = &[
-    Some(raft::Flaw::VoteNotDurable),
-    Some(raft::Flaw::OldTermCommit),
-    Some(raft::Flaw::CommitPastMatch),
-    Some(raft::Flaw::LongerLogOnly),
-    Some(raft::Flaw::TruncateAlways),
-    Some(raft::Flaw::HalfQuorum),
-    Some(raft::Flaw::VoteCleared),
-    Some(raft::Flaw::VotesCountedTwice),
-    Some(raft::Flaw::OldAppendReply),
-    Some(raft::Flaw::FixedTimeout),
-    Some(raft::Flaw::LearnerRefuses),
-    Some(raft::Flaw::NoCheckQuorum),
+/// The core's variant for each of [`BUGS`], in the same order; `None` for the bug in the store.
+pub(crate) const CORE_BUGS: &[Option<raft::Bug>] = &[
+    Some(raft::Bug::VoteNotDurable),
+    Some(raft::Bug::OldTermCommit),
+    Some(raft::Bug::CommitPastMatch),
+    Some(raft::Bug::LongerLogOnly),
+    Some(raft::Bug::TruncateAlways),
+    Some(raft::Bug::HalfQuorum),
+    Some(raft::Bug::VoteCleared),
+    Some(raft::Bug::VotesCountedTwice),
+    Some(raft::Bug::OldAppendReply),
+    Some(raft::Bug::FixedTimeout),
+    Some(raft::Bug::LearnerRefusesVote),
+    Some(raft::Bug::NoCheckQuorum),
     None,
-    Some(raft::Flaw::ChangeWithoutOwnCommit),
-    Some(raft::Flaw::UnionMajority),
-    Some(raft::Flaw::PreVoteCounted),
-    Some(raft::Flaw::ReadWithoutOwnCommit),
-    Some(raft::Flaw::LeaseWithoutDrift),
-    Some(raft::Flaw::SuffixDropped),
-    Some(raft::Flaw::SessionsNotSaved),
-    Some(raft::Flaw::AckBeforeDisk),
-    Some(raft::Flaw::AnswerBeforeCommit),
+    Some(raft::Bug::ChangeBeforeFirstCommit),
+    Some(raft::Bug::UnionMajority),
+    Some(raft::Bug::PreVoteCounted),
+    Some(raft::Bug::ReadBeforeFirstCommit),
+    Some(raft::Bug::LeaseWithoutDrift),
+    Some(raft::Bug::SuffixDropped),
+    Some(raft::Bug::SessionsNotSaved),
+    Some(raft::Bug::AckBeforeDisk),
+    Some(raft::Bug::ReplyBeforeCommit),
 ];
 
-/// The notes that show each flaw at work. See [`Sentences::of_flaws`](lab::kit::Sentences::of_flaws).
-pub(crate) const SHOW: &[(&str, &[&str])] = &[
+/// The notes that each bug affects. See [`Sentences::of_flaws`](lab::kit::Sentences::of_flaws).
+pub(crate) const AFFECTED_NOTES: &[(&str, &[&str])] = &[
     ("vote-not-durable", &["granted_vote"]),
     ("old-term-commit", &["committed"]),
     ("commit-past-match", &["learned_commit"]),
@@ -290,8 +289,8 @@ mod tests {
     use crate::config::ClusterConfig;
 
     #[test]
-    fn every_rule_of_the_core_has_its_card_and_names_invariants_that_exist() {
-        assert_eq!(FLAWS.len(), KINDS.len());
+    fn bugs_name_known_invariants() {
+        assert_eq!(BUGS.len(), CORE_BUGS.len());
         let config = ClusterConfig::new(3, 1).with_workload(|workload| {
             (workload.sessions, workload.reads) = (true, kv_server::How::ReadIndex);
         });
@@ -299,10 +298,10 @@ mod tests {
         // Fuzz runs check one more property.
         let mut invariants = vec![verify::fuzz::PROGRESS];
         invariants.extend(monitors.iter().map(|monitor| monitor.property().name));
-        for (at, flaw) in FLAWS.iter().enumerate() {
-            assert!(FLAWS[..at].iter().all(|other| other.name != flaw.name), "{}", flaw.name);
-            assert!(flaw.breaks.iter().all(|invariant| invariants.contains(invariant)), "{flaw:?}");
-            assert!(flaw.instead.ends_with('.') && flaw.cost.ends_with('.'), "{flaw:?}");
+        for (at, bug) in BUGS.iter().enumerate() {
+            assert!(BUGS[..at].iter().all(|other| other.name != bug.name), "{}", bug.name);
+            assert!(bug.breaks.iter().all(|invariant| invariants.contains(invariant)), "{bug:?}");
+            assert!(bug.instead.ends_with('.') && bug.cost.ends_with('.'), "{bug:?}");
         }
     }
 }

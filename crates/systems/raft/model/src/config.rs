@@ -9,7 +9,7 @@ use run_format::Setting;
 use run_format::duration::show_us;
 use verify::Named;
 
-use crate::bugs::{FLAWS, KINDS};
+use crate::bugs::{BUGS, CORE_BUGS};
 use crate::settings::{SERVERS_MAX, SETTINGS};
 use crate::system::RaftKv;
 
@@ -24,28 +24,28 @@ pub struct ClusterConfig {
     pub store: kv_server::Config,
 }
 
-/// Reads the settings of a saved run, in which `check-quorum` stands for two of them.
+/// Reads the settings of a saved run, in which `check-quorum` sets two of them.
 pub(crate) fn read_settings(saved: &[Setting]) -> Result<Settings, String> {
-    // These two were one setting in earlier builds. It yields to each of them.
-    let (both, own): (Vec<_>, Vec<_>) =
+    // `check-quorum` is an alias for both settings, and either of them overrides it.
+    let (aliases, others): (Vec<_>, Vec<_>) =
         saved.iter().cloned().partition(|setting| setting.key == "check-quorum");
-    let halves = both.into_iter().flat_map(|Setting { value, .. }| {
-        let half = |key: &str| Setting { key: key.to_owned(), value: value.clone() };
-        ["ignore-candidates", "step-down"].map(half)
+    let expanded = aliases.into_iter().flat_map(|Setting { value, .. }| {
+        let with_key = |key: &str| Setting { key: key.to_owned(), value: value.clone() };
+        ["ignore-candidates", "step-down"].map(with_key)
     });
-    let mut all: Vec<Setting> = halves.collect();
-    // A refusal names the setting that the user wrote.
+    let mut all: Vec<Setting> = expanded.collect();
+    // An error must name the setting that the user wrote.
     Settings::read(SETTINGS, &all)
-        .map_err(|why| why.replace("ignore-candidates", "check-quorum"))?;
-    all.extend(own);
+        .map_err(|error| error.replace("ignore-candidates", "check-quorum"))?;
+    all.extend(others);
     Settings::read(SETTINGS, &all)
 }
 
 impl ClusterConfig {
-    /// A cluster with the defaults of this lab. For measurements it may be larger than a saved run.
+    /// A cluster with default settings. Benchmarks may use more nodes than a saved run allows.
     pub fn new(servers: u8, clients: u8) -> Self {
         assert!(servers > 0, "a cluster has a server");
-        let mut settings = Settings::read(SETTINGS, &[]).expect("the usual settings are good");
+        let mut settings = Settings::read(SETTINGS, &[]).expect("the default settings are valid");
         Self::build(&mut settings, (servers, 0, clients))
     }
 
@@ -68,7 +68,7 @@ impl ClusterConfig {
         Roster::new(vec![NodeGroup::servers(self.servers), NodeGroup::clients(self.clients)])
     }
 
-    /// Refuses settings that conflict.
+    /// Builds the configuration, and rejects conflicting settings.
     pub(crate) fn from_settings(settings: &mut Settings) -> Result<Self, String> {
         let [servers, spare, clients] =
             ["servers", "spare", "clients"].map(|key| settings.number(key));
@@ -112,8 +112,8 @@ impl ClusterConfig {
             "local" => How::Local,
             _ => How::Log,
         };
-        let flaw = settings.flaw().and_then(|flaw| FLAWS.iter().position(|known| known == flaw));
-        let flaw = flaw.map(|at| KINDS[at]);
+        let bug = settings.flaw().and_then(|bug| BUGS.iter().position(|known| known == bug));
+        let bug = bug.map(|at| CORE_BUGS[at]);
         let raft = raft::Config {
             election,
             heartbeat,
@@ -126,27 +126,27 @@ impl ClusterConfig {
             snapshot_count: settings.count("snapshot-count"),
             effective: match settings.text("membership") {
                 "etcd" => raft::Effective::Applied,
-                _ => raft::Effective::Appended,
+                _ => raft::Effective::OnAppend,
             },
             lease_drift_permille: (reads == How::Lease).then(|| settings.number("clock-drift")),
-            flaw: flaw.flatten(),
+            bug: bug.flatten(),
             ..raft::Config::paper((0..members).map(NodeId).collect::<Vec<_>>())
         };
         let workload = kv_server::Workload {
             servers: (0..servers).map(NodeId).collect(),
-            think: settings.us("think").map(twice),
-            timeout: settings.us("timeout").map(Micros).expect("it is never off"),
+            think: settings.us("think").map(up_to_double),
+            timeout: settings.us("timeout").map(Micros).expect("the client timeout cannot be off"),
             backoff: Micros::from_millis(20),
             attempts: 12,
             sessions: settings.is_on("sessions"),
             reads,
         };
         let store = kv_server::Config {
-            // The one flaw that is not in Raft.
-            repeats: if flaw == Some(None) {
-                kv_server::Repeats::Applied
+            // The only bug that is in the store instead of Raft.
+            duplicates: if bug == Some(None) {
+                kv_server::Duplicates::Applied
             } else {
-                kv_server::Repeats::Filtered
+                kv_server::Duplicates::Filtered
             },
             raft: Rc::new(raft),
             spare,
@@ -156,8 +156,8 @@ impl ClusterConfig {
         Self { servers, clients, store }
     }
 
-    /// True if the membership can change. Only then is it shown.
-    pub const fn may_change(&self) -> bool {
+    /// Whether servers can be added. Only then is the membership shown.
+    pub const fn has_spare_servers(&self) -> bool {
         self.store.spare > 0
     }
 
@@ -186,7 +186,7 @@ impl ClusterConfig {
 }
 
 /// A span from this time to twice that.
-const fn twice(min_us: u64) -> Span {
+const fn up_to_double(min_us: u64) -> Span {
     Span { min: Micros(min_us), max: Micros(2 * min_us) }
 }
 
@@ -198,9 +198,9 @@ fn timers(settings: &Settings) -> (Span, Micros) {
         // Raft 9.3.
         _ => (150, 50),
     };
-    let own = |key, usual_ms: u64| settings.us(key).unwrap_or(1_000 * usual_ms);
-    let heartbeat = own("heartbeat-interval", heartbeat_ms);
-    (twice(own("election-timeout", election_ms)), Micros(heartbeat))
+    let setting_or = |key, default_ms: u64| settings.us(key).unwrap_or(1_000 * default_ms);
+    let heartbeat = setting_or("heartbeat-interval", heartbeat_ms);
+    (up_to_double(setting_or("election-timeout", election_ms)), Micros(heartbeat))
 }
 
 #[cfg(test)]
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_are_read_and_bad_ones_explained() {
+    fn rejects_invalid_settings() {
         let config = ClusterConfig::read(&[setting("servers", "3"), setting("timers", "etcd")]);
         assert_eq!(config.unwrap().store.raft.heartbeat, Micros::from_millis(100));
         for (key, value, part) in [
@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn check_quorum_sets_two_settings_that_may_differ() {
+    fn check_quorum_sets_both_rules() {
         let rules = |settings: &[(&str, &str)]| {
             let settings: Vec<Setting> =
                 settings.iter().map(|(key, value)| setting(key, value)).collect();
@@ -258,19 +258,19 @@ mod tests {
     }
 
     #[test]
-    fn timers_of_their_own_take_the_place_of_the_preset() {
+    fn explicit_timers_override_preset() {
         let both = [setting("election-timeout", "1s"), setting("heartbeat-interval", "100ms")];
         let raft = |settings: &[Setting]| ClusterConfig::read(settings).unwrap().store.raft;
-        let (own, etcd) = (raft(&both), raft(&[setting("timers", "etcd")]));
-        assert_eq!((own.election, own.heartbeat), (etcd.election, etcd.heartbeat));
+        let (explicit, etcd) = (raft(&both), raft(&[setting("timers", "etcd")]));
+        assert_eq!((explicit.election, explicit.heartbeat), (etcd.election, etcd.heartbeat));
         let paper = raft(&[setting("election-timeout", "preset")]);
         assert_eq!(paper.election, raft(&[]).election);
     }
 
     #[test]
-    fn the_form_shows_what_was_read() {
+    fn settings_form_round_trips() {
         let read = |settings: &[Setting]| read_settings(settings).unwrap().form();
-        let shown = read(&[
+        let form_fields = read(&[
             setting("think", "off"),
             setting("batch", "1"),
             setting("election-timeout", "400ms"),
@@ -278,13 +278,14 @@ mod tests {
             setting("max-inflight", "4"),
             setting("flaw", "half-quorum"),
         ]);
-        let value = |key: &str| shown.iter().find(|form| form.key == key).unwrap().value.clone();
+        let value =
+            |key: &str| form_fields.iter().find(|form| form.key == key).unwrap().value.clone();
         assert_eq!(
             (value("think"), value("batch"), value("timers")),
             ("off".into(), "1".into(), "paper".into())
         );
         let settings: Vec<Setting> =
-            shown.iter().map(|form| setting(&form.key, &form.value)).collect();
-        assert_eq!(read(&settings), shown, "what the form shows can be read back");
+            form_fields.iter().map(|form| setting(&form.key, &form.value)).collect();
+        assert_eq!(read(&settings), form_fields, "the form's values can be read back");
     }
 }

@@ -1,12 +1,12 @@
-//! Coverage goals: rare states that a search should reach at least once. A search that never
-//! reached a state has shown nothing about it.
+//! Coverage goals: rare states that fuzzing should reach at least once. A campaign that never
+//! reaches a state shows nothing about it.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
 use kv_server::{Answer, ClientNote, How, Note, Output, ServerNote};
 use lab::kit::{Cluster, Node};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
-use raft::{AppendRefusal, Note as Raft, ReplyIgnored, Term, VoteRefusal};
+use raft::{AppendRefusal, IgnoreReason, Note as Raft, Term, VoteRefusal};
 use sim::{Choice, Event, Fault, Loss, World};
 
 use crate::system::{RaftKv, server, servers};
@@ -14,8 +14,8 @@ use crate::system::{RaftKv, server, servers};
 /// Declares the coverage goals with their names.
 macro_rules! goals {
     ($($goal:ident: $name:literal,)*) => {
-        /// A state that a search should reach.
-        #[expect(missing_docs, reason = "its name says it")]
+        /// A state that fuzzing should reach.
+        #[expect(missing_docs, reason = "each goal has a descriptive name")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum CoverageGoal { $($goal,)* }
 
@@ -31,18 +31,18 @@ goals! {
     Deposed: "leader deposed",
     TwoLeaders: "two servers act as leader",
     VoteLogBehind: "vote refused: log behind",
-    VoteTaken: "vote refused: voted for another",
-    PreVoteAsked: "pre-vote started",
+    AlreadyVoted: "vote refused: voted for another",
+    PreVoteStarted: "pre-vote started",
     PreVoteWon: "pre-vote won",
-    PreVoteHears: "pre-vote refused: has a leader",
+    PreVoteLeaderActive: "pre-vote refused: has a leader",
     CandidateIgnored: "candidate ignored: has a leader",
     LostQuorum: "leader steps down without a quorum",
     AppendRefused: "append refused",
-    BackedUp: "nextIndex lowered",
+    NextIndexLowered: "nextIndex lowered",
     Pipelined: "pipelining started",
     Repaired: "conflicting entries truncated",
-    HadAll: "duplicate entries ignored",
-    OldAnswer: "old-term reply ignored",
+    DuplicateEntries: "duplicate entries ignored",
+    OldTermReply: "old-term reply ignored",
     Overtaken: "reordered reply ignored",
     Committed: "entry committed",
     OldEntryWaits: "entry of an earlier term not committed",
@@ -53,7 +53,7 @@ goals! {
     Redirected: "client redirected",
     Registered: "client has a session",
     Filtered: "retry deduplicated",
-    SessionGone: "session expired",
+    SessionExpired: "session expired",
     LostUnsynced: "unsynced entry lost in a power failure",
     CrashWithSends: "crash with sends waiting for the disk",
     Restarted: "server restarted",
@@ -70,7 +70,7 @@ goals! {
     KeptLog: "log retained after a snapshot",
     ReadByIndex: "read by read index",
     ReadByLease: "read by lease",
-    LostByChance: "message lost at random",
+    LostAtRandom: "message lost at random",
     LostAtCut: "message lost on a cut link",
     LostAtDown: "message lost at a server that is down",
 }
@@ -89,35 +89,35 @@ pub struct CoverageTracker {
     won: SortedSet<Term>,
 }
 
-/// Reports the goals that can only be seen before this choice changes the world.
-pub fn look_before(
+/// Reports the goals that can only be detected before this choice changes the world.
+pub fn observe_before(
     world: &World<Cluster>,
     choice: &Choice<Node>,
-    see: &mut dyn FnMut(CoverageGoal),
+    report: &mut dyn FnMut(CoverageGoal),
 ) {
     let Choice::Fault(fault) = choice else { return };
     match &**fault {
         Fault::PowerLoss(node) => {
             let on_disk = || raft_view::disk::<RaftKv>(world, *node);
             if server(world, *node).is_some_and(|server| *server.raft().log() != on_disk().log) {
-                see(CoverageGoal::LostUnsynced);
+                report(CoverageGoal::LostUnsynced);
             }
         }
-        Fault::LoseDisk(_) => see(CoverageGoal::DiskLost),
+        Fault::LoseDisk(_) => report(CoverageGoal::DiskLost),
         Fault::Crash(node) if world.host(*node).is_some_and(|host| host.held_sends() > 0) => {
-            see(CoverageGoal::CrashWithSends);
+            report(CoverageGoal::CrashWithSends);
         }
         _ => {}
     }
 }
 
 /// The goal that a note of the store or of a client shows.
-const fn of_store(note: &Note) -> Option<CoverageGoal> {
+const fn store_goal(note: &Note) -> Option<CoverageGoal> {
     Some(match note {
-        Note::Client(ClientNote::SentOn { .. }) => CoverageGoal::Redirected,
+        Note::Client(ClientNote::Redirected { .. }) => CoverageGoal::Redirected,
         Note::Client(ClientNote::Registered { .. }) => CoverageGoal::Registered,
         Note::Server(ServerNote::Filtered { answer, .. }) => match answer {
-            Answer::NoSession => CoverageGoal::SessionGone,
+            Answer::NoSession => CoverageGoal::SessionExpired,
             Answer::Superseded => return None,
             _ => CoverageGoal::Filtered,
         },
@@ -129,104 +129,112 @@ const fn of_store(note: &Note) -> Option<CoverageGoal> {
 
 impl CoverageTracker {
     /// Reports the goals that a step has reached.
-    pub fn look(
+    pub fn observe(
         &mut self,
         world: &World<Cluster>,
         events: &[Event<Node>],
-        see: &mut dyn FnMut(CoverageGoal),
+        report: &mut dyn FnMut(CoverageGoal),
     ) {
         for event in events {
             match event {
                 Event::Note { node, note } => match note.get() {
-                    Note::Raft(note) => self.look_at(world, *node, *note, see),
-                    note => of_store(note).into_iter().for_each(&mut *see),
+                    Note::Raft(note) => self.observe_raft(world, *node, *note, report),
+                    note => store_goal(note).into_iter().for_each(&mut *report),
                 },
                 Event::Output { output, .. } => match output.get() {
-                    Output::Answered { .. } => see(CoverageGoal::Answered),
-                    Output::Unknown { .. } => see(CoverageGoal::InDoubt),
-                    Output::Failed { .. } => see(CoverageGoal::Refused),
+                    Output::Answered { .. } => report(CoverageGoal::Answered),
+                    Output::Unknown { .. } => report(CoverageGoal::InDoubt),
+                    Output::Failed { .. } => report(CoverageGoal::Refused),
                     Output::Applied { .. } | Output::Invoked(_) => {}
                 },
                 Event::Started(node) if world.host(*node).is_some_and(|host| host.boots > 1) => {
-                    see(CoverageGoal::Restarted);
+                    report(CoverageGoal::Restarted);
                 }
-                Event::Stopped(_) if servers(world).next().is_none() => see(CoverageGoal::AllDown),
-                Event::Lost { why: Loss::Chance, .. } => see(CoverageGoal::LostByChance),
-                Event::Lost { why: Loss::Cut, .. } => see(CoverageGoal::LostAtCut),
-                Event::Lost { why: Loss::Down, .. } => see(CoverageGoal::LostAtDown),
+                Event::Stopped(_) if servers(world).next().is_none() => {
+                    report(CoverageGoal::AllDown)
+                }
+                Event::Lost { why: Loss::Chance, .. } => report(CoverageGoal::LostAtRandom),
+                Event::Lost { why: Loss::Cut, .. } => report(CoverageGoal::LostAtCut),
+                Event::Lost { why: Loss::Down, .. } => report(CoverageGoal::LostAtDown),
                 _ => {}
             }
         }
     }
 
-    fn look_at(
+    fn observe_raft(
         &mut self,
         world: &World<Cluster>,
         node: NodeId,
         note: Raft,
-        see: &mut dyn FnMut(CoverageGoal),
+        report: &mut dyn FnMut(CoverageGoal),
     ) {
         match note {
             Raft::Won { term, .. } => {
                 self.won.insert(term, ());
-                see(CoverageGoal::Elected);
+                report(CoverageGoal::Elected);
                 if servers(world).filter(|(_, server)| server.raft().leads()).count() > 1 {
-                    see(CoverageGoal::TwoLeaders);
+                    report(CoverageGoal::TwoLeaders);
                 }
             }
-            Raft::Campaigned { term, .. } => self.campaigned(node, term, see),
-            Raft::SteppedDown { led: true, .. } => see(CoverageGoal::Deposed),
-            Raft::RefusedAppend { why: AppendRefusal::NoMatch { .. }, .. } => {
-                see(CoverageGoal::AppendRefused);
+            Raft::Campaigned { term, .. } => self.on_campaign(node, term, report),
+            Raft::SteppedDown { was_leader: true, .. } => report(CoverageGoal::Deposed),
+            Raft::RefusedAppend { reason: AppendRefusal::NoMatch { .. }, .. } => {
+                report(CoverageGoal::AppendRefused);
             }
-            Raft::RefusedVote { why: VoteRefusal::LogBehind { .. }, .. } => {
-                see(CoverageGoal::VoteLogBehind);
+            Raft::RefusedVote { reason: VoteRefusal::LogBehind { .. }, .. } => {
+                report(CoverageGoal::VoteLogBehind);
             }
-            Raft::RefusedVote { why: VoteRefusal::VotedFor(_), .. } => see(CoverageGoal::VoteTaken),
-            Raft::PreCampaigned { .. } => see(CoverageGoal::PreVoteAsked),
+            Raft::RefusedVote { reason: VoteRefusal::VotedFor(_), .. } => {
+                report(CoverageGoal::AlreadyVoted)
+            }
+            Raft::PreCampaigned { .. } => report(CoverageGoal::PreVoteStarted),
             Raft::CountedPreVote { have, need, .. } if have == need => {
-                see(CoverageGoal::PreVoteWon);
+                report(CoverageGoal::PreVoteWon);
             }
-            Raft::RefusedVote { why: VoteRefusal::HearsLeader, .. } => {
-                see(CoverageGoal::PreVoteHears);
+            Raft::RefusedVote { reason: VoteRefusal::LeaderActive, .. } => {
+                report(CoverageGoal::PreVoteLeaderActive);
             }
-            Raft::IgnoredCandidate { .. } => see(CoverageGoal::CandidateIgnored),
-            Raft::LostQuorum { .. } => see(CoverageGoal::LostQuorum),
-            Raft::Pipelined { .. } => see(CoverageGoal::Pipelined),
-            Raft::BackedUp { .. } => see(CoverageGoal::BackedUp),
-            Raft::Stored { dropped_from: Some(_), .. } => see(CoverageGoal::Repaired),
-            Raft::HadAll { .. } => see(CoverageGoal::HadAll),
-            Raft::IgnoredReply { why: ReplyIgnored::OldTerm, .. } => see(CoverageGoal::OldAnswer),
-            Raft::IgnoredReply { why: ReplyIgnored::Stale, .. } => see(CoverageGoal::Overtaken),
+            Raft::IgnoredCandidate { .. } => report(CoverageGoal::CandidateIgnored),
+            Raft::LostQuorum { .. } => report(CoverageGoal::LostQuorum),
+            Raft::Pipelined { .. } => report(CoverageGoal::Pipelined),
+            Raft::LoweredNextIndex { .. } => report(CoverageGoal::NextIndexLowered),
+            Raft::Stored { dropped_from: Some(_), .. } => report(CoverageGoal::Repaired),
+            Raft::AlreadyStored { .. } => report(CoverageGoal::DuplicateEntries),
+            Raft::IgnoredReply { reason: IgnoreReason::OldTerm, .. } => {
+                report(CoverageGoal::OldTermReply)
+            }
+            Raft::IgnoredReply { reason: IgnoreReason::Stale, .. } => {
+                report(CoverageGoal::Overtaken)
+            }
             Raft::Committed { .. } => {
-                see(CoverageGoal::Committed);
+                report(CoverageGoal::Committed);
                 if world.config().roster.servers().count() == 1 {
-                    see(CoverageGoal::CommittedAlone);
+                    report(CoverageGoal::CommittedAlone);
                 }
             }
-            Raft::NotCommitted { .. } => see(CoverageGoal::OldEntryWaits),
-            Raft::AppendedConfiguration { joint: false, .. } => see(CoverageGoal::Changed),
-            Raft::InForce { joint: true, .. } => see(CoverageGoal::Joint),
-            Raft::LeftCluster { .. } => see(CoverageGoal::Left),
-            Raft::Needed { .. } => see(CoverageGoal::Needed),
-            Raft::RefusedChange { .. } => see(CoverageGoal::ChangeRefused),
-            Raft::ReceivedTimeoutNow { .. } => see(CoverageGoal::Transferred),
-            Raft::TransferAborted { .. } => see(CoverageGoal::TransferAborted),
-            Raft::InstalledSnapshot { .. } => see(CoverageGoal::Installed),
-            Raft::KeptLog { .. } => see(CoverageGoal::KeptLog),
+            Raft::NotCommitted { .. } => report(CoverageGoal::OldEntryWaits),
+            Raft::AppendedConfiguration { joint: false, .. } => report(CoverageGoal::Changed),
+            Raft::InForce { joint: true, .. } => report(CoverageGoal::Joint),
+            Raft::LeftCluster { .. } => report(CoverageGoal::Left),
+            Raft::NeededForElection { .. } => report(CoverageGoal::Needed),
+            Raft::RefusedChange { .. } => report(CoverageGoal::ChangeRefused),
+            Raft::ReceivedTimeoutNow { .. } => report(CoverageGoal::Transferred),
+            Raft::TransferAborted { .. } => report(CoverageGoal::TransferAborted),
+            Raft::InstalledSnapshot { .. } => report(CoverageGoal::Installed),
+            Raft::KeptLog { .. } => report(CoverageGoal::KeptLog),
             _ => {}
         }
     }
 
-    fn campaigned(&mut self, node: NodeId, term: Term, see: &mut dyn FnMut(CoverageGoal)) {
+    fn on_campaign(&mut self, node: NodeId, term: Term, report: &mut dyn FnMut(CoverageGoal)) {
         let before = Term(term.0 - 1);
         let split = self.candidates.get(before).is_some_and(|nodes| nodes.count() > 1);
         if split && !self.won.contains(before) {
-            see(CoverageGoal::SplitVote);
+            report(CoverageGoal::SplitVote);
         }
         let nodes = self.candidates.entry(term);
         if nodes.insert(node) && nodes.count() == 2 {
-            see(CoverageGoal::TwoCandidates);
+            report(CoverageGoal::TwoCandidates);
         }
     }
 }
@@ -236,11 +244,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_goal_has_a_name_of_its_own() {
+    fn goal_names_are_unique() {
         assert_eq!(CoverageGoal::Elected.name(), NAMES[0]);
         assert_eq!(CoverageGoal::LostAtDown.name(), NAMES[NAMES.len() - 1]);
-        for (place, name) in NAMES.iter().enumerate() {
-            assert!(!NAMES[..place].contains(name), "{name}");
+        for (index, name) in NAMES.iter().enumerate() {
+            assert!(!NAMES[..index].contains(name), "{name}");
         }
     }
 }

@@ -7,7 +7,7 @@ use scene::measure::clip;
 use scene::{StateLine, Tone};
 use sim::World;
 
-/// The longest line of state beside a node, in characters.
+/// The maximum length of a state line beside a node, in characters.
 const STATE_MAX: usize = 20;
 
 /// Appearance of a client; none if it is down.
@@ -20,7 +20,7 @@ pub(crate) fn client(world: &World<Cluster>, client: Option<&kv_server::Client>)
     };
     let Some(client) = client else { return view(Tone::Plain, String::new(), Vec::new()) };
     match (client.phase(), client.last()) {
-        (Phase::Asking { request, server, .. }, _) => {
+        (Phase::Pending { request, server, .. }, _) => {
             let (operation, server) = (request.operation, world.name(*server));
             let state = vec![line(operation.to_string()), line(format!("waiting for {server}"))];
             view(Tone::Doubt, format!("{} → {server}", operation.short()), state)
@@ -38,7 +38,7 @@ pub(crate) fn client(world: &World<Cluster>, client: Option<&kv_server::Client>)
 /// The result of a client's last operation.
 fn result(outcome: Option<Outcome>) -> (String, Tone) {
     match outcome {
-        Some(Outcome::Read { value, how: How::Local }) => {
+        Some(Outcome::Read { value, mode: How::Local }) => {
             (format!("= {} (local)", value_text(value)), Tone::Doubt)
         }
         Some(Outcome::Read { value, .. } | Outcome::Applied(Answer::Value(value))) => {

@@ -1,4 +1,4 @@
-//! The inspector of the store in a server, of a client, and of their messages.
+//! Inspector fields for a server's store, for clients, and for their messages.
 
 use kv_server::{Message, Node, Outcome, Phase};
 use lab::kit::{Cluster, Config, facts, listed};
@@ -12,12 +12,12 @@ use crate::messages;
 use crate::system::{RaftKv, process};
 
 /// A subtitle and groups of facts.
-pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
+pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     match process(world, node) {
-        Some(Node::Client(client)) => of_client(world, client),
+        Some(Node::Client(client)) => client_facts(world, client),
         Some(Node::Server(server)) => {
             let (subtitle, mut groups) = raft_view::facts::<RaftKv>(world, node);
-            let mut fields = vec![("Pending client requests", server.waiting().to_string())];
+            let mut fields = vec![("Pending client requests", server.pending().to_string())];
             if ClusterConfig::of(world.config()).store.workload.sessions {
                 fields.push(("Sessions", server.machine().sessions().to_string()));
             }
@@ -29,10 +29,10 @@ pub(crate) fn of_node(world: &World<Cluster>, node: NodeId) -> (String, Vec<Fact
     }
 }
 
-fn of_client(world: &World<Cluster>, client: &kv_server::Client) -> (String, Vec<FactGroup>) {
+fn client_facts(world: &World<Cluster>, client: &kv_server::Client) -> (String, Vec<FactGroup>) {
     let (subtitle, mut fields) = match client.phase() {
         Phase::Idle => ("Idle", Vec::new()),
-        Phase::Asking { request, server, attempts, in_doubt } => {
+        Phase::Pending { request, server, attempts, in_doubt } => {
             let doubt = if *in_doubt { "yes, an earlier attempt got no reply" } else { "no" };
             let fields = vec![
                 ("Request", request.serial.0.to_string()),
@@ -44,7 +44,7 @@ fn of_client(world: &World<Cluster>, client: &kv_server::Client) -> (String, Vec
             ("Waiting for a reply", fields)
         }
     };
-    fields.push(("Presumed leader", world.name(client.favourite())));
+    fields.push(("Presumed leader", world.name(client.leader_hint())));
     fields.push(("Queued operations", client.queued().to_string()));
     fields.extend(client.session().map(|session| ("Session", session.0.to_string())));
     if let Some((operation, result)) = client.last() {
@@ -74,9 +74,9 @@ fn outcome(config: &Config, outcome: Outcome) -> String {
         Outcome::Applied(kv_server::Answer::Superseded) => {
             "superseded by a later request".to_owned()
         }
-        Outcome::Read { value, how } => {
+        Outcome::Read { value, mode } => {
             let value = value_text(value);
-            format!("read {}: {value}", how.describe())
+            format!("read {}: {value}", mode.describe())
         }
         Outcome::NotLeader(None) => "rejected: no known leader".to_owned(),
         Outcome::NotLeader(Some(leader)) => format!("redirected to {}", config.roster.name(leader)),
@@ -85,7 +85,7 @@ fn outcome(config: &Config, outcome: Outcome) -> String {
 }
 
 /// Every field of a message.
-pub(crate) fn of_message(config: &Config, from: NodeId, message: &Message) -> Vec<Fact> {
+pub(crate) fn message_facts(config: &Config, from: NodeId, message: &Message) -> Vec<Fact> {
     let session = match message {
         Message::Raft(message) => return raft_view::message_facts::<RaftKv>(config, from, message),
         Message::Request(request) => request.session,

@@ -1,4 +1,5 @@
-//! Raft for the fuzzer: random settings, client requests, decisive events and coverage goals.
+//! Raft for the fuzzer: random settings, client requests, events that trigger faults and coverage
+//! goals.
 
 mod features;
 
@@ -29,9 +30,9 @@ const FUZZ: FuzzSpec = FuzzSpec {
 /// The fuzzer for this system.
 pub const FUZZER: Fuzzer = Fuzzer { orders: true, ..Fuzzer::of::<RaftKv>(FUZZ.goals, FUZZ.stalls) };
 
-/// The first entry of each term that is not a no-op and was appended since this value was created.
+/// The first entry of each term, other than a no-op, that was appended since tracking began.
 #[derive(Clone, Debug, Default)]
-struct Fresh(SortedMap<Term, Index>);
+struct FirstNewEntries(SortedMap<Term, Index>);
 
 impl Fuzzing for RaftKv {
     fn fuzz_spec(&self) -> &'static FuzzSpec {
@@ -68,9 +69,9 @@ impl Fuzzing for RaftKv {
         set("batch", &batch.to_string());
         if profile != FaultProfile::Uniform {
             // Both prevent elections, so they are rarer where leader changes are wanted.
-            let often = if profile == FaultProfile::LeaderChanges { 120 } else { 350 };
-            set("pre-vote", if rng.permille(often) { "on" } else { "off" });
-            set("check-quorum", if rng.permille(often) { "on" } else { "off" });
+            let permille = if profile == FaultProfile::LeaderChanges { 120 } else { 350 };
+            set("pre-vote", if rng.permille(permille) { "on" } else { "off" });
+            set("check-quorum", if rng.permille(permille) { "on" } else { "off" });
             set("sessions", if rng.permille(500) { "on" } else { "off" });
             set("max-inflight", rng.one(["off", "off", "off", "1", "2", "4", "16"]));
         }
@@ -88,22 +89,22 @@ impl Fuzzing for RaftKv {
     }
 
     fn draw_more(&self, rng: &mut Rng, run: &mut SavedRun) {
-        features::draw_more(rng, run);
+        features::draw_optional(rng, run);
     }
 
     fn fuzzed_kinds(&self, config: &Config) -> &'static [&'static str] {
-        if features::has_more(ClusterConfig::of(config)) { kinds::ALL } else { kinds::FUZZED }
+        if features::uses_optional(ClusterConfig::of(config)) { kinds::ALL } else { kinds::FUZZED }
     }
 
     fn election_timeout(&self, config: &Config) -> Span {
         Self::raft_config(config).election
     }
 
-    /// Ten election timeouts (`ValuesNotStuck` of Vanlightly's specification, bounded), plus the
-    /// time that a client may need to try every server without success, since some may be down permanently.
+    /// Ten election timeouts (a bounded `ValuesNotStuck` from Vanlightly's specification), plus the
+    /// time that a client may need to try every server, since some may be down permanently.
     fn recovery_limit(&self, config: &Config) -> Micros {
         let config = ClusterConfig::of(config);
-        Micros(10 * config.store.raft.election.max.0 + stall::search(config).0)
+        Micros(10 * config.store.raft.election.max.0 + stall::client_retry_time(config).0)
     }
 
     fn deciding(&self, world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
@@ -116,7 +117,7 @@ impl Fuzzing for RaftKv {
         rng: &mut Rng,
         server: Option<NodeId>,
     ) -> Option<String> {
-        raft_view::order::<Self>(world, rng, server)
+        raft_view::random_admin_command::<Self>(world, rng, server)
     }
 
     fn rival_orders(
@@ -125,7 +126,7 @@ impl Fuzzing for RaftKv {
         rng: &mut Rng,
         servers: [NodeId; 2],
     ) -> Option<(NodeId, [String; 2])> {
-        raft_view::rival_orders::<Self>(world, rng, servers)
+        raft_view::conflicting_admin_commands::<Self>(world, rng, servers)
     }
 
     fn campaign(&self, world: &World<Cluster>, server: NodeId) -> String {
@@ -166,22 +167,24 @@ impl Fuzzing for RaftKv {
         tracker: &mut Memo,
         world: &World<Cluster>,
         events: &[Event<Node>],
-        see: &mut dyn FnMut(usize),
+        report: &mut dyn FnMut(usize),
     ) {
-        tracker.change::<CoverageTracker>().look(world, events, &mut |goal| see(goal as usize));
+        tracker
+            .change::<CoverageTracker>()
+            .observe(world, events, &mut |goal| report(goal as usize));
     }
 
     fn look_before(
         &self,
         world: &World<Cluster>,
         choice: &Choice<Node>,
-        see: &mut dyn FnMut(usize),
+        report: &mut dyn FnMut(usize),
     ) {
-        coverage::look_before(world, choice, &mut |goal| see(goal as usize));
+        coverage::observe_before(world, choice, &mut |goal| report(goal as usize));
     }
 
     fn works(&self, work: &mut Memo, _: &World<Cluster>, events: &[Event<Node>]) -> bool {
-        let Fresh(first) = work.change();
+        let FirstNewEntries(first) = work.change();
         notes(events).filter_map(|(_, note)| Self::raft_note(note)).any(|note| {
             // No-ops do not count, because a new leader appends them by itself.
             if let raft::Note::Appended { at, noop: false } = note
@@ -198,15 +201,15 @@ impl Fuzzing for RaftKv {
         &self,
         progress: &mut Memo,
         world: &World<Cluster>,
-        core: NodeSet,
+        majority: NodeSet,
         events: &[Event<Node>],
     ) {
-        progress.change::<ProgressTracker>().attend(world, core, events);
+        progress.change::<ProgressTracker>().observe(world, majority, events);
     }
 
-    fn diagnose(&self, progress: &Memo, world: &World<Cluster>, core: NodeSet) -> Diagnosis {
+    fn diagnose(&self, progress: &Memo, world: &World<Cluster>, majority: NodeSet) -> Diagnosis {
         let stall =
-            progress.get().unwrap_or(&ProgressTracker::default()).facts(world, core).stall();
+            progress.get().unwrap_or(&ProgressTracker::default()).facts(world, majority).stall();
         Diagnosis { stall: stall as usize, expected: stall.expected_in(world) }
     }
 }

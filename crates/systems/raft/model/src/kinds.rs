@@ -25,8 +25,7 @@ pub(crate) const ALL: &[&str] = &[
     "read",
 ];
 
-/// The kinds that fuzz runs lose by name. The others came later, and drawing them too would change
-/// the result of every seed.
+/// The kinds that fuzz runs drop selectively. Adding a kind would change the run of every seed.
 pub(crate) const FUZZED: &[&str] = ALL.split_at(9).0;
 
 /// True if this node sends messages of this kind with these settings.
@@ -46,7 +45,7 @@ pub(crate) fn is_sent(config: &ClusterConfig, node: NodeId, kind: &str) -> bool 
 }
 
 /// The kind of a message.
-pub(crate) const fn of(message: &kv_server::Message) -> &'static str {
+pub(crate) const fn kind(message: &kv_server::Message) -> &'static str {
     match message {
         kv_server::Message::Raft(message) => raft_view::kind(message),
         kv_server::Message::Read { .. } => "read",

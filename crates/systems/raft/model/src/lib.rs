@@ -1,5 +1,5 @@
-//! Raft with a key-value store on top, described with the kit. What any system with Raft shares is in
-//! `raft-view`; this crate adds the store, its clients, the settings and the scenarios.
+//! The model of a Raft key-value store. `raft-view` has what all Raft-based systems share; this
+//! crate adds the store, its clients, the settings and the scenarios.
 
 mod acked_writes;
 mod bugs;

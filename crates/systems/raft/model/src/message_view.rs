@@ -8,11 +8,11 @@ use scene::{PacketKind, Tone};
 use crate::depict::value_text;
 use crate::system::RaftKv;
 
-/// The longest tag, in characters.
+/// The maximum length of a tag, in characters.
 const TAG_MAX: usize = 24;
 
 /// Appearance of a message.
-pub(crate) fn of(message: &kv_server::Message) -> MessageView {
+pub(crate) fn message_view(message: &kv_server::Message) -> MessageView {
     let client = |kind, label, tag| MessageView {
         letter: 'C',
         kind,
@@ -26,9 +26,9 @@ pub(crate) fn of(message: &kv_server::Message) -> MessageView {
             let operation = request.operation.to_string();
             client(PacketKind::Request, format!("Request: {operation}"), operation)
         }
-        kv_server::Message::Read { key, how, .. } => client(
+        kv_server::Message::Read { key, mode, .. } => client(
             PacketKind::Request,
-            format!("Read {key} {}", how.describe()),
+            format!("Read {key} {}", mode.describe()),
             format!("get {key}"),
         ),
         kv_server::Message::Reply { outcome, .. } => {

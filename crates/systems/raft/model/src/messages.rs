@@ -6,7 +6,7 @@ use lab::data;
 use lab::kit::{Data, Datum};
 use protocol::NodeId;
 
-use crate::notes::how;
+use crate::notes::mode_name;
 use crate::system::RaftKv;
 
 /// The type of a message and its fields.
@@ -17,10 +17,10 @@ pub(crate) fn fields(from: NodeId, message: &kv_server::Message) -> Data {
         }
         kv_server::Message::Request(request) => {
             let Command { client: _, serial, operation, session: _ } = **request;
-            ("ClientRequest", asked(from, serial, operation))
+            ("ClientRequest", operation_data(from, serial, operation))
         }
-        kv_server::Message::Read { serial, key, how: way } => {
-            ("ClientRead", data! { op: serial.0, key: key.to_string(), how: how(*way) })
+        kv_server::Message::Read { serial, key, mode } => {
+            ("ClientRead", data! { op: serial.0, key: key.to_string(), how: mode_name(*mode) })
         }
         kv_server::Message::Reply { serial, outcome } => {
             ("ClientReply", with(data! { op: serial.0 }, outcome_fields(*outcome)))
@@ -39,7 +39,7 @@ fn text(word: Option<Word>) -> Option<String> {
 }
 
 /// An operation, with its client and serial number.
-pub(crate) fn asked(client: NodeId, serial: Serial, operation: Operation) -> Data {
+pub(crate) fn operation_data(client: NodeId, serial: Serial, operation: Operation) -> Data {
     let (f, value) = match operation {
         Operation::Put { value, .. } => ("put", value.to_string().into()),
         Operation::Get { .. } => ("get", Datum::Absent),
@@ -68,8 +68,8 @@ fn outcome_fields(outcome: Outcome) -> Data {
         }
         Outcome::Applied(Answer::NoSession) => data! { outcome: "no_session" },
         Outcome::Applied(Answer::Superseded) => data! { outcome: "superseded" },
-        Outcome::Read { value, how: way } => {
-            data! { outcome: "read", value: text(value), how: how(way) }
+        Outcome::Read { value, mode } => {
+            data! { outcome: "read", value: text(value), how: mode_name(mode) }
         }
         Outcome::NotLeader(leader) => data! { outcome: "not_leader", leader: leader },
         Outcome::Unknown => data! { outcome: "unknown" },

@@ -1,11 +1,10 @@
-//! Raft for the model checker, with default bounds for each rule that can be switched off: the
-//! smallest cluster and the fewest timeouts, crashes and duplicates that lead to a violation, if a
-//! search of reasonable size gets there.
+//! Default model-checking bounds for each injected bug: the smallest cluster and the fewest
+//! timeouts, crashes and duplicates that expose it.
 
 use lab::kit::{Config, ModelChecking, Search};
 use verify::search::ModelChecker;
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 use crate::config::ClusterConfig;
 use crate::system::RaftKv;
 
@@ -14,11 +13,11 @@ pub const MODEL_CHECKER: ModelChecker = ModelChecker::of::<RaftKv>();
 
 impl ModelChecking for RaftKv {
     fn searches(&self) -> &'static [Search] {
-        SEARCHES
+        MODEL_CHECKS
     }
 
-    fn more_settings(&self, flaw: &str) -> &'static [(&'static str, &'static str)] {
-        FLAWS.iter().find(|known| known.name == flaw).map_or(&[], |flaw| flaw.needs)
+    fn more_settings(&self, bug: &str) -> &'static [(&'static str, &'static str)] {
+        BUGS.iter().find(|known| known.name == bug).map_or(&[], |bug| bug.needs)
     }
 
     fn needs_clock(&self, config: &Config) -> Option<&'static str> {
@@ -28,75 +27,75 @@ impl ModelChecking for RaftKv {
     }
 }
 
-const THREE: (&str, &str) = ("servers", "3");
+const THREE_SERVERS: (&str, &str) = ("servers", "3");
 const ONE_CLIENT: (&str, &str) = ("clients", "1");
-const QUIET: (&str, &str) = ("think", "off");
+const NO_WORKLOAD: (&str, &str) = ("think", "off");
 
-/// Default bounds without a flaw: one election, one entry, and no faults.
-const CORRECT: Search = Search {
-    settings: &[THREE, ONE_CLIENT, QUIET],
+/// Default bounds without a bug: one election, one entry, and no faults.
+const BASELINE: Search = Search {
+    settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD],
     timeouts: &[("election", 1)],
     workload: &["c1 put x 1 to leader"],
     ..Search::PLAIN
 };
 
-/// Default bounds for each flaw. Those without a line need more than a search of reasonable size.
-const SEARCHES: &[Search] = &[
-    CORRECT,
+/// The default bounds for each bug. Bugs that are not listed need too many states.
+const MODEL_CHECKS: &[Search] = &[
+    BASELINE,
     Search {
         flaw: "vote-not-durable",
         timeouts: &[("election", 2)],
         crashes: 1,
         workload: &[],
-        ..CORRECT
+        ..BASELINE
     },
     Search {
         flaw: "commit-past-match",
-        settings: &[THREE, ONE_CLIENT, QUIET, ("max-inflight", "1")],
+        settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("max-inflight", "1")],
         timeouts: &[("election", 2), ("heartbeat", 1)],
         workload: &[],
-        ..CORRECT
+        ..BASELINE
     },
     Search {
         flaw: "truncate-always",
-        settings: &[THREE, ONE_CLIENT, QUIET, ("max-inflight", "1")],
+        settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("max-inflight", "1")],
         timeouts: &[("election", 1), ("heartbeat", 1)],
         workload: &[],
-        ..CORRECT
+        ..BASELINE
     },
     Search {
         flaw: "pre-vote-counted",
-        settings: &[THREE, ONE_CLIENT, QUIET, ("pre-vote", "on")],
+        settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("pre-vote", "on")],
         timeouts: &[("election", 2)],
         workload: &[],
-        ..CORRECT
+        ..BASELINE
     },
-    Search { flaw: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..CORRECT },
+    Search { flaw: "half-quorum", timeouts: &[("election", 2)], workload: &[], ..BASELINE },
     Search {
         flaw: "vote-cleared",
         // With both off, a server steps down sooner, and its log gets no longer than the others'.
-        settings: &[THREE, ONE_CLIENT, QUIET, ("pre-vote", "off"), ("noop", "off")],
+        settings: &[THREE_SERVERS, ONE_CLIENT, NO_WORKLOAD, ("pre-vote", "off"), ("noop", "off")],
         timeouts: &[("election", 2)],
         workload: &[],
-        ..CORRECT
+        ..BASELINE
     },
     Search {
         flaw: "old-append-reply",
         timeouts: &[("election", 2)],
         crashes: 1,
         workload: &[],
-        ..CORRECT
+        ..BASELINE
     },
     Search {
         flaw: "votes-counted-twice",
-        settings: &[("servers", "4"), ONE_CLIENT, QUIET],
+        settings: &[("servers", "4"), ONE_CLIENT, NO_WORKLOAD],
         timeouts: &[("election", 2)],
         duplicates: 2,
         workload: &[],
-        ..CORRECT
+        ..BASELINE
     },
-    Search { flaw: "ack-before-disk", workload: &[], ..CORRECT },
-    Search { flaw: "answer-before-commit", timeouts: &[("election", 2)], ..CORRECT },
+    Search { flaw: "ack-before-disk", workload: &[], ..BASELINE },
+    Search { flaw: "answer-before-commit", timeouts: &[("election", 2)], ..BASELINE },
 ];
 
 #[cfg(test)]
@@ -104,18 +103,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_flaw_is_searched_with_what_it_needs_to_do_harm() {
-        for flaw in FLAWS {
-            let has_bounds = SEARCHES.iter().any(|usual| usual.flaw == flaw.name);
-            assert_eq!(flaw.searched, has_bounds, "{}", flaw.name);
-            let settings = (MODEL_CHECKER.usual)(Some(flaw.name)).0.config;
-            for (key, value) in flaw.needs {
+    fn model_checks_enable_required_settings() {
+        for bug in BUGS {
+            let has_bounds = MODEL_CHECKS.iter().any(|bounds| bounds.flaw == bug.name);
+            assert_eq!(bug.searched, has_bounds, "{}", bug.name);
+            let settings = (MODEL_CHECKER.usual)(Some(bug.name)).0.config;
+            for (key, value) in bug.needs {
                 let set: Vec<&str> = settings
                     .iter()
-                    .filter(|there| there.key == *key)
-                    .map(|there| there.value.as_str())
+                    .filter(|setting| setting.key == *key)
+                    .map(|setting| setting.value.as_str())
                     .collect();
-                assert!(set == [*value] || has_bounds && set.len() == 1, "{}: {key}", flaw.name);
+                assert!(set == [*value] || has_bounds && set.len() == 1, "{}: {key}", bug.name);
             }
         }
     }

@@ -1,5 +1,5 @@
-//! The notes of the store and its clients as data. A trace writes it, and `notes.txt` has a sentence
-//! for each. Other programs read codes and fields: once published, each keeps its meaning.
+//! The notes of the store and its clients as data, for traces and for the sentences in `notes.txt`.
+//! Codes and fields are part of the trace format, so their meaning must not change.
 
 use kv_server::{Answer, ClientNote, How, Request, ServerNote, Word};
 use lab::kit::{Config, Data, Datum, NoteData};
@@ -14,8 +14,8 @@ pub(crate) const fn mark(note: &kv_server::Note) -> Option<MarkKind> {
     match note {
         kv_server::Note::Raft(note) => raft_view::mark(note),
         kv_server::Note::Client(
-            ClientNote::Heard { .. }
-            | ClientNote::HeardRead { .. }
+            ClientNote::ReceivedReply { .. }
+            | ClientNote::ReceivedRead { .. }
             | ClientNote::Unknown { .. }
             | ClientNote::Failed { .. },
         ) => Some(MarkKind::Answer),
@@ -24,21 +24,21 @@ pub(crate) const fn mark(note: &kv_server::Note) -> Option<MarkKind> {
 }
 
 /// A note as data.
-pub(crate) fn of(config: &Config, note: &kv_server::Note) -> NoteData {
-    let (code, fields, more) = match note {
+pub(crate) fn note_data(config: &Config, note: &kv_server::Note) -> NoteData {
+    let (code, fields, extra) = match note {
         kv_server::Note::Raft(note) => return raft_view::note::<RaftKv>(config, note),
-        kv_server::Note::Server(note) => of_server(note),
-        kv_server::Note::Client(note) => of_client(ClusterConfig::of(config), note),
+        kv_server::Note::Server(note) => server_note(note),
+        kv_server::Note::Client(note) => client_note(ClusterConfig::of(config), note),
     };
-    NoteData { code, fields, more }
+    NoteData { code, fields, more: extra }
 }
 
-/// A code, its fields, and what only its sentence needs.
+/// A note's code, its trace fields, and the extra fields that only its sentence needs.
 type Parts = (&'static str, Data, Data);
 
-/// How a read is answered, as settings and traces name it.
-pub(crate) const fn how(how: How) -> &'static str {
-    match how {
+/// The name of a read mode in settings and traces.
+pub(crate) const fn mode_name(mode: How) -> &'static str {
+    match mode {
         How::Log => "log",
         How::ReadIndex => "read-index",
         How::Lease => "lease",
@@ -46,7 +46,7 @@ pub(crate) const fn how(how: How) -> &'static str {
     }
 }
 
-fn answered(answer: Answer) -> Datum {
+fn answer_data(answer: Answer) -> Datum {
     let text = |word: Option<Word>| word.map(|word| word.to_string());
     match answer {
         Answer::Done => "done".into(),
@@ -59,13 +59,13 @@ fn answered(answer: Answer) -> Datum {
     }
 }
 
-fn of_server(note: &ServerNote) -> Parts {
-    let asks = |request: &Request| request.operation.to_string();
-    let about =
+fn server_note(note: &ServerNote) -> Parts {
+    let describe = |request: &Request| request.operation.to_string();
+    let result_text =
         |request: &Request, answer: Answer| data! { about: answer.describe(request.operation) };
     let (code, fields) = match note {
         ServerNote::Accepted { request, index } => {
-            let (client, operation) = (request.client, asks(request));
+            let (client, operation) = (request.client, describe(request));
             ("accepted", data! { client: client, operation: operation, index: index.0 })
         }
         ServerNote::Redirected { client, leader } => {
@@ -76,25 +76,26 @@ fn of_server(note: &ServerNote) -> Parts {
             return ("redirected", fields, data! { hands_over: true });
         }
         ServerNote::Applied { index, request } => {
-            ("applied", data! { index: index.0, operation: request.as_ref().map(asks) })
+            ("applied", data! { index: index.0, operation: request.as_ref().map(describe) })
         }
         ServerNote::Answered { request, answer } => {
-            let (client, operation) = (request.client, asks(request));
-            let fields = data! { client: client, operation: operation, answer: answered(*answer) };
-            return ("answered", fields, about(request, *answer));
+            let (client, operation) = (request.client, describe(request));
+            let fields =
+                data! { client: client, operation: operation, answer: answer_data(*answer) };
+            return ("answered", fields, result_text(request, *answer));
         }
         ServerNote::Filtered { request, index, answer } => {
-            let (client, operation) = (request.client, asks(request));
-            let answer = answered(*answer);
+            let (client, operation) = (request.client, describe(request));
+            let answer = answer_data(*answer);
             let fields =
                 data! { client: client, index: index.0, operation: operation, answer: answer };
             ("filtered", fields)
         }
-        ServerNote::Read { client, serial, key, how: way, index } => {
+        ServerNote::Read { client, serial, key, how: mode, index } => {
             let fields = data! {
-                client: *client, op: serial.0, key: key.to_string(), how: how(*way), index: index.0,
+                client: *client, op: serial.0, key: key.to_string(), how: mode_name(*mode), index: index.0,
             };
-            return ("read", fields, data! { way: way.describe() });
+            return ("read", fields, data! { way: mode.describe() });
         }
         ServerNote::GaveUp { client, index } => {
             ("gave_up", data! { client: *client, index: index.0 })
@@ -103,38 +104,42 @@ fn of_server(note: &ServerNote) -> Parts {
     (code, fields, Data::new())
 }
 
-fn of_client(config: &ClusterConfig, note: &ClientNote) -> Parts {
-    let asks = |request: &Request| data! { op: request.serial.0, operation: request.operation.to_string() };
-    let with = |mut fields: Data, more: Data| {
-        fields.extend(more);
+fn client_note(config: &ClusterConfig, note: &ClientNote) -> Parts {
+    let describe = |request: &Request| data! { op: request.serial.0, operation: request.operation.to_string() };
+    let with = |mut fields: Data, extra: Data| {
+        fields.extend(extra);
         fields
     };
     let (code, fields) = match note {
-        ClientNote::Asked { request, server } => {
-            ("asked", with(asks(request), data! { server: *server }))
+        ClientNote::Sent { request, server } => {
+            ("asked", with(describe(request), data! { server: *server }))
         }
-        ClientNote::AskedAgain { request, server } => {
-            ("asked_again", with(asks(request), data! { server: *server }))
+        ClientNote::Retried { request, server } => {
+            ("asked_again", with(describe(request), data! { server: *server }))
         }
-        ClientNote::Heard { request, answer } => {
+        ClientNote::ReceivedReply { request, answer } => {
             let reads = request.operation.only_reads();
-            let more = data! { about: answer.describe(request.operation), reads: reads };
-            return ("heard", with(asks(request), data! { answer: answered(*answer) }), more);
+            let extra = data! { about: answer.describe(request.operation), reads: reads };
+            return (
+                "heard",
+                with(describe(request), data! { answer: answer_data(*answer) }),
+                extra,
+            );
         }
-        ClientNote::HeardRead { request, value, how: way } => {
+        ClientNote::ReceivedRead { request, value, mode } => {
             let answer = Answer::Value(*value);
-            let fields = data! { answer: answered(answer), how: how(*way) };
-            let more = data! { about: answer.describe(request.operation), way: way.describe() };
-            return ("heard_read", with(asks(request), fields), more);
+            let fields = data! { answer: answer_data(answer), how: mode_name(*mode) };
+            let extra = data! { about: answer.describe(request.operation), way: mode.describe() };
+            return ("heard_read", with(describe(request), fields), extra);
         }
-        ClientNote::SentOn { by, to } => ("sent_on", data! { by: *by, to: *to }),
+        ClientNote::Redirected { by, to } => ("sent_on", data! { by: *by, to: *to }),
         ClientNote::Registered { session } => ("registered", data! { session: session.0 }),
-        ClientNote::SessionGone { request } => ("session_gone", asks(request)),
+        ClientNote::SessionExpired { request } => ("session_gone", describe(request)),
         ClientNote::Unknown { request } => {
-            let more = data! { sessions: config.store.workload.sessions };
-            return ("ended_unknown", asks(request), more);
+            let extra = data! { sessions: config.store.workload.sessions };
+            return ("ended_unknown", describe(request), extra);
         }
-        ClientNote::Failed { request } => ("ended_failed", asks(request)),
+        ClientNote::Failed { request } => ("ended_failed", describe(request)),
     };
     (code, fields, Data::new())
 }

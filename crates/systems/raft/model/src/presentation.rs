@@ -13,7 +13,7 @@ use crate::{depict, facts, message_view, messages, notes, panels};
 
 impl Presentation for RaftKv {
     fn message_view(&self, message: &kit::Message) -> MessageView {
-        message_view::of(message.get())
+        message_view::message_view(message.get())
     }
 
     fn message_data(&self, from: NodeId, message: &kit::Message) -> Data {
@@ -21,11 +21,11 @@ impl Presentation for RaftKv {
     }
 
     fn message_facts(&self, config: &Config, from: NodeId, message: &kit::Message) -> Vec<Fact> {
-        facts::of_message(config, from, message.get())
+        facts::message_facts(config, from, message.get())
     }
 
     fn note(&self, config: &Config, note: &kit::Note) -> NoteData {
-        notes::of(config, note.get())
+        notes::note_data(config, note.get())
     }
 
     fn mark(&self, note: &kit::Note) -> Option<MarkKind> {
@@ -40,19 +40,26 @@ impl Presentation for RaftKv {
         }
     }
 
-    fn facts(&self, world: &World<Cluster>, seen: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
-        let (subtitle, mut groups) = facts::of_node(world, node);
-        groups.extend(seen.own.get().and_then(|it: &Observed| it.acked_writes.facts(world, node)));
+    fn facts(
+        &self,
+        world: &World<Cluster>,
+        observed: &Seen,
+        node: NodeId,
+    ) -> (String, Vec<FactGroup>) {
+        let (subtitle, mut groups) = facts::node_facts(world, node);
+        groups.extend(
+            observed.own.get().and_then(|it: &Observed| it.acked_writes.facts(world, node)),
+        );
         (subtitle, groups)
     }
 
-    fn panels(&self, world: &World<Cluster>, seen: &Seen, window: Window) -> Vec<Panel> {
+    fn panels(&self, world: &World<Cluster>, observed: &Seen, window: Window) -> Vec<Panel> {
         let mut panels = vec![
             Panel::Log(raft_view::log_panel::<Self>(world, window.log_first)),
             Panel::Quorum(raft_view::quorum_panel::<Self>(world)),
             Panel::Table(panels::contents(world)),
         ];
-        let writes = seen.own.get().and_then(|it: &Observed| it.acked_writes.panel(world));
+        let writes = observed.own.get().and_then(|it: &Observed| it.acked_writes.panel(world));
         panels.extend(writes.map(Panel::Table));
         panels
     }
@@ -61,7 +68,7 @@ impl Presentation for RaftKv {
         let Some(client) = process(world, node)?.client() else {
             return raft_view::wait::<Self>(world, node);
         };
-        let kv_server::Phase::Asking { server, .. } = client.phase() else { return None };
+        let kv_server::Phase::Pending { server, .. } = client.phase() else { return None };
         let (request, reply) = (("request", &["request", "read"][..]), ("reply", &["reply"][..]));
         Some(kit::Wait::reply(world, node, *server, kit::Exchange { request, reply }))
     }
@@ -82,18 +89,18 @@ impl Presentation for RaftKv {
         if world.config().roster.is_client(node) {
             return Vec::new();
         }
-        vec![timers(world, node), raft_view::admin_offers::<Self>(world, node)]
+        vec![timers(world, node), raft_view::admin_actions::<Self>(world, node)]
     }
 }
 
 /// The menu entry that expires the election timer of a server.
 fn timers(world: &World<Cluster>, node: NodeId) -> MenuGroup {
     let name = world.name(node);
-    let (words, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
-    let mut offer =
-        kit::offer(world, "timeout", words, label, "Expires its election timeout immediately");
+    let (command, label) = (format!("timeout {name} election"), format!("Time out {name} now"));
+    let mut action =
+        kit::offer(world, "timeout", command, label, "Expires its election timeout immediately");
     if raft_view::server::<RaftKv>(world, node).is_some_and(raft::Raft::leads) {
-        offer.disabled = Some("A leader has no election timer (Raft §5.2)".to_owned());
+        action.disabled = Some("A leader has no election timer (Raft §5.2)".to_owned());
     }
-    MenuGroup { title: "Timers".to_owned(), offers: vec![offer] }
+    MenuGroup { title: "Timers".to_owned(), offers: vec![action] }
 }

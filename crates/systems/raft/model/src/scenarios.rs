@@ -1,21 +1,21 @@
-//! The entry of this lab in the catalog, and its scenario files.
+//! The entry of this system in the catalog, and its scenario files.
 
 use lab::{Scenario, SystemEntry};
 use run_format::SavedRun;
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 use crate::fuzz::FUZZER;
 use crate::model_check::MODEL_CHECKER;
 use crate::system::{RaftKv, SPEC};
 
-/// This lab in the catalog.
+/// This system in the catalog.
 pub const ENTRY: SystemEntry = SystemEntry {
     name: SPEC.name,
     title: SPEC.title,
     open: lab::open::<RaftKv>,
     first,
     scenarios: SCENARIOS,
-    flaws: FLAWS,
+    flaws: BUGS,
     sentences: SPEC.sentences,
     has_tree: false,
     has_leader: true,

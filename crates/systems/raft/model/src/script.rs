@@ -12,17 +12,17 @@ use verify::ActionError;
 use crate::system::RaftKv;
 
 /// Parses a condition on the output of a client in one step.
-pub(crate) fn client_condition(config: &Config, words: &str) -> Option<Test> {
-    let words: Vec<&str> = words.split_whitespace().collect();
-    let (name, event) = words.split_first()?;
+pub(crate) fn client_condition(config: &Config, text: &str) -> Option<Test> {
+    let tokens: Vec<&str> = text.split_whitespace().collect();
+    let (name, event) = tokens.split_first()?;
     let client = config.roster.node(name).filter(|node| config.roster.is_client(*node))?;
-    let is_it: fn(&Output) -> bool = match event {
+    let is_match: fn(&Output) -> bool = match event {
         ["answered"] => |output| matches!(output, Output::Answered { .. }),
         ["in", "doubt"] => |output| matches!(output, Output::Unknown { .. }),
         _ => return None,
     };
     Some(Rc::new(move |_, events| {
-        outputs(events).any(|(node, output)| node == client && is_it(output))
+        outputs(events).any(|(node, output)| node == client && is_match(output))
     }))
 }
 
@@ -44,32 +44,32 @@ impl CommandLine for RaftKv {
                 "{name} is a server; enter a client, such as c1"
             )));
         }
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let (words, server) = match &words[..] {
+        let tokens: Vec<&str> = text.split_whitespace().collect();
+        let (tokens, server) = match &tokens[..] {
             [operation @ .., "to", name] => (operation, Some(server_named::<Self>(config, name)?)),
             operation => (operation, None),
         };
-        let operation = Operation::read(words).map_err(ActionError::Never)?;
+        let operation = Operation::parse(tokens).map_err(ActionError::Never)?;
         Ok(config.command(NodeCommand::Client(ClientCommand { operation, server })))
     }
 
     fn action(
         &self,
         world: &World<Cluster>,
-        words: &str,
+        text: &str,
     ) -> Option<Result<(NodeId, Box<Message>), ActionError>> {
         let command = |admin| match admin {
             Admin::Change(change) => NodeCommand::Change(change),
             Admin::Transfer(to) => NodeCommand::Transfer(to),
             Admin::ForceNewCluster => NodeCommand::ForceNewCluster,
         };
-        let parsed = Admin::parse::<Self>(world, words)?;
+        let parsed = Admin::parse::<Self>(world, text)?;
         Some(parsed.map(|(server, admin)| (server, world.config().command(command(admin)))))
     }
 
     fn print(&self, config: &Config, command: &Message) -> String {
         let NodeCommand::Client(ClientCommand { operation, server }) = command.get() else {
-            unreachable!("`words` prints the commands of servers");
+            unreachable!("admin commands are printed separately");
         };
         let to = server.map(|server| format!(" to {}", config.roster.name(server)));
         format!("{operation}{}", to.unwrap_or_default())
@@ -80,9 +80,9 @@ impl CommandLine for RaftKv {
             NodeCommand::Client(_) => {
                 format!("{} {}", config.roster.name(node), self.print(config, command))
             }
-            NodeCommand::Change(change) => Admin::Change(change).words(config, node),
-            NodeCommand::Transfer(to) => Admin::Transfer(to).words(config, node),
-            NodeCommand::ForceNewCluster => Admin::ForceNewCluster.words(config, node),
+            NodeCommand::Change(change) => Admin::Change(change).to_command(config, node),
+            NodeCommand::Transfer(to) => Admin::Transfer(to).to_command(config, node),
+            NodeCommand::ForceNewCluster => Admin::ForceNewCluster.to_command(config, node),
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use lab::kit::{SettingSpec, Values};
 
-use crate::bugs::FLAWS;
+use crate::bugs::BUGS;
 
-/// The most servers of a saved run.
+/// The maximum number of servers in a saved run.
 pub(crate) const SERVERS_MAX: u64 = 9;
 /// Value of a timer that follows the setting `timers`.
 const PRESET: &str = "preset";
@@ -162,7 +162,7 @@ pub(crate) const SETTINGS: &[SettingSpec] = &[
     SettingSpec::new(
         "flaw",
         "Injected bug",
-        Values::Flaw(FLAWS),
+        Values::Flaw(BUGS),
         "none",
         "Disables one rule of Raft to show why it is needed",
     ),

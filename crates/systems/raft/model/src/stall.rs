@@ -1,8 +1,8 @@
-//! The reasons why a healthy majority commits nothing new. They are derived from the events in the
-//! meantime and from the leader at the end, never guessed. Raft guarantees progress while broadcasts
-//! are much faster than elections (5.6), and less than expected if only some messages arrive
-//! (Howard and Abraham 2021, “Raft does not guarantee liveness in the face of network faults”;
-//! Jensen, Howard and Mortier 2021, “Examining Raft's behaviour during partial network failures”).
+//! Classifies why a healthy majority commits nothing new, from the observed events and the final
+//! leader. Raft guarantees progress while broadcasts are much faster than elections (5.6), but not
+//! under partial network failures (Howard and Abraham 2021, “Raft does not guarantee liveness in
+//! the face of network faults”; Jensen, Howard and Mortier 2021, “Examining Raft's behaviour during
+//! partial network failures”).
 
 use kv_server::How;
 use lab::kit::Cluster;
@@ -16,20 +16,20 @@ use crate::config::ClusterConfig;
 mod facts;
 mod progress;
 
-pub use facts::{Facts, Lead};
+pub use facts::{Leadership, StallFacts};
 pub use progress::ProgressTracker;
 
 /// Declares the causes with their texts.
 macro_rules! stalls {
-    ($($stall:ident: $name:literal, $words:literal, $source:literal;)*) => {
+    ($($stall:ident: $name:literal, $description:literal, $source:literal;)*) => {
         /// The reason why a healthy majority commits nothing new.
-        #[expect(missing_docs, reason = "its description documents it")]
+        #[expect(missing_docs, reason = "each cause has a description")]
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum StallCause { $($stall,)* }
 
-        /// The texts of the causes, in the order of [`StallCause`].
+        /// The descriptions of the causes, in the order of [`StallCause`].
         pub const CARDS: &[fuzz::StallCause] =
-            &[$(fuzz::StallCause { name: $name, words: $words, source: $source },)*];
+            &[$(fuzz::StallCause { name: $name, words: $description, source: $source },)*];
 
         #[cfg(test)]
         const ALL: &[StallCause] = &[$(StallCause::$stall,)*];
@@ -88,11 +88,11 @@ stalls! {
 }
 
 impl StallCause {
-    /// Tells whether these settings allow the stall, so that it is no violation.
+    /// Under which conditions these settings excuse the stall.
     pub fn expected(self, config: &ClusterConfig) -> Expected {
         if !self.is_tolerated(config) {
             Expected::Never
-        } else if self.outlasts_healing(config) {
+        } else if self.persists_after_healing(config) {
             Expected::Always
         } else if self.is_interference() {
             Expected::WhileDisturbed
@@ -101,12 +101,13 @@ impl StallCause {
         }
     }
 
-    /// The same with the disks that this run has lost. Healing does not bring their servers back, so
-    /// an election may need the vote of a server whose configuration was overwritten.
+    /// Like [`Self::expected`], but accounts for lost disks. Healing does not bring those servers
+    /// back, so an election may need the vote of a server whose configuration was overwritten.
     pub(crate) fn expected_in(self, world: &World<Cluster>) -> Expected {
         let expected = self.expected(ClusterConfig::of(world.config()));
-        let lasts = self == Self::Overruled && world.hosts().any(|(_, host)| host.lost.is_some());
-        if lasts && expected == Expected::WhileBroken { Expected::Always } else { expected }
+        let persists =
+            self == Self::Overruled && world.hosts().any(|(_, host)| host.lost.is_some());
+        if persists && expected == Expected::WhileBroken { Expected::Always } else { expected }
     }
 
     /// True if the cause is a server outside the majority.
@@ -121,9 +122,9 @@ impl StallCause {
     }
 
     /// True if the stall can persist after all faults are repaired.
-    fn outlasts_healing(self, config: &ClusterConfig) -> bool {
+    fn persists_after_healing(self, config: &ClusterConfig) -> bool {
         let workload = &config.store.workload;
-        // Removed servers are healthy, too. The others may have to ignore them.
+        // Removed servers survive healing, and disrupt the cluster unless the others ignore them.
         let removed = self == Self::RemovedDisrupts && !config.store.raft.ignore_candidates;
         // Without sessions, a write that was lost with a server is not repeated. The client then
         // only asks the next leader for a read, which adds no entry.
@@ -137,35 +138,36 @@ impl StallCause {
             // Only pre-vote keeps a server that misses its leader from deposing it with a later
             // term.
             Self::Disrupted => !raft.pre_vote,
-            // A server that hears a leader may ignore removed servers. But if it misses the leader
-            // for a moment, it votes for them, and then refuses the leader because of their new
-            // term. Only pre-vote prevents this.
+            // Leader stickiness lets a server ignore removed servers. But if it briefly misses the
+            // leader, it votes for them and then rejects the leader's stale term. Only pre-vote
+            // prevents this.
             Self::RemovedDisrupts => !(raft.ignore_candidates && raft.pre_vote),
-            // A configuration that was in a message when they were chosen may be in force now.
-            Self::NoMajority => config.may_change(),
-            // Only a configuration that is in force when appended can be overruled. With pre-vote,
-            // its server asks the others without success, and so has not voted for itself.
+            // A configuration that was in flight when the majority was chosen may be active now.
+            Self::NoMajority => config.has_spare_servers(),
+            // Only a configuration that is activated on append can be overwritten. With pre-vote,
+            // its server fails the pre-vote, and so never votes for itself.
             Self::Overruled => {
-                config.may_change() && raft.effective == Effective::Appended && !raft.pre_vote
+                config.has_spare_servers() && raft.effective == Effective::OnAppend && !raft.pre_vote
             }
-            // Unless a leader that hears nobody steps down, servers that hear it refuse those that do
-            // not.
+            // Unless a leader that receives no replies steps down, its followers reject other
+            // candidates.
             Self::SendOnlyLeader | Self::CandidatesIgnored => !raft.step_down,
-            // Raft replaces silent leaders, but not leaders that are heard and commit nothing.
+            // Raft replaces silent leaders, but not leaders that send heartbeats and commit
+            // nothing.
             Self::PartlyConnectedLeader => true,
             Self::OldEntriesWait => !raft.noop,
             // With few entries in a message, a long log takes long. More messages in flight help
             // only until one overtakes another.
             Self::FollowersBehind => raft.batch < 16,
-            // Clients that ask one server after another, with growing delays, may need more than
-            // half of the time that elections leave them.
-            Self::NoRequests => 5 * raft.election.max.0 <= search(config).0,
+            // Clients that try one server after another, with backoff, may need more than half of
+            // the time that remains after an election.
+            Self::NoRequests => 5 * raft.election.max.0 <= client_retry_time(config).0,
             Self::NobodyCampaigns
             | Self::VotesSplit
             | Self::LogsBehind
             | Self::VotesUnanswered
             | Self::LearnerRefuses
-            // A server with more entries than a candidate campaigns itself, even without a vote.
+            // A server with more entries than a candidate campaigns itself, even as a non-voter.
             | Self::LeftBehind
             | Self::LearnerAhead
             | Self::NotCommitted => false,
@@ -173,11 +175,11 @@ impl StallCause {
     }
 }
 
-/// Time that a client may need to try every server without success, since some may be down permanently.
-pub(crate) fn search(config: &ClusterConfig) -> Micros {
+/// The time that a client may need to try every server, since some may be down permanently.
+pub(crate) fn client_retry_time(config: &ClusterConfig) -> Micros {
     let workload = &config.store.workload;
-    let one_us = workload.timeout.0 + (workload.backoff.0 << 5);
-    Micros(u64::from(config.servers) * one_us)
+    let attempt_us = workload.timeout.0 + (workload.backoff.0 << 5);
+    Micros(u64::from(config.servers) * attempt_us)
 }
 
 #[cfg(test)]
@@ -189,7 +191,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn settings_excuse_what_they_cause_and_nothing_else() {
+    fn settings_excuse_only_their_stalls() {
         let cluster = |pre_vote, check_quorum, noop| {
             ClusterConfig::new(3, 1).with_raft(|raft| {
                 (raft.pre_vote, raft.noop) = (pre_vote, noop);
@@ -200,7 +202,7 @@ mod tests {
         let excused = |config: &ClusterConfig| -> Vec<StallCause> {
             ALL.iter().copied().filter(|stall| stall.expected(config) != Expected::Never).collect()
         };
-        let prompt = |config: ClusterConfig| {
+        let short_timeout = |config: ClusterConfig| {
             config.with_workload(|workload| workload.timeout = Micros::from_millis(1))
         };
         let long_timeout = |config: ClusterConfig| {
@@ -209,47 +211,51 @@ mod tests {
         let etcd = |config: ClusterConfig| {
             config.with_raft(|raft| raft.election.max = Micros::from_millis(2_000))
         };
-        let (lame, asked) = (StallCause::PartlyConnectedLeader, StallCause::NoRequests);
+        let (partial, no_requests) = (StallCause::PartlyConnectedLeader, StallCause::NoRequests);
         for (config, stalls) in [
-            (etcd(prompt(cluster(true, true, true))), vec![lame]),
+            (etcd(short_timeout(cluster(true, true, true))), vec![partial]),
             (
-                etcd(prompt(cluster(false, true, true))),
-                vec![StallCause::Disrupted, StallCause::RemovedDisrupts, lame],
+                etcd(short_timeout(cluster(false, true, true))),
+                vec![StallCause::Disrupted, StallCause::RemovedDisrupts, partial],
             ),
             (
-                etcd(prompt(cluster(true, false, true))),
+                etcd(short_timeout(cluster(true, false, true))),
                 vec![
                     StallCause::CandidatesIgnored,
                     StallCause::RemovedDisrupts,
                     StallCause::SendOnlyLeader,
-                    lame,
+                    partial,
                 ],
             ),
             (
-                etcd(prompt(cluster(true, true, true))).with_raft(|raft| raft.batch = 4),
-                vec![lame, StallCause::FollowersBehind],
+                etcd(short_timeout(cluster(true, true, true))).with_raft(|raft| raft.batch = 4),
+                vec![partial, StallCause::FollowersBehind],
             ),
-            (etcd(prompt(cluster(true, true, false))), vec![lame, StallCause::OldEntriesWait]),
-            (etcd(long_timeout(cluster(true, true, true))), vec![lame, asked]),
+            (
+                etcd(short_timeout(cluster(true, true, false))),
+                vec![partial, StallCause::OldEntriesWait],
+            ),
+            (etcd(long_timeout(cluster(true, true, true))), vec![partial, no_requests]),
         ] {
             assert_eq!(excused(&config), stalls);
         }
     }
 
     #[test]
-    fn what_members_and_clients_cause_is_excused_where_they_can() {
+    fn excuses_membership_and_client_stalls() {
         let changing = |effective, pre_vote| {
             let config = ClusterConfig::new(3, 1).with_spare(1);
             config.with_raft(|raft| (raft.effective, raft.pre_vote) = (effective, pre_vote))
         };
         for (config, expected) in [
             (ClusterConfig::new(3, 1), Expected::Never),
-            (changing(Effective::Appended, false), Expected::WhileBroken),
-            (changing(Effective::Appended, true), Expected::Never),
+            (changing(Effective::OnAppend, false), Expected::WhileBroken),
+            (changing(Effective::OnAppend, true), Expected::Never),
             (changing(Effective::Applied, false), Expected::Never),
         ] {
             assert_eq!(StallCause::Overruled.expected(&config), expected);
-            let changes = if config.may_change() { Expected::WhileBroken } else { Expected::Never };
+            let changes =
+                if config.has_spare_servers() { Expected::WhileBroken } else { Expected::Never };
             assert_eq!(StallCause::NoMajority.expected(&config), changes);
             assert_eq!(StallCause::LeftBehind.expected(&config), Expected::Never);
             assert_eq!(StallCause::LearnerAhead.expected(&config), Expected::Never);
@@ -268,23 +274,23 @@ mod tests {
     }
 
     #[test]
-    fn every_class_has_a_card_of_its_own() {
+    fn causes_have_unique_descriptions() {
         assert_eq!(ALL.len(), CARDS.len());
-        for (place, (stall, card)) in ALL.iter().zip(CARDS).enumerate() {
-            assert_eq!(*stall as usize, place);
-            assert!(!card.words.ends_with('.') && !card.source.is_empty());
-            assert!(CARDS[..place].iter().all(|other| other.name != card.name));
+        for (index, (stall, description)) in ALL.iter().zip(CARDS).enumerate() {
+            assert_eq!(*stall as usize, index);
+            assert!(!description.words.ends_with('.') && !description.source.is_empty());
+            assert!(CARDS[..index].iter().all(|other| other.name != description.name));
         }
     }
 
     #[test]
-    fn an_overwritten_configuration_outlasts_healing_only_if_a_disk_is_lost() {
+    fn overwritten_configuration_persists_after_disk_loss() {
         let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
         let config = ClusterConfig::new(4, 0).with_spare(1).to_run();
         let mut world = World::<Cluster>::new(config, Setup { network, fsync, seed });
         assert_eq!(StallCause::Overruled.expected_in(&world), Expected::WhileBroken);
-        for words in ["start s1", "wipe s1"] {
-            let choice = Cluster::choice(&world, words).unwrap();
+        for command in ["start s1", "wipe s1"] {
+            let choice = Cluster::choice(&world, command).unwrap();
             world.apply(&Step { at: Micros(0), choice }, &mut Vec::new()).unwrap();
         }
         assert_eq!(StallCause::Overruled.expected_in(&world), Expected::Always);

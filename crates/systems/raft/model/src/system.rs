@@ -1,4 +1,4 @@
-//! Raft and its key-value store in the traits of the kit.
+//! The Raft key-value store as a system that the engine can run.
 
 use std::hash::Hasher;
 
@@ -51,7 +51,7 @@ pub(crate) const SPEC: Spec = Spec {
     script_facts: &[],
     sentences: Sentences {
         files: &[include_str!("notes.txt"), raft_view::SENTENCES],
-        of_flaws: bugs::SHOW,
+        of_flaws: bugs::AFFECTED_NOTES,
     },
 };
 
@@ -131,7 +131,7 @@ impl HasRaft for RaftKv {
     }
 
     fn op_data(request: &Request) -> Data {
-        messages::asked(request.client, request.serial, request.operation)
+        messages::operation_data(request.client, request.serial, request.operation)
     }
 }
 
@@ -148,8 +148,8 @@ impl Description for RaftKv {
         invariants::all(ClusterConfig::of(config))
     }
 
-    fn unchecked(&self, config: &Config, seen: &Seen) -> Vec<&'static str> {
-        invariants::unchecked(ClusterConfig::of(config), seen.own.get())
+    fn unchecked(&self, config: &Config, observed: &Seen) -> Vec<&'static str> {
+        invariants::unchecked(ClusterConfig::of(config), observed.own.get())
     }
 
     fn ignores(&self, world: &World<Cluster>, step: &Step<kit::Node>) -> Option<String> {
@@ -162,11 +162,11 @@ impl Description for RaftKv {
 
     fn changes(
         &self,
-        own: &mut Memo,
+        memo: &mut Memo,
         world: &World<Cluster>,
         events: &[Event<kit::Node>],
     ) -> ChangeSet {
-        own.change::<Observed>().step(world, events)
+        memo.change::<Observed>().step(world, events)
     }
 
     fn broken_assumption(&self, world: &World<Cluster>) -> Option<String> {
@@ -186,7 +186,7 @@ impl Description for RaftKv {
     }
 
     fn kind(&self, message: &kit::Message) -> &'static str {
-        kinds::of(message.get())
+        kinds::kind(message.get())
     }
 
     fn sends(&self, config: &Config, node: NodeId, kind: &str) -> bool {
@@ -197,9 +197,9 @@ impl Description for RaftKv {
         Some(Self::raft_config(config).election.min)
     }
 
-    fn condition(&self, config: &Config, words: &str) -> Option<Result<Test, String>> {
-        let of_servers = raft_view::condition::<Self>(config, words);
-        of_servers.or_else(|| script::client_condition(config, words)).map(Ok)
+    fn condition(&self, config: &Config, text: &str) -> Option<Result<Test, String>> {
+        let server_condition = raft_view::condition::<Self>(config, text);
+        server_condition.or_else(|| script::client_condition(config, text)).map(Ok)
     }
 
     fn request(&self, output: &kit::Message) -> Option<(u64, RequestEvent)> {

@@ -13,7 +13,7 @@ use sim::World;
 use crate::messages;
 use crate::system::{RaftKv, process, server};
 
-fn written(config: &Config, data: &Data, order: Order) -> Json {
+fn to_json(config: &Config, data: &Data, order: Order) -> Json {
     let names: Names<'_> = &|node| config.roster.name(node);
     json(&Written { data, names, order })
 }
@@ -22,20 +22,20 @@ impl Traced for RaftKv {
     type LastTraced = BTreeMap<NodeId, LastTraced>;
 
     fn message(world: &World<Cluster>, from: NodeId, message: &Message) -> Json {
-        written(world.config(), &Self.message_data(from, message), Order::Given)
+        to_json(world.config(), &Self.message_data(from, message), Order::Given)
     }
 
     fn note(world: &World<Cluster>, note: &Note) -> (&'static str, Json) {
         let note = Presentation::note(&Self, world.config(), note);
-        (note.code, written(world.config(), &note.fields, Order::ByName))
+        (note.code, to_json(world.config(), &note.fields, Order::ByName))
     }
 
-    fn state(world: &World<Cluster>, node: NodeId, seen: &mut Self::LastTraced) -> Option<Json> {
+    fn state(world: &World<Cluster>, node: NodeId, traced: &mut Self::LastTraced) -> Option<Json> {
         if world.config().roster.is_client(node) {
             return None;
         }
-        let change = seen.entry(node).or_default().look(world, node);
-        (!change.is_empty()).then(|| written(world.config(), &change, Order::Given))
+        let change = traced.entry(node).or_default().changes(world, node);
+        (!change.is_empty()).then(|| to_json(world.config(), &change, Order::Given))
     }
 
     fn client(world: &World<Cluster>, node: NodeId, output: &Message) -> Option<Json> {
@@ -48,16 +48,16 @@ impl Traced for RaftKv {
             Output::Failed { serial } => (*serial, last()?, "fail"),
             Output::Unknown { serial } => (*serial, last()?, "unknown"),
         };
-        let mut line = messages::asked(node, serial, operation);
+        let mut line = messages::operation_data(node, serial, operation);
         line.push(("phase", phase.into()));
         if let Output::Answered { answer, .. } = output {
             add_answer(&mut line, *answer);
         }
-        Some(written(world.config(), &line, Order::Given))
+        Some(to_json(world.config(), &line, Order::Given))
     }
 }
 
-/// Adds an answer to an operation: the value that was read, or the result of a swap.
+/// Adds the result to an operation: the value that was read, or the result of a swap.
 fn add_answer(line: &mut Data, answer: Answer) {
     let text = |word: Option<kv_server::Word>| Datum::from(word.map(|word| word.to_string()));
     let value = line.iter_mut().find(|(name, _)| *name == "value").map(|(_, value)| value);
@@ -73,22 +73,22 @@ fn add_answer(line: &mut Data, answer: Answer) {
 /// The last traced state of a server.
 pub struct LastTraced {
     role: &'static str,
-    memory: Kept,
+    memory: PersistentState,
     commit: Index,
     applied: Index,
-    disk: Kept,
+    disk: PersistentState,
 }
 
 impl Default for LastTraced {
     fn default() -> Self {
-        let (memory, disk) = (Kept::default(), Kept::default());
+        let (memory, disk) = (PersistentState::default(), PersistentState::default());
         Self { role: "down", memory, commit: Index(0), applied: Index(0), disk }
     }
 }
 
 /// The state that is both in memory and on disk (Raft figure 2, persistent state).
 #[derive(Default)]
-struct Kept {
+struct PersistentState {
     term: Term,
     voted_for: Option<NodeId>,
     log: Log<Entry<Request>>,
@@ -97,7 +97,7 @@ struct Kept {
 impl LastTraced {
     /// Returns the changes of a server since the last call. For a stopped server, only its disk is
     /// traced.
-    fn look(&mut self, world: &World<Cluster>, node: NodeId) -> Data {
+    fn changes(&mut self, world: &World<Cluster>, node: NodeId) -> Data {
         let mut change = Data::new();
         let server = server(world, node);
         let role = match server.map(|server| server.raft().role()) {
@@ -107,28 +107,28 @@ impl LastTraced {
             Some(Role::PreCandidate { .. }) => "pre_candidate",
             Some(Role::Leader { .. }) => "leader",
         };
-        change.extend(renew("role", &mut self.role, role, Datum::from));
+        change.extend(update("role", &mut self.role, role, Datum::from));
         if let Some(server) = server {
             let raft = server.raft();
             let (term, voted_for, log) = (raft.term(), raft.voted_for(), raft.log().history());
-            change.extend(self.memory.renew(Kept { term, voted_for, log }));
+            change.extend(self.memory.update(PersistentState { term, voted_for, log }));
             let index = |index: Index| index.0.into();
-            change.extend(renew("commit", &mut self.commit, raft.commit(), index));
-            change.extend(renew("applied", &mut self.applied, server.applied(), index));
+            change.extend(update("commit", &mut self.commit, raft.commit(), index));
+            change.extend(update("applied", &mut self.applied, server.applied(), index));
         }
         let disk = raft_view::disk::<RaftKv>(world, node);
         let (term, voted_for, log) = (disk.term, disk.voted_for, disk.log.history());
-        let durable = self.disk.renew(Kept { term, voted_for, log });
+        let durable = self.disk.update(PersistentState { term, voted_for, log });
         change.extend((!durable.is_empty()).then(|| ("durable", durable.into())));
         change
     }
 }
 
-impl Kept {
-    fn renew(&mut self, new: Self) -> Data {
+impl PersistentState {
+    fn update(&mut self, new: Self) -> Data {
         let mut change = Data::new();
-        change.extend(renew("term", &mut self.term, new.term, |term| term.0.into()));
-        change.extend(renew("voted_for", &mut self.voted_for, new.voted_for, Datum::from));
+        change.extend(update("term", &mut self.term, new.term, |term| term.0.into()));
+        change.extend(update("voted_for", &mut self.voted_for, new.voted_for, Datum::from));
         let keep = self.log.common(&new.log);
         if keep < self.log.len() || keep < new.log.len() {
             let append = new.log.range(keep + 1, new.log.len());
@@ -141,7 +141,7 @@ impl Kept {
 }
 
 /// Stores a new value, and returns it with its name if it differs from the old one.
-fn renew<T: Copy + PartialEq>(
+fn update<T: Copy + PartialEq>(
     name: &'static str,
     old: &mut T,
     new: T,

@@ -1,17 +1,16 @@
-//! Tests of whole clusters: restarts, returning servers, redirects, and correct answers.
+//! Whole-cluster tests: restarts, rejoining servers, redirects, and client outcomes.
 
 use kv_server::{ClientCommand, ClientNote, Note, Operation, Output, ServerNote, Word};
 use lab::kit::Cluster;
 use lab::{RunController, Simulation, Stop, Travel, Window};
 use protocol::{Micros, NodeId, NodeSet, Span};
 use raft::{AppendResult, Index, Message, Raft, Role, Term};
-use run_format::{Action, Network, SavedRun, Setting, Trigger};
+use run_format::{Action, Network, SavedRun, Trigger};
 use sim::delay::Delay;
 use sim::{Choice, Event, Fault, PacketId, Setup, World};
 use synod_raft_model::{ClusterConfig, RaftKv};
-use verify::Named;
 
-use crate::common::{Watched, first_times_out};
+use crate::common::{TestCluster, open, s1_timeout, settings};
 
 const S1: NodeId = NodeId(0);
 const SECOND: u64 = 1_000_000;
@@ -22,8 +21,8 @@ fn setup(seed: u64) -> Setup {
     Setup { network: Network { delay, loss_permille: 0 }, fsync, seed }
 }
 
-/// This many servers, and one client that only does what it is told.
-fn quiet(servers: u8) -> ClusterConfig {
+/// A cluster with one client, which acts only on commands.
+fn idle_cluster(servers: u8) -> ClusterConfig {
     ClusterConfig::new(servers, 1).with_workload(|workload| workload.think = None)
 }
 
@@ -41,60 +40,62 @@ fn put(number: u32, server: Option<NodeId>) -> ClientCommand {
 }
 
 /// Plays until the condition holds after a step; false if it does not hold in time.
-fn until(w: &mut Watched, us: u64, mut holds: impl FnMut(&Watched) -> bool) -> bool {
-    let end = Micros(w.now().0 + us);
-    while w.step(end) {
-        if holds(w) {
+fn until(cluster: &mut TestCluster, us: u64, mut holds: impl FnMut(&TestCluster) -> bool) -> bool {
+    let end = Micros(cluster.now().0 + us);
+    while cluster.step(end) {
+        if holds(cluster) {
             return true;
         }
     }
     false
 }
 
-fn elect(w: &mut Watched) -> NodeId {
-    let led = |w: &Watched| {
-        leader(w.run.world()).is_some_and(|node| {
-            raft(w.run.world(), node).is_some_and(|raft| raft.commit().0 == raft.log().len())
+fn elect(cluster: &mut TestCluster) -> NodeId {
+    let has_leader = |cluster: &TestCluster| {
+        leader(cluster.run.world()).is_some_and(|node| {
+            raft(cluster.run.world(), node).is_some_and(|raft| raft.commit().0 == raft.log().len())
         })
     };
-    assert!(until(w, 5 * SECOND, led), "a leader is elected");
-    leader(w.run.world()).expect("there is one")
+    assert!(until(cluster, 5 * SECOND, has_leader), "a leader is elected");
+    leader(cluster.run.world()).expect("a leader was elected")
 }
 
-/// Lets the client write this number, and waits for the answer.
-fn ask(w: &mut Watched, number: u32) {
-    let client = NodeId(ClusterConfig::of(w.run.world().config()).servers);
-    let command = put(number, leader(w.run.world()));
-    w.command(client, command);
-    let answered = until(w, 5 * SECOND, |w| {
-        w.outputs().any(|output| matches!(output, Output::Answered { .. }))
+/// Makes the client write this number, and waits for the reply.
+fn write(cluster: &mut TestCluster, number: u32) {
+    let client = NodeId(ClusterConfig::of(cluster.run.world().config()).servers);
+    let command = put(number, leader(cluster.run.world()));
+    cluster.command(client, command);
+    let answered = until(cluster, 5 * SECOND, |cluster| {
+        cluster.outputs().any(|output| matches!(output, Output::Answered { .. }))
     });
-    assert!(answered, "the client hears");
+    assert!(answered, "the client receives a reply");
 }
 
-fn apply_fault(w: &mut Watched, fault: Fault) {
-    w.force(w.now(), Choice::Fault(Box::new(fault)));
+fn apply_fault(cluster: &mut TestCluster, fault: Fault) {
+    cluster.force(cluster.now(), Choice::Fault(Box::new(fault)));
 }
 
 fn caught_up(world: &World<Cluster>, node: NodeId) -> bool {
-    let Some(best) = leader(world).and_then(|leader| raft(world, leader)) else { return false };
-    let same = |raft: &Raft<kv_server::Request>| {
-        raft.log() == best.log() && raft.commit() == best.commit()
+    let Some(leader_raft) = leader(world).and_then(|leader| raft(world, leader)) else {
+        return false;
     };
-    best.commit().0 == best.log().len() && raft(world, node).is_some_and(same)
+    let same = |raft: &Raft<kv_server::Request>| {
+        raft.log() == leader_raft.log() && raft.commit() == leader_raft.commit()
+    };
+    leader_raft.commit().0 == leader_raft.log().len() && raft(world, node).is_some_and(same)
 }
 
 #[test]
-fn a_restarted_server_knows_of_no_commitment_and_catches_up() {
+fn restarted_server_catches_up() {
     for (seed, fault) in [(1, Fault::Crash as fn(NodeId) -> Fault), (2, Fault::PowerLoss)] {
         for of_leader in [true, false] {
-            let mut w = Watched::new(&quiet(3), setup(seed));
-            let leader = elect(&mut w);
-            (0..5).for_each(|number| ask(&mut w, number));
+            let mut cluster = TestCluster::new(&idle_cluster(3), setup(seed));
+            let leader = elect(&mut cluster);
+            (0..5).for_each(|number| write(&mut cluster, number));
             let node = if of_leader { leader } else { NodeId((leader.0 + 1) % 3) };
-            apply_fault(&mut w, fault(node));
-            apply_fault(&mut w, Fault::Restart(node));
-            let world = w.run.world();
+            apply_fault(&mut cluster, fault(node));
+            apply_fault(&mut cluster, Fault::Restart(node));
+            let world = cluster.run.world();
             let server = world
                 .process(node)
                 .and_then(|process| process.get::<kv_server::Node>().server())
@@ -102,44 +103,46 @@ fn a_restarted_server_knows_of_no_commitment_and_catches_up() {
             assert_eq!(server.raft().commit(), Index(0));
             assert_eq!((server.applied(), server.machine().contents().count()), (Index(0), 0));
             assert!(server.raft().log().len() >= 4, "its log is on disk");
-            assert!(until(&mut w, 5 * SECOND, |w| caught_up(w.run.world(), node)));
+            assert!(until(&mut cluster, 5 * SECOND, |cluster| caught_up(
+                cluster.run.world(),
+                node
+            )));
         }
     }
 }
 
 #[test]
-fn a_server_that_returns_after_up_to_fifty_commits_violates_no_invariant_and_catches_up() {
+fn rejoining_server_catches_up() {
     for commits in 1..=50 {
         let batch = [1, 2, 8][commits as usize % 3];
-        let config = quiet(3).with_raft(|raft| raft.batch = batch);
-        let mut w = Watched::new(&config, setup(u64::from(commits)));
-        let away = NodeId((elect(&mut w).0 + 1) % 3);
+        let config = idle_cluster(3).with_raft(|raft| raft.batch = batch);
+        let mut cluster = TestCluster::new(&config, setup(u64::from(commits)));
+        let absent = NodeId((elect(&mut cluster).0 + 1) % 3);
         let fault = [Fault::Crash, Fault::PowerLoss, Fault::Pause, Fault::Isolate];
-        apply_fault(&mut w, fault[commits as usize % 4](away));
-        (0..commits).for_each(|number| ask(&mut w, number));
+        apply_fault(&mut cluster, fault[commits as usize % 4](absent));
+        (0..commits).for_each(|number| write(&mut cluster, number));
         let back = [Fault::Restart, Fault::Restart, Fault::Resume, Fault::Heal];
-        apply_fault(&mut w, back[commits as usize % 4](away));
-        let back = until(&mut w, 5 * SECOND, |w| caught_up(w.run.world(), away));
+        apply_fault(&mut cluster, back[commits as usize % 4](absent));
+        let back =
+            until(&mut cluster, 5 * SECOND, |cluster| caught_up(cluster.run.world(), absent));
         assert!(back, "after {commits} commits");
     }
 }
 
-/// Plays a script on three servers whose clients are quiet.
-fn played(script: &[(u64, &str)], until_us: u64) -> RunController<Cluster> {
-    let mut run = SavedRun { seed: 3, ..SavedRun::new("raft") };
-    for (key, value) in [("servers", "3"), ("clients", "1"), ("think", "off")] {
-        run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
-    }
-    let action = |(ms, words): &(u64, &str)| Action::new(Trigger::At(ms * 1_000), words, "");
+/// Runs a script on three servers and an idle client.
+fn run_script(script: &[(u64, &str)], until_us: u64) -> RunController<Cluster> {
+    let config = settings(&[("servers", "3"), ("clients", "1"), ("think", "off")]);
+    let mut run = SavedRun { seed: 3, config, ..SavedRun::new("raft") };
+    let action = |(ms, command): &(u64, &str)| Action::new(Trigger::At(ms * 1_000), command, "");
     run.script = script.iter().map(action).collect();
-    let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid");
-    while matches!(lab.travel(Travel::To(until_us), 1_000).stop, Stop::Budget | Stop::Violation) {}
-    lab
+    let mut sim = open(&run);
+    while matches!(sim.travel(Travel::To(until_us), 1_000).stop, Stop::Budget | Stop::Violation) {}
+    sim
 }
 
-/// The last one that is left has everything here.
+/// The surviving server has the whole log.
 #[test]
-fn a_server_alone_goes_on_if_it_is_made_a_cluster_of_its_own() {
+fn force_new_cluster_restores_availability() {
     let mut script = vec![
         (10, "timeout s1 election"),
         (200, "c1 put x 1 to s1"),
@@ -151,22 +154,22 @@ fn a_server_alone_goes_on_if_it_is_made_a_cluster_of_its_own() {
         if forced {
             script.insert(4, (500, "force-new-cluster s1"));
         }
-        let mut lab = played(&script, 1_500_000);
-        let frame = lab.frame(Window::default());
+        let mut sim = run_script(&script, 1_500_000);
+        let frame = sim.frame(Window::default());
         assert!(frame.violation.is_none(), "{:?}", frame.violation);
-        let told = lab
+        let has_reply = sim
             .story(100)
             .lines
             .into_iter()
             .any(|line| line.text.contains("reply: get x returned 1"));
-        assert_eq!(told, forced);
+        assert_eq!(has_reply, forced);
     }
 }
 
-/// s2 comes back without its disk and elects s3, which lacks what s1 and s2 had committed. At the
-/// end s1 leads, and has fewer entries than it once knew to be committed.
+/// s2 rejoins without its disk and elects s3, which lacks entries that s1 and s2 had committed. At
+/// the end s1 is leader, with a log that is shorter than its old commit index.
 #[test]
-fn an_entry_that_a_returned_server_lets_others_undo_is_a_violation_with_its_reason() {
+fn wiped_rejoin_reports_broken_assumption() {
     let script = [
         (10, "timeout s1 election"),
         (200, "isolate s3"),
@@ -182,15 +185,15 @@ fn an_entry_that_a_returned_server_lets_others_undo_is_a_violation_with_its_reas
         (2_000, "heal"),
         (2_300, "timeout s1 election"),
     ];
-    let mut lab = played(&script, 2_400_000);
-    let frame = lab.frame(Window::default());
+    let mut sim = run_script(&script, 2_400_000);
+    let frame = sim.frame(Window::default());
     assert!(frame.narration.rule.contains("commit index 5"), "{:?}", frame.narration);
-    let violation = frame.violation.expect("it is broken");
+    let violation = frame.violation.expect("an invariant is violated");
     assert!(violation.broken_assumption.expect("there is a reason").contains("s2 rejoined"));
 }
 
 #[test]
-fn a_heartbeat_due_before_the_election_alarm_keeps_a_follower_however_time_is_sliced() {
+fn timely_heartbeat_prevents_election() {
     // A heartbeat every 5 ms, an election timeout of 6 ms: one millisecond between the two.
     let config = ClusterConfig::new(2, 0).with_raft(|raft| {
         raft.election = Span::exactly(Micros::from_millis(6));
@@ -201,44 +204,44 @@ fn a_heartbeat_due_before_the_election_alarm_keeps_a_follower_however_time_is_sl
     let network = Network { delay, loss_permille: 0 };
     let mut digests = Vec::new();
     for slice in [100, 1_000, 5_999, 16_667, 33_333, 3 * SECOND] {
-        let mut w = Watched::new(&config, Setup { network, fsync, seed: 1 });
-        while w.step(Micros(0)) {}
-        w.force(Micros(100), first_times_out(w.run.world()));
+        let mut cluster = TestCluster::new(&config, Setup { network, fsync, seed: 1 });
+        while cluster.step(Micros(0)) {}
+        cluster.force(Micros(100), s1_timeout(cluster.run.world()));
         let mut campaigns = 0;
         let mut end = 0;
         while end < 3 * SECOND {
             end = (end + slice).min(3 * SECOND);
-            while w.step(Micros(end)) {
+            while cluster.step(Micros(end)) {
                 let is_campaign =
                     |note: &Note| matches!(note, Note::Raft(raft::Note::Campaigned { .. }));
-                campaigns += w.notes().filter(|(_, note)| is_campaign(note)).count();
+                campaigns += cluster.notes().filter(|(_, note)| is_campaign(note)).count();
             }
         }
-        let world = w.run.world();
+        let world = cluster.run.world();
         assert_eq!((leader(world), campaigns), (Some(S1), 0), "in slices of {slice} us");
         assert_eq!(raft(world, NodeId(1)).map(Raft::role), Some(&Role::Follower));
         digests.push((world.steps(), world.digest()));
     }
     assert!(digests.windows(2).all(|pair| pair[0] == pair[1]), "{digests:?}");
-    assert!(digests[0].0 > 1_800, "a heartbeat and its answer every 5 ms");
+    assert!(digests[0].0 > 1_800, "a heartbeat and its reply every 5 ms");
 }
 
 #[test]
-fn a_cluster_of_one_commits_only_what_is_on_its_disk() {
+fn single_node_commits_after_fsync() {
     let slow = Delay::Constant { us: 50_000 };
-    let mut w = Watched::new(&quiet(1), Setup { fsync: slow, ..setup(1) });
-    elect(&mut w);
-    let before = raft(w.run.world(), S1).map(Raft::commit);
-    w.command(NodeId(1), put(1, None));
-    let appended = |w: &Watched| {
-        raft(w.run.world(), S1).is_some_and(|raft| Some(Index(raft.log().len())) > before)
+    let mut cluster = TestCluster::new(&idle_cluster(1), Setup { fsync: slow, ..setup(1) });
+    elect(&mut cluster);
+    let before = raft(cluster.run.world(), S1).map(Raft::commit);
+    cluster.command(NodeId(1), put(1, None));
+    let appended = |cluster: &TestCluster| {
+        raft(cluster.run.world(), S1).is_some_and(|raft| Some(Index(raft.log().len())) > before)
     };
-    assert!(until(&mut w, SECOND, appended));
+    assert!(until(&mut cluster, SECOND, appended));
     let mut synced = false;
-    let committed = until(&mut w, SECOND, |w| {
-        synced |= w.events.iter().any(|event| matches!(event, Event::Synced { .. }));
-        let disk = raft_view::disk::<RaftKv>(w.run.world(), S1);
-        let commit = raft(w.run.world(), S1).map(Raft::commit);
+    let committed = until(&mut cluster, SECOND, |cluster| {
+        synced |= cluster.events.iter().any(|event| matches!(event, Event::Synced { .. }));
+        let disk = raft_view::disk::<RaftKv>(cluster.run.world(), S1);
+        let commit = raft(cluster.run.world(), S1).map(Raft::commit);
         assert!(commit.unwrap().0 <= disk.log.len());
         assert!(synced || commit == before, "committed before it was durable");
         commit > before
@@ -247,26 +250,26 @@ fn a_cluster_of_one_commits_only_what_is_on_its_disk() {
 }
 
 #[test]
-fn no_vote_and_no_stored_entry_is_answered_before_it_is_on_disk() {
-    let mut answers = 0;
+fn acknowledgements_wait_for_fsync() {
+    let mut acks = 0;
     for seed in 0..20 {
         let config = ClusterConfig::new(5, 2);
         let fsync = Delay::Exponential { min_us: 1_000, mean_us: 30_000 };
-        let mut w = Watched::new(&config, Setup { fsync, ..setup(seed) });
-        until(&mut w, 3 * SECOND, |w| {
-            for event in &w.events {
+        let mut cluster = TestCluster::new(&config, Setup { fsync, ..setup(seed) });
+        until(&mut cluster, 3 * SECOND, |cluster| {
+            for event in &cluster.events {
                 if let Event::Sent(id) = event {
-                    answers += u32::from(is_kept(w.run.world(), *id));
+                    acks += u32::from(is_durable_ack(cluster.run.world(), *id));
                 }
             }
             false
         });
     }
-    assert!(answers > 1_000, "{answers}");
+    assert!(acks > 1_000, "{acks}");
 }
 
-/// True for a vote or a match; asserts that the disk of its sender has what it says.
-fn is_kept(world: &World<Cluster>, id: PacketId) -> bool {
+/// Whether a packet is a vote or an acknowledgement. Asserts that its sender's disk backs it.
+fn is_durable_ack(world: &World<Cluster>, id: PacketId) -> bool {
     let Some(packet) = world.packet(id) else { return false };
     let disk = raft_view::disk::<RaftKv>(world, id.from());
     let kv_server::Message::Raft(message) = packet.message.get() else { return false };
@@ -296,51 +299,54 @@ fn is_kept(world: &World<Cluster>, id: PacketId) -> bool {
 }
 
 #[test]
-fn a_follower_sends_a_client_on_to_the_leader() {
-    let mut w = Watched::new(&quiet(3), setup(3));
-    let leader = elect(&mut w);
+fn follower_redirects_to_leader() {
+    let mut cluster = TestCluster::new(&idle_cluster(3), setup(3));
+    let leader = elect(&mut cluster);
     let follower = NodeId((leader.0 + 1) % 3);
     let client = NodeId(3);
-    w.command(client, put(1, Some(follower)));
+    cluster.command(client, put(1, Some(follower)));
     let mut redirected = None;
-    let mut sent_on = None;
-    let answered = until(&mut w, SECOND, |w| {
-        for (_, note) in w.notes() {
+    let mut client_redirect = None;
+    let answered = until(&mut cluster, SECOND, |cluster| {
+        for (_, note) in cluster.notes() {
             if let Note::Server(ServerNote::Redirected { leader, .. }) = note {
                 redirected = *leader;
             }
-            if let Note::Client(ClientNote::SentOn { by, to }) = note {
-                sent_on = Some((*by, *to));
+            if let Note::Client(ClientNote::Redirected { by, to }) = note {
+                client_redirect = Some((*by, *to));
             }
         }
-        w.outputs().any(|output| matches!(output, Output::Answered { .. }))
+        cluster.outputs().any(|output| matches!(output, Output::Answered { .. }))
     });
     assert!(answered);
-    assert_eq!((redirected, sent_on), (Some(leader), Some((follower, leader))));
+    assert_eq!((redirected, client_redirect), (Some(leader), Some((follower, leader))));
 }
 
-/// A leader that is cut off with its client appends an entry that it can never commit. The client
-/// must not hear that it failed, because another leader might have the entry.
+/// A leader that is partitioned with its client appends an entry that it can never commit. The
+/// request must not be reported as failed, because another leader might have the entry.
 #[test]
-fn what_a_deposed_leader_had_appended_ends_as_unknown() {
-    let config = quiet(5).with_workload(|workload| workload.timeout = Micros(60 * SECOND));
-    let mut w = Watched::new(&config, setup(4));
-    let old = elect(&mut w);
+fn deposed_leader_reports_unknown_outcome() {
+    let config = idle_cluster(5).with_workload(|workload| workload.timeout = Micros(60 * SECOND));
+    let mut cluster = TestCluster::new(&config, setup(4));
+    let old = elect(&mut cluster);
     let client = NodeId(5);
     let minority: NodeSet = [old, client].into_iter().collect();
-    apply_fault(&mut w, Fault::Partition(vec![minority]));
-    w.command(client, put(1, Some(old)));
-    let other = |w: &Watched| leader(w.run.world()).is_some_and(|node| node != old);
-    assert!(until(&mut w, 5 * SECOND, other), "the others elect a leader");
-    let stale = raft(w.run.world(), old).map(|raft| (raft.leads(), raft.term()));
-    assert!(stale.is_some_and(|(leads, term)| leads && term > Term(0)), "and the old one leads on");
-    apply_fault(&mut w, Fault::EndPartition);
+    apply_fault(&mut cluster, Fault::Partition(vec![minority]));
+    cluster.command(client, put(1, Some(old)));
+    let other = |cluster: &TestCluster| leader(cluster.run.world()).is_some_and(|node| node != old);
+    assert!(until(&mut cluster, 5 * SECOND, other), "the others elect a leader");
+    let stale = raft(cluster.run.world(), old).map(|raft| (raft.leads(), raft.term()));
+    assert!(
+        stale.is_some_and(|(leads, term)| leads && term > Term(0)),
+        "the old leader is still in office"
+    );
+    apply_fault(&mut cluster, Fault::EndPartition);
     let mut gave_up = false;
-    let unknown = until(&mut w, 5 * SECOND, |w| {
-        gave_up |= w.notes().any(|(node, note)| {
+    let unknown = until(&mut cluster, 5 * SECOND, |cluster| {
+        gave_up |= cluster.notes().any(|(node, note)| {
             node == old && matches!(note, Note::Server(ServerNote::GaveUp { .. }))
         });
-        w.outputs().any(|output| {
+        cluster.outputs().any(|output| {
             assert!(!matches!(output, Output::Failed { .. } | Output::Answered { .. }));
             matches!(output, Output::Unknown { .. })
         })
@@ -349,18 +355,19 @@ fn what_a_deposed_leader_had_appended_ends_as_unknown() {
 }
 
 #[test]
-fn a_request_refused_everywhere_has_failed_and_is_in_no_log() {
+fn rejected_request_fails_unlogged() {
     let long_timeout = Span::exactly(Micros(20 * SECOND));
-    let config = quiet(3)
+    let config = idle_cluster(3)
         .with_raft(|raft| raft.election = long_timeout)
         .with_workload(|workload| workload.attempts = 3);
-    let mut w = Watched::new(&config, setup(5));
-    while w.step(Micros(0)) {}
-    w.command(NodeId(3), put(1, None));
-    let failed = until(&mut w, SECOND, |w| {
-        w.outputs().any(|output| matches!(output, Output::Failed { .. }))
+    let mut cluster = TestCluster::new(&config, setup(5));
+    while cluster.step(Micros(0)) {}
+    cluster.command(NodeId(3), put(1, None));
+    let failed = until(&mut cluster, SECOND, |cluster| {
+        cluster.outputs().any(|output| matches!(output, Output::Failed { .. }))
     });
     assert!(failed);
-    let lengths = (0..3).map(|node| raft(w.run.world(), NodeId(node)).map(|raft| raft.log().len()));
+    let lengths =
+        (0..3).map(|node| raft(cluster.run.world(), NodeId(node)).map(|raft| raft.log().len()));
     assert!(lengths.into_iter().all(|length| length == Some(0)));
 }

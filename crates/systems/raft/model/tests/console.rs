@@ -1,4 +1,4 @@
-//! The fault menu: every offered fault can be applied in each strength, and ended again. A disabled
+//! The fault menu: every listed fault can be applied in each strength, and ended again. A disabled
 //! one is refused for the reason that the menu gives.
 
 use lab::kit::Cluster;
@@ -6,78 +6,72 @@ use lab::{
     Change, MenuAction, OpensAt, RunController, Selection, Simulation, Stop, SystemView, Travel,
 };
 use protocol::Micros;
-use run_format::{SavedRun, Setting};
-use sim::{Event, Setup, System, World};
-use synod_raft_model::{ClusterConfig, RaftKv};
-use verify::{ActionError, Named, Plan, Run, Subject};
+use run_format::SavedRun;
+use sim::{Event, Setup, System};
+use synod_raft_model::ClusterConfig;
+use verify::{ActionError, Subject};
 
-use crate::common::{Watched, first_times_out};
+use crate::common::{TestCluster, open, s1_timeout, settings, start};
 
 /// A run with default settings at a busy moment, and everything that can be selected then.
-fn busy() -> (RunController<Cluster>, Vec<Option<Selection>>) {
-    let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &SavedRun::new("raft"))
-        .expect("the run is valid");
-    lab.travel(Travel::To(500_000), 100_000);
-    while lab.frame(lab::Window::default()).scene.packets.is_empty() {
-        lab.travel(Travel::Step, 1);
+fn busy_run() -> (RunController<Cluster>, Vec<Option<Selection>>) {
+    let mut sim = open(&SavedRun::new("raft"));
+    sim.travel(Travel::To(500_000), 100_000);
+    while sim.frame(lab::Window::default()).scene.packets.is_empty() {
+        sim.travel(Travel::Step, 1);
     }
-    let packet = lab.frame(lab::Window::default()).scene.packets.remove(0).id;
+    let packet = sim.frame(lab::Window::default()).scene.packets.remove(0).id;
     let mut all = vec![None, Some(Selection::Link(0, 1)), Some(Selection::Packet(packet))];
     all.extend([0, 1, 5].map(|actor| Some(Selection::Actor(actor))));
-    (lab, all)
+    (sim, all)
 }
 
-fn offers(lab: &RunController<Cluster>, what: Option<&Selection>) -> Vec<MenuAction> {
-    lab.console(what).into_iter().flat_map(|group| group.offers).collect()
+fn menu_actions(sim: &RunController<Cluster>, selection: Option<&Selection>) -> Vec<MenuAction> {
+    sim.console(selection).into_iter().flat_map(|group| group.offers).collect()
 }
 
 #[test]
-fn every_offer_can_be_made_in_each_strength_or_says_why_not() {
-    let (lab, all) = busy();
-    let mut made = 0;
-    for what in all {
-        assert!(!lab.console(what.as_ref()).is_empty(), "{what:?}");
-        for offer in offers(&lab, what.as_ref()) {
-            assert!(!offer.label.is_empty() && !offer.help.is_empty(), "{offer:?}");
-            let steps = offer.steps.iter().map(|(_, words)| words);
-            for words in steps.chain([&offer.words]) {
-                let (mut lab, _) = busy();
-                let done = lab.intervene(words);
-                assert_eq!(done.is_err(), offer.disabled.is_some(), "{words}: {done:?}");
-                made += u32::from(done.is_ok());
+fn enabled_actions_apply_and_disabled_fail() {
+    let (sim, all) = busy_run();
+    let mut applied = 0;
+    for selection in all {
+        assert!(!sim.console(selection.as_ref()).is_empty(), "{selection:?}");
+        for action in menu_actions(&sim, selection.as_ref()) {
+            assert!(!action.label.is_empty() && !action.help.is_empty(), "{action:?}");
+            let steps = action.steps.iter().map(|(_, command)| command);
+            for command in steps.chain([&action.words]) {
+                let (mut sim, _) = busy_run();
+                let done = sim.intervene(command);
+                assert_eq!(done.is_err(), action.disabled.is_some(), "{command}: {done:?}");
+                applied += u32::from(done.is_ok());
             }
         }
     }
-    assert!(made > 50, "{made}");
+    assert!(applied > 50, "{applied}");
 }
 
-/// The kinds of messages that the menu offers to lose from this node.
-fn kinds_of(lab: &RunController<Cluster>, actor: Option<u8>) -> Vec<String> {
-    let all = offers(lab, actor.map(Selection::Actor).as_ref());
-    let lose = all.into_iter().filter(|offer| offer.verb == "lose");
-    lose.map(|offer| offer.words.split(' ').nth(1).unwrap_or_default().to_owned()).collect()
+/// The kinds of message from this node that the menu can drop.
+fn droppable_kinds(sim: &RunController<Cluster>, actor: Option<u8>) -> Vec<String> {
+    let all = menu_actions(sim, actor.map(Selection::Actor).as_ref());
+    let lose = all.into_iter().filter(|action| action.verb == "lose");
+    lose.map(|action| action.words.split(' ').nth(1).unwrap_or_default().to_owned()).collect()
 }
 
 #[test]
-fn only_what_is_sent_can_be_lost_by_kind() {
-    let with = |settings: &[(&str, &str)]| {
-        let mut run = SavedRun::new("raft");
-        run.config = settings
-            .iter()
-            .map(|(key, value)| Setting { key: (*key).into(), value: (*value).into() })
-            .collect();
-        RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid")
+fn droppable_kinds_follow_settings() {
+    let with = |pairs: &[(&str, &str)]| {
+        open(&SavedRun { config: settings(pairs), ..SavedRun::new("raft") })
     };
     let plain = with(&[("pre-vote", "off"), ("reads", "log")]);
-    assert_eq!(kinds_of(&plain, Some(5)), ["request"]);
-    let server = kinds_of(&plain, Some(0));
+    assert_eq!(droppable_kinds(&plain, Some(5)), ["request"]);
+    let server = droppable_kinds(&plain, Some(0));
     assert!(server.contains(&"append".into()) && !server.contains(&"pre-vote".into()));
     assert!(!server.contains(&"request".into()) && !server.contains(&"snapshot".into()));
-    let all = kinds_of(&plain, None);
+    let all = droppable_kinds(&plain, None);
     assert!(all.len() == server.len() + 1 && all.contains(&"request".into()), "{all:?}");
     let more = with(&[("pre-vote", "on"), ("reads", "read-index"), ("snapshot-count", "4")]);
-    assert_eq!(kinds_of(&more, Some(5)), ["request", "read"]);
-    let server = kinds_of(&more, Some(0));
+    assert_eq!(droppable_kinds(&more, Some(5)), ["request", "read"]);
+    let server = droppable_kinds(&more, Some(0));
     for kind in ["pre-vote", "snapshot", "confirm", "read-index-reply"] {
         assert!(server.contains(&kind.into()), "{kind}");
     }
@@ -85,84 +79,88 @@ fn only_what_is_sent_can_be_lost_by_kind() {
 
 /// Every message in a scenario is of a kind that is listed for its sender.
 #[test]
-fn nothing_is_sent_that_is_not_among_the_kinds() {
-    let mut seen = std::collections::BTreeSet::new();
+fn sent_kinds_are_declared() {
+    let mut kinds = std::collections::BTreeSet::new();
     for scenario in synod_raft_model::SCENARIOS {
         let saved = run_format::file::read(scenario.toml).expect("the file is valid");
-        let config = Cluster::read(RaftKv::WHICH, &saved).expect("its settings are");
-        let plan = Plan::<Cluster>::read(&saved, &config).expect("its script is known");
-        let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-        let mut run = Run::new(World::new(config.clone(), setup), &plan);
+        let (mut run, script) = start(&saved);
         let (until, mut events) = (protocol::Micros(saved.until_us), Vec::new());
-        while run.step(&plan, until, &mut events).is_some() {
+        while run.step(&script, until, &mut events).is_some() {
             for event in &events {
                 let Event::Sent(id) = event else { continue };
                 let Some(packet) = run.world().packet(*id) else { continue };
                 let kind = Cluster::kind(&packet.message);
-                assert!(Cluster::sends(&config, id.from(), kind), "{}: {kind}", scenario.slug);
-                seen.insert(kind);
+                assert!(
+                    Cluster::sends(run.world().config(), id.from(), kind),
+                    "{}: {kind}",
+                    scenario.slug
+                );
+                kinds.insert(kind);
             }
         }
     }
-    assert!(seen.len() > 12, "{seen:?}");
+    assert!(kinds.len() > 12, "{kinds:?}");
 }
 
 #[test]
-fn every_fault_of_a_lasting_kind_is_listed_and_healed() {
-    let (lab, all) = busy();
-    for what in all {
-        for offer in offers(&lab, what.as_ref()).iter().filter(|offer| offer.disabled.is_none()) {
-            let (mut lab, _) = busy();
-            lab.intervene(&offer.words).expect("it is not disabled");
-            let listed = !lab.frame(lab::Window::default()).faults.is_empty();
-            let lost = offer.verb == "wipe";
-            assert_eq!(lab.change(Change::HealAll).is_ok(), listed && !lost, "{}", offer.words);
-            let left = lab.frame(lab::Window::default()).faults;
-            assert_eq!(left.is_empty(), !lost, "{}: {left:?} is left", offer.words);
+fn lasting_faults_are_listed_and_healed() {
+    let (sim, all) = busy_run();
+    for selection in all {
+        for action in
+            menu_actions(&sim, selection.as_ref()).iter().filter(|action| action.disabled.is_none())
+        {
+            let (mut sim, _) = busy_run();
+            sim.intervene(&action.words).expect("it is not disabled");
+            let listed = !sim.frame(lab::Window::default()).faults.is_empty();
+            let lost = action.verb == "wipe";
+            assert_eq!(sim.change(Change::HealAll).is_ok(), listed && !lost, "{}", action.words);
+            let left = sim.frame(lab::Window::default()).faults;
+            assert_eq!(left.is_empty(), !lost, "{}: {left:?} is left", action.words);
         }
     }
 }
 
 #[test]
-fn healing_all_ends_faults_that_overlap() {
-    let (mut lab, _) = busy();
+fn heal_all_ends_overlapping_faults() {
+    let (mut sim, _) = busy_run();
     let all = "isolate s1, cut s1 s2, cut s2 s3, crash s1, pause s2, loss 10, clog s2, clog s1 s2, \
                flap s2 off 1s on 1s, flap s2 s3 off 1s on 1s, ring, bridge s3, partition halves, \
                lose append 1000, lose append 10 from s1, duplicate 10, delay s1 s2 constant 1s, skew s4 1s, drift s4 9, \
                cpu s4 9, cpu s5 1000";
-    for words in all.split(", ") {
-        lab.intervene(words).expect(words);
+    for command in all.split(", ") {
+        sim.intervene(command).expect(command);
     }
-    lab.change(Change::HealAll).expect("there is much to heal");
-    assert_eq!(lab.frame(lab::Window::default()).faults, []);
+    sim.change(Change::HealAll).expect("there are faults to heal");
+    assert_eq!(sim.frame(lab::Window::default()).faults, []);
 }
 
 #[test]
-fn a_server_that_lost_its_disk_stays_away_and_the_page_says_why() {
-    let (mut lab, _) = busy();
-    lab.intervene("wipe s2").expect("it has a disk");
+fn wiped_server_cannot_restart() {
+    let (mut sim, _) = busy_run();
+    sim.intervene("wipe s2").expect("it has a disk");
     let actor = Some(Selection::Actor(1));
-    let restart = offers(&lab, actor.as_ref()).into_iter().find(|offer| offer.verb == "crash");
-    let restart = restart.expect("the first verb is always there");
-    let why = restart.disabled.expect("it must not return");
+    let restart =
+        menu_actions(&sim, actor.as_ref()).into_iter().find(|action| action.verb == "crash");
+    let restart = restart.expect("the menu has a crash or restart action");
+    let reason = restart.disabled.expect("restart is disabled");
     assert_eq!(restart.words, "restart s2");
-    assert!(why.contains("may have forgotten a vote (Raft thesis §3.8)"), "{why}");
-    assert_eq!(lab.intervene("restart s2").map_err(|refused| refused.0), Err(why));
-    assert!(lab.intervene("restart crashed").is_err(), "nobody else is down");
-    let lines = lab.frame(lab::Window::default()).faults;
+    assert!(reason.contains("may have forgotten a vote (Raft thesis §3.8)"), "{reason}");
+    assert_eq!(sim.intervene("restart s2").map_err(|refused| refused.0), Err(reason));
+    assert!(sim.intervene("restart crashed").is_err(), "nobody else is down");
+    let lines = sim.frame(lab::Window::default()).faults;
     assert!(lines.iter().any(|line| line.text.contains("lost its disk") && line.heal.is_empty()));
-    let said = lab.change(Change::HealAll).expect_err("nothing else is wrong");
-    assert_eq!(said.0, "A wiped disk cannot be restored");
-    lab.intervene("crash s3").expect("it runs");
-    lab.change(Change::HealAll).expect("s3 can restart");
-    assert_eq!(lab.frame(lab::Window::default()).faults.len(), 1);
-    let client = lab.intervene("wipe c1").expect_err("a client has no disk");
+    let error = sim.change(Change::HealAll).expect_err("only the lost disk remains");
+    assert_eq!(error.0, "A wiped disk cannot be restored");
+    sim.intervene("crash s3").expect("it runs");
+    sim.change(Change::HealAll).expect("s3 can restart");
+    assert_eq!(sim.frame(lab::Window::default()).faults.len(), 1);
+    let client = sim.intervene("wipe c1").expect_err("a client has no disk");
     assert_eq!(client.0, "The node has no disk");
 }
 
 #[test]
-fn roles_stand_in_the_words_of_the_network() {
-    for (words, becomes) in [
+fn network_commands_resolve_roles() {
+    for (command, resolved) in [
         ("bridge leader", "bridge s1 s2 | s3 s4 over s5"),
         ("bridge s1", "bridge s2 s3 | s4 s5 over s1"),
         ("ring", "ring s1 s2 s3 s4 s5"),
@@ -172,26 +170,30 @@ fn roles_stand_in_the_words_of_the_network() {
         ("wipe follower", "wipe s1"),
         ("bridge minority | majority over c1", "bridge s1 s5 | s2 s3 s4 over c1"),
     ] {
-        let (mut lab, _) = busy();
+        let (mut sim, _) = busy_run();
         let leader =
-            lab.frame(lab::Window::default()).scene.actors.into_iter().find(|x| x.role == "Leader");
-        assert_eq!(leader.expect("there is one").name, "s5", "the words below name it");
-        lab.intervene(words).unwrap_or_else(|why| panic!("{words}: {why}"));
-        let saved = lab.saved(lab::OpensAt::Start);
-        assert_eq!(saved.interventions[0].words, becomes);
+            sim.frame(lab::Window::default()).scene.actors.into_iter().find(|x| x.role == "Leader");
+        assert_eq!(
+            leader.expect("there is a leader").name,
+            "s5",
+            "the expected commands assume this leader"
+        );
+        sim.intervene(command).unwrap_or_else(|reason| panic!("{command}: {reason}"));
+        let saved = sim.saved(lab::OpensAt::Start);
+        assert_eq!(saved.interventions[0].words, resolved);
     }
 }
 
 /// Tries every example of the manual, if needed after a fault that makes it possible.
 #[test]
-fn whatever_can_be_typed_has_a_sentence_in_the_story() {
+fn documented_commands_appear_in_event_log() {
     let document = concat!(
         include_str!("../../../../../docs/reference/scenario.md"),
         include_str!("../../../../../docs/systems/raft.md")
     );
     let blocks = document.split("\n```").skip(1).step_by(2);
-    let words = blocks.filter_map(|block| block.strip_prefix("words\n"));
-    let (mut told, prepare) = (0, |lab: &mut RunController<Cluster>, words: &str| {
+    let command = blocks.filter_map(|block| block.strip_prefix("words\n"));
+    let (mut logged, prepare) = (0, |sim: &mut RunController<Cluster>, command: &str| {
         for before in [
             "crash s1",
             "pause s1",
@@ -205,60 +207,64 @@ fn whatever_can_be_typed_has_a_sentence_in_the_story() {
             "cut s1 s2",
             "isolate s1",
         ] {
-            let mut other = busy().0;
+            let mut other = busy_run().0;
             other.intervene(before).expect(before);
-            if other.intervene(words).is_ok() {
-                *lab = other;
+            if other.intervene(command).is_ok() {
+                *sim = other;
             }
         }
     });
-    for words in words.flat_map(str::lines) {
-        let mut lab = busy().0;
-        let packets = lab.frame(lab::Window::default()).scene.packets;
-        let words = words.replace("s1>s2#3", &packets[0].id);
-        let words = words.replace("s1>s2#4", &packets.last().expect("some are under way").id);
-        if lab.intervene(&words).is_err() {
-            prepare(&mut lab, &words);
+    for command in command.flat_map(str::lines) {
+        let mut sim = busy_run().0;
+        let packets = sim.frame(lab::Window::default()).scene.packets;
+        let command = command.replace("s1>s2#3", &packets[0].id);
+        let command =
+            command.replace("s1>s2#4", &packets.last().expect("messages are in flight").id);
+        if sim.intervene(&command).is_err() {
+            prepare(&mut sim, &command);
         }
-        let lines = lab.story(50).lines;
+        let lines = sim.story(50).lines;
         let chosen = lines.iter().rev().find(|line| line.rule == "Manual or scripted action");
-        told +=
+        logged +=
             u32::from(chosen.is_some_and(|line| line.text.ends_with('.') && line.text.len() > 8));
     }
-    assert!(told > 55, "{told}");
+    assert!(logged > 55, "{logged}");
 }
 
 #[test]
-fn the_page_says_that_a_wrong_wall_clock_changes_nothing_and_why() {
-    let (lab, _) = busy();
+fn wall_clock_faults_have_no_effect() {
+    let (sim, _) = busy_run();
     let actor = Selection::Actor(0);
-    let clock = offers(&lab, Some(&actor))
+    let clock = menu_actions(&sim, Some(&actor))
         .into_iter()
-        .filter(|offer| offer.verb == "jump" || offer.verb == "skew");
+        .filter(|action| action.verb == "jump" || action.verb == "skew");
     let clock: Vec<MenuAction> = clock.collect();
     assert_eq!(clock.len(), 2);
-    assert!(clock.iter().all(|offer| offer.help.contains("Raft never reads the wall clock")));
-    let story = |words: &[&str]| {
-        let (mut lab, _) = busy();
-        words.iter().for_each(|words| lab.intervene(words).expect(words));
-        lab.travel(Travel::To(3_000_000), 1_000_000);
-        let lines = lab.story(10_000).lines.into_iter();
+    assert!(clock.iter().all(|action| action.help.contains("Raft never reads the wall clock")));
+    let event_log = |command: &[&str]| {
+        let (mut sim, _) = busy_run();
+        command.iter().for_each(|command| sim.intervene(command).expect(command));
+        sim.travel(Travel::To(3_000_000), 1_000_000);
+        let lines = sim.story(10_000).lines.into_iter();
         let lines = lines.filter(|line| line.rule != "Manual or scripted action");
         lines.map(|line| (line.at_us, line.who, line.text)).collect::<Vec<_>>()
     };
-    assert!(story(&["jump s5 60min", "skew s2 -60min"]) == story(&[]), "and it is so");
     assert!(
-        story(&["drift s5 100000"]) != story(&[]),
+        event_log(&["jump s5 60min", "skew s2 -60min"]) == event_log(&[]),
+        "the wall clock is unused"
+    );
+    assert!(
+        event_log(&["drift s5 100000"]) != event_log(&[]),
         "a leader with a fast clock sends heartbeats sooner"
     );
 }
 
 #[test]
-fn power_is_offered_to_what_has_a_disk() {
-    let (lab, _) = busy();
+fn power_off_requires_disk() {
+    let (sim, _) = busy_run();
     let labels = |actor: u8| -> Vec<String> {
-        let offers = offers(&lab, Some(&Selection::Actor(actor)));
-        offers.into_iter().map(|offer| offer.label).collect()
+        let actions = menu_actions(&sim, Some(&Selection::Actor(actor)));
+        actions.into_iter().map(|action| action.label).collect()
     };
     let (server, client) = (labels(0), labels(5));
     assert!(server.iter().any(|label| label.starts_with("Power off s1")), "{server:?}");
@@ -267,41 +273,41 @@ fn power_is_offered_to_what_has_a_disk() {
 }
 
 #[test]
-fn what_has_come_to_a_paused_machine_is_not_held() {
-    let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &SavedRun::new("raft"))
-        .expect("the run is valid");
-    let packet = |lab: &mut RunController<Cluster>, us: u64| {
-        while lab.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
-        lab.frame(lab::Window::default())
+fn arrived_message_cannot_be_held() {
+    let mut sim = open(&SavedRun::new("raft"));
+    let packet = |sim: &mut RunController<Cluster>, us: u64| {
+        while sim.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
+        sim.frame(lab::Window::default())
             .scene
             .packets
             .into_iter()
             .find(|it| it.to < 5)
-            .expect("it is busy")
+            .expect("a message is in flight")
     };
-    let it = packet(&mut lab, 700_000);
-    lab.intervene(&format!("pause s{}", it.to + 1)).expect("it runs");
-    let hold = format!("hold {}", it.id);
+    let target = packet(&mut sim, 700_000);
+    sim.intervene(&format!("pause s{}", target.to + 1)).expect("it runs");
+    let hold = format!("hold {}", target.id);
     // Nothing else need happen between its arrival and the playhead.
-    for (us, can) in [(it.due_us - 1, true), (it.due_us, false), (it.due_us + 1, false)] {
-        let mut lab = RunController::<Cluster>::open_as(RaftKv::WHICH, &lab.saved(OpensAt::Start))
-            .expect("it was saved");
-        while lab.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
-        let offers = offers(&lab, Some(&Selection::Packet(it.id.clone())));
-        let offer = offers.iter().find(|offer| offer.words == hold).expect("it is offered");
-        assert_eq!(offer.disabled.is_none(), can, "{us}: {offer:?}");
-        assert_eq!(lab.intervene(&hold).is_ok(), can, "{us}");
-        assert_eq!(lab.frame(lab::Window::default()).skipped, [], "{us}");
+    for (us, can) in [(target.due_us - 1, true), (target.due_us, false), (target.due_us + 1, false)]
+    {
+        let mut sim = open(&sim.saved(OpensAt::Start));
+        while sim.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
+        let actions = menu_actions(&sim, Some(&Selection::Packet(target.id.clone())));
+        let action =
+            actions.iter().find(|action| action.words == hold).expect("the menu lists the action");
+        assert_eq!(action.disabled.is_none(), can, "{us}: {action:?}");
+        assert_eq!(sim.intervene(&hold).is_ok(), can, "{us}");
+        assert_eq!(sim.frame(lab::Window::default()).skipped, [], "{us}");
     }
 }
 
 #[test]
-fn the_role_word_candidate_waits_until_a_server_requests_votes() {
+fn candidate_role_waits_for_election() {
     let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
-    let mut watched = Watched::new(&ClusterConfig::new(3, 0), Setup { network, fsync, seed });
-    while watched.step(Micros(0)) {}
-    let crash = |watched: &Watched| Cluster::choice(watched.run.world(), "crash candidate");
-    assert!(matches!(crash(&watched), Err(ActionError::Waits(_))));
-    watched.force(Micros(1), first_times_out(watched.run.world()));
-    assert_eq!(crash(&watched), Cluster::choice(watched.run.world(), "crash s1"));
+    let mut cluster = TestCluster::new(&ClusterConfig::new(3, 0), Setup { network, fsync, seed });
+    while cluster.step(Micros(0)) {}
+    let crash = |cluster: &TestCluster| Cluster::choice(cluster.run.world(), "crash candidate");
+    assert!(matches!(crash(&cluster), Err(ActionError::Waits(_))));
+    cluster.force(Micros(1), s1_timeout(cluster.run.world()));
+    assert_eq!(crash(&cluster), Cluster::choice(cluster.run.world(), "crash s1"));
 }

@@ -7,22 +7,22 @@ use sim::delay::Delay;
 use sim::{Choice, Fault, PacketId, Setup, Step, World};
 use synod_raft_model::ClusterConfig;
 
-use crate::common::first_times_out;
+use crate::common::s1_timeout;
 
-fn begun() -> World<Cluster> {
+fn campaigning() -> World<Cluster> {
     let network = Network { delay: Delay::Constant { us: 10_000 }, loss_permille: 0 };
     let setup = Setup { network, fsync: Delay::Constant { us: 0 }, seed: 1 };
     let mut world = World::new(ClusterConfig::new(3, 0).to_run(), setup);
-    (0..3).for_each(|node| make(&mut world, Choice::Start(NodeId(node))));
-    let timeout = first_times_out(&world);
-    make(&mut world, timeout);
-    make(&mut world, Choice::Sync(NodeId(0)));
+    (0..3).for_each(|node| apply(&mut world, Choice::Start(NodeId(node))));
+    let timeout = s1_timeout(&world);
+    apply(&mut world, timeout);
+    apply(&mut world, Choice::Sync(NodeId(0)));
     world
 }
 
-fn make(world: &mut World<Cluster>, choice: Choice<Node>) {
+fn apply(world: &mut World<Cluster>, choice: Choice<Node>) {
     let step = Step { at: Micros(world.now().0 + 1), choice };
-    world.apply(&step, &mut Vec::new()).expect("the step can be made");
+    world.apply(&step, &mut Vec::new()).expect("the step is enabled");
 }
 
 fn request(to: u8) -> Choice<Node> {
@@ -31,34 +31,34 @@ fn request(to: u8) -> Choice<Node> {
 }
 
 #[test]
-fn two_ways_to_one_state_have_one_fingerprint_and_two_digests() {
-    let (mut one, mut other) = (begun(), begun());
-    [1, 2].into_iter().for_each(|to| make(&mut one, request(to)));
-    [2, 1].into_iter().for_each(|to| make(&mut other, request(to)));
+fn commuting_steps_share_fingerprint() {
+    let (mut one, mut other) = (campaigning(), campaigning());
+    [1, 2].into_iter().for_each(|to| apply(&mut one, request(to)));
+    [2, 1].into_iter().for_each(|to| apply(&mut other, request(to)));
     assert_eq!(one.fingerprint(), other.fingerprint());
     assert_ne!(one.digest(), other.digest());
 }
 
 #[test]
-fn what_differs_has_another_fingerprint() {
-    let (base, mut other) = (begun(), begun());
-    make(&mut other, request(1));
+fn different_states_differ_in_fingerprint() {
+    let (base, mut other) = (campaigning(), campaigning());
+    apply(&mut other, request(1));
     assert_ne!(base.fingerprint(), other.fingerprint(), "a vote is given");
     for fault in [Fault::Crash(NodeId(1)), Fault::Pause(NodeId(1)), Fault::Isolate(NodeId(1))] {
-        let mut other = begun();
-        make(&mut other, Choice::Fault(Box::new(fault.clone())));
+        let mut other = campaigning();
+        apply(&mut other, Choice::Fault(Box::new(fault.clone())));
         assert_ne!(base.fingerprint(), other.fingerprint(), "{fault:?}");
     }
 }
 
 #[test]
-fn sends_that_wait_for_the_disk_count() {
-    let (mut once, mut twice) = (begun(), begun());
+fn fingerprint_includes_held_sends() {
+    let (mut once, mut twice) = (campaigning(), campaigning());
     let id = PacketId::new(NodeId(0), NodeId(1), 1);
-    make(&mut twice, Choice::Fault(Box::new(Fault::Duplicate(id))));
-    make(&mut twice, Choice::Deliver(id.with_copy(1)));
-    make(&mut twice, request(1));
-    make(&mut once, request(1));
+    apply(&mut twice, Choice::Fault(Box::new(Fault::Duplicate(id))));
+    apply(&mut twice, Choice::Deliver(id.with_copy(1)));
+    apply(&mut twice, request(1));
+    apply(&mut once, request(1));
     let held = |world: &World<Cluster>| world.host(NodeId(1)).map(sim::Host::held_sends);
     assert_eq!((held(&once), held(&twice)), (Some(1), Some(2)));
     let written = |world: &World<Cluster>| world.host(NodeId(1)).map(|host| host.written.len());
@@ -66,9 +66,9 @@ fn sends_that_wait_for_the_disk_count() {
     assert_ne!(once.fingerprint(), twice.fingerprint());
 }
 
-/// Machines and messages cache their fingerprints until they change. Copies of a world share them.
+/// Hosts and messages cache their fingerprints until they change. Copies of a world share them.
 #[test]
-fn a_cached_fingerprint_equals_a_recomputed_one() {
+fn cached_fingerprint_equals_recomputed() {
     let id = |from, to, copy| {
         let (from, to) = (NodeId(from), NodeId(to));
         PacketId::new(from, to, 1).with_copy(copy)
@@ -87,22 +87,22 @@ fn a_cached_fingerprint_equals_a_recomputed_one() {
         fault(Fault::PowerLoss(NodeId(0))),
         fault(Fault::Restart(NodeId(0))),
     ];
-    let (mut kept, mut copied) = (begun(), begun());
-    for many in 1..=choices.len() {
-        let before = kept.fingerprint();
-        copied.clone_from(&kept);
-        make(&mut copied, choices[many - 1].clone());
-        let mut anew = begun();
-        choices[..many].iter().for_each(|choice| make(&mut anew, choice.clone()));
-        assert_eq!(copied.fingerprint(), anew.fingerprint(), "{:?}", choices[many - 1]);
-        assert_eq!(copied.digest(), anew.digest(), "{:?}", choices[many - 1]);
-        assert_eq!(kept.fingerprint(), before, "a copy changes nothing of what it was made from");
-        make(&mut kept, choices[many - 1].clone());
-        assert_eq!(kept.fingerprint(), anew.fingerprint(), "{:?}", choices[many - 1]);
+    let (mut cached, mut copied) = (campaigning(), campaigning());
+    for count in 1..=choices.len() {
+        let before = cached.fingerprint();
+        copied.clone_from(&cached);
+        apply(&mut copied, choices[count - 1].clone());
+        let mut fresh = campaigning();
+        choices[..count].iter().for_each(|choice| apply(&mut fresh, choice.clone()));
+        assert_eq!(copied.fingerprint(), fresh.fingerprint(), "{:?}", choices[count - 1]);
+        assert_eq!(copied.digest(), fresh.digest(), "{:?}", choices[count - 1]);
+        assert_eq!(cached.fingerprint(), before, "changing a clone leaves the original intact");
+        apply(&mut cached, choices[count - 1].clone());
+        assert_eq!(cached.fingerprint(), fresh.fingerprint(), "{:?}", choices[count - 1]);
     }
 }
 
 #[test]
-fn a_fingerprint_is_the_same_on_every_machine() {
-    assert_eq!(format!("{:016x}", begun().fingerprint()), "c53a243994bb3b1f");
+fn fingerprint_is_platform_independent() {
+    assert_eq!(format!("{:016x}", campaigning().fingerprint()), "c53a243994bb3b1f");
 }

@@ -1,47 +1,44 @@
-//! Monitors run only after steps that changed a part that they check. If they ran after every step
-//! of a run with random faults, they would find the same.
+//! Monitors run only after steps that change the state that they check. Running them after every
+//! step must find the same violations.
 
 use lab::kit::Cluster;
 use protocol::Micros;
 use run_format::link;
-use sim::{Setup, World};
-use synod_raft_model::RaftKv;
-use verify::{Named, Plan, Run, Subject};
+use verify::Subject;
 
-/// Runs in which invariants break: flaw, invariant and link.
+use crate::common::start;
+
+/// Runs with violations: bug, invariant and link.
 const LONG_RUNS: &str = include_str!("../../../../cli/tests/long_runs.tsv");
 
 #[test]
-fn monitors_that_are_asked_after_every_step_see_no_more() {
-    let mut broken = 0;
+fn skipping_monitors_misses_no_violation() {
+    let mut violations = 0;
     for line in LONG_RUNS.lines() {
-        let [flaw, invariant, text] = *line.split('\t').collect::<Vec<_>>() else {
-            panic!("{line} has other parts");
+        let [bug, invariant, text] = *line.split('\t').collect::<Vec<_>>() else {
+            panic!("malformed line: {line}");
         };
         let saved = link::decode(text).expect("the link opens");
-        let config = Cluster::read(RaftKv::WHICH, &saved).expect("its settings are known");
-        let plan = Plan::read(&saved, &config).expect("its script is known");
-        let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-        let mut always = Cluster::monitors(&config);
-        let mut run = Run::new(World::<Cluster>::new(config, setup), &plan);
+        let (mut run, script) = start(&saved);
+        let mut always = Cluster::monitors(run.world().config());
         let mut events = Vec::new();
-        let mut seen: Vec<(&str, String, u64)> = Vec::new();
-        while run.step(&plan, Micros(saved.until_us), &mut events).is_some() {
+        let mut unfiltered: Vec<(&str, String, u64)> = Vec::new();
+        while run.step(&script, Micros(saved.until_us), &mut events).is_some() {
             for monitor in &mut always {
-                let Some(words) = monitor.observe(run.world(), &events) else { continue };
+                let Some(message) = monitor.observe(run.world(), &events) else { continue };
                 let name = monitor.property().name;
-                if seen.iter().all(|(known, ..)| *known != name) {
-                    seen.push((name, words, run.world().steps()));
+                if unfiltered.iter().all(|(known, ..)| *known != name) {
+                    unfiltered.push((name, message, run.world().steps()));
                 }
             }
         }
-        let told = run.violations().iter();
-        let told: Vec<_> = told
+        let reported = run.violations().iter();
+        let reported: Vec<_> = reported
             .map(|violation| (violation.invariant.name, violation.words.clone(), violation.step))
             .collect();
-        assert!(told.iter().any(|(name, ..)| *name == invariant), "{flaw} breaks {invariant}");
-        assert_eq!(told, seen, "{flaw}");
-        broken += told.len();
+        assert!(reported.iter().any(|(name, ..)| *name == invariant), "{bug} breaks {invariant}");
+        assert_eq!(reported, unfiltered, "{bug}");
+        violations += reported.len();
     }
-    assert!(broken > 16, "some violate more than one invariant");
+    assert!(violations > 16, "some violate more than one invariant");
 }

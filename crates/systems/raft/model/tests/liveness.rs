@@ -1,55 +1,48 @@
-//! A healthy majority commits something new, unless the settings excuse a stall. A broken rule that
-//! prevents it is found, with the cause, and its run is shrunk.
+//! A healthy majority commits something new, unless the settings excuse a stall. Fuzzing finds a
+//! liveness bug, diagnoses the stall, and shrinks the run.
 
 use lab::kit::Cluster;
 use protocol::Micros;
 use run_format::{Intervention, SavedRun, link};
-use sim::{Setup, World};
-use synod_raft_model::{FUZZER, RaftKv, stall};
+use synod_raft_model::{FUZZER, stall};
 use verify::fuzz::{Fuzzed, Outcome, PROGRESS, Report};
-use verify::{Named, Plan, Run, Subject};
 
-const FLAW: &str = "truncate-always";
+use crate::common::{start, without_bug};
 
-/// The first runs in which this flaw stops a majority before any other violation.
-fn stuck(count: usize) -> Vec<Outcome> {
-    let seeds = (0..2_000).map(|seed| (FUZZER.play)(seed, Some(FLAW)));
-    let stuck = seeds
+const BUG: &str = "truncate-always";
+
+/// The first runs in which this bug stalls a majority before any other violation.
+fn stalled(count: usize) -> Vec<Outcome> {
+    let seeds = (0..2_000).map(|seed| (FUZZER.play)(seed, Some(BUG)));
+    let stalled = seeds
         .filter(|outcome| outcome.found.as_ref().is_some_and(|found| found.invariant == PROGRESS));
-    stuck.take(count).collect()
-}
-
-/// The same run with every rule kept.
-fn honest(run: &SavedRun) -> SavedRun {
-    let mut run = run.clone();
-    run.config.retain(|setting| setting.key != "flaw");
-    run
+    stalled.take(count).collect()
 }
 
 #[test]
-fn a_rule_that_keeps_a_majority_from_working_is_found_and_made_short() {
+fn liveness_bug_is_found_and_shrunk() {
     let count = test_tier::pick(1, 3);
-    let outcomes = stuck(count);
+    let outcomes = stalled(count);
     assert_eq!(outcomes.len(), count);
     for outcome in outcomes {
-        let found = outcome.found.expect("it is stuck");
+        let found = outcome.found.expect("the run stalls");
         let text = link::encode(&outcome.run);
         assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
-        let run = link::decode(&format!("#{text}")).expect("what a sweep writes can be read");
+        let run = link::decode(&format!("#{text}")).expect("a fuzz run's link is valid");
         assert_eq!(run, outcome.run);
         let (short, still) = (FUZZER.shrink)(&run, PROGRESS);
-        let still = still.expect("it is stuck again, from its link");
-        assert!(found.stall.is_some(), "a sweep says why");
+        let still = still.expect("the stall replays from the link");
+        assert!(found.stall.is_some(), "the stall is diagnosed");
         assert_eq!(still.stall, found.stall, "for the same reason");
         assert!(2 * short.interventions.len() < run.interventions.len());
         assert_eq!((FUZZER.shrink)(&short, PROGRESS), (short.clone(), Some(still)));
-        let honest = honest(&short);
-        assert_eq!((FUZZER.shrink)(&honest, PROGRESS), (honest, None), "seed {}", outcome.seed);
+        let correct = without_bug(short);
+        assert_eq!((FUZZER.shrink)(&correct, PROGRESS), (correct, None), "seed {}", outcome.seed);
     }
 }
 
 #[test]
-fn a_run_that_nobody_keeps_from_working_is_not_said_to_be_stuck() {
+fn correct_runs_report_no_stall() {
     for seed in 0..40 {
         let run = (FUZZER.play)(seed, None).run;
         assert_eq!((FUZZER.shrink)(&run, PROGRESS), (run, None), "seed {seed}");
@@ -57,7 +50,7 @@ fn a_run_that_nobody_keeps_from_working_is_not_said_to_be_stuck() {
 }
 
 #[test]
-fn a_majority_that_is_kept_from_working_is_so_again_at_the_same_seeds() {
+fn stalls_are_reproducible() {
     let fuzz = || {
         let mut report = Report::new(FUZZER.goals, stall::CARDS);
         let mut digests = Vec::new();
@@ -74,66 +67,63 @@ fn a_majority_that_is_kept_from_working_is_so_again_at_the_same_seeds() {
     assert!(report.stalls.iter().any(|stall| stall.times > 0), "some do not recover");
 }
 
-/// Is something new committed in this run between these moments?
-fn works(saved: &SavedRun, from_us: u64, until_us: u64) -> bool {
-    let config = Cluster::read(RaftKv::WHICH, saved).expect("its settings are valid");
-    let plan = Plan::read(saved, &config).expect("nothing is planned");
-    let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
-    let mut run = Run::<Cluster>::new(World::new(config, setup), &plan);
+/// Whether the run commits something new in this interval.
+fn makes_progress(saved: &SavedRun, from_us: u64, until_us: u64) -> bool {
+    let (mut run, script) = start(saved);
     let mut events = Vec::new();
-    while run.step(&plan, Micros(from_us), &mut events).is_some() {}
+    while run.step(&script, Micros(from_us), &mut events).is_some() {}
     let mut work = <Cluster as Fuzzed>::Work::default();
-    let mut works = false;
-    while run.step(&plan, Micros(until_us), &mut events).is_some() {
-        works |= Cluster::works(run.world(), &mut work, &events);
+    let mut makes_progress = false;
+    while run.step(&script, Micros(until_us), &mut events).is_some() {
+        makes_progress |= Cluster::works(run.world(), &mut work, &events);
     }
-    works
+    makes_progress
 }
 
 /// Found by fuzz runs: without the disruptive server, the same majority works.
 #[test]
-fn who_is_said_to_disrupt_a_majority_is_what_keeps_it_from_working() {
+fn isolating_disruptive_server_restores_progress() {
     for (seed, server, from_us, until_us) in
         [(507_091, "s1", 1_012_558, 3_012_558), (53_176, "s1", 4_041_555, 6_041_555)]
     {
         let outcome = (FUZZER.play)(seed, None);
-        assert_eq!(kept(&outcome), ["disruptive removed server"], "seed {seed}");
+        assert_eq!(stall_causes(&outcome), ["disruptive removed server"], "seed {seed}");
         let mut run = outcome.run;
-        assert!(!works(&run, from_us, until_us), "seed {seed}");
-        let place = run.interventions.iter().take_while(|one| one.at_us <= from_us).count();
-        let words = format!("isolate {server}");
-        run.interventions.insert(place, Intervention { at_us: from_us, nth: 0, words });
-        assert!(works(&run, from_us, until_us), "seed {seed} without {server}");
+        assert!(!makes_progress(&run, from_us, until_us), "seed {seed}");
+        let index = run.interventions.iter().take_while(|one| one.at_us <= from_us).count();
+        let command = format!("isolate {server}");
+        run.interventions.insert(index, Intervention { at_us: from_us, nth: 0, words: command });
+        assert!(makes_progress(&run, from_us, until_us), "seed {seed} without {server}");
     }
 }
 
 /// The causes of its stalls.
-fn kept(outcome: &Outcome) -> Vec<&'static str> {
+fn stall_causes(outcome: &Outcome) -> Vec<&'static str> {
     assert_eq!(outcome.found, None, "seed {}", outcome.seed);
     let mut report = Report::new(FUZZER.goals, stall::CARDS);
     report.add(outcome);
     let counts = report.stalls.iter().zip(stall::CARDS);
-    counts.filter(|(count, _)| count.times > 0).map(|(_, card)| card.name).collect()
+    counts.filter(|(count, _)| count.times > 0).map(|(_, description)| description.name).collect()
 }
 
 /// Found by fuzz runs.
 #[test]
-fn what_kept_a_majority_is_named_at_the_seeds_that_showed_it() {
-    for (seed, class) in [
+fn regression_seeds_have_expected_causes() {
+    for (seed, cause) in [
         (56_681, "overwritten configuration"),
         (1_040, "no requests reach the leader"),
         (146_279, "leader partly connected"),
         (57_456, "quorum lost by reconfiguration"),
         (507_091, "disruptive removed server"),
     ] {
-        assert_eq!(kept(&(FUZZER.play)(seed, None)), [class], "seed {seed}");
+        assert_eq!(stall_causes(&(FUZZER.play)(seed, None)), [cause], "seed {seed}");
     }
 }
 
-/// Found by fuzz runs: only removed servers, or learners, had what the others needed.
+/// Found by fuzz runs: only removed servers or learners had the entries that the voters needed.
 #[test]
-fn who_is_needed_asks_to_lead_though_it_does_not_decide() {
+fn needed_non_voter_prevents_stall() {
     for seed in [49_776, 66_932, 72_870, 502_118, 504_544, 515_281, 519_120, 758_532] {
-        assert_eq!(kept(&(FUZZER.play)(seed, None)), [""; 0], "seed {seed}");
+        assert_eq!(stall_causes(&(FUZZER.play)(seed, None)), [""; 0], "seed {seed}");
     }
 }

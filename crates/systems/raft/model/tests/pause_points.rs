@@ -1,10 +1,10 @@
-//! Pause points: a run stops there for its reader, and the stop changes nothing.
+//! Pause points: playback stops there, and stopping does not change the run.
 
 use lab::kit::Cluster;
 use lab::{Frame, NextPausePoint, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
 use run_format::{Expect, SavedRun, file};
-use synod_raft_model::RaftKv;
-use verify::Named;
+
+use crate::common::open;
 
 const LESSON: &str = r#"
 lab = "raft"
@@ -40,29 +40,25 @@ fn lesson() -> SavedRun {
     file::read(LESSON).expect("it is a file")
 }
 
-fn open(run: &SavedRun) -> RunController<Cluster> {
-    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("it is a run")
-}
-
 /// Plays until the run stops for another reason than its step budget.
-fn play(lab: &mut RunController<Cluster>, until_us: u64) -> Stop {
+fn play(sim: &mut RunController<Cluster>, until_us: u64) -> Stop {
     loop {
-        let stop = lab.advance(until_us, 7).stop;
+        let stop = sim.advance(until_us, 7).stop;
         if stop != Stop::Budget {
             return stop;
         }
     }
 }
 
-fn pause_point(lab: &mut RunController<Cluster>) -> (usize, u64, u64) {
-    let frame = lab.frame(lab::Window::default());
+fn pause_point(sim: &mut RunController<Cluster>) -> (usize, u64, u64) {
+    let frame = sim.frame(lab::Window::default());
     (frame.pause_point.expect("it is at a pause point"), frame.position.at_us, frame.position.step)
 }
 
-fn pause_points(lab: &mut RunController<Cluster>) -> Vec<(usize, u64, u64)> {
+fn pause_points(sim: &mut RunController<Cluster>) -> Vec<(usize, u64, u64)> {
     let mut pause_points = Vec::new();
-    while play(lab, 3_000_000) == Stop::PausePoint {
-        pause_points.push(pause_point(lab));
+    while play(sim, 3_000_000) == Stop::PausePoint {
+        pause_points.push(pause_point(sim));
     }
     pause_points
 }
@@ -72,7 +68,7 @@ fn is_up(frame: &Frame, name: &str) -> bool {
 }
 
 #[test]
-fn playing_pauses_at_every_pause_point_and_pausing_changes_nothing() {
+fn pausing_does_not_change_run() {
     let mut plain = lesson();
     for action in &mut plain.script {
         action.pause_point = false;
@@ -80,236 +76,236 @@ fn playing_pauses_at_every_pause_point_and_pausing_changes_nothing() {
     }
     let mut without = open(&plain);
     assert_eq!(play(&mut without, 3_000_000), Stop::Reached);
-    let mut lab = open(&lesson());
-    let seen = pause_points(&mut lab);
-    assert_eq!(seen.iter().map(|pause_point| pause_point.0).collect::<Vec<_>>(), [0, 1, 3, 4]);
-    assert_eq!(lab.position().digest, without.position().digest);
-    assert_eq!(lab.position().step, without.position().step);
+    let mut sim = open(&lesson());
+    let points = pause_points(&mut sim);
+    assert_eq!(points.iter().map(|pause_point| pause_point.0).collect::<Vec<_>>(), [0, 1, 3, 4]);
+    assert_eq!(sim.position().digest, without.position().digest);
+    assert_eq!(sim.position().step, without.position().step);
     assert!(
-        lab.frame(lab::Window::default())
+        sim.frame(lab::Window::default())
             .plan
             .iter()
             .all(|line| matches!(line.state, PlanState::Done(_)))
     );
-    let mut sought = open(&lesson());
-    while sought.travel(Travel::To(3_000_000), 100).stop == Stop::Budget {}
-    assert_eq!(sought.position().at_us, 3_000_000, "whoever seeks does not stop on the way");
-    sought.travel(Travel::To(0), 100);
-    assert_eq!(pause_points(&mut sought), seen, "and finds every pause point afterwards");
+    let mut seeker = open(&lesson());
+    while seeker.travel(Travel::To(3_000_000), 100).stop == Stop::Budget {}
+    assert_eq!(seeker.position().at_us, 3_000_000, "seeking skips pause points");
+    seeker.travel(Travel::To(0), 100);
+    assert_eq!(pause_points(&mut seeker), points, "playback still finds them afterwards");
 }
 
 #[test]
-fn a_question_waits_before_what_it_is_about() {
-    let mut lab = open(&lesson());
-    play(&mut lab, 3_000_000);
-    assert_eq!(play(&mut lab, 3_000_000), Stop::PausePoint);
-    let frame = lab.frame(lab::Window::default());
-    let (asked, next) = (&frame.plan[1], &frame.plan[2]);
+fn question_pauses_before_its_action() {
+    let mut sim = open(&lesson());
+    play(&mut sim, 3_000_000);
+    assert_eq!(play(&mut sim, 3_000_000), Stop::PausePoint);
+    let frame = sim.frame(lab::Window::default());
+    let (question, next) = (&frame.plan[1], &frame.plan[2]);
     assert_eq!(
-        (frame.pause_point, &*asked.ask, asked.pause_point),
+        (frame.pause_point, &*question.ask, question.pause_point),
         (Some(1), "Who leads next?", true)
     );
     assert_eq!((next.pause_point, &next.state), (false, &PlanState::Ahead));
     assert!(["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
     let (steps, at_us) = (frame.position.step, frame.position.at_us);
-    lab.travel(Travel::Step, 1);
-    let frame = lab.frame(lab::Window::default());
+    sim.travel(Travel::Step, 1);
+    let frame = sim.frame(lab::Window::default());
     assert_eq!(frame.plan[2].state, PlanState::Done(at_us), "the next step is the answer");
     assert_eq!(frame.position.step, steps + 1);
     assert!(!["s1", "s2", "s3", "s4", "s5"].iter().all(|name| is_up(&frame, name)));
 }
 
 #[test]
-fn stepping_stops_at_a_question_too() {
-    let mut lab = open(&lesson());
-    let mut asked = 0;
-    while lab.position().at_us < 2_000_000 {
-        let steps = lab.position().step;
-        lab.travel(Travel::Step, 1);
-        let frame = lab.frame(lab::Window::default());
+fn stepping_stops_at_question() {
+    let mut sim = open(&lesson());
+    let mut question = 0;
+    while sim.position().at_us < 2_000_000 {
+        let steps = sim.position().step;
+        sim.travel(Travel::Step, 1);
+        let frame = sim.frame(lab::Window::default());
         if frame.pause_point == Some(1) && frame.position.step == steps {
             assert_eq!(frame.plan[2].state, PlanState::Ahead);
-            asked += 1;
+            question += 1;
         }
     }
-    assert_eq!(asked, 1);
+    assert_eq!(question, 1);
 }
 
 #[test]
-fn page_down_and_page_up_go_from_pause_point_to_pause_point() {
+fn seeks_between_pause_points() {
     let mut whole = open(&lesson());
-    let seen = pause_points(&mut whole);
-    let mut lab = open(&lesson());
-    let next = |lab: &mut RunController<Cluster>| loop {
-        let stop = lab.travel(Travel::NextPausePoint, 50).stop;
+    let points = pause_points(&mut whole);
+    let mut sim = open(&lesson());
+    let next = |sim: &mut RunController<Cluster>| loop {
+        let stop = sim.travel(Travel::NextPausePoint, 50).stop;
         if stop != Stop::Budget {
             return stop;
         }
     };
-    for expected in &seen {
-        assert_eq!(next(&mut lab), Stop::PausePoint);
-        assert_eq!(pause_point(&mut lab), *expected);
+    for expected in &points {
+        assert_eq!(next(&mut sim), Stop::PausePoint);
+        assert_eq!(pause_point(&mut sim), *expected);
     }
-    let end = lab.position();
-    assert_eq!((next(&mut lab), lab.position().at_us), (Stop::Reached, end.at_us), "none is left");
-    for expected in seen.iter().rev().skip(1) {
-        assert_eq!(lab.travel(Travel::PreviousPausePoint, 50).stop, Stop::PausePoint);
-        assert_eq!(pause_point(&mut lab), *expected);
+    let end = sim.position();
+    assert_eq!((next(&mut sim), sim.position().at_us), (Stop::Reached, end.at_us), "none is left");
+    for expected in points.iter().rev().skip(1) {
+        assert_eq!(sim.travel(Travel::PreviousPausePoint, 50).stop, Stop::PausePoint);
+        assert_eq!(pause_point(&mut sim), *expected);
     }
-    assert_eq!(lab.travel(Travel::PreviousPausePoint, 50).stop, Stop::Reached);
+    assert_eq!(sim.travel(Travel::PreviousPausePoint, 50).stop, Stop::Reached);
     assert_eq!(
-        (lab.position().at_us, lab.position().step),
+        (sim.position().at_us, sim.position().step),
         (0, 0),
         "before the first is the start"
     );
-    for expected in &seen {
-        assert_eq!(next(&mut lab), Stop::PausePoint);
-        assert_eq!(pause_point(&mut lab), *expected, "and forward again over what is known");
+    for expected in &points {
+        assert_eq!(next(&mut sim), Stop::PausePoint);
+        assert_eq!(pause_point(&mut sim), *expected, "forward again over visited steps");
     }
-    lab.travel(Travel::To(seen[2].1 + 1), 1_000);
-    lab.travel(Travel::PreviousPausePoint, 50);
-    assert_eq!(pause_point(&mut lab), seen[2], "from after a pause point, back to it");
+    sim.travel(Travel::To(points[2].1 + 1), 1_000);
+    sim.travel(Travel::PreviousPausePoint, 50);
+    assert_eq!(pause_point(&mut sim), points[2], "from after a pause point, back to it");
 }
 
 #[test]
-fn what_is_done_at_a_pause_point_happens_again_when_the_run_is_opened_again() {
-    for (number, words) in
+fn intervention_at_pause_point_replays() {
+    for (number, command) in
         [(0, "crash s2"), (1, "isolate leader"), (2, "pause s3"), (3, "cut s1 s2")]
     {
-        let mut lab = open(&lesson());
+        let mut sim = open(&lesson());
         for _ in 0..=number {
-            assert_eq!(play(&mut lab, 3_000_000), Stop::PausePoint);
+            assert_eq!(play(&mut sim, 3_000_000), Stop::PausePoint);
         }
-        let here = pause_point(&mut lab);
-        lab.intervene(words).expect("it can be done");
-        let frame = lab.frame(lab::Window::default());
+        let here = pause_point(&mut sim);
+        sim.intervene(command).expect("it can be done");
+        let frame = sim.frame(lab::Window::default());
         assert_eq!(frame.position.at_us, here.1);
         assert!(matches!(frame.plan[here.0].state, PlanState::Done(_)), "it is not asked twice");
-        let rest = pause_points(&mut lab);
-        let mut again = open(&lab.saved(OpensAt::Start));
+        let rest = pause_points(&mut sim);
+        let mut again = open(&sim.saved(OpensAt::Start));
         let all = pause_points(&mut again);
-        assert_eq!(all[all.len() - rest.len()..], rest, "{words}");
-        assert_eq!(again.position().digest, lab.position().digest, "{words}");
+        assert_eq!(all[all.len() - rest.len()..], rest, "{command}");
+        assert_eq!(again.position().digest, sim.position().digest, "{command}");
         let (left, right) =
-            (lab.frame(lab::Window::default()), again.frame(lab::Window::default()));
-        assert_eq!((left.plan, left.drift), (right.plan, right.drift), "{words}");
+            (sim.frame(lab::Window::default()), again.frame(lab::Window::default()));
+        assert_eq!((left.plan, left.drift), (right.plan, right.drift), "{command}");
     }
 }
 
-/// The condition of the last action holds before the person acts, and not afterwards.
+/// The condition of the last action holds before the user intervenes, and not afterwards.
 #[test]
-fn a_person_at_a_pause_point_comes_before_what_the_script_does_next() {
+fn intervention_precedes_next_scripted_action() {
     let text = "lab = \"raft\"\nseed = 5\nuntil = \"1s\"\n\
         [[action]]\nwhen = \"leader elected\"\nask = \"Who?\"\n\
         [[action]]\nwhen = \"s1 leads\"\ndo = \"pause follower\"\n";
-    let mut lab = open(&file::read(text).expect("it is a file"));
-    assert_eq!(play(&mut lab, 1_000_000), Stop::PausePoint);
-    lab.intervene("crash leader").expect("one leads");
-    play(&mut lab, 1_000_000);
-    let mut again = open(&lab.saved(OpensAt::Start));
+    let mut sim = open(&file::read(text).expect("it is a file"));
+    assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
+    sim.intervene("crash leader").expect("one leads");
+    play(&mut sim, 1_000_000);
+    let mut again = open(&sim.saved(OpensAt::Start));
     while play(&mut again, 1_000_000) == Stop::PausePoint {}
-    assert_eq!(again.frame(lab::Window::default()).plan, lab.frame(lab::Window::default()).plan);
-    assert_eq!(again.position().digest, lab.position().digest);
+    assert_eq!(again.frame(lab::Window::default()).plan, sim.frame(lab::Window::default()).plan);
+    assert_eq!(again.position().digest, sim.position().digest);
     assert_eq!(
-        lab.frame(lab::Window::default()).plan[1].state,
+        sim.frame(lab::Window::default()).plan[1].state,
         PlanState::Ahead,
-        "nobody leads any more"
+        "there is no leader any more"
     );
 }
 
 #[test]
-fn taking_back_what_was_done_at_a_pause_point_leads_back_to_it() {
-    let mut lab = open(&lesson());
-    play(&mut lab, 3_000_000);
-    play(&mut lab, 3_000_000);
-    let (here, digest) = (pause_point(&mut lab), lab.position().digest);
-    lab.intervene("crash s2").expect("it runs");
-    play(&mut lab, 2_000_000);
-    lab.change(lab::Change::Undo).expect("something was done");
-    assert_eq!((pause_point(&mut lab), lab.position().digest), (here, digest));
-    let rest = pause_points(&mut lab);
+fn undo_returns_to_pause_point() {
+    let mut sim = open(&lesson());
+    play(&mut sim, 3_000_000);
+    play(&mut sim, 3_000_000);
+    let (here, digest) = (pause_point(&mut sim), sim.position().digest);
+    sim.intervene("crash s2").expect("it runs");
+    play(&mut sim, 2_000_000);
+    sim.change(lab::Change::Undo).expect("there is an intervention to undo");
+    assert_eq!((pause_point(&mut sim), sim.position().digest), (here, digest));
+    let rest = pause_points(&mut sim);
     assert_eq!(rest, pause_points(&mut open(&lesson()))[2..]);
 }
 
 #[test]
-fn only_an_invariant_that_is_watched_can_be_expected_to_break() {
+fn rejects_unknown_expected_invariant() {
     let breaks = |name: &str| {
         let expect = Some(Expect::Breaks(name.to_owned()));
         RunController::<Cluster>::open_as(RaftKv::WHICH, &SavedRun { expect, ..lesson() })
             .err()
-            .map(|why| why.words)
+            .map(|error| error.words)
     };
     assert_eq!(breaks("Election Safety"), None);
-    let why = "Unknown invariant “Eternal Peace”";
-    assert_eq!(breaks("Eternal Peace").as_deref(), Some(why));
+    let error = "Unknown invariant “Eternal Peace”";
+    assert_eq!(breaks("Eternal Peace").as_deref(), Some(error));
 }
 
 #[test]
-fn what_cannot_be_opened_says_which_part_of_the_run_is_wrong() {
-    let place = |text: &str| {
+fn open_errors_have_locations() {
+    let location = |text: &str| {
         let run = file::read(&format!("lab = \"raft\"\n{text}")).expect("it is a file");
         RunController::<Cluster>::open_as(RaftKv::WHICH, &run)
             .err()
-            .and_then(|why| Some(why.place?.to_string()))
+            .and_then(|error| Some(error.place?.to_string()))
     };
     let settings = "[config]\nservers = 3\nbatch = 900\nclients = 70";
-    assert_eq!(place(settings).as_deref(), Some("value of setting 2"));
+    assert_eq!(location(settings).as_deref(), Some("value of setting 2"));
     let actions = "[[action]]\nat = \"1s\"\ndo = \"heal\"\n[[action]]\nwhen = \"x\"\ndo = \"heal\"";
-    assert_eq!(place(actions).as_deref(), Some("condition of action 2"));
-    assert_eq!(place("expect = \"breaks Peace\"").as_deref(), Some("expect"));
-    assert_eq!(place("seed = 7"), None);
+    assert_eq!(location(actions).as_deref(), Some("condition of action 2"));
+    assert_eq!(location("expect = \"breaks Peace\"").as_deref(), Some("expect"));
+    assert_eq!(location("seed = 7"), None);
 }
 
 #[test]
-fn at_once_is_the_moment_of_the_action_above() {
+fn at_once_follows_previous_action() {
     let text = "lab = \"raft\"\nuntil = \"1s\"\n\
         [[action]]\nat = \"123456us\"\nask = \"Who?\"\n\
         [[action]]\nwhen = \"at once\"\ndo = \"crash s2\"\n\
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash s3\"\n\
         [[action]]\nwhen = \"at once\"\nsay = \"Two are down.\"\nbeat = true\n";
-    let mut lab = open(&file::read(text).expect("it is a file"));
-    assert_eq!(play(&mut lab, 1_000_000), Stop::PausePoint);
+    let mut sim = open(&file::read(text).expect("it is a file"));
+    assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
     assert_eq!(
-        lab.frame(lab::Window::default()).plan[1].state,
+        sim.frame(lab::Window::default()).plan[1].state,
         PlanState::Ahead,
         "the question comes first"
     );
-    assert_eq!(play(&mut lab, 1_000_000), Stop::PausePoint);
-    let plan = lab.frame(lab::Window::default()).plan;
-    assert_eq!(plan[1].state, PlanState::Done(123_456));
-    assert_eq!(plan[2].state, plan[3].state);
+    assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
+    let script = sim.frame(lab::Window::default()).plan;
+    assert_eq!(script[1].state, PlanState::Done(123_456));
+    assert_eq!(script[2].state, script[3].state);
 }
 
 #[test]
-fn seeking_in_the_smallest_slices_gets_past_every_pause_point() {
+fn single_step_seek_passes_pause_points() {
     let mut whole = open(&lesson());
     whole.travel(Travel::To(3_000_000), u32::MAX);
-    let mut lab = open(&lesson());
+    let mut sim = open(&lesson());
     let slices =
-        (0..2_000).take_while(|_| lab.travel(Travel::To(3_000_000), 1).stop == Stop::Budget);
+        (0..2_000).take_while(|_| sim.travel(Travel::To(3_000_000), 1).stop == Stop::Budget);
     assert!(slices.count() < 2_000);
-    assert_eq!(lab.position().digest, whole.position().digest);
+    assert_eq!(sim.position().digest, whole.position().digest);
 }
 
 #[test]
-fn the_next_pause_point_is_seen_before_the_run_comes_to_it_and_nothing_moves() {
+fn look_ahead_leaves_run_unchanged() {
     let mut run = lesson();
-    let mut lab = open(&run);
-    let mut seen = Vec::new();
-    while let NextPausePoint::At(at_us) = lab.next_pause_point(10_000) {
-        let before = lab.position();
-        assert_eq!(lab.next_pause_point(10_000), NextPausePoint::At(at_us));
-        assert_eq!(lab.position(), before);
-        while lab.travel(Travel::NextPausePoint, 50).stop == Stop::Budget {}
-        seen.push((at_us, pause_point(&mut lab).1));
+    let mut sim = open(&run);
+    let mut points = Vec::new();
+    while let NextPausePoint::At(at_us) = sim.next_pause_point(10_000) {
+        let before = sim.position();
+        assert_eq!(sim.next_pause_point(10_000), NextPausePoint::At(at_us));
+        assert_eq!(sim.position(), before);
+        while sim.travel(Travel::NextPausePoint, 50).stop == Stop::Budget {}
+        points.push((at_us, pause_point(&mut sim).1));
     }
-    assert!(seen.len() == 4 && seen.iter().all(|(ahead, there)| ahead == there), "{seen:?}");
-    assert_eq!(lab.next_pause_point(10_000), NextPausePoint::Last);
+    assert!(points.len() == 4 && points.iter().all(|(ahead, there)| ahead == there), "{points:?}");
+    assert_eq!(sim.next_pause_point(10_000), NextPausePoint::Last);
 
-    lab.travel(Travel::To(0), 10_000);
+    sim.travel(Travel::To(0), 10_000);
     assert!(
-        matches!(lab.next_pause_point(1), NextPausePoint::At(_)),
-        "one that was reached is known"
+        matches!(sim.next_pause_point(1), NextPausePoint::At(_)),
+        "a visited pause point needs no look-ahead"
     );
     assert_eq!(open(&run).next_pause_point(1), NextPausePoint::Far);
     run.until_us = 40_000;

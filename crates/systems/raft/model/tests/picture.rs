@@ -4,22 +4,19 @@ use lab::kit::Cluster;
 use lab::{RunController, Simulation, Stop, Travel, Window};
 use run_format::{SavedRun, file};
 use scene::{Actor, Panel, Scene};
-use synod_raft_model::{RaftKv, SCENARIOS, first};
-use verify::Named;
+use synod_raft_model::{SCENARIOS, first};
+
+use crate::common::open;
 
 fn scenario(slug: &str) -> SavedRun {
     let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("the scenario is listed");
     file::read(scenario.toml).expect("the file is valid")
 }
 
-fn open(run: &SavedRun) -> RunController<Cluster> {
-    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("the run is valid")
-}
-
-fn scene_at(lab: &mut RunController<Cluster>, ms: u64) -> Scene {
-    while matches!(lab.travel(Travel::To(ms * 1_000), 1_000).stop, Stop::Budget | Stop::Violation) {
+fn scene_at(sim: &mut RunController<Cluster>, ms: u64) -> Scene {
+    while matches!(sim.travel(Travel::To(ms * 1_000), 1_000).stop, Stop::Budget | Stop::Violation) {
     }
-    lab.frame(Window::default()).scene
+    sim.frame(Window::default()).scene
 }
 
 fn tags(scene: &Scene) -> Vec<&str> {
@@ -35,62 +32,62 @@ fn tally(actor: &Actor) -> Option<String> {
 }
 
 #[test]
-fn an_election_and_a_commit_can_be_read_from_the_picture() {
-    let mut lab = open(&scenario("first-election"));
-    let scene = scene_at(&mut lab, 166);
+fn scene_shows_election_and_commit() {
+    let mut sim = open(&scenario("first-election"));
+    let scene = scene_at(&mut sim, 166);
     assert_eq!(tags(&scene), ["RequestVote t1"; 4]);
     assert_eq!(tally(&scene.actors[2]).as_deref(), Some("1 of 3 votes"));
 
-    let scene = scene_at(&mut lab, 179);
+    let scene = scene_at(&mut sim, 179);
     assert_eq!(tags(&scene), ["Vote granted"; 4]);
     assert_eq!(state(&scene.actors[0]), ["voted for s3"]);
 
-    let scene = scene_at(&mut lab, 190);
+    let scene = scene_at(&mut sim, 190);
     assert_eq!(tags(&scene), ["AppendEntries(no-op)"; 4]);
     assert_eq!(state(&scene.actors[2]), ["commit 0", "entry 1 pending"]);
     assert_eq!(tally(&scene.actors[2]).as_deref(), Some("1 of 3 replicas"));
-    assert_eq!(tags(&scene_at(&mut lab, 203)), ["Ack entry 1"; 4]);
+    assert_eq!(tags(&scene_at(&mut sim, 203)), ["Ack entry 1"; 4]);
 
     for heartbeats_then_replies in [240, 252] {
-        let scene = scene_at(&mut lab, heartbeats_then_replies);
+        let scene = scene_at(&mut sim, heartbeats_then_replies);
         assert_eq!(tags(&scene), [""; 4]);
         assert_eq!((state(&scene.actors[2]), tally(&scene.actors[2])), (vec!["commit 1"], None));
     }
 }
 
 #[test]
-fn a_full_tally_that_commits_nothing_shows_its_reason() {
+fn scene_explains_uncommitted_old_entry() {
     let scene = scene_at(&mut open(&scenario("old-term-entry")), 330);
     assert_eq!(tally(&scene.actors[0]).as_deref(), Some("3 of 3 replicas"));
     assert_eq!(state(&scene.actors[0]), ["commit 0", "no entry in term 4"]);
 }
 
 #[test]
-fn the_first_run_elects_its_only_candidate_in_term_one() {
+fn default_run_elects_in_term_one() {
     let scene = scene_at(&mut open(&first()), 1_000);
     let leaders: Vec<_> = scene.actors.iter().filter(|actor| actor.is_leader).collect();
     assert_eq!(leaders.iter().map(|it| &*it.mark).collect::<Vec<_>>(), ["t1"]);
-    let mut lab = open(&first());
+    let mut sim = open(&first());
     for ms in (0..300).step_by(5) {
-        let scene = scene_at(&mut lab, ms);
+        let scene = scene_at(&mut sim, ms);
         let mut candidates = scene.actors.iter().filter(|actor| actor.role == "Candidate");
         assert!(candidates.all(|actor| actor.id == leaders[0].id), "at {ms} ms");
     }
 }
 
 #[test]
-fn texts_fit_their_places() {
+fn labels_respect_length_limits() {
     let fits = |text: &str, max| assert!(text.chars().count() <= max, "{text}");
-    let mut lab = open(&first());
-    let scene = scene_at(&mut lab, 3_000);
+    let mut sim = open(&first());
+    let scene = scene_at(&mut sim, 3_000);
     let Panel::Log(logs) = &scene.panels[0] else { panic!("the logs come first") };
     assert!(logs.last > 8);
     logs.rows.iter().flat_map(|row| &row.cells).for_each(|cell| fits(&cell.text, 5));
 
-    lab.intervene("c1 put a-very-long-key very-long-value").expect("the command is valid");
+    sim.intervene("c1 put a-very-long-key very-long-value").expect("the command is valid");
     let mut clipped = false;
     for ms in (3_000..3_200).step_by(5) {
-        let scene = scene_at(&mut lab, ms);
+        let scene = scene_at(&mut sim, ms);
         clipped |= tags(&scene).iter().any(|tag| tag.ends_with('…'));
         tags(&scene).iter().for_each(|tag| fits(tag, 24));
         scene.actors.iter().flat_map(state).for_each(|line| fits(line, 20));

@@ -1,5 +1,5 @@
-//! Random use of the fault menu: no invariant breaks, every fault but a lost disk is repaired, and
-//! the saved run replays identically, however it is sliced.
+//! Random use of the fault menu: no invariant is violated, every fault but a lost disk is repaired,
+//! and the saved run replays identically, however it is sliced.
 
 use lab::kit::Cluster;
 use lab::{
@@ -7,8 +7,8 @@ use lab::{
 };
 use protocol::majority;
 use run_format::SavedRun;
-use synod_raft_model::RaftKv;
-use verify::Named;
+
+use crate::common::open;
 
 /// `SplitMix64`, Steele, Lea, Flood 2014.
 struct Rng(u64);
@@ -23,15 +23,15 @@ impl Rng {
     }
 }
 
-fn play_to(lab: &mut RunController<Cluster>, us: u64, steps: u32) {
-    while lab.travel(Travel::To(us), steps).stop == Stop::Budget {}
+fn play_to(sim: &mut RunController<Cluster>, us: u64, steps: u32) {
+    while sim.travel(Travel::To(us), steps).stop == Stop::Budget {}
 }
 
-/// A fault that the menu offers now, in one of its strengths. It destroys a disk only if a majority
-/// of servers keeps theirs.
-fn any_words(lab: &mut RunController<Cluster>, rng: &mut Rng) -> Option<String> {
-    let actors = lab.frame(lab::Window::default()).scene.actors.len();
-    let packets: Vec<String> = lab
+/// A random enabled action from the menu, with a random strength. It wipes a disk only if a
+/// majority of the servers keep theirs.
+fn random_command(sim: &mut RunController<Cluster>, rng: &mut Rng) -> Option<String> {
+    let actors = sim.frame(lab::Window::default()).scene.actors.len();
+    let packets: Vec<String> = sim
         .frame(lab::Window::default())
         .scene
         .packets
@@ -39,78 +39,75 @@ fn any_words(lab: &mut RunController<Cluster>, rng: &mut Rng) -> Option<String> 
         .map(|packet| packet.id)
         .collect();
     let actor = |rng: &mut Rng| u8::try_from(rng.below(actors)).expect("there are few");
-    let what = match rng.below(5) {
+    let selection = match rng.below(5) {
         0 => None,
         1 | 2 => Some(Selection::Actor(actor(rng))),
         3 => Some(Selection::Link(actor(rng), actor(rng))),
         _ if packets.is_empty() => None,
         _ => Some(Selection::Packet(packets[rng.below(packets.len())].clone())),
     };
-    let gone =
-        lab.frame(lab::Window::default()).faults.iter().filter(|line| line.heal.is_empty()).count()
+    let lost_disks =
+        sim.frame(lab::Window::default()).faults.iter().filter(|line| line.heal.is_empty()).count()
             as u64;
-    let offers = lab.console(what.as_ref()).into_iter().flat_map(|group| group.offers);
-    let can = |offer: &MenuAction| {
-        let is_tolerated = match offer.verb.as_str() {
-            "wipe" => majority(5) + gone < 5,
+    let actions = sim.console(selection.as_ref()).into_iter().flat_map(|group| group.offers);
+    let is_allowed = |action: &MenuAction| {
+        let is_tolerated = match action.verb.as_str() {
+            "wipe" => majority(5) + lost_disks < 5,
             verb => verb != "force-new-cluster",
         };
-        offer.disabled.is_none() && is_tolerated
+        action.disabled.is_none() && is_tolerated
     };
-    let offers: Vec<MenuAction> = offers.filter(can).collect();
-    let offer = offers.get(rng.below(offers.len().max(1)))?;
-    let mut words: Vec<&String> = offer.steps.iter().map(|(_, words)| words).collect();
-    words.push(&offer.words);
-    Some(words[rng.below(words.len())].clone())
+    let actions: Vec<MenuAction> = actions.filter(is_allowed).collect();
+    let action = actions.get(rng.below(actions.len().max(1)))?;
+    let mut commands: Vec<&String> = action.steps.iter().map(|(_, commands)| commands).collect();
+    commands.push(&action.words);
+    Some(commands[rng.below(commands.len())].clone())
 }
 
 #[test]
-fn no_mischief_breaks_a_invariant_or_the_replay() {
+fn random_actions_are_safe_and_replay() {
     let seeds = std::env::var("SEEDS").ok().and_then(|text| text.parse().ok()).unwrap_or(60);
     let mut verbs = std::collections::BTreeSet::new();
     for seed in 0..seeds {
         let run = SavedRun { seed, ..SavedRun::new("raft") };
-        let mut lab =
-            RunController::<Cluster>::open_as(RaftKv::WHICH, &run).expect("the run is valid");
+        let mut sim = open(&run);
         let mut rng = Rng(seed);
         let mut now = 0;
         for _ in 0..40 {
             now += rng.below(120_000) as u64;
-            play_to(&mut lab, now, 1_000_000);
-            let Some(words) = any_words(&mut lab, &mut rng) else { continue };
-            lab.intervene(&words).unwrap_or_else(|why| panic!("{seed}: {words}: {why}"));
-            verbs.extend(words.split(' ').next().map(str::to_owned));
+            play_to(&mut sim, now, 1_000_000);
+            let Some(command) = random_command(&mut sim, &mut rng) else { continue };
+            sim.intervene(&command).unwrap_or_else(|why| panic!("{seed}: {command}: {why}"));
+            verbs.extend(command.split(' ').next().map(str::to_owned));
         }
-        let _ = lab.change(Change::HealAll);
-        let left = lab.frame(lab::Window::default()).faults;
-        assert!(left.iter().all(|line| line.heal.is_empty()), "{seed}: {left:?}");
-        let before = committed(&mut lab);
-        play_to(&mut lab, now + 8_000_000, 1_000_000);
-        assert!(before < committed(&mut lab), "{seed}: nothing more is committed after all heals");
-        let frame = lab.frame(lab::Window::default());
+        let _ = sim.change(Change::HealAll);
+        let remaining = sim.frame(lab::Window::default()).faults;
+        assert!(remaining.iter().all(|line| line.heal.is_empty()), "{seed}: {remaining:?}");
+        let before = committed(&mut sim);
+        play_to(&mut sim, now + 8_000_000, 1_000_000);
+        assert!(before < committed(&mut sim), "{seed}: nothing more is committed after all heals");
+        let frame = sim.frame(lab::Window::default());
         assert!(
             frame.invariants.iter().all(|invariant| invariant.state == InvariantState::Holds),
             "{seed}: {:?}",
             frame.violation
         );
-        let mut again =
-            RunController::<Cluster>::open_as(RaftKv::WHICH, &lab.saved(OpensAt::Start))
-                .expect("it was saved");
+        let mut replayed = open(&sim.saved(OpensAt::Start));
         for us in (0..now + 8_000_000).step_by(70_001).chain([now + 8_000_000]) {
-            play_to(&mut again, us, 7);
+            play_to(&mut replayed, us, 7);
         }
-        assert_eq!(again.frame(lab::Window::default()).skipped, [], "{seed}");
-        assert_eq!(again.position().digest, lab.position().digest, "{seed}");
-        play_to(&mut again, now / 2, 1_000_000);
-        play_to(&mut again, now + 8_000_000, 1_000_000);
-        assert_eq!(again.position().digest, lab.position().digest, "{seed}: after going back");
+        assert_eq!(replayed.frame(lab::Window::default()).skipped, [], "{seed}");
+        assert_eq!(replayed.position().digest, sim.position().digest, "{seed}");
+        play_to(&mut replayed, now / 2, 1_000_000);
+        play_to(&mut replayed, now + 8_000_000, 1_000_000);
+        assert_eq!(replayed.position().digest, sim.position().digest, "{seed}: after going back");
     }
     assert!(verbs.len() >= 25, "{verbs:?}");
 }
 
 /// The highest commit index that any server shows.
-fn committed(lab: &mut RunController<Cluster>) -> u64 {
-    let actors = lab.frame(lab::Window::default()).scene.actors.into_iter();
+fn committed(sim: &mut RunController<Cluster>) -> u64 {
+    let actors = sim.frame(lab::Window::default()).scene.actors.into_iter();
     let commits = actors.filter_map(|actor| actor.caption.strip_prefix("commit ")?.parse().ok());
     commits.max().unwrap_or(0)
 }

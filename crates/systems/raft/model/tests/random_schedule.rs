@@ -1,5 +1,5 @@
 //! Random schedules: messages and timers in any order, with losses, duplicates and crashes. Stale,
-//! reordered and repeated messages break no invariant.
+//! reordered and repeated messages violate no invariant.
 
 use lab::kit::Node;
 use protocol::{Micros, NodeId};
@@ -10,27 +10,27 @@ use synod_raft_model::ClusterConfig;
 use synod_raft_model::coverage::CoverageGoal;
 use verify::RandomFaults;
 
-use crate::common::Watched;
+use crate::common::TestCluster;
 use crate::coverage::{CoverageCounts, Seed};
 
 const SEEDS: u64 = 500;
 const STEPS: u64 = 2_000;
 
 #[test]
-fn messages_and_timers_in_any_order_violate_no_invariant() {
+fn random_schedules_violate_nothing() {
     let mut goals = CoverageCounts::default();
     for seed in 0..SEEDS {
         goals.add(walk(seed));
     }
-    goals.include(&[
+    goals.assert_reached(&[
         CoverageGoal::Elected,
         CoverageGoal::TwoCandidates,
         CoverageGoal::SplitVote,
         CoverageGoal::Deposed,
         CoverageGoal::AppendRefused,
         CoverageGoal::Repaired,
-        CoverageGoal::HadAll,
-        CoverageGoal::OldAnswer,
+        CoverageGoal::DuplicateEntries,
+        CoverageGoal::OldTermReply,
         CoverageGoal::Overtaken,
         CoverageGoal::Committed,
         CoverageGoal::OldEntryWaits,
@@ -53,8 +53,8 @@ fn walk(seed: u64) -> CoverageCounts {
     let servers = 1 + u8::try_from(rng.below(5)).expect("it is small");
     let (noop, batch) = (rng.below(2) == 0, 1 + rng.below(4));
     // Each extension of the paper is on in a quarter of the walks, drawn by a separate generator.
-    let mut more = RandomFaults::new(!seed, 1);
-    let mut on = || more.below(4) == 0;
+    let mut features = RandomFaults::new(!seed, 1);
+    let mut on = || features.below(4) == 0;
     let (pre_vote, check_quorum, sessions, window) = (on(), on(), on(), on());
     let config = ClusterConfig::new(servers, 2)
         .with_raft(|raft| {
@@ -66,7 +66,7 @@ fn walk(seed: u64) -> CoverageCounts {
         .with_workload(|workload| workload.sessions = sessions);
     let delay = Delay::Constant { us: 0 };
     let network = Network { delay, loss_permille: 0 };
-    let mut watched = Watched::new(&config, Setup { network, fsync: delay, seed });
+    let mut cluster = TestCluster::new(&config, Setup { network, fsync: delay, seed });
     let profile = FaultProfile {
         faults: rng.below(100),
         timers: 1 + rng.below(200),
@@ -74,28 +74,32 @@ fn walk(seed: u64) -> CoverageCounts {
     };
     let mut goals = CoverageCounts::default();
     for _ in 0..STEPS {
-        let Some(choice) = pick(&watched, &mut rng, &profile) else { continue };
+        let Some(choice) = pick(&cluster, &mut rng, &profile) else { continue };
         if let Choice::Fault(fault) = &choice {
-            goals.before(watched.run.world(), fault);
+            goals.before(cluster.run.world(), fault);
         }
-        // Time stands still: no event is due, but each can happen.
-        watched.force(watched.now(), choice);
-        goals.look(watched.run.world(), &watched.events);
+        // The clock is stopped, so no event is due, but any of them can be chosen.
+        cluster.force(cluster.now(), choice);
+        goals.observe(cluster.run.world(), &cluster.events);
     }
-    // Then the run goes on by the clock.
-    while watched.step(Micros::from_millis(100)) {
-        goals.look(watched.run.world(), &watched.events);
+    // Then the run continues in time order.
+    while cluster.step(Micros::from_millis(100)) {
+        goals.observe(cluster.run.world(), &cluster.events);
     }
-    goals.steps(watched.run.world().steps());
+    goals.steps(cluster.run.world().steps());
     goals
 }
 
-fn pick(watched: &Watched, rng: &mut RandomFaults, profile: &FaultProfile) -> Option<Choice<Node>> {
+fn pick(
+    cluster: &TestCluster,
+    rng: &mut RandomFaults,
+    profile: &FaultProfile,
+) -> Option<Choice<Node>> {
     if rng.below(1_000) < profile.faults {
-        let choice = Choice::Fault(Box::new(fault(watched, rng)?));
-        return watched.run.world().check(&choice).is_ok().then_some(choice);
+        let choice = Choice::Fault(Box::new(fault(cluster, rng)?));
+        return cluster.run.world().check(&choice).is_ok().then_some(choice);
     }
-    let enabled = watched.run.world().enabled();
+    let enabled = cluster.run.world().enabled();
     let (timers, others): (Vec<_>, Vec<_>) =
         enabled.into_iter().partition(|choice| matches!(choice, Choice::Expire(..)));
     let pool = if others.is_empty() || rng.below(1_000) < profile.timers { timers } else { others };
@@ -105,18 +109,18 @@ fn pick(watched: &Watched, rng: &mut RandomFaults, profile: &FaultProfile) -> Op
     if let Choice::Deliver(id) = choice
         && in_order
     {
-        return Some(Choice::Deliver(first_on_link(watched, id)));
+        return Some(Choice::Deliver(first_on_link(cluster, id)));
     }
     Some(choice)
 }
 
-fn first_on_link(watched: &Watched, id: PacketId) -> PacketId {
-    let mut link = watched.run.world().packets().map(|(other, _)| other);
+fn first_on_link(cluster: &TestCluster, id: PacketId) -> PacketId {
+    let mut link = cluster.run.world().packets().map(|(other, _)| other);
     link.find(|other| other.from() == id.from() && other.to() == id.to()).unwrap_or(id)
 }
 
-fn fault(watched: &Watched, rng: &mut RandomFaults) -> Option<Fault> {
-    let world = watched.run.world();
+fn fault(cluster: &TestCluster, rng: &mut RandomFaults) -> Option<Fault> {
+    let world = cluster.run.world();
     let server = NodeId(
         u8::try_from(rng.below(u64::from(ClusterConfig::of(world.config()).servers)))
             .expect("it is small"),

@@ -4,139 +4,139 @@
 use lab::kit::Cluster;
 use lab::{Change, Goal, OpensAt, RunController, Simulation, Stop, Travel};
 use run_format::{SavedRun, link};
-use synod_raft_model::{RaftKv, first};
-use verify::Named;
+use synod_raft_model::first;
 
-fn bench(run: &SavedRun) -> RunController<Cluster> {
-    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("the run is valid")
-}
+use crate::common::open;
 
-fn digest_at(lab: &mut dyn Simulation, at_us: u64) -> String {
-    while lab.travel(Travel::To(at_us), 10_000).stop == Stop::Budget {}
-    lab.position().digest
+fn digest_at(sim: &mut dyn Simulation, at_us: u64) -> String {
+    while sim.travel(Travel::To(at_us), 10_000).stop == Stop::Budget {}
+    sim.position().digest
 }
 
 const SECOND: u64 = 1_000_000;
 
 #[test]
-fn the_digest_does_not_depend_on_how_the_run_is_sliced() {
-    let whole = digest_at(&mut bench(&first()), 5 * SECOND);
+fn digest_is_independent_of_slicing() {
+    let whole = digest_at(&mut open(&first()), 5 * SECOND);
     for (rate, speed_permille) in [(10, 4_000), (30, 1_000), (60, 50), (144, 250)] {
-        let mut lab = bench(&first());
+        let mut sim = open(&first());
         let frame = SECOND * speed_permille / 1_000 / rate;
         let mut at = 0;
         while at < 5 * SECOND {
             at = (at + frame).min(5 * SECOND);
-            while lab.advance(at, 7).stop == Stop::Budget {}
+            while sim.advance(at, 7).stop == Stop::Budget {}
         }
-        assert_eq!(lab.position().digest, whole, "{rate} frames a second");
+        assert_eq!(sim.position().digest, whole, "{rate} frames a second");
     }
 }
 
 #[test]
-fn stepping_back_and_seeking_find_the_same_states() {
-    let mut lab = bench(&first());
-    let mut seen = vec![lab.position().digest];
+fn seeking_restores_same_states() {
+    let mut sim = open(&first());
+    let mut digests = vec![sim.position().digest];
     for _ in 0..3_000 {
-        lab.travel(Travel::Step, 1);
-        seen.push(lab.position().digest);
+        sim.travel(Travel::Step, 1);
+        digests.push(sim.position().digest);
     }
     for step in [2_999, 2_500, 1_025, 1_024, 1_023, 513, 512, 511, 1, 0, 777, 3_000] {
-        lab.travel(Travel::AfterStep(step), 10_000);
+        sim.travel(Travel::AfterStep(step), 10_000);
         let index = usize::try_from(step).unwrap();
-        assert_eq!(lab.position().digest, seen[index], "after {step} steps");
+        assert_eq!(sim.position().digest, digests[index], "after {step} steps");
     }
     for step in (2_900..3_000_usize).rev() {
-        lab.travel(Travel::Back, 1);
-        assert_eq!(lab.position().digest, seen[step], "back to {step}");
+        sim.travel(Travel::Back, 1);
+        assert_eq!(sim.position().digest, digests[step], "back to {step}");
     }
 }
 
 #[test]
-fn a_choice_in_the_past_keeps_the_old_future_as_a_branch() {
-    let mut lab = bench(&first());
-    digest_at(&mut lab, SECOND);
-    lab.intervene("crash leader").unwrap();
-    let old_future = digest_at(&mut lab, 3 * SECOND);
-    digest_at(&mut lab, 2 * SECOND);
-    lab.intervene("isolate s3").unwrap();
-    assert_eq!(lab.timeline(100).branches.len(), 1);
-    let new_future = digest_at(&mut lab, 3 * SECOND);
+fn past_intervention_creates_branch() {
+    let mut sim = open(&first());
+    digest_at(&mut sim, SECOND);
+    sim.intervene("crash leader").unwrap();
+    let old_future = digest_at(&mut sim, 3 * SECOND);
+    digest_at(&mut sim, 2 * SECOND);
+    sim.intervene("isolate s3").unwrap();
+    assert_eq!(sim.timeline(100).branches.len(), 1);
+    let new_future = digest_at(&mut sim, 3 * SECOND);
     assert_ne!(new_future, old_future);
-    let number = lab.timeline(100).branches[0].number;
-    lab.change(Change::Branch(number)).unwrap();
-    assert_eq!(digest_at(&mut lab, 3 * SECOND), old_future, "the old future is as it was");
-    let number = lab.timeline(100).branches[0].number;
-    lab.change(Change::Branch(number)).unwrap();
-    assert_eq!(digest_at(&mut lab, 3 * SECOND), new_future, "and so is the new one");
+    let number = sim.timeline(100).branches[0].number;
+    sim.change(Change::Branch(number)).unwrap();
+    assert_eq!(digest_at(&mut sim, 3 * SECOND), old_future, "the old future is as it was");
+    let number = sim.timeline(100).branches[0].number;
+    sim.change(Change::Branch(number)).unwrap();
+    assert_eq!(digest_at(&mut sim, 3 * SECOND), new_future, "and so is the new one");
 }
 
 #[test]
-fn undo_takes_one_intervention_back_and_redo_makes_it_again() {
-    let mut lab = bench(&first());
-    let untouched = digest_at(&mut bench(&first()), 3 * SECOND);
-    digest_at(&mut lab, SECOND);
-    lab.intervene("crash s1").unwrap();
-    digest_at(&mut lab, 2 * SECOND);
-    lab.intervene("slow s2 10").unwrap();
-    let both = digest_at(&mut lab, 3 * SECOND);
-    lab.change(Change::Undo).unwrap();
-    assert_eq!(lab.position().at_us, 2 * SECOND, "undo goes to where it was made");
-    lab.change(Change::Redo).unwrap();
-    assert_eq!(digest_at(&mut lab, 3 * SECOND), both);
-    lab.change(Change::Undo).unwrap();
-    lab.change(Change::Undo).unwrap();
-    assert!(lab.change(Change::Undo).is_err(), "there is nothing left to undo");
-    assert_eq!(digest_at(&mut lab, 3 * SECOND), untouched);
+fn undo_and_redo_one_intervention() {
+    let mut sim = open(&first());
+    let untouched = digest_at(&mut open(&first()), 3 * SECOND);
+    digest_at(&mut sim, SECOND);
+    sim.intervene("crash s1").unwrap();
+    digest_at(&mut sim, 2 * SECOND);
+    sim.intervene("slow s2 10").unwrap();
+    let both = digest_at(&mut sim, 3 * SECOND);
+    sim.change(Change::Undo).unwrap();
+    assert_eq!(sim.position().at_us, 2 * SECOND, "undo goes to where it was made");
+    sim.change(Change::Redo).unwrap();
+    assert_eq!(digest_at(&mut sim, 3 * SECOND), both);
+    sim.change(Change::Undo).unwrap();
+    sim.change(Change::Undo).unwrap();
+    assert!(sim.change(Change::Undo).is_err(), "there is nothing left to undo");
+    assert_eq!(digest_at(&mut sim, 3 * SECOND), untouched);
 }
 
 #[test]
-fn a_link_opens_at_the_very_moment_with_the_same_digest() {
-    let mut lab = bench(&first());
-    digest_at(&mut lab, SECOND);
-    lab.intervene("crash leader").unwrap();
-    lab.intervene("c1 put x 7").unwrap();
-    lab.travel(Travel::Step, 1);
-    lab.travel(Travel::Step, 1);
-    lab.intervene("isolate s5").unwrap();
-    let (there, saved) = (lab.position(), lab.saved(OpensAt::Moment));
-    digest_at(&mut lab, 4 * SECOND);
+fn link_restores_moment_and_digest() {
+    let mut sim = open(&first());
+    digest_at(&mut sim, SECOND);
+    sim.intervene("crash leader").unwrap();
+    sim.intervene("c1 put x 7").unwrap();
+    sim.travel(Travel::Step, 1);
+    sim.travel(Travel::Step, 1);
+    sim.intervene("isolate s5").unwrap();
+    let (original, saved) = (sim.position(), sim.saved(OpensAt::Moment));
+    digest_at(&mut sim, 4 * SECOND);
     let opened = link::decode(&link::encode(&saved)).unwrap();
     assert_eq!(opened, saved);
-    let mut again = bench(&opened);
-    while again.travel(Travel::Moment, 50).stop == Stop::Budget {}
-    let here = again.position();
-    assert_eq!((here.at_us, here.step, here.digest), (there.at_us, there.step, there.digest));
-    assert_eq!(again.frame(lab::Window::default()).drift, None);
-    assert_eq!(digest_at(&mut again, 4 * SECOND), lab.position().digest);
+    let mut reopened = open(&opened);
+    while reopened.travel(Travel::Moment, 50).stop == Stop::Budget {}
+    let restored = reopened.position();
+    assert_eq!(
+        (restored.at_us, restored.step, restored.digest),
+        (original.at_us, original.step, original.digest)
+    );
+    assert_eq!(reopened.frame(lab::Window::default()).drift, None);
+    assert_eq!(digest_at(&mut reopened, 4 * SECOND), sim.position().digest);
 }
 
 #[test]
-fn a_run_that_this_build_plays_differently_says_where() {
-    let mut lab = bench(&first());
+fn digest_mismatch_is_located() {
+    let mut sim = open(&first());
     for second in 1..=3 {
-        digest_at(&mut lab, second * SECOND);
-        lab.intervene("c1 get x").unwrap();
+        digest_at(&mut sim, second * SECOND);
+        sim.intervene("c1 get x").unwrap();
     }
-    let mut saved = lab.saved(OpensAt::Moment);
+    let mut saved = sim.saved(OpensAt::Moment);
     saved.digests[2].digest ^= 1;
-    let mut again = bench(&saved);
-    while again.travel(Travel::Moment, 1_000).stop == Stop::Budget {}
-    let drift = again.frame(lab::Window::default()).drift.unwrap();
+    let mut reopened = open(&saved);
+    while reopened.travel(Travel::Moment, 1_000).stop == Stop::Budget {}
+    let drift = reopened.frame(lab::Window::default()).drift.unwrap();
     assert!(drift.contains("between interventions 2 and 3"), "{drift}");
 }
 
 #[test]
-fn an_intervention_that_no_longer_applies_is_listed() {
-    let mut lab = bench(&first());
-    digest_at(&mut lab, SECOND);
-    lab.intervene("crash s1").unwrap();
-    let mut saved = lab.saved(OpensAt::Start);
+fn skipped_intervention_is_listed() {
+    let mut sim = open(&first());
+    digest_at(&mut sim, SECOND);
+    sim.intervene("crash s1").unwrap();
+    let mut saved = sim.saved(OpensAt::Start);
     saved.digests.clear();
     saved.interventions.push(saved.interventions[0].clone());
-    let mut again = bench(&saved);
-    digest_at(&mut again, 2 * SECOND);
-    let skipped = again.frame(lab::Window::default()).skipped;
+    let mut reopened = open(&saved);
+    digest_at(&mut reopened, 2 * SECOND);
+    let skipped = reopened.frame(lab::Window::default()).skipped;
     assert_eq!(skipped.len(), 1);
     assert_eq!(
         (skipped[0].words.as_str(), skipped[0].why.as_str()),
@@ -145,44 +145,45 @@ fn an_intervention_that_no_longer_applies_is_listed() {
 }
 
 #[test]
-fn a_refused_intervention_changes_nothing() {
-    let mut lab = bench(&first());
-    let before = digest_at(&mut lab, SECOND);
-    for words in ["restart s1", "crash s9", "explode", "", "drop s1>s2#99", "c1 put x", "s1 get x"]
+fn rejected_intervention_changes_nothing() {
+    let mut sim = open(&first());
+    let before = digest_at(&mut sim, SECOND);
+    for command in
+        ["restart s1", "crash s9", "explode", "", "drop s1>s2#99", "c1 put x", "s1 get x"]
     {
-        assert!(lab.intervene(words).is_err(), "{words}");
-        assert_eq!(lab.position().digest, before, "{words}");
-        assert!(!lab.frame(lab::Window::default()).can_undo, "{words}");
+        assert!(sim.intervene(command).is_err(), "{command}");
+        assert_eq!(sim.position().digest, before, "{command}");
+        assert!(!sim.frame(lab::Window::default()).can_undo, "{command}");
     }
 }
 
 #[test]
-fn the_story_is_the_same_whether_remembered_or_played_again() {
-    let mut lab = bench(&first());
-    digest_at(&mut lab, 4 * SECOND);
-    let told = lab.story(60);
-    assert_eq!(told.lines.len(), 60);
-    digest_at(&mut lab, 8 * SECOND);
-    digest_at(&mut lab, 4 * SECOND);
-    assert_eq!(lab.story(60), told);
+fn event_log_survives_seeking() {
+    let mut sim = open(&first());
+    digest_at(&mut sim, 4 * SECOND);
+    let log = sim.story(60);
+    assert_eq!(log.lines.len(), 60);
+    digest_at(&mut sim, 8 * SECOND);
+    digest_at(&mut sim, 4 * SECOND);
+    assert_eq!(sim.story(60), log);
 }
 
-/// Only the latest events are kept; repeated requests for the whole story reach the beginning.
+/// Only the latest events are kept; repeated requests for the whole event log reach the beginning.
 #[test]
-fn what_is_forgotten_is_told_again_and_nothing_twice() {
-    let told = |lab: &mut RunController<Cluster>, lines_max| {
-        let lines = lab.story(lines_max).lines.into_iter();
+fn evicted_events_are_replayed_once() {
+    let event_log = |sim: &mut RunController<Cluster>, lines_max| {
+        let lines = sim.story(lines_max).lines.into_iter();
         lines.map(|line| (line.step, line.who, line.text)).collect::<Vec<_>>()
     };
-    let mut early = bench(&first());
+    let mut early = open(&first());
     digest_at(&mut early, 5 * SECOND);
-    let beginning = told(&mut early, usize::MAX);
-    let mut lab = bench(&first());
-    digest_at(&mut lab, 200 * SECOND);
-    let mut all = told(&mut lab, usize::MAX);
+    let beginning = event_log(&mut early, usize::MAX);
+    let mut sim = open(&first());
+    digest_at(&mut sim, 200 * SECOND);
+    let mut all = event_log(&mut sim, usize::MAX);
     assert!(beginning[0].0 < all[0].0, "the beginning is forgotten by now");
     while beginning[0].0 < all[0].0 {
-        let more = told(&mut lab, usize::MAX);
+        let more = event_log(&mut sim, usize::MAX);
         assert!(more.len() > all.len() && more.ends_with(&all), "it only grows at its beginning");
         all = more;
     }
@@ -190,47 +191,47 @@ fn what_is_forgotten_is_told_again_and_nothing_twice() {
 }
 
 #[test]
-fn with_a_stopped_clock_only_the_listed_choices_happen() {
+fn stopped_clock_runs_only_interventions() {
     let mut run = first();
     run.clock = run_format::ClockMode::Stopped;
-    let mut lab = bench(&run);
-    assert_eq!(lab.advance(10 * SECOND, 1_000).stop, Stop::Quiet);
-    assert_eq!(lab.position().step, 7, "every node has started, and nothing else happened");
-    lab.intervene("timeout s1 election").unwrap();
-    lab.intervene("sync s1").unwrap();
-    lab.intervene("deliver s1>s2#1").unwrap();
-    assert_eq!(lab.position().step, 10);
-    let saved = lab.saved(OpensAt::Moment);
-    let mut again = bench(&saved);
-    while again.travel(Travel::Moment, 10).stop == Stop::Budget {}
-    assert_eq!(again.position().digest, lab.position().digest);
+    let mut sim = open(&run);
+    assert_eq!(sim.advance(10 * SECOND, 1_000).stop, Stop::Quiet);
+    assert_eq!(sim.position().step, 7, "every node has started, and nothing else happened");
+    sim.intervene("timeout s1 election").unwrap();
+    sim.intervene("sync s1").unwrap();
+    sim.intervene("deliver s1>s2#1").unwrap();
+    assert_eq!(sim.position().step, 10);
+    let saved = sim.saved(OpensAt::Moment);
+    let mut reopened = open(&saved);
+    while reopened.travel(Travel::Moment, 10).stop == Stop::Budget {}
+    assert_eq!(reopened.position().digest, sim.position().digest);
 }
 
 #[test]
-fn the_story_of_one_server_has_its_lines_and_no_others() {
-    let mut lab = bench(&first());
-    digest_at(&mut lab, 2 * SECOND);
-    let all = lab.story(usize::MAX).lines.into_iter();
-    let of_s2: Vec<_> = all.filter(|line| line.who == "s2").collect();
-    assert!(!of_s2.is_empty());
-    assert_eq!(lab.story_of(1, usize::MAX).lines, of_s2);
+fn event_log_filters_by_node() {
+    let mut sim = open(&first());
+    digest_at(&mut sim, 2 * SECOND);
+    let all = sim.story(usize::MAX).lines.into_iter();
+    let s2_lines: Vec<_> = all.filter(|line| line.who == "s2").collect();
+    assert!(!s2_lines.is_empty());
+    assert_eq!(sim.story_of(1, usize::MAX).lines, s2_lines);
 }
 
 #[test]
-fn a_run_goes_to_a_planned_action_but_not_past_a_question() {
+fn seek_to_action_stops_at_question() {
     let text = "lab = \"raft\"\n\
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash leader\"\n\
         [[action]]\nat = \"3s\"\nask = \"Who leads?\"\n\
         [[action]]\nat = \"4s\"\nsay = \"Somebody does.\"\n";
-    let mut lab = bench(&run_format::file::read(text).unwrap());
+    let mut sim = open(&run_format::file::read(text).unwrap());
     let end = 60 * SECOND;
     let mut go = |number| {
-        let progress = lab.travel(Travel::Until(Goal::Planned(number), end), 100_000);
-        (progress.stop, lab.position().at_us)
+        let progress = sim.travel(Travel::Until(Goal::Planned(number), end), 100_000);
+        (progress.stop, sim.position().at_us)
     };
     let (stop, crashed) = go(0);
     assert!(stop == Stop::Reached && crashed < 3 * SECOND);
     assert_eq!(go(2), (Stop::PausePoint, 3 * SECOND));
-    let (stop, said) = go(2);
-    assert!(stop == Stop::Reached && (4 * SECOND..5 * SECOND).contains(&said));
+    let (stop, reached_us) = go(2);
+    assert!(stop == Stop::Reached && (4 * SECOND..5 * SECOND).contains(&reached_us));
 }

@@ -12,14 +12,14 @@ use crate::has_raft::{HasRaft, leader};
 
 const USAGE: &str = "Enter a command such as member add s4, member learn s4, member promote s4, member remove s1, member joint s1,s2,s4 or transfer s2, optionally followed by “to s1”; or force-new-cluster s1";
 
-/// A command of an operator to a server.
+/// An operator's command to a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Admin {
     /// Changes the membership (Raft §6).
     Change(Change),
     /// Transfers leadership to this server (Raft thesis §3.10).
     Transfer(NodeId),
-    /// Makes the server a cluster of its own (etcd, `--force-new-cluster`).
+    /// Forces the server into a new single-node cluster (etcd, `--force-new-cluster`).
     ForceNewCluster,
 }
 
@@ -28,18 +28,18 @@ impl Admin {
     /// that of an admin command.
     pub fn parse<T: HasRaft>(
         world: &World<Cluster>,
-        words: &str,
+        text: &str,
     ) -> Option<Result<(NodeId, Self), ActionError>> {
-        let words: Vec<&str> = words.split_whitespace().collect();
-        matches!(words[..], ["member" | "transfer" | "force-new-cluster", ..])
-            .then(|| parse::<T>(world, &words))
+        let tokens: Vec<&str> = text.split_whitespace().collect();
+        matches!(tokens[..], ["member" | "transfer" | "force-new-cluster", ..])
+            .then(|| parse::<T>(world, &tokens))
     }
 
-    /// The words for this command to a server; [`Self::parse`] reads them back.
-    pub fn words(self, config: &Config, server: NodeId) -> String {
+    /// Formats this command for a server; the inverse of [`Self::parse`].
+    pub fn to_command(self, config: &Config, server: NodeId) -> String {
         let name = config.roster.name(server);
         match self {
-            Self::Change(change) => format!("{} to {name}", change_words(config, change)),
+            Self::Change(change) => format!("{} to {name}", change_command(config, change)),
             Self::Transfer(to) => format!("transfer {} to {name}", config.roster.name(to)),
             Self::ForceNewCluster => format!("force-new-cluster {name}"),
         }
@@ -48,7 +48,7 @@ impl Admin {
 
 fn parse<T: HasRaft>(
     world: &World<Cluster>,
-    words: &[&str],
+    tokens: &[&str],
 ) -> Result<(NodeId, Admin), ActionError> {
     let server = |name: &str| server_named::<T>(world.config(), name);
     let replace = |voters: &str, learners: &str| {
@@ -57,17 +57,17 @@ fn parse<T: HasRaft>(
         };
         Ok::<_, ActionError>(Change::Replace { voters: set(voters)?, learners: set(learners)? })
     };
-    if let ["force-new-cluster", name] = words {
+    if let ["force-new-cluster", name] = tokens {
         return Ok((server(name)?, Admin::ForceNewCluster));
     }
-    let (words, to) = match words {
-        [order @ .., "to", name] => (order, server(name)?),
-        order => {
-            let leads = leader::<T>(world).map(|(node, _)| node);
-            (order, leads.ok_or_else(|| ActionError::Waits("waits for a leader".to_owned()))?)
+    let (tokens, to) = match tokens {
+        [command @ .., "to", name] => (command, server(name)?),
+        command => {
+            let leader_id = leader::<T>(world).map(|(node, _)| node);
+            (command, leader_id.ok_or_else(|| ActionError::Waits("waits for a leader".to_owned()))?)
         }
     };
-    let command = match words {
+    let command = match tokens {
         ["member", "add", name] => Admin::Change(Change::Add(server(name)?)),
         ["member", "learn", name] => Admin::Change(Change::AddLearner(server(name)?)),
         ["member", "promote", name] => Admin::Change(Change::Promote(server(name)?)),
@@ -86,8 +86,8 @@ pub fn server_named<T: HasRaft>(config: &Config, name: &str) -> Result<NodeId, A
     known.ok_or_else(|| ActionError::Absent(format!("Unknown server “{name}”")))
 }
 
-/// A change in words that a script reads too.
-pub(crate) fn change_words(config: &Config, change: Change) -> String {
+/// A membership change in script syntax.
+pub(crate) fn change_command(config: &Config, change: Change) -> String {
     let list = |set: NodeSet| {
         set.iter().map(|node| config.roster.name(node)).collect::<Vec<_>>().join(",")
     };
@@ -106,8 +106,8 @@ pub(crate) fn change_words(config: &Config, change: Change) -> String {
 }
 
 /// The reason why a change is invalid.
-pub(crate) const fn bad_change(why: BadChange) -> &'static str {
-    match why {
+pub(crate) const fn change_error(error: BadChange) -> &'static str {
+    match error {
         BadChange::Joint => "a joint configuration is still in effect",
         BadChange::Already => "the configuration would not change",
         BadChange::NoMember => "that server is not a member",

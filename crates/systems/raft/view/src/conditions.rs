@@ -12,9 +12,9 @@ use crate::has_raft::{HasRaft, server, servers};
 use crate::quorum;
 
 /// Parses a condition; none if it is not one of Raft's.
-pub fn condition<T: HasRaft>(config: &Config, words: &str) -> Option<Test> {
-    let words: Vec<&str> = words.split_whitespace().collect();
-    let (node, state) = match words[..] {
+pub fn condition<T: HasRaft>(config: &Config, text: &str) -> Option<Test> {
+    let tokens: Vec<&str> = text.split_whitespace().collect();
+    let (node, state) = match tokens[..] {
         ["logs", "agree"] => return Some(Rc::new(|world, _| logs_agree::<T>(world))),
         ["term", term] => (None, State::Term(term.parse().ok()?)),
         ["committed", index] => (None, State::Committed(index.parse().ok()?)),
@@ -30,21 +30,21 @@ pub fn condition<T: HasRaft>(config: &Config, words: &str) -> Option<Test> {
 /// A state of a running server. Numbers are lower bounds.
 #[derive(Clone, Copy)]
 enum State {
-    Leads,
-    Follows,
-    Campaigns,
+    Leader,
+    Follower,
+    Candidate,
     Term(u64),
     Committed(u64),
     Entries(u64),
 }
 
 impl State {
-    /// Parses the words after the name of a server.
-    fn parse(words: &[&str]) -> Option<Self> {
-        match words {
-            ["leads"] => Some(Self::Leads),
-            ["follows"] => Some(Self::Follows),
-            ["campaigns"] => Some(Self::Campaigns),
+    /// Parses the tokens after a server's name.
+    fn parse(tokens: &[&str]) -> Option<Self> {
+        match tokens {
+            ["leads"] => Some(Self::Leader),
+            ["follows"] => Some(Self::Follower),
+            ["campaigns"] => Some(Self::Candidate),
             ["committed", index] => index.parse().ok().map(Self::Committed),
             ["entries", count] => count.parse().ok().map(Self::Entries),
             _ => None,
@@ -53,9 +53,9 @@ impl State {
 
     fn holds<T: HasRaft>(self, raft: &Raft<T::Op>) -> bool {
         match self {
-            Self::Leads => raft.leads(),
-            Self::Follows => *raft.role() == Role::Follower,
-            Self::Campaigns => matches!(raft.role(), Role::Candidate { .. }),
+            Self::Leader => raft.leads(),
+            Self::Follower => *raft.role() == Role::Follower,
+            Self::Candidate => matches!(raft.role(), Role::Candidate { .. }),
             Self::Term(term) => term <= raft.term().0,
             Self::Committed(index) => index <= raft.commit().0,
             Self::Entries(count) => count <= raft.log().len(),

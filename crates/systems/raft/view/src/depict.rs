@@ -11,7 +11,7 @@ use sim::World;
 use crate::has_raft::{HasRaft, disk, server};
 use crate::quorum;
 
-/// The longest line of state beside a node, in characters.
+/// The maximum length of a state line beside a node, in characters.
 const STATE_MAX: usize = 20;
 
 /// Appearance of a server, running or not.
@@ -35,7 +35,7 @@ fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeVi
     let caption = membership.map_or_else(|| commit.clone(), |it| format!("{commit} · {it}"));
     let lines = [
         (!raft.log().is_empty()).then_some(commit),
-        membership.map(str::to_owned).or_else(|| open_decision::<T>(world, raft)),
+        membership.map(str::to_owned).or_else(|| pending_decision::<T>(world, raft)),
     ];
     NodeView {
         mark: Some(format!("t{}", raft.term().0)),
@@ -48,7 +48,7 @@ fn server_view<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> NodeVi
 }
 
 /// The entry that a leader commits next, or the vote of a follower that knows no leader.
-fn open_decision<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> Option<String> {
+fn pending_decision<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> Option<String> {
     match raft.role() {
         Role::Leader { .. } => {
             let last = raft::log::last(raft.log());
@@ -110,10 +110,10 @@ pub fn entry_text<T: HasRaft>(entry: &Entry<T::Op>) -> String {
 }
 
 fn without_operation<O>(entry: &Entry<O>) -> String {
-    let what = match &entry.configuration {
+    let label = match &entry.configuration {
         None => "no-op",
         Some(members) if members.is_joint() => "joint",
         Some(_) => "conf",
     };
-    what.to_owned()
+    label.to_owned()
 }

@@ -7,7 +7,7 @@ use raft::{Entry, Flow, Message, Position, Raft, Role};
 use sim::World;
 
 use crate::depict::entry_text;
-use crate::has_raft::{HasRaft, disk, may_change, server};
+use crate::has_raft::{HasRaft, disk, has_spare_servers, server};
 use crate::messages::{message_data, message_name};
 
 #[expect(
@@ -22,11 +22,11 @@ fn group(title: &str, facts: Vec<Fact>) -> FactGroup {
     FactGroup { title: title.to_owned(), facts }
 }
 
-fn someone(config: &Config, node: Option<NodeId>) -> String {
+fn name_or_none(config: &Config, node: Option<NodeId>) -> String {
     node.map_or("none".to_owned(), |node| config.roster.name(node))
 }
 
-fn place(at: Position) -> String {
+fn position_text(at: Position) -> String {
     format!("{} of term {}", at.index.0, at.term.0)
 }
 
@@ -34,46 +34,49 @@ fn place(at: Position) -> String {
 pub fn facts<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> (String, Vec<FactGroup>) {
     match server::<T>(world, node) {
         Some(raft) => {
-            let (subtitle, memory) = of_memory::<T>(world, raft);
-            (subtitle, vec![of_disk::<T>(world, node), memory])
+            let (subtitle, memory) = volatile_state::<T>(world, raft);
+            (subtitle, vec![persistent_state::<T>(world, node), memory])
         }
         None if world.host(node).is_some_and(|host| host.lost.is_some()) => {
             ("Down: its disk is lost".to_owned(), Vec::new())
         }
-        None => ("Down: its volatile state is lost".to_owned(), vec![of_disk::<T>(world, node)]),
+        None => (
+            "Down: its volatile state is lost".to_owned(),
+            vec![persistent_state::<T>(world, node)],
+        ),
     }
 }
 
-fn of_log<O: Clone + Eq>(log: &Log<Entry<O>>) -> String {
+fn log_summary<O: Clone + Eq>(log: &Log<Entry<O>>) -> String {
     match log.len() {
         0 => "empty".to_owned(),
-        1 => format!("1 entry, {}", place(raft::log::last(log))),
-        length => format!("{length} entries, last {}", place(raft::log::last(log))),
+        1 => format!("1 entry, {}", position_text(raft::log::last(log))),
+        length => format!("{length} entries, last {}", position_text(raft::log::last(log))),
     }
 }
 
-fn of_disk<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> FactGroup {
+fn persistent_state<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> FactGroup {
     let disk = disk::<T>(world, node);
     let facts = vec![
         fact("currentTerm", disk.term.0),
-        fact("votedFor", someone(world.config(), disk.voted_for)),
-        fact("log", of_log(&disk.log)),
+        fact("votedFor", name_or_none(world.config(), disk.voted_for)),
+        fact("log", log_summary(&disk.log)),
     ];
     group("Persistent state (on disk)", facts)
 }
 
-fn of_memory<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String, FactGroup) {
+fn volatile_state<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String, FactGroup) {
     let config = world.config();
     let mut facts = vec![
         fact("currentTerm", raft.term().0),
-        fact("votedFor", someone(config, raft.voted_for())),
-        fact("log", of_log(raft.log())),
+        fact("votedFor", name_or_none(config, raft.voted_for())),
+        fact("log", log_summary(raft.log())),
         fact("Last index on disk", raft.durable().0),
         fact("commitIndex", raft.commit().0),
         fact("lastApplied", raft.commit().0),
-        fact("Known leader", someone(config, raft.leader())),
+        fact("Known leader", name_or_none(config, raft.leader())),
     ];
-    if may_change::<T>(config) || raft.is_forced() {
+    if has_spare_servers::<T>(config) || raft.is_forced() {
         let members = raft.configuration();
         let names = |set: protocol::NodeSet| {
             set.iter().map(|node| config.roster.name(node)).collect::<Vec<_>>().join(", ")
@@ -87,7 +90,7 @@ fn of_memory<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String,
         }
     }
     if let Some(snapshot) = raft.snapshot() {
-        facts.push(fact("Snapshot up to", place(snapshot.last)));
+        facts.push(fact("Snapshot up to", position_text(snapshot.last)));
         facts.push(fact("Log compacted up to", raft.log().start()));
     }
     let role = match raft.role() {
@@ -97,7 +100,7 @@ fn of_memory<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String,
                 let list: Vec<String> = set.iter().map(|node| config.roster.name(node)).collect();
                 if list.is_empty() { "none".to_owned() } else { list.join(", ") }
             };
-            let (_, need) = raft.voters_and_need();
+            let (_, need) = raft.voters_and_quorum();
             facts.push(fact("Votes granted", names(tally.granted())));
             facts.push(fact("Votes denied", names(tally.refused())));
             facts.push(fact("Votes needed", need));
@@ -107,12 +110,12 @@ fn of_memory<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String,
             }
         }
         Role::Leader { progress, .. } => {
-            for (peer, known) in progress.iter() {
+            for (peer, follower) in progress.iter() {
                 let value = format!(
                     "next {}, match {}{}",
-                    known.next().0,
-                    known.matched().0,
-                    flow(known.flow())
+                    follower.next().0,
+                    follower.matched().0,
+                    flow(follower.flow())
                 );
                 facts.push(fact(
                     &format!("{} nextIndex, matchIndex", config.roster.name(peer)),
@@ -129,7 +132,7 @@ fn of_memory<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String,
 /// Describes the flow control for a follower; empty if it gets one message at a time.
 fn flow(flow: &Flow) -> String {
     match flow {
-        Flow::OneByOne => String::new(),
+        Flow::StopAndWait => String::new(),
         Flow::Probe => ", probing".to_owned(),
         Flow::Replicate { in_flight } => format!(", {} in flight", in_flight.len()),
         Flow::Snapshot { last } => format!(", installing the snapshot up to {}", last.0),
@@ -148,10 +151,10 @@ pub fn message_facts<T: HasRaft>(
         let entry = |entry: Entry<T::Op>| format!("{} ({})", entry_text::<T>(&entry), entry.term.0);
         let entries: Vec<String> = append.entries.iter().map(entry).collect();
         let entries = if entries.is_empty() { "none".to_owned() } else { entries.join(", ") };
-        let place = fields.iter().position(|(key, _)| *key == "entries");
-        facts[place.expect("it has this field")] = fact("entries (term)", entries);
+        let index = fields.iter().position(|(key, _)| *key == "entries");
+        facts[index.expect("it has this field")] = fact("AppendEntries has this field", entries);
     }
-    if matches!(message, Message::RequestVote(it) | Message::PreVote(it) if !it.counts) {
+    if matches!(message, Message::RequestVote(it) | Message::PreVote(it) if !it.receiver_is_voter) {
         facts.push(fact("vote counts", "no, the receiver is a learner"));
     }
     facts

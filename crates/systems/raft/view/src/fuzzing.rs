@@ -1,4 +1,4 @@
-//! Raft in fuzz runs: decisive events, the servers that form a quorum, and random admin commands.
+//! Raft in fuzz runs: events that trigger faults, quorums, and random admin commands.
 
 use std::rc::Rc;
 
@@ -8,7 +8,7 @@ use raft::{Change, Configuration, Counting, Effective, Index, Note, Raft};
 use sim::World;
 use verify::Rng;
 
-use crate::has_raft::{HasRaft, last_disk, may_change, server, servers};
+use crate::has_raft::{HasRaft, has_spare_servers, last_disk, server, servers};
 
 /// Whether a fault right after this note is likely to matter.
 pub const fn is_decisive(note: &Note) -> bool {
@@ -16,8 +16,8 @@ pub const fn is_decisive(note: &Note) -> bool {
         note,
         Note::Won { .. }
             | Note::Campaigned { .. }
-            | Note::Granted { .. }
-            | Note::SteppedDown { led: true, .. }
+            | Note::GrantedVote { .. }
+            | Note::SteppedDown { was_leader: true, .. }
             | Note::Committed { .. }
             | Note::NotCommitted { .. }
             | Note::AppendedConfiguration { .. }
@@ -29,29 +29,29 @@ pub const fn is_decisive(note: &Note) -> bool {
 
 /// See [`Fuzzing::deciding`](lab::kit::Fuzzing::deciding).
 pub fn deciding<T: HasRaft>(world: &World<Cluster>) -> Box<dyn Fn(NodeSet) -> bool> {
-    let all = in_force::<T>(world);
+    let all = possible_configurations::<T>(world);
     Box::new(move |servers| decides(&all, servers))
 }
 
-/// Every configuration that may decide something: the last one known to be committed, all later
-/// ones in any log, and, if changes take effect only when applied, the ones that voters follow.
-pub fn in_force<T: HasRaft>(world: &World<Cluster>) -> Vec<Configuration> {
+/// Every configuration that may be in use: the last one known to be committed, all later ones in
+/// any log, and, with activation on apply, the active ones of the voters.
+pub fn possible_configurations<T: HasRaft>(world: &World<Cluster>) -> Vec<Configuration> {
     let config = T::raft_config(world.config());
     let boot = |node| Raft::boot(Rc::new(config.clone()), node, &last_disk::<T>(world, node));
     let raft = |node| (node, server::<T>(world, node).cloned().unwrap_or_else(|| boot(node)));
-    let known: Vec<(NodeId, Raft<T::Op>)> = T::servers(world.config()).iter().map(raft).collect();
+    let rafts: Vec<(NodeId, Raft<T::Op>)> = T::servers(world.config()).iter().map(raft).collect();
     // A stopped server counts with what it will know after its restart.
-    let knows = |raft: &Raft<T::Op>| raft.commit().max(raft.membership().committed());
-    let committed = known.iter().map(|(_, raft)| knows(raft)).max().unwrap_or(Index(0));
-    let last = known.iter().find(|(_, raft)| {
-        knows(raft) == committed && !raft.membership().as_of(committed).is_empty()
+    let known_commit = |raft: &Raft<T::Op>| raft.commit().max(raft.membership().committed());
+    let committed = rafts.iter().map(|(_, raft)| known_commit(raft)).max().unwrap_or(Index(0));
+    let last = rafts.iter().find(|(_, raft)| {
+        known_commit(raft) == committed && !raft.membership().as_of(committed).is_empty()
     });
     let last = last.map_or_else(
         || Configuration::of(config.members.iter().copied()),
         |(_, raft)| raft.membership().as_of(committed),
     );
     let mut all = vec![last];
-    for (node, raft) in &known {
+    for (node, raft) in &rafts {
         all.extend(raft.membership().after(committed));
         if config.effective == Effective::Applied && last.is_voter(*node) {
             all.push(*raft.configuration());
@@ -63,11 +63,11 @@ pub fn in_force<T: HasRaft>(world: &World<Cluster>) -> Vec<Configuration> {
 
 /// True if these servers have a quorum in each configuration.
 pub fn decides(all: &[Configuration], servers: NodeSet) -> bool {
-    all.iter().all(|one| one.has_quorum(Counting::Majorities, servers))
+    all.iter().all(|configuration| configuration.has_quorum(Counting::Majorities, servers))
 }
 
-/// Draws an order to a leader: a change of membership or a leadership transfer.
-pub fn order<T: HasRaft>(
+/// Draws an admin command for a leader: a membership change or a leadership transfer.
+pub fn random_admin_command<T: HasRaft>(
     world: &World<Cluster>,
     rng: &mut Rng,
     to: Option<NodeId>,
@@ -75,47 +75,47 @@ pub fn order<T: HasRaft>(
     let leading = servers::<T>(world).filter(|(_, raft)| raft.leads());
     let leading: Vec<NodeId> = leading.map(|(node, _)| node).collect();
     let leader = to.or_else(|| rng.pick(&leading))?;
-    let (_, now) = server::<T>(world, leader)?.membership().latest();
+    let (_, current) = server::<T>(world, leader)?.membership().latest();
     let all = T::servers(world.config());
     let name = |node| world.name(node);
-    if !may_change::<T>(world.config()) || (to.is_none() && rng.permille(200)) {
-        let to = one(rng, all)?;
+    if !has_spare_servers::<T>(world.config()) || (to.is_none() && rng.permille(200)) {
+        let to = pick(rng, all)?;
         return Some(format!("transfer {} to {}", name(to), name(leader)));
     }
     // A command to a named server changes one member; joint changes go to any leader.
     let kinds = if to.is_some() { 7 } else { 9 };
-    let drawn = rng.below(kinds);
-    let (change, words) = draw_change(rng, drawn, (now, all), &name)?;
-    let left = with_disks::<T>(world);
-    let next = now.after(change).ok()?;
-    decides(&[next, next.left()], left)
-        .then(|| format!("member {} to {}", words.trim_end(), name(leader)))
+    let kind = rng.below(kinds);
+    let (change, command) = draw_change(rng, kind, (current, all), &name)?;
+    let surviving = with_disks::<T>(world);
+    let next = current.after(change).ok()?;
+    decides(&[next, next.leave_joint()], surviving)
+        .then(|| format!("member {} to {}", command.trim_end(), name(leader)))
 }
 
 /// The first server adds a server, and the second one removes the first. Majorities of the two new
 /// configurations can be disjoint (erratum to thesis 4.1).
-pub fn rival_orders<T: HasRaft>(
+pub fn conflicting_admin_commands<T: HasRaft>(
     world: &World<Cluster>,
     rng: &mut Rng,
     [first, second]: [NodeId; 2],
 ) -> Option<(NodeId, [String; 2])> {
-    if !may_change::<T>(world.config()) {
+    if !has_spare_servers::<T>(world.config()) {
         return None;
     }
     let all = T::servers(world.config());
     let latest = |node| Some(server::<T>(world, node)?.membership().latest().1);
-    let (of_first, of_second) = (latest(first)?, latest(second)?);
-    let friend = one(rng, all.without(of_first.all_voters()))?;
-    let changes = [(of_first, Change::Add(friend)), (of_second, Change::Remove(first))];
-    let left = with_disks::<T>(world);
-    let is_tolerated = |(now, change): &(Configuration, Change)| {
-        now.after(*change).is_ok_and(|next| decides(&[next], left))
+    let (first_config, second_config) = (latest(first)?, latest(second)?);
+    let added = pick(rng, all.without(first_config.all_voters()))?;
+    let changes = [(first_config, Change::Add(added)), (second_config, Change::Remove(first))];
+    let surviving = with_disks::<T>(world);
+    let is_tolerated = |(current, change): &(Configuration, Change)| {
+        current.after(*change).is_ok_and(|next| decides(&[next], surviving))
     };
     let name = |node| world.name(node);
     changes.iter().all(is_tolerated).then(|| {
-        let add = format!("member add {} to {}", name(friend), name(first));
+        let add = format!("member add {} to {}", name(added), name(first));
         let remove = format!("member remove {} to {}", name(first), name(second));
-        (friend, [add, remove])
+        (added, [add, remove])
     })
 }
 
@@ -128,25 +128,25 @@ fn with_disks<T: HasRaft>(world: &World<Cluster>) -> NodeSet {
 fn draw_change(
     rng: &mut Rng,
     kind: u64,
-    (now, all): (Configuration, NodeSet),
+    (current, all): (Configuration, NodeSet),
     name: &dyn Fn(NodeId) -> String,
 ) -> Option<(Change, String)> {
-    let outside = all.without(now.all_voters());
+    let outside = all.without(current.all_voters());
     Some(match kind {
-        0 | 1 if !now.learners().is_empty() => {
-            let node = one(rng, now.learners())?;
+        0 | 1 if !current.learners().is_empty() => {
+            let node = pick(rng, current.learners())?;
             (Change::Promote(node), format!("promote {}", name(node)))
         }
         0 | 1 => {
-            let node = one(rng, outside)?;
+            let node = pick(rng, outside)?;
             (Change::AddLearner(node), format!("learn {}", name(node)))
         }
         2 | 3 => {
-            let node = one(rng, outside)?;
+            let node = pick(rng, outside)?;
             (Change::Add(node), format!("add {}", name(node)))
         }
         4..=6 => {
-            let node = one(rng, now.members())?;
+            let node = pick(rng, current.members())?;
             (Change::Remove(node), format!("remove {}", name(node)))
         }
         _ => {
@@ -154,12 +154,12 @@ fn draw_change(
             let rest = all.without(voters);
             let learners: NodeSet = rest.iter().filter(|_| rng.permille(300)).collect();
             let list = |set: NodeSet| set.iter().map(name).collect::<Vec<_>>().join(",");
-            let words = format!("joint {} {}", list(voters), list(learners));
-            (Change::Replace { voters, learners }, words)
+            let command = format!("joint {} {}", list(voters), list(learners));
+            (Change::Replace { voters, learners }, command)
         }
     })
 }
 
-fn one(rng: &mut Rng, of: NodeSet) -> Option<NodeId> {
-    rng.pick(&of.iter().collect::<Vec<NodeId>>())
+fn pick(rng: &mut Rng, nodes: NodeSet) -> Option<NodeId> {
+    rng.pick(&nodes.iter().collect::<Vec<NodeId>>())
 }

@@ -1,4 +1,4 @@
-//! Where a system keeps its Raft, and the servers of a world as Raft sees them.
+//! How a system exposes its Raft servers, and accessors built on that.
 
 use std::borrow::Cow;
 use std::fmt::Debug;
@@ -61,12 +61,12 @@ pub fn leader<T: HasRaft>(world: &World<Cluster>) -> Option<(NodeId, &Raft<T::Op
     servers::<T>(world).filter(|(_, raft)| raft.leads()).max_by_key(|(_, raft)| raft.term())
 }
 
-/// What Raft has on the disk of this node.
+/// The Raft state on this node's disk.
 pub fn disk<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Cow<'_, raft::Disk<T::Op>> {
     content::<T>(&world.host(node).expect("every node has a machine").disk)
 }
 
-/// The same, but a disk that is lost counts with its last content.
+/// Like [`disk`], but a lost disk yields its last content.
 pub(crate) fn last_disk<T: HasRaft>(
     world: &World<Cluster>,
     node: NodeId,
@@ -88,6 +88,6 @@ pub fn log_of<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> ServerLog<T> 
 }
 
 /// Whether there are servers that can be added. Only then is the membership shown.
-pub fn may_change<T: HasRaft>(config: &Config) -> bool {
+pub fn has_spare_servers<T: HasRaft>(config: &Config) -> bool {
     (T::raft_config(config).members.len() as u64) < T::servers(config).count()
 }

@@ -1,5 +1,4 @@
-//! Raft's sentences, pictures, commands and invariants, for any system of the kit that contains
-//! Raft.
+//! Raft's sentences, pictures, commands and invariants, for any system that embeds Raft.
 //!
 //! A system implements [`HasRaft`], and calls these functions from its description for the nodes,
 //! messages and notes that are Raft's: `raft_view::status::<Etcd>(world, node)`.
@@ -28,8 +27,11 @@ pub use assumptions::{ASSUMPTIONS, LOST_DISK, broken_assumption};
 pub use conditions::condition;
 pub use depict::{entry_cell, entry_text, node_view};
 pub use facts::{facts, message_facts};
-pub use fuzzing::{decides, deciding, in_force, is_decisive, order, rival_orders};
-pub use has_raft::{HasRaft, disk, leader, log_of, may_change, server, servers};
+pub use fuzzing::{
+    conflicting_admin_commands, decides, deciding, is_decisive, possible_configurations,
+    random_admin_command,
+};
+pub use has_raft::{HasRaft, disk, has_spare_servers, leader, log_of, server, servers};
 pub use kinds::{KINDS, kind, sends};
 pub use log_panel::log_panel;
 pub use message_view::message_view;
@@ -37,7 +39,7 @@ pub use messages::{entry_data, message_data, message_name};
 pub use monitors::{Changes, LEADERSHIP, LOG, OUTPUT, ServerLog, monitors, touched_server};
 pub use narration::narrate;
 pub use notes::{SENTENCES, mark, note};
-pub use offers::{admin_offers, ignores_timeout};
+pub use offers::{admin_actions, ignores_timeout};
 pub use quorum::{quorum_panel, quorums};
 pub use status::{candidate, epoch, has_uncommitted, status};
 pub use waits::wait;

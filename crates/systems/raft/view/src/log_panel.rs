@@ -11,10 +11,10 @@ use crate::has_raft::{HasRaft, leader, log_of, server};
 
 /// The log panel. `first` is its first column; none for the newest columns.
 pub fn log_panel<T: HasRaft>(world: &World<Cluster>, first: Option<u64>) -> LogPanel {
-    let numbers = || T::servers(world.config()).iter();
-    let last = numbers().map(|node| log_of::<T>(world, node).len()).max().unwrap_or(0);
+    let nodes = || T::servers(world.config()).iter();
+    let last = nodes().map(|node| log_of::<T>(world, node).len()).max().unwrap_or(0);
     let first = LogPanel::first(first, last);
-    let rows = numbers().map(|node| row::<T>(world, node, first)).collect();
+    let rows = nodes().map(|node| row::<T>(world, node, first)).collect();
     LogPanel { title: "Logs".to_owned(), first, last, wide: false, heads: Vec::new(), rows }
 }
 
@@ -22,8 +22,8 @@ fn row<T: HasRaft>(world: &World<Cluster>, node: NodeId, first: u64) -> LogRow {
     let log = log_of::<T>(world, node);
     let server = server::<T>(world, node);
     let commit = server.map_or(Index(0), Raft::commit);
-    let here = first.max(log.start() + 1);
-    let cells = (here..).zip(log.range(here, first + LogPanel::COLUMNS_MAX - 1));
+    let start = first.max(log.start() + 1);
+    let cells = (start..).zip(log.range(start, first + LogPanel::COLUMNS_MAX - 1));
     let cell = |(index, entry): (u64, Entry<T::Op>)| Cell {
         index,
         term: entry.term.0,

@@ -8,7 +8,7 @@ use scene::{PacketKind, Tone};
 use crate::depict::entry_cell;
 use crate::has_raft::HasRaft;
 
-/// The longest tag, in characters.
+/// The maximum length of a tag, in characters.
 const TAG_MAX: usize = 24;
 
 /// Appearance of a message. It has the colour of its term.
@@ -22,12 +22,12 @@ pub fn message_view<T: HasRaft>(message: &Message<T::Op>) -> MessageView {
 /// Heartbeats have no tag, and neither do the replies that accept them.
 fn tag<T: HasRaft>(message: &Message<T::Op>) -> String {
     let term = message.term().0;
-    let verdict = |granted| if granted { "granted" } else { "denied" };
+    let result = |granted| if granted { "granted" } else { "denied" };
     match message {
         Message::RequestVote(_) => format!("RequestVote t{term}"),
-        Message::VoteReply(reply) => format!("Vote {}", verdict(reply.granted)),
+        Message::VoteReply(reply) => format!("Vote {}", result(reply.granted)),
         Message::PreVote(_) => format!("PreVote t{term}"),
-        Message::PreVoteReply(reply) => format!("PreVote {}", verdict(reply.granted)),
+        Message::PreVoteReply(reply) => format!("PreVote {}", result(reply.granted)),
         Message::Append(append) => append_tag::<T>(append),
         Message::AppendReply(reply) => match reply.result {
             AppendResult::Matched(_) if reply.to_heartbeat => String::new(),
@@ -60,7 +60,7 @@ fn append_tag<T: HasRaft>(append: &Append<T::Op>) -> String {
 
 fn describe<O: Clone + Eq>(message: &Message<O>) -> (char, PacketKind, String) {
     use PacketKind::{Granted, Refused, Request};
-    let (letter, kind, what) = match message {
+    let (letter, kind, label) = match message {
         Message::RequestVote(_) => ('V', Request, "RequestVote".to_owned()),
         Message::VoteReply(reply) if reply.granted => ('V', Granted, "Vote granted".to_owned()),
         Message::VoteReply(_) => ('V', Refused, "Vote denied".to_owned()),
@@ -93,5 +93,5 @@ fn describe<O: Clone + Eq>(message: &Message<O>) -> (char, PacketKind, String) {
             ('S', Request, format!("InstallSnapshot up to {}", it.snapshot.last.index.0))
         }
     };
-    (letter, kind, format!("{what}, term {}", message.term().0))
+    (letter, kind, format!("{label}, term {}", message.term().0))
 }

@@ -9,7 +9,7 @@ use sim::World;
 use crate::has_raft::{HasRaft, leader, servers};
 use crate::quorum;
 
-/// Says who leads, or why nobody does.
+/// Names the leader, or explains why there is none.
 pub fn narrate<T: HasRaft>(world: &World<Cluster>) -> Narration {
     let all = T::servers(world.config()).count();
     let narration = |headline: String, detail: &str, rule: &str| Narration {
@@ -24,7 +24,7 @@ pub fn narrate<T: HasRaft>(world: &World<Cluster>) -> Narration {
             "Raft §5.2",
         );
     }
-    if let Some(headline) = quorum::too_few::<T>(world) {
+    if let Some(headline) = quorum::missing_quorum::<T>(world) {
         return narration(
             headline,
             "The cluster can neither elect a leader nor commit.",
@@ -34,23 +34,23 @@ pub fn narrate<T: HasRaft>(world: &World<Cluster>) -> Narration {
     if let Some((node, raft)) = leader::<T>(world) {
         let name = world.name(node);
         let commit = raft.commit().0;
-        let open = raft.log().len().saturating_sub(commit);
-        let pending = match open {
+        let uncommitted = raft.log().len().saturating_sub(commit);
+        let pending = match uncommitted {
             0 => String::new(),
             1 => " and 1 entry pending".to_owned(),
-            _ => format!(" and {open} entries pending"),
+            _ => format!(" and {uncommitted} entries pending"),
         };
         let term = raft.term().0;
         let headline = format!("{name} leads term {term}, with commit index {commit}{pending}.");
         return narration(headline, "", "Raft §5.3");
     }
-    let names = |is: fn(&Role) -> bool| {
-        let these = servers::<T>(world).filter(|(_, raft)| is(raft.role()));
-        these.map(|(node, _)| node).collect::<Vec<NodeId>>()
+    let names = |has_role: fn(&Role) -> bool| {
+        let matching = servers::<T>(world).filter(|(_, raft)| has_role(raft.role()));
+        matching.map(|(node, _)| node).collect::<Vec<NodeId>>()
     };
     let candidates = names(|role| matches!(role, Role::Candidate { .. }));
     let pre_candidates = names(|role| matches!(role, Role::PreCandidate { .. }));
-    let (who, what, rule) = match (&candidates[..], &pre_candidates[..]) {
+    let (nodes, votes, rule) = match (&candidates[..], &pre_candidates[..]) {
         ([], []) => {
             let headline = "No leader: the servers are waiting for an election timeout.";
             return narration(headline.to_owned(), "", "Raft §5.2");
@@ -58,7 +58,7 @@ pub fn narrate<T: HasRaft>(world: &World<Cluster>) -> Narration {
         ([], _) => (pre_candidates, "pre-votes", "Raft thesis §9.6"),
         _ => (candidates, "votes", "Raft §5.2"),
     };
-    let is = if who.len() == 1 { "is" } else { "are" };
-    let who = world.config().roster.names(who);
-    narration(format!("No leader: {who} {is} requesting {what}."), "", rule)
+    let is = if nodes.len() == 1 { "is" } else { "are" };
+    let nodes = world.config().roster.names(nodes);
+    narration(format!("No leader: {nodes} {is} requesting {votes}."), "", rule)
 }

@@ -1,14 +1,14 @@
-//! Notes as data. A trace writes it, and `notes.txt` has a sentence for each, with the rule behind it
-//! and its source. Other programs read codes and fields: once published, each keeps its meaning.
+//! Raft's notes as data, for traces and for the sentences in `notes.txt`. Codes and fields are part
+//! of the trace format, so their meaning must not change.
 
 use lab::kit::{Config, Data, Datum, NoteData};
 use lab::{MarkKind, data};
 use raft::{
-    Abstention, AppendRefusal, BadChange, CampaignReason, ChangeRefusal, Effective, Index, Note,
-    Position, ReplyIgnored, TransferRefusal, VoteRefusal,
+    Abstention, AppendRefusal, BadChange, CampaignReason, ChangeRefusal, Effective, IgnoreReason,
+    Index, Note, Position, TransferRefusal, VoteRefusal,
 };
 
-use crate::admin::{bad_change, change_words};
+use crate::admin::{change_command, change_error};
 use crate::has_raft::HasRaft;
 
 /// The sentences of Raft's notes: a file for [`Sentences::files`](lab::kit::Sentences::files).
@@ -24,7 +24,7 @@ pub const fn mark(note: &Note) -> Option<MarkKind> {
             | Note::LostQuorum { .. }
             | Note::LeftCluster { .. }
             | Note::ForcedNewCluster { .. }
-            | Note::Needed { .. }
+            | Note::NeededForElection { .. }
     );
     if changes_role {
         Some(MarkKind::Role)
@@ -37,19 +37,19 @@ pub const fn mark(note: &Note) -> Option<MarkKind> {
 
 /// A note as data.
 pub fn note<T: HasRaft>(config: &Config, note: &Note) -> NoteData {
-    let (code, fields, more) = parts(config, T::raft_config(config), note);
-    NoteData { code, fields, more }
+    let (code, fields, extra) = parts(config, T::raft_config(config), note);
+    NoteData { code, fields, more: extra }
 }
 
-/// A code, its fields, and what only its sentence needs.
+/// A note's code, its trace fields, and the extra fields that only its sentence needs.
 type Parts = (&'static str, Data, Data);
 
-fn place(at: Position) -> Data {
+fn position(at: Position) -> Data {
     data! { term: at.term.0, index: at.index.0 }
 }
 
-/// Entries by their indices.
-fn these(after: Index, count: u64) -> String {
+/// Describes a range of entries: `entries 3 to 5`.
+fn entry_range(after: Index, count: u64) -> String {
     let (first, last) = (after.0 + 1, after.0 + count);
     if count == 1 { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
@@ -57,17 +57,17 @@ fn these(after: Index, count: u64) -> String {
 #[expect(clippy::too_many_lines, reason = "a row for each note")]
 fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
     let (code, fields) = match *note {
-        Note::Started { term, last } => ("started", data! { term: term.0, last: place(last) }),
+        Note::Started { term, last } => ("started", data! { term: term.0, last: position(last) }),
         Note::AdoptedTerm { term, from } => ("adopted_term", data! { term: term.0, from: from }),
-        Note::SteppedDown { term, led, from } => {
-            ("stepped_down", data! { term: term.0, led: led, from: from })
+        Note::SteppedDown { term, was_leader, from } => {
+            ("stepped_down", data! { term: term.0, led: was_leader, from: from })
         }
         Note::Campaigned { term, last, reason } => {
-            let more = data! { because: campaign_reason(reason) };
-            return ("campaigned", data! { term: term.0, last: place(last) }, more);
+            let extra = data! { because: campaign_reason(reason) };
+            return ("campaigned", data! { term: term.0, last: position(last) }, extra);
         }
         Note::PreCampaigned { term, last, reason } => {
-            let more = match reason {
+            let extra = match reason {
                 CampaignReason::Leaving | CampaignReason::Needed => {
                     data! { because: campaign_reason(reason) }
                 }
@@ -75,16 +75,16 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
                 | CampaignReason::WonPreVote
                 | CampaignReason::Transfer => Data::new(),
             };
-            return ("pre_campaigned", data! { term: term.0, last: place(last) }, more);
+            return ("pre_campaigned", data! { term: term.0, last: position(last) }, extra);
         }
-        Note::WouldGrant { candidate, term } => {
+        Note::GrantedPreVote { candidate, term } => {
             ("would_grant_vote", data! { candidate: candidate, term: term.0 })
         }
         Note::CountedPreVote { voter, term, have, need } => {
             ("counted_pre_vote", data! { voter: voter, term: term.0, have: have, need: need })
         }
-        Note::Abstained { why } => {
-            ("abstained", data! { just_started: why == Abstention::JustStarted })
+        Note::Abstained { reason } => {
+            ("abstained", data! { just_started: reason == Abstention::RecentRestart })
         }
         Note::IgnoredCandidate { candidate, leader } => {
             ("ignored_candidate", data! { candidate: candidate, leader: leader })
@@ -92,25 +92,24 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
         Note::LostQuorum { term, have, need } => {
             ("lost_quorum", data! { term: term.0, have: have, need: need })
         }
-        Note::Granted { candidate, term } => {
+        Note::GrantedVote { candidate, term } => {
             ("granted_vote", data! { candidate: candidate, term: term.0 })
         }
-        Note::RefusedVote { candidate, term, why } => {
-            ("refused_vote", data! { candidate: candidate, term: term.0, why: refused_vote(why) })
-        }
+        Note::RefusedVote { candidate, term, reason } => (
+            "refused_vote",
+            data! { candidate: candidate, term: term.0, why: refused_vote(reason) },
+        ),
         Note::CountedVote { voter, term, have, need } => {
             ("counted_vote", data! { voter: voter, term: term.0, have: have, need: need })
         }
-        Note::HeardRefusal { voter, term } => {
-            ("heard_refusal", data! { voter: voter, term: term.0 })
-        }
+        Note::VoteDenied { voter, term } => ("heard_refusal", data! { voter: voter, term: term.0 }),
         Note::Won { term, voters, servers } => {
             ("won", data! { term: term.0, voters: voters, servers: servers })
         }
-        Note::Appended { at, noop } => ("appended", data! { at: place(at), noop: noop }),
+        Note::Appended { at, noop } => ("appended", data! { at: position(at), noop: noop }),
         Note::Sent { to, after, entries } => {
-            let more = data! { these: these(after, entries) };
-            return ("sent_entries", data! { to: to, after: after.0, entries: entries }, more);
+            let extra = data! { these: entry_range(after, entries) };
+            return ("sent_entries", data! { to: to, after: after.0, entries: entries }, extra);
         }
         Note::Heartbeat { term } => ("spoke_to_all", data! { term: term.0 }),
         Note::Stored { leader, kept, added, dropped_from } => {
@@ -118,84 +117,93 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
             let fields = data! {
                 leader: leader, kept: kept.0, added: added, dropped_from: dropped_from,
             };
-            return ("stored", fields, data! { these: these(kept, added) });
+            return ("stored", fields, data! { these: entry_range(kept, added) });
         }
-        Note::HadAll { leader, matched } => {
+        Note::AlreadyStored { leader, matched } => {
             ("had_all", data! { leader: leader, matched: matched.0 })
         }
-        Note::RefusedAppend { leader, term, why } => {
-            ("refused_append", data! { leader: leader, term: term.0, why: refused_append(why) })
+        Note::RefusedAppend { leader, term, reason } => {
+            ("refused_append", data! { leader: leader, term: term.0, why: refused_append(reason) })
         }
         Note::Matched { follower, matched } => {
             ("matched", data! { follower: follower, matched: matched.0 })
         }
         Note::Pipelined { follower } => ("pipelined", data! { follower: follower }),
-        Note::BackedUp { follower, probed, next } => {
+        Note::LoweredNextIndex { follower, probed, next } => {
             let fields = data! { follower: follower, probed: probed.0, next: next.0 };
             return ("backed_up", fields, data! { window: raft.inflight });
         }
-        Note::IgnoredReply { from, why } => {
-            let why = match why {
-                ReplyIgnored::OldTerm => "old_term",
-                ReplyIgnored::Stale => "stale",
-                ReplyIgnored::Beyond => "beyond",
-                ReplyIgnored::NoMember => "no_member",
-                ReplyIgnored::NoVote => "no_vote",
+        Note::IgnoredReply { from, reason } => {
+            let why = match reason {
+                IgnoreReason::OldTerm => "old_term",
+                IgnoreReason::Stale => "stale",
+                IgnoreReason::BeyondLog => "beyond",
+                IgnoreReason::NotMember => "no_member",
+                IgnoreReason::NonVoter => "no_vote",
             };
             ("ignored_reply", data! { from: from, why: why })
         }
         Note::OwnEntriesDurable { index } => ("own_entries_durable", data! { index: index.0 }),
-        Note::Committed { at, copies, servers } => {
-            ("committed", data! { at: place(at), copies: copies, servers: servers })
+        Note::Committed { at, replicas, servers } => {
+            ("committed", data! { at: position(at), copies: replicas, servers: servers })
         }
-        Note::NotCommitted { at, copies, term } => {
-            ("not_committed", data! { at: place(at), copies: copies, term: term.0 })
+        Note::NotCommitted { at, replicas, term } => {
+            ("not_committed", data! { at: position(at), copies: replicas, term: term.0 })
         }
         Note::LearnedCommit { index } => ("learned_commit", data! { index: index.0 }),
-        Note::RecalledCommit { index } => ("recalled_commit", data! { index: index.0 }),
+        Note::RestoredCommit { index } => ("recalled_commit", data! { index: index.0 }),
         Note::SavedSnapshot { last, start } => {
-            let fields = data! { last: place(last), start: start.0 };
+            let fields = data! { last: position(last), start: start.0 };
             return ("saved_snapshot", fields, data! { next: start.0 + 1 });
         }
-        Note::SentSnapshot { to, last } => ("sent_snapshot", data! { to: to, last: place(last) }),
-        Note::InstalledSnapshot { leader, last, dropped } => {
-            ("installed_snapshot", data! { leader: leader, last: place(last), dropped: dropped })
+        Note::SentSnapshot { to, last } => {
+            ("sent_snapshot", data! { to: to, last: position(last) })
         }
-        Note::KeptLog { leader, last } => ("kept_log", data! { leader: leader, last: place(last) }),
+        Note::InstalledSnapshot { leader, last, dropped } => {
+            ("installed_snapshot", data! { leader: leader, last: position(last), dropped: dropped })
+        }
+        Note::KeptLog { leader, last } => {
+            ("kept_log", data! { leader: leader, last: position(last) })
+        }
         Note::AppendedConfiguration { at, joint } => {
-            ("appended_configuration", data! { at: place(at), joint: joint })
+            ("appended_configuration", data! { at: position(at), joint: joint })
         }
         Note::InForce { joint, voters, learners } => {
-            let learns = config.roster.names(learners.iter());
-            let learning =
-                if learners.is_empty() { String::new() } else { format!(" and learners {learns}") };
-            let at_once = raft.effective == Effective::Appended;
-            let more = data! { learning: learning, at_once: at_once };
-            return ("configuration_in_force", data! { joint: joint, voters: voters }, more);
+            let learner_names = config.roster.names(learners.iter());
+            let learners_text = if learners.is_empty() {
+                String::new()
+            } else {
+                format!(" and learners {learner_names}")
+            };
+            let at_once = raft.effective == Effective::OnAppend;
+            let extra = data! { learning: learners_text, at_once: at_once };
+            return ("configuration_in_force", data! { joint: joint, voters: voters }, extra);
         }
-        Note::RefusedChange { change, why } => {
-            let (why, more) = refused_change(why);
-            let fields = data! { change: change_words(config, change), why: why };
-            return ("refused_change", fields, more);
+        Note::RefusedChange { change, reason } => {
+            let (why, extra) = refused_change(reason);
+            let fields = data! { change: change_command(config, change), why: why };
+            return ("refused_change", fields, extra);
         }
         Note::LeftCluster { term } => ("left_cluster", data! { term: term.0 }),
-        Note::Needed { candidate } => ("needed", data! { candidate: candidate }),
-        Note::ForcedNewCluster { at } => ("forced_new_cluster", data! { at: place(at) }),
-        Note::AskedReadIndex { leader } => ("asked_read_index", data! { leader: leader }),
-        Note::BeganRound { round } => ("began_round", data! { round: round }),
-        Note::ReadReady { asker, index } => ("read_ready", data! { asker: asker, index: index.0 }),
+        Note::NeededForElection { candidate } => ("needed", data! { candidate: candidate }),
+        Note::ForcedNewCluster { at } => ("forced_new_cluster", data! { at: position(at) }),
+        Note::RequestedReadIndex { leader } => ("asked_read_index", data! { leader: leader }),
+        Note::StartedRound { round } => ("began_round", data! { round: round }),
+        Note::ReadReady { requester, index } => {
+            ("read_ready", data! { asker: requester, index: index.0 })
+        }
         Note::Transferring { to } => ("transferring", data! { to: to }),
         Note::SentTimeoutNow { to } => ("sent_timeout_now", data! { to: to }),
         Note::ReceivedTimeoutNow { leader, term } => {
             ("told_to_campaign", data! { leader: leader, term: term.0 })
         }
         Note::TransferAborted { to } => ("transfer_aborted", data! { to: to }),
-        Note::RefusedTransfer { to, why } => {
-            let why = match why {
+        Note::RefusedTransfer { to, reason } => {
+            let why = match reason {
                 TransferRefusal::NotLeader => "not_leader",
-                TransferRefusal::Itself => "itself",
+                TransferRefusal::TargetIsLeader => "itself",
                 TransferRefusal::InProgress => "under_way",
-                TransferRefusal::NoVoter => "no_voter",
+                TransferRefusal::NonVoter => "no_voter",
             };
             ("refused_transfer", data! { to: to, why: why })
         }
@@ -222,10 +230,10 @@ fn refused_vote(why: VoteRefusal) -> Datum {
     match why {
         VoteRefusal::OldTerm => "old_term".into(),
         VoteRefusal::Learner => "learner".into(),
-        VoteRefusal::HearsLeader => "hears_leader".into(),
+        VoteRefusal::LeaderActive => "hears_leader".into(),
         VoteRefusal::VotedFor(other) => data! { voted_for: other }.into(),
-        VoteRefusal::LogBehind { own, theirs } => {
-            data! { log_behind: data! { own: place(own), theirs: place(theirs) } }.into()
+        VoteRefusal::LogBehind { voter_last, candidate_last } => {
+            data! { log_behind: data! { own: position(voter_last), theirs: position(candidate_last) } }.into()
         }
     }
 }
@@ -233,15 +241,15 @@ fn refused_vote(why: VoteRefusal) -> Datum {
 fn refused_append(why: AppendRefusal) -> Datum {
     match why {
         AppendRefusal::OldTerm => "old_term".into(),
-        AppendRefusal::Leads => "leads".into(),
-        AppendRefusal::NoMatch { previous, own } => {
-            let own_term = own.map(|term| term.0);
-            data! { no_match: data! { previous: place(previous), own_term: own_term } }.into()
+        AppendRefusal::ReceiverIsLeader => "leads".into(),
+        AppendRefusal::NoMatch { previous, local_term } => {
+            let own_term = local_term.map(|term| term.0);
+            data! { no_match: data! { previous: position(previous), own_term: own_term } }.into()
         }
     }
 }
 
-/// A reason by its name, and what its sentence needs.
+/// The code of a rejection, and the extra fields for its sentence.
 fn refused_change(why: ChangeRefusal) -> (&'static str, Data) {
     let name = match why {
         ChangeRefusal::NotLeader => "not_leader",
@@ -256,7 +264,7 @@ fn refused_change(why: ChangeRefusal) -> (&'static str, Data) {
                 BadChange::NoMember => "no_member",
                 BadChange::NoVoters => "no_voters",
             };
-            return (name, data! { bad: bad_change(why) });
+            return (name, data! { bad: change_error(why) });
         }
     };
     (name, Data::new())

@@ -1,4 +1,4 @@
-//! The admin commands that concern a server, as menu entries, and why a timeout may do nothing.
+//! The admin commands in a server's menu, and why a timeout may have no effect.
 
 use lab::kit::{Cluster, Node, offer};
 use lab::{MenuAction, MenuGroup, SystemView};
@@ -6,68 +6,68 @@ use protocol::NodeId;
 use raft::{Abstention, Change};
 use sim::{Choice, Step, World};
 
-use crate::admin::{Admin, bad_change};
-use crate::has_raft::{HasRaft, leader, may_change, server};
+use crate::admin::{Admin, change_error};
+use crate::has_raft::{HasRaft, has_spare_servers, leader, server};
 
-/// The menu entries. The system's command line must accept [`Admin::words`].
-pub fn admin_offers<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> MenuGroup {
-    let mut offers = orders::<T>(world, node);
-    offers.push(offer(
+/// The menu entries. The system's command line must accept [`Admin::to_command`].
+pub fn admin_actions<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> MenuGroup {
+    let mut actions = leader_actions::<T>(world, node);
+    actions.push(offer(
         world,
         "force-new-cluster",
-        Admin::ForceNewCluster.words(world.config(), node),
+        Admin::ForceNewCluster.to_command(world.config(), node),
         format!("Force a new cluster on {}", world.name(node)),
         "Recovers from the permanent loss of a majority. Entries that only other servers had are lost, even committed ones, and those servers must not rejoin (etcd, --force-new-cluster)",
     ));
-    MenuGroup { title: "Cluster".to_owned(), offers }
+    MenuGroup { title: "Cluster".to_owned(), offers: actions }
 }
 
 /// Why a server would start no election in this step, if that expires the timer named `election`.
 pub fn ignores_timeout<T: HasRaft>(world: &World<Cluster>, step: &Step<Node>) -> Option<String> {
     let Choice::Expire(node, timer) = step.choice else { return None };
     let raft = server::<T>(world, node).filter(|_| Cluster::timer(timer) == "election")?;
-    let why = match raft.abstention(world.host(node)?.clocks.at(step.at))? {
-        Abstention::JustStarted => {
+    let reason = match raft.abstention(world.host(node)?.clocks.at(step.at))? {
+        Abstention::RecentRestart => {
             "it has just started, and a leader may still hold a lease (Raft thesis §6.4.1)"
         }
-        Abstention::NoVoter => "it is not a voter (Raft thesis §4.2.1)",
+        Abstention::NonVoter => "it is not a voter (Raft thesis §4.2.1)",
         Abstention::Lease => "the lease of its leader has not expired (Raft thesis §6.4.1)",
     };
-    Some(format!("{} starts no election: {why}", world.name(node)))
+    Some(format!("{} starts no election: {reason}", world.name(node)))
 }
 
-/// The admin commands that the leader can get about this server.
-fn orders<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
+/// The commands to the leader that concern this server.
+fn leader_actions<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
     let name = world.name(node);
-    let leads = leader::<T>(world);
-    let transfer = order::<T>(
+    let current_leader = leader::<T>(world);
+    let transfer = leader_action::<T>(
         world,
         Admin::Transfer(node),
         "transfer",
         format!("Transfer leadership to {name}"),
         "The leader brings its log up to date and sends it TimeoutNow (Raft thesis §3.10)",
-        leads.and_then(|(leads, raft)| match raft.configuration().is_voter(node) {
-            _ if leads == node => Some("It is already the leader".to_owned()),
+        current_leader.and_then(|(leader_id, raft)| match raft.configuration().is_voter(node) {
+            _ if leader_id == node => Some("It is already the leader".to_owned()),
             true => None,
             false => Some("It is not a voter".to_owned()),
         }),
     );
-    if !may_change::<T>(world.config()) {
+    if !has_spare_servers::<T>(world.config()) {
         return vec![transfer];
     }
     let change = |change: Change, verb, label: String, help| {
-        let refused = leads.and_then(|(_, raft)| {
+        let refused = current_leader.and_then(|(_, raft)| {
             let (_, latest) = raft.membership().latest();
-            latest.after(change).err().map(bad_change)
+            latest.after(change).err().map(change_error)
         });
-        let refused = refused.map(sentence);
-        order::<T>(world, Admin::Change(change), verb, label, help, refused)
+        let refused = refused.map(capitalise);
+        leader_action::<T>(world, Admin::Change(change), verb, label, help, refused)
     };
-    let learns = leads.is_some_and(|(_, raft)| {
+    let is_learner = current_leader.is_some_and(|(_, raft)| {
         let (_, latest) = raft.membership().latest();
         latest.learners().contains(node)
     });
-    let (join, label, help) = if learns {
+    let (join, label, help) = if is_learner {
         (
             Change::Promote(node),
             format!("Promote {name} to voter"),
@@ -98,7 +98,7 @@ fn orders<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Vec<MenuAction> {
     ]
 }
 
-fn order<T: HasRaft>(
+fn leader_action<T: HasRaft>(
     world: &World<Cluster>,
     command: Admin,
     verb: &str,
@@ -106,18 +106,19 @@ fn order<T: HasRaft>(
     help: &str,
     refused: Option<String>,
 ) -> MenuAction {
-    let leads = leader::<T>(world).map(|(node, _)| node);
-    let words = leads.map_or(String::new(), |node| command.words(world.config(), node));
-    let action = offer(world, verb, words, label, help);
-    let Some(node) = leads else {
+    let current_leader = leader::<T>(world).map(|(node, _)| node);
+    let text =
+        current_leader.map_or(String::new(), |node| command.to_command(world.config(), node));
+    let action = offer(world, verb, text, label, help);
+    let Some(node) = current_leader else {
         return MenuAction { disabled: Some("There is no leader".to_owned()), ..action };
     };
-    let unable = action.disabled.as_ref().map(|why| format!("Leader {}: {why}", world.name(node)));
-    MenuAction { disabled: refused.or(unable), ..action }
+    let unavailable =
+        action.disabled.as_ref().map(|reason| format!("Leader {}: {reason}", world.name(node)));
+    MenuAction { disabled: refused.or(unavailable), ..action }
 }
 
-/// Begins the text with a capital letter.
-fn sentence(words: &str) -> String {
-    let (first, rest) = words.split_at(1);
+fn capitalise(text: &str) -> String {
+    let (first, rest) = text.split_at(1);
     first.to_ascii_uppercase() + rest
 }

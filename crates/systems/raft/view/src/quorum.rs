@@ -7,16 +7,16 @@ use raft::{Configuration, Counting, Raft, Role};
 use scene::{QuorumPanel, QuorumPart, Tally, VoteMark};
 use sim::World;
 
-use crate::has_raft::{HasRaft, leader, may_change, server, servers};
+use crate::has_raft::{HasRaft, has_spare_servers, leader, server, servers};
 
-/// The server whose view counts: the leader, or else the latest candidate, or else the server with
-/// the latest term.
+/// The server whose perspective is shown: the leader, or else the latest candidate, or else the
+/// server with the highest term.
 pub(crate) fn reference_server<T: HasRaft>(
     world: &World<Cluster>,
 ) -> Option<(NodeId, &Raft<T::Op>)> {
-    let latest = |asks: bool| {
+    let latest = |candidates_only: bool| {
         let all = servers::<T>(world)
-            .filter(|(_, raft)| !(asks && matches!(raft.role(), Role::Follower)));
+            .filter(|(_, raft)| !(candidates_only && matches!(raft.role(), Role::Follower)));
         all.max_by_key(|(_, raft)| raft.term())
     };
     leader::<T>(world).or_else(|| latest(true)).or_else(|| latest(false))
@@ -25,25 +25,26 @@ pub(crate) fn reference_server<T: HasRaft>(
 /// The sets of voters, each with its majority: see
 /// [`Description::quorums`](lab::kit::Description::quorums).
 pub fn quorums<T: HasRaft>(world: &World<Cluster>) -> Vec<(NodeSet, u64)> {
-    let first = || Configuration::of(T::raft_config(world.config()).members.iter().copied());
-    let now = reference_server::<T>(world).map_or_else(first, |(_, raft)| *raft.configuration());
-    now.parts(Counting::Majorities).collect()
+    let initial = || Configuration::of(T::raft_config(world.config()).members.iter().copied());
+    let current =
+        reference_server::<T>(world).map_or_else(initial, |(_, raft)| *raft.configuration());
+    current.majorities(Counting::Majorities).collect()
 }
 
-/// Says how many servers run if they are too few for a quorum.
-pub(crate) fn too_few<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
+/// Describes the shortfall if too few servers are up to form a quorum.
+pub(crate) fn missing_quorum<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
     let up: NodeSet = servers::<T>(world).map(|(node, _)| node).collect();
     let raft = T::raft_config(world.config());
     let (members, counting) = if let Some((_, raft)) = reference_server::<T>(world) {
-        (*raft.configuration(), raft.counting())
+        (*raft.configuration(), raft.quorum_rule())
     } else {
-        let half = raft.breaks(raft::Flaw::HalfQuorum);
-        let counting = if half { Counting::Halves } else { Counting::Majorities };
+        let half = raft.has_bug(raft::Bug::HalfQuorum);
+        let counting = if half { Counting::Half } else { Counting::Majorities };
         (Configuration::of(raft.members.iter().copied()), counting)
     };
     let (voters, need) =
-        members.parts(counting).find(|(part, need)| part.intersection(up).count() < *need)?;
-    let which = match (members.is_joint(), voters == members.outgoing()) {
+        members.majorities(counting).find(|(part, need)| part.intersection(up).count() < *need)?;
+    let prefix = match (members.is_joint(), voters == members.outgoing()) {
         (false, _) => "",
         (true, true) => "old ",
         (true, false) => "new ",
@@ -52,19 +53,20 @@ pub(crate) fn too_few<T: HasRaft>(world: &World<Cluster>) -> Option<String> {
     let is_majority = need == protocol::majority(all);
     let quorum = if is_majority { "a majority" } else { "the faulty quorum" };
     let is = if up == 1 { "is" } else { "are" };
-    Some(format!("No quorum: {up} of {all} {which}servers {is} up, and {quorum} is {need}."))
+    Some(format!("No quorum: {up} of {all} {prefix}servers {is} up, and {quorum} is {need}."))
 }
 
-/// The quorum that a server is collecting: a candidate's votes, or the replicas of a leader's oldest
-/// uncommitted entry. In a joint configuration, it is the majority that lacks more.
+/// The quorum that a server is collecting: a candidate's votes, or the replicas of a leader's
+/// oldest uncommitted entry. In a joint configuration, it is for the voter set that is further from
+/// its majority.
 pub(crate) fn tally<T: HasRaft>(raft: &Raft<T::Op>) -> Option<Tally> {
-    let (configuration, counting) = (raft.configuration(), raft.counting());
+    let (configuration, counting) = (raft.configuration(), raft.quorum_rule());
     let (label, (have, need)) = match raft.role() {
-        Role::Candidate { tally, .. } => ("votes", tally.support(configuration, counting)),
-        Role::PreCandidate { tally } => ("pre-votes", tally.support(configuration, counting)),
+        Role::Candidate { tally, .. } => ("votes", tally.vote_count(configuration, counting)),
+        Role::PreCandidate { tally } => ("pre-votes", tally.vote_count(configuration, counting)),
         Role::Leader { .. } if raft.commit().0 < raft.log().len() => (
             "replicas",
-            configuration.support(counting, replicas::<T>(raft, raft.commit().next().0)),
+            configuration.vote_count(counting, replicas::<T>(raft, raft.commit().next().0)),
         ),
         Role::Leader { .. } | Role::Follower => return None,
     };
@@ -79,7 +81,7 @@ pub(crate) fn replicas<T: HasRaft>(raft: &Raft<T::Op>, index: u64) -> NodeSet {
         if *voter == raft.id() {
             raft.durable().0 >= index
         } else {
-            progress.get(*voter).is_some_and(|known| known.matched().0 >= index)
+            progress.get(*voter).is_some_and(|follower| follower.matched().0 >= index)
         }
     };
     raft.configuration().all_voters().iter().filter(has).collect()
@@ -89,40 +91,40 @@ pub(crate) fn replicas<T: HasRaft>(raft: &Raft<T::Op>, index: u64) -> NodeSet {
 pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
     let title = "Quorum".to_owned();
     let Some((node, raft)) = reference_server::<T>(world) else {
-        let about = "All servers are down.".to_owned();
-        return QuorumPanel { title, about, parts: Vec::new(), others: Vec::new() };
+        let caption = "All servers are down.".to_owned();
+        return QuorumPanel { title, about: caption, parts: Vec::new(), others: Vec::new() };
     };
     let name = world.name(node);
-    let (about, agree, refuse) = match raft.role() {
+    let (caption, agree, refuse) = match raft.role() {
         Role::Leader { .. } => {
             let (commit, last) = (raft.commit().0, raft.log().len());
             let index = (commit + 1).min(last);
-            let about = match index {
+            let caption = match index {
                 0 => format!("{name} is leader and has no entry to commit."),
-                _ if commit < last => commits::<T>(world, index, raft.term()),
+                _ if commit < last => commit_rule::<T>(world, index, raft.term()),
                 _ => format!("Entry {index} is committed. {name} tracks its replicas."),
             };
-            (about, replicas::<T>(raft, index), NodeSet::default())
+            (caption, replicas::<T>(raft, index), NodeSet::default())
         }
         Role::Candidate { tally, .. } => {
-            let about = format!("{name} wins term {} once a quorum votes for it.", raft.term().0);
-            (about, tally.granted(), tally.refused())
+            let caption = format!("{name} wins term {} once a quorum votes for it.", raft.term().0);
+            (caption, tally.granted(), tally.refused())
         }
         Role::PreCandidate { tally } => {
-            let about = format!(
+            let caption = format!(
                 "{name} starts term {} once a quorum grants its PreVote.",
                 raft.term().0 + 1
             );
-            (about, tally.granted(), tally.refused())
+            (caption, tally.granted(), tally.refused())
         }
         Role::Follower => {
-            let about = "There is no leader and no candidate.".to_owned();
-            (about, NodeSet::default(), NodeSet::default())
+            let caption = "There is no leader and no candidate.".to_owned();
+            (caption, NodeSet::default(), NodeSet::default())
         }
     };
     let configuration = raft.configuration();
     let mut parts: Vec<QuorumPart> = configuration
-        .parts(raft.counting())
+        .majorities(raft.quorum_rule())
         .map(|(members, need)| QuorumPart {
             name: "Voters".to_owned(),
             need,
@@ -135,14 +137,14 @@ pub fn quorum_panel<T: HasRaft>(world: &World<Cluster>) -> QuorumPanel {
         "Old voters".clone_into(&mut old.name);
         parts.reverse();
     }
-    QuorumPanel { title, about, parts, others: others::<T>(world.config(), configuration) }
+    QuorumPanel { title, about: caption, parts, others: others::<T>(world.config(), configuration) }
 }
 
 /// Entries of earlier terms are not committed by counting replicas (Raft §5.4.2).
-fn commits<T: HasRaft>(world: &World<Cluster>, index: u64, term: raft::Term) -> String {
+fn commit_rule<T: HasRaft>(world: &World<Cluster>, index: u64, term: raft::Term) -> String {
     let entry = leader::<T>(world).and_then(|(_, raft)| raft.log().get(index));
     match entry {
-        Some(entry) if entry.term < term && T::raft_config(world.config()).flaw.is_none() => {
+        Some(entry) if entry.term < term && T::raft_config(world.config()).bug.is_none() => {
             format!(
                 "Entry {index} is from an earlier term: it is committed once a quorum stores an entry of the current term.",
             )
@@ -170,15 +172,15 @@ fn others<T: HasRaft>(config: &Config, members: &Configuration) -> Vec<(String, 
         ("Learners (non-voting)", learners),
         ("Non-members", outside.map(|node| node.0).collect::<Vec<u8>>()),
     ];
-    let named = others.into_iter().filter(|(_, who)| !who.is_empty());
-    named.map(|(what, who)| (what.to_owned(), who)).collect()
+    let named = others.into_iter().filter(|(_, nodes)| !nodes.is_empty());
+    named.map(|(label, nodes)| (label.to_owned(), nodes)).collect()
 }
 
-/// The status of a server in the configuration, as the leader sees it; none if the membership cannot
-/// change. In a joint configuration, it says whether the old or the new voters include it.
+/// The status of a server in the configuration, as the leader sees it; none if the membership
+/// cannot change. In a joint configuration, it shows whether the old or the new voters include it.
 pub(crate) fn membership<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<&'static str> {
     let is_forced = servers::<T>(world).any(|(_, raft)| raft.is_forced());
-    if !may_change::<T>(world.config()) && !is_forced {
+    if !has_spare_servers::<T>(world.config()) && !is_forced {
         return None;
     }
     let raft = leader::<T>(world).map(|(_, raft)| raft).or_else(|| server::<T>(world, node))?;

@@ -22,13 +22,13 @@ pub const fn candidate<T: HasRaft>() -> RoleWord {
 
 /// The highest term of any running server.
 pub fn epoch<T: HasRaft>(world: &World<Cluster>) -> Option<Epoch> {
-    of_term(servers::<T>(world).map(|(_, raft)| raft.term()).max()?)
+    term_epoch(servers::<T>(world).map(|(_, raft)| raft.term()).max()?)
 }
 
 /// The status of a server. One that is down has the term on its disk.
 pub fn status<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Status {
     let Some(raft) = server::<T>(world, node) else {
-        let epoch = of_term(disk::<T>(world, node).term);
+        let epoch = term_epoch(disk::<T>(world, node).term);
         return Status { epoch, ..Status::new(Role::Down) };
     };
     let role = match raft.role() {
@@ -36,9 +36,9 @@ pub fn status<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Status {
         raft::Role::Candidate { .. } | raft::Role::PreCandidate { .. } => Role::Candidate,
         raft::Role::Follower => Role::Follower,
     };
-    let mut sets = raft.configuration().parts(raft.counting()).map(|(voters, _)| voters);
+    let mut sets = raft.configuration().majorities(raft.quorum_rule()).map(|(voters, _)| voters);
     Status {
-        epoch: of_term(raft.term()),
+        epoch: term_epoch(raft.term()),
         voters: sets.next().unwrap_or_default(),
         joint_voters: sets.next().unwrap_or_default(),
         ..Status::new(role)
@@ -55,6 +55,6 @@ pub fn has_uncommitted<T: HasRaft>(raft: &Raft<T::Op>) -> bool {
 }
 
 /// Term 0 precedes the first election, and is no epoch.
-fn of_term(term: Term) -> Option<Epoch> {
+fn term_epoch(term: Term) -> Option<Epoch> {
     (term.0 > 0).then(|| Epoch::new(term.0))
 }

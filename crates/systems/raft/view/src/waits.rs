@@ -25,9 +25,9 @@ pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
     let (name, term, index) = (world.name(node), raft.term().0, raft.commit().next().0);
     let is_pending = index <= raft.log().len();
     let uncommitted = format!("Why has {name} not committed entry {index}?");
-    let election = |what: String, tally: &Tally, exchange| {
+    let election = |label: String, tally: &Tally, exchange| {
         let denied = |voter| tally.refused().contains(voter).then(|| "denied its vote".to_owned());
-        let parts = quorums::<T>(raft, &what, tally.granted(), exchange).into_iter();
+        let parts = quorums::<T>(raft, &label, tally.granted(), exchange).into_iter();
         (format!("Why is {name} not the leader?"), parts.map(|it| it.unless(&denied)).collect())
     };
     let (question, requirements) = match raft.role() {
@@ -35,10 +35,11 @@ pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
         Role::PreCandidate { tally } => election("Pre-votes".to_owned(), tally, PRE_VOTE),
         Role::Leader { .. } if is_pending => {
             // Only an entry of its own term is committed by counting replicas (Raft §5.4.2).
-            let is_own = |it: &u64| raft.log().get(*it).is_some_and(|it| it.term == raft.term());
-            let own = (index..=raft.log().len()).find(is_own).unwrap_or(index);
-            let what = format!("Acknowledged copies of entry {own}");
-            (uncommitted, quorums::<T>(raft, &what, replicas::<T>(raft, own), APPEND))
+            let is_current_term =
+                |it: &u64| raft.log().get(*it).is_some_and(|it| it.term == raft.term());
+            let target = (index..=raft.log().len()).find(is_current_term).unwrap_or(index);
+            let label = format!("Acknowledged copies of entry {target}");
+            (uncommitted, quorums::<T>(raft, &label, replicas::<T>(raft, target), APPEND))
         }
         Role::Leader { .. } => return None,
         Role::Follower if !raft.configuration().members().contains(node) => return None,
@@ -55,12 +56,14 @@ pub fn wait<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Option<Wait> {
 /// One requirement for each majority of the configuration.
 fn quorums<T: HasRaft>(
     raft: &Raft<T::Op>,
-    what: &str,
+    label: &str,
     have: NodeSet,
     exchange: Exchange,
 ) -> Vec<Requirement> {
     let configuration = raft.configuration();
     let sets = if configuration.is_joint() { [" (new voters)", " (old voters)"] } else { [""; 2] };
-    let parts = configuration.parts(raft.counting()).zip(sets);
-    parts.map(|(it, set)| Requirement::quorum(format!("{what}{set}"), it, have, exchange)).collect()
+    let parts = configuration.majorities(raft.quorum_rule()).zip(sets);
+    parts
+        .map(|(it, set)| Requirement::quorum(format!("{label}{set}"), it, have, exchange))
+        .collect()
 }

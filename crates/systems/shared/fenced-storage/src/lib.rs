@@ -10,9 +10,9 @@ use protocol::{Canonical, Digest, NodeId};
 /// Whether the storage checks fencing tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Fencing {
-    /// It accepts every write.
+    /// Every write is accepted.
     Off,
-    /// It rejects tokens below the highest that it has accepted.
+    /// Tokens below the highest accepted one are rejected.
     On,
 }
 
@@ -21,7 +21,7 @@ pub enum Fencing {
 pub struct Write {
     /// The writer.
     pub client: NodeId,
-    /// The writer's own number for this acquisition of the lock. It stands in for the data.
+    /// The writer's sequence number for this lock acquisition, which serves as the data.
     pub acquisition: u64,
     /// The fencing token, if the lock service supplies one.
     pub fence: Option<u64>,
@@ -30,9 +30,9 @@ pub struct Write {
 /// The result of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// It replaced the data.
+    /// The write replaced the data.
     Accepted,
-    /// Its token is too low.
+    /// The fencing token is stale.
     Rejected {
         /// The highest token accepted so far.
         highest: u64,
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn fencing_rejects_only_lower_and_missing_tokens() {
+    fn fencing_rejects_stale_tokens() {
         let (accepted, rejected) = (Outcome::Accepted, Outcome::Rejected { highest: 34 });
         assert_eq!(outcomes(Fencing::On), [accepted, rejected, rejected, accepted, accepted]);
         assert_eq!(outcomes(Fencing::Off), [accepted; 5]);

@@ -1,21 +1,21 @@
-//! What clients of the key-value store did, as a history that can be checked for linearizability
-//! (`docs/reference/history.md`). Every system that replicates the store uses it.
+//! Converts the outputs of key-value clients into a history for the linearizability checker
+//! (`docs/reference/history.md`).
 
-use kv_store::{Answer, ClientOutput, Operation as Asked, Word};
+use kv_store::{Answer, ClientOutput, Operation as KvOperation, Word};
 use verify::linear::{Ending, Heard, Key, Operation, Value};
 
 /// Why a client drops a command, as the rest of a sentence that begins with its name.
 pub const QUEUE_FULL: &str = "cannot queue more than 16 commands";
 
-/// The broken assumption behind a stale local read, in a sentence.
+/// Explains which assumption a stale local read violates.
 pub fn local_read(server: &str, client: &str) -> String {
     format!(
         "Local reads may be stale: {server} answered {client} from its own state, without asking a quorum (Raft thesis §6.4)."
     )
 }
 
-/// An event of an operation, as a client of the store reports it.
-pub fn heard(output: &ClientOutput) -> Option<Heard> {
+/// The history event for a client's output, if there is one.
+pub fn event(output: &ClientOutput) -> Option<Heard> {
     match output {
         ClientOutput::Invoked(request) => began(&request.operation),
         ClientOutput::Answered { answer, .. } => Some(Heard::Ended(ending(*answer))),
@@ -24,25 +24,25 @@ pub fn heard(output: &ClientOutput) -> Option<Heard> {
     }
 }
 
-/// The beginning of an operation. A deletion counts as a write of null. Opening a session is not part
-/// of the history.
-pub fn began(operation: &Asked) -> Option<Heard> {
+/// The invocation of an operation. A deletion counts as a write of null. Opening a session is not
+/// part of the history.
+pub fn began(operation: &KvOperation) -> Option<Heard> {
     let (key, operation) = match operation {
-        Asked::Put { key, value } => (key, Operation::Write(value_of(value))),
-        Asked::Get { key } => (key, Operation::Read),
-        Asked::Delete { key } => (key, Operation::Write(Value::Null)),
-        Asked::CompareAndSet { key, expected, value } => {
+        KvOperation::Put { key, value } => (key, Operation::Write(value_of(value))),
+        KvOperation::Get { key } => (key, Operation::Read),
+        KvOperation::Delete { key } => (key, Operation::Write(Value::Null)),
+        KvOperation::CompareAndSet { key, expected, value } => {
             let (from, to) = (value_of(expected), value_of(value));
             (key, Operation::CompareAndSet { from, to })
         }
-        Asked::Append { key, value } => (key, Operation::Append(value_of(value))),
-        Asked::Register => return None,
+        KvOperation::Append { key, value } => (key, Operation::Append(value_of(value))),
+        KvOperation::Register => return None,
     };
     Some(Heard::Began(Key(value_of(key)), operation))
 }
 
-/// The end of an operation. One that changed nothing has failed; the value that a comparison found is
-/// not part of a history. If the session gave no answer to a request, its outcome is unknown.
+/// The completion of an operation. One that changed nothing has failed, and the value that a
+/// compare-and-set found is not recorded. Session errors have an unknown outcome.
 pub fn ending(answer: Answer) -> Ending {
     match answer {
         Answer::Done => Ending::Ok(None),

@@ -17,34 +17,34 @@ use crate::workload::{Workload, own_operation};
 /// The current activity of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// No request is open.
+    /// No request is pending.
     Idle,
-    /// It waits for an answer, or to ask again.
-    Asking {
-        /// The open request.
+    /// Waiting for a reply, or for the backoff before a retry.
+    Pending {
+        /// The pending request.
         request: Request,
-        /// The server that it asked last, or will ask next.
+        /// The server of the last or next attempt.
         server: NodeId,
         /// Number of attempts so far.
         attempts: u32,
-        /// True if an earlier attempt may still be answered or applied. Without sessions, this
+        /// True if an earlier attempt may still be acknowledged or applied. Without sessions, this
         /// happens to reads only.
         in_doubt: bool,
     },
 }
 
-/// What a client has tried since its last answer, until it has tried every server.
+/// The failed attempts since the last reply. Reset once every server has been tried.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-struct Round {
-    /// The number of timeouts, up to [`Self::PATIENCE`].
+struct Retries {
+    /// The number of timeouts, capped at [`Self::MAX_TIMEOUTS`].
     timeouts: u8,
-    /// The servers that were silent, or redirected it after the first timeout.
+    /// The servers that timed out, or that redirected the client after the first timeout.
     tried: NodeSet,
 }
 
-impl Round {
-    /// An election explains fewer timeouts than this.
-    const PATIENCE: u8 = 4;
+impl Retries {
+    /// A leader election causes fewer timeouts than this.
+    const MAX_TIMEOUTS: u8 = 4;
 }
 
 /// A client.
@@ -54,8 +54,8 @@ pub struct Client {
     workload: Rc<Workload>,
     serial: Serial,
     phase: Phase,
-    favourite: NodeId,
-    round: Round,
+    leader_hint: NodeId,
+    retries: Retries,
     queue: VecDeque<ClientCommand>,
     last: Option<(Operation, Option<Outcome>)>,
     session: Option<SessionId>,
@@ -68,29 +68,29 @@ impl Client {
     /// A client without any state. Each `incarnation` has its own range of serial numbers, so that
     /// none is used twice.
     pub fn boot(workload: Rc<Workload>, id: NodeId, incarnation: u32) -> Self {
-        let favourite = *workload.servers.first().expect("a cluster has a server");
+        let leader_hint = *workload.servers.first().expect("a cluster has a server");
         let serial = Serial(incarnation << 20);
         let (phase, queue) = (Phase::Idle, VecDeque::new());
-        let round = Round::default();
-        Self { id, workload, serial, phase, favourite, round, queue, last: None, session: None }
+        let retries = Retries::default();
+        Self { id, workload, serial, phase, leader_hint, retries, queue, last: None, session: None }
     }
 
-    /// Its current activity.
+    /// The current phase.
     pub const fn phase(&self) -> &Phase {
         &self.phase
     }
 
-    /// Its session, if it has one.
+    /// The session, if one is open.
     pub const fn session(&self) -> Option<SessionId> {
         self.session
     }
 
-    /// The server that it presumes to be the leader.
-    pub const fn favourite(&self) -> NodeId {
-        self.favourite
+    /// The server that the client presumes to be the leader.
+    pub const fn leader_hint(&self) -> NodeId {
+        self.leader_hint
     }
 
-    /// Its last finished operation and the outcome.
+    /// The last completed operation and its outcome.
     pub const fn last(&self) -> Option<(Operation, Option<Outcome>)> {
         self.last
     }
@@ -100,104 +100,95 @@ impl Client {
         self.queue.len() as u64
     }
 
-    /// True if it would drop a further command.
+    /// Whether the queue is full, so that another command would be dropped.
     pub fn is_full(&self) -> bool {
         Self::QUEUE_MAX <= self.queue.len()
     }
 
-    /// Hashes the state that a model check compares. The last result is only shown.
+    /// Hashes the state that a model check compares. The last result is only for display.
     pub fn view(&self, hasher: &mut impl Hasher) {
-        let Self { id, workload: _, serial, phase, favourite, round, queue, last: _, session } =
+        let Self { id, workload: _, serial, phase, leader_hint, retries, queue, last: _, session } =
             self;
-        (id, serial, phase, favourite, round, queue, session).hash(hasher);
-    }
-
-    fn start(&self, out: &mut impl Effects<Self>) {
-        self.think(out);
+        (id, serial, phase, leader_hint, retries, queue, session).hash(hasher);
     }
 
     fn command(&mut self, command: ClientCommand, out: &mut impl Effects<Self>) {
         if self.phase == Phase::Idle {
-            self.ask(command, out);
+            self.submit(command, out);
         } else if !self.is_full() {
             self.queue.push_back(command);
         }
     }
 
-    fn expired(&mut self, timer: ClientTimer, out: &mut impl Effects<Self>) {
+    fn on_timer(&mut self, timer: ClientTimer, out: &mut impl Effects<Self>) {
         match timer {
             ClientTimer::Think => {
                 if self.phase == Phase::Idle {
-                    self.ask(
-                        ClientCommand {
-                            operation: own_operation(self.id, self.serial),
-                            server: None,
-                        },
-                        out,
-                    );
+                    let operation = own_operation(self.id, self.serial);
+                    self.submit(ClientCommand { operation, server: None }, out);
                 }
             }
-            ClientTimer::Timeout => self.timed_out(out),
-            ClientTimer::Backoff => self.ask_again(out),
+            ClientTimer::Timeout => self.on_timeout(out),
+            ClientTimer::Backoff => self.retry(out),
         }
     }
 
-    fn reply(
+    fn on_reply(
         &mut self,
         from: NodeId,
         serial: Serial,
         outcome: Outcome,
         out: &mut impl Effects<Self>,
     ) {
-        let Phase::Asking { request, attempts, .. } = &self.phase else { return };
+        let Phase::Pending { request, attempts, .. } = &self.phase else { return };
         if serial != request.serial {
             return;
         }
         let (request, attempts) = (Rc::clone(request), *attempts);
         if matches!(outcome, Outcome::Applied(_) | Outcome::Read { .. }) {
-            self.round = Round::default();
+            self.retries = Retries::default();
         }
         match outcome {
             Outcome::Applied(Answer::Registered(session)) => {
-                self.favourite = from;
+                self.leader_hint = from;
                 self.session = Some(session);
                 out.note(ClientNote::Registered { session });
                 self.finish(request.operation, Some(outcome), out);
             }
             Outcome::Applied(Answer::NoSession) => {
                 self.session = None;
-                out.note(ClientNote::SessionGone { request });
+                out.note(ClientNote::SessionExpired { request });
                 self.end_unknown(out);
             }
             Outcome::Applied(answer) => {
-                self.favourite = from;
+                self.leader_hint = from;
                 let operation = request.operation;
-                out.note(ClientNote::Heard { request, answer });
+                out.note(ClientNote::ReceivedReply { request, answer });
                 out.output(ClientOutput::Answered { serial, answer });
                 self.finish(operation, Some(outcome), out);
             }
-            Outcome::Read { value, how } => {
-                self.favourite = from;
+            Outcome::Read { value, mode } => {
+                self.leader_hint = from;
                 let operation = request.operation;
-                out.note(ClientNote::HeardRead { request, value, how });
+                out.note(ClientNote::ReceivedRead { request, value, mode });
                 out.output(ClientOutput::Answered { serial, answer: Answer::Value(value) });
                 self.finish(operation, Some(outcome), out);
             }
-            Outcome::NotLeader(leader) => self.sent_on(from, leader, attempts, out),
-            Outcome::Unknown if self.may_repeat(request.operation) => {
-                self.doubt_and_wait(self.after(from), out);
+            Outcome::NotLeader(leader) => self.on_redirect(from, leader, attempts, out),
+            Outcome::Unknown if self.may_retry(request.operation) => {
+                self.retry_in_doubt(self.next_server(from), out);
             }
             Outcome::Unknown => self.end_unknown(out),
         }
     }
 
-    /// True if a request may be repeated although it may have been applied. A read changes nothing,
-    /// and with a session the servers recognise the repetition (thesis 6.3).
-    fn may_repeat(&self, operation: Operation) -> bool {
+    /// Whether a request that may have been applied can be retried. Reads are idempotent, and
+    /// servers deduplicate the requests of a session (Raft thesis 6.3).
+    fn may_retry(&self, operation: Operation) -> bool {
         operation.only_reads() || self.workload.sessions
     }
 
-    fn ask(&mut self, command: ClientCommand, out: &mut impl Effects<Self>) {
+    fn submit(&mut self, command: ClientCommand, out: &mut impl Effects<Self>) {
         if self.workload.sessions && self.session.is_none() {
             self.queue.push_front(command);
             self.begin(ClientCommand { operation: Operation::Register, ..command }, out);
@@ -208,13 +199,13 @@ impl Client {
 
     fn begin(&mut self, command: ClientCommand, out: &mut impl Effects<Self>) {
         let ClientCommand { operation, server } = command;
-        let server = server.unwrap_or(self.favourite);
+        let server = server.unwrap_or(self.leader_hint);
         self.serial.0 += 1;
         let request = self.request(operation);
-        out.note(ClientNote::Asked { request: Rc::clone(&request), server });
-        Self::tell(ClientOutput::Invoked(Rc::clone(&request)), operation, out);
+        out.note(ClientNote::Sent { request: Rc::clone(&request), server });
+        Self::report(ClientOutput::Invoked(Rc::clone(&request)), operation, out);
         out.cancel_timer(ClientTimer::Think);
-        self.phase = Phase::Asking { request, server, attempts: 0, in_doubt: false };
+        self.phase = Phase::Pending { request, server, attempts: 0, in_doubt: false };
         self.send(out);
     }
 
@@ -224,26 +215,26 @@ impl Client {
         Rc::new(Command { client, serial, operation, session })
     }
 
-    /// Reports an output, except for the opening of a session, which is no operation on keys.
-    fn tell(output: ClientOutput, operation: Operation, out: &mut impl Effects<Self>) {
+    /// Reports an output, unless it is for a session registration.
+    fn report(output: ClientOutput, operation: Operation, out: &mut impl Effects<Self>) {
         if operation != Operation::Register {
             out.output(output);
         }
     }
 
-    fn ask_again(&mut self, out: &mut impl Effects<Self>) {
-        let Phase::Asking { request, server, .. } = &self.phase else { return };
+    fn retry(&mut self, out: &mut impl Effects<Self>) {
+        let Phase::Pending { request, server, .. } = &self.phase else { return };
         let (request, server) = (Rc::clone(request), *server);
-        out.note(ClientNote::AskedAgain { request, server });
+        out.note(ClientNote::Retried { request, server });
         self.send(out);
     }
 
     fn send(&mut self, out: &mut impl Effects<Self>) {
-        let Phase::Asking { request, server, attempts, .. } = &mut self.phase else { return };
+        let Phase::Pending { request, server, attempts, .. } = &mut self.phase else { return };
         *attempts += 1;
         let message = match (request.operation, self.workload.reads) {
-            (Operation::Get { key }, how @ (How::ReadIndex | How::Lease | How::Local)) => {
-                Message::Read { serial: request.serial, key, how }
+            (Operation::Get { key }, mode @ (How::ReadIndex | How::Lease | How::Local)) => {
+                Message::Read { serial: request.serial, key, mode }
             }
             (_, _) => Message::Request(Rc::clone(request)),
         };
@@ -251,91 +242,92 @@ impl Client {
         out.set_timer(ClientTimer::Timeout, Span::exactly(self.workload.timeout));
     }
 
-    /// The server asked does not lead and has done nothing: asks the one that it names, or the
-    /// next.
-    fn sent_on(
+    /// Retries at the leader that the server named, or else at the next server.
+    fn on_redirect(
         &mut self,
         by: NodeId,
         leader: Option<NodeId>,
-        asked: u32,
+        attempts: u32,
         out: &mut impl Effects<Self>,
     ) {
-        let to = leader.filter(|leader| *leader != by).unwrap_or_else(|| self.after(by));
-        self.favourite = to;
-        if 0 < self.round.timeouts {
-            self.round.tried.insert(by);
+        let to = leader.filter(|leader| *leader != by).unwrap_or_else(|| self.next_server(by));
+        self.leader_hint = to;
+        if 0 < self.retries.timeouts {
+            self.retries.tried.insert(by);
         }
-        if asked >= self.workload.attempts {
+        if attempts >= self.workload.attempts {
             self.end_failed(out);
             return;
         }
-        out.note(ClientNote::SentOn { by, to });
-        self.wait_to_ask(to, asked, out);
+        out.note(ClientNote::Redirected { by, to });
+        self.schedule_retry(to, attempts, out);
     }
 
-    fn wait_to_ask(&mut self, to: NodeId, asked: u32, out: &mut impl Effects<Self>) {
-        let Phase::Asking { server, .. } = &mut self.phase else { return };
+    fn schedule_retry(&mut self, to: NodeId, attempts: u32, out: &mut impl Effects<Self>) {
+        let Phase::Pending { server, .. } = &mut self.phase else { return };
         *server = to;
-        let wait = Micros(self.workload.backoff.0 << asked.saturating_sub(1).min(5));
+        let wait = Micros(self.workload.backoff.0 << attempts.saturating_sub(1).min(5));
         out.cancel_timer(ClientTimer::Timeout);
         out.set_timer(ClientTimer::Backoff, Span::exactly(wait));
     }
 
-    fn timed_out(&mut self, out: &mut impl Effects<Self>) {
-        let Phase::Asking { request, server, attempts, .. } = &self.phase else { return };
+    fn on_timeout(&mut self, out: &mut impl Effects<Self>) {
+        let Phase::Pending { request, server, attempts, .. } = &self.phase else { return };
         let (operation, server, attempts) = (request.operation, *server, *attempts);
-        self.favourite = self.after_timeout(server);
-        if self.may_repeat(operation) && attempts < self.workload.attempts {
-            self.doubt_and_wait(self.favourite, out);
+        self.leader_hint = self.server_after_timeout(server);
+        if self.may_retry(operation) && attempts < self.workload.attempts {
+            self.retry_in_doubt(self.leader_hint, out);
         } else {
             self.end_unknown(out);
         }
     }
 
-    /// The server to turn to when this one is silent: the next one. But redirects may keep leading
-    /// back to a silent server, so after some timeouts it prefers those that it has not heard from
-    /// or waited for (thesis 6.2).
-    fn after_timeout(&mut self, silent: NodeId) -> NodeId {
-        self.round.tried.insert(silent);
-        self.round.timeouts = Round::PATIENCE.min(self.round.timeouts + 1);
-        let in_turn = std::iter::successors(Some(self.after(silent)), |it| Some(self.after(*it)));
-        let mut others = in_turn.take(self.workload.servers.len());
-        match others.find(|server| !self.round.tried.contains(*server)) {
-            Some(untried) if self.round.timeouts == Round::PATIENCE => untried,
-            Some(_) => self.after(silent),
+    /// Picks the next server after a timeout. Redirects may keep leading back to an unresponsive
+    /// server, so after several timeouts it prefers servers that it has not tried (Raft thesis
+    /// 6.2).
+    fn server_after_timeout(&mut self, unresponsive: NodeId) -> NodeId {
+        self.retries.tried.insert(unresponsive);
+        self.retries.timeouts = Retries::MAX_TIMEOUTS.min(self.retries.timeouts + 1);
+        let round_robin = std::iter::successors(Some(self.next_server(unresponsive)), |it| {
+            Some(self.next_server(*it))
+        });
+        let mut others = round_robin.take(self.workload.servers.len());
+        match others.find(|server| !self.retries.tried.contains(*server)) {
+            Some(untried) if self.retries.timeouts == Retries::MAX_TIMEOUTS => untried,
+            Some(_) => self.next_server(unresponsive),
             None => {
-                self.round = Round::default();
-                self.after(silent)
+                self.retries = Retries::default();
+                self.next_server(unresponsive)
             }
         }
     }
 
-    /// Asks again. From now on the request can no longer be reported as failed, because it may have
+    /// Retries. From now on the request can no longer be reported as failed, because it may have
     /// been applied.
-    fn doubt_and_wait(&mut self, next: NodeId, out: &mut impl Effects<Self>) {
-        let Phase::Asking { in_doubt, attempts, .. } = &mut self.phase else { return };
+    fn retry_in_doubt(&mut self, next: NodeId, out: &mut impl Effects<Self>) {
+        let Phase::Pending { in_doubt, attempts, .. } = &mut self.phase else { return };
         *in_doubt = true;
         let attempts = *attempts;
-        self.wait_to_ask(next, attempts, out);
+        self.schedule_retry(next, attempts, out);
     }
 
     fn end_failed(&mut self, out: &mut impl Effects<Self>) {
-        let Phase::Asking { request, in_doubt, .. } = &self.phase else { return };
+        let Phase::Pending { request, in_doubt, .. } = &self.phase else { return };
         if *in_doubt {
             self.end_unknown(out);
             return;
         }
         let Command { serial, operation, .. } = **request;
         out.note(ClientNote::Failed { request: Rc::clone(request) });
-        Self::tell(ClientOutput::Failed { serial }, operation, out);
+        Self::report(ClientOutput::Failed { serial }, operation, out);
         self.finish(operation, Some(Outcome::NotLeader(None)), out);
     }
 
     fn end_unknown(&mut self, out: &mut impl Effects<Self>) {
-        let Phase::Asking { request, .. } = &self.phase else { return };
+        let Phase::Pending { request, .. } = &self.phase else { return };
         let Command { serial, operation, .. } = **request;
         out.note(ClientNote::Unknown { request: Rc::clone(request) });
-        Self::tell(ClientOutput::Unknown { serial }, operation, out);
+        Self::report(ClientOutput::Unknown { serial }, operation, out);
         self.finish(operation, Some(Outcome::Unknown), out);
     }
 
@@ -353,8 +345,8 @@ impl Client {
         out.cancel_timer(ClientTimer::Timeout);
         out.cancel_timer(ClientTimer::Backoff);
         match self.queue.pop_front() {
-            Some(command) => self.ask(command, out),
-            None => self.think(out),
+            Some(command) => self.submit(command, out),
+            None => self.schedule_next(out),
         }
     }
 
@@ -369,13 +361,13 @@ impl Client {
         self.last = Some((operation, Some(Outcome::NotLeader(None))));
     }
 
-    fn think(&self, out: &mut impl Effects<Self>) {
+    fn schedule_next(&self, out: &mut impl Effects<Self>) {
         if let Some(think) = self.workload.think {
             out.set_timer(ClientTimer::Think, think);
         }
     }
 
-    fn after(&self, server: NodeId) -> NodeId {
+    fn next_server(&self, server: NodeId) -> NodeId {
         let servers = &self.workload.servers;
         let at = servers.iter().position(|known| *known == server).unwrap_or(0);
         servers[(at + 1) % servers.len()]
@@ -393,13 +385,13 @@ impl Process for Client {
 
     fn step(&mut self, _: Now, input: Input<Self>, out: &mut impl Effects<Self>) {
         match input {
-            Input::Start => self.start(out),
+            Input::Start => self.schedule_next(out),
             Input::Message { from, message: Message::Reply { serial, outcome } } => {
-                self.reply(from, serial, outcome, out);
+                self.on_reply(from, serial, outcome, out);
             }
-            Input::Timer(timer) => self.expired(timer, out),
+            Input::Timer(timer) => self.on_timer(timer, out),
             Input::Command(command) => self.command(command, out),
-            // A mistaken sender is not the client's fault.
+            // Misdirected messages are ignored.
             Input::Message { message: Message::Request(_) | Message::Read { .. }, .. }
             | Input::Synced(_)
             | Input::Closed { .. } => {}

@@ -1,40 +1,40 @@
-//! What goes into a client and comes out of it, besides messages.
+//! The commands, timers and outputs of a client.
 
 use protocol::{Canonical, Digest, NodeId};
 
 use crate::machine::{Answer, Operation};
 use crate::request::{Request, Serial};
 
-/// An operation that a client is to request.
+/// A command that makes a client submit an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ClientCommand {
     /// The operation to request.
     pub operation: Operation,
-    /// The server to ask first; none for the presumed leader.
+    /// The server to try first; none for the presumed leader.
     pub server: Option<NodeId>,
 }
 
 /// The timers of a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ClientTimer {
-    /// It is time for the next operation of its own.
+    /// The think time before the next generated operation.
     Think,
-    /// No answer came.
+    /// The request timeout.
     Timeout,
-    /// It is time to ask again.
+    /// The backoff before a retry.
     Backoff,
 }
 
 /// The events that a client reports.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ClientOutput {
-    /// It began an operation.
+    /// An operation was invoked.
     Invoked(Request),
-    /// It received the answer: the operation is applied.
+    /// The operation was applied.
     Answered {
         /// The serial number of its request.
         serial: Serial,
-        /// The answer.
+        /// The result.
         answer: Answer,
     },
     /// Every attempt was refused: the operation is certainly not applied.
@@ -42,7 +42,7 @@ pub enum ClientOutput {
         /// The serial number of its request.
         serial: Serial,
     },
-    /// It gave up: the operation may have been applied, may still be, or never.
+    /// The client gave up, so the operation may or may not take effect.
     Unknown {
         /// The serial number of its request.
         serial: Serial,
@@ -68,26 +68,14 @@ impl Canonical for ClientCommand {
 
 impl Canonical for ClientOutput {
     fn canonical(&self, digest: &mut Digest) {
-        // Protocols number their own outputs from 1 and from 6 on.
+        // Tags 1 and 6 onwards are reserved for the protocol's outputs.
         match self {
             Self::Invoked(request) => {
-                digest.word(2);
-                digest.word(u64::from(request.serial.0));
-                request.operation.canonical(digest);
+                digest.variant(2, &(request.serial, request.operation));
             }
-            Self::Answered { serial, answer } => {
-                digest.word(3);
-                digest.word(u64::from(serial.0));
-                answer.canonical(digest);
-            }
-            Self::Failed { serial } => {
-                digest.word(4);
-                digest.word(u64::from(serial.0));
-            }
-            Self::Unknown { serial } => {
-                digest.word(5);
-                digest.word(u64::from(serial.0));
-            }
+            Self::Answered { serial, answer } => digest.variant(3, &(serial, answer)),
+            Self::Failed { serial } => digest.variant(4, serial),
+            Self::Unknown { serial } => digest.variant(5, serial),
         }
     }
 }

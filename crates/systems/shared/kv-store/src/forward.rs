@@ -1,4 +1,4 @@
-//! Carries the effects of a client to the node that it belongs to.
+//! Forwards the effects of a client to the node that contains it.
 
 use std::marker::PhantomData;
 
@@ -9,8 +9,8 @@ use crate::client_io::{ClientOutput, ClientTimer};
 use crate::message::Message;
 use crate::note::ClientNote;
 
-/// Forwards every effect of a client at once, as an effect of its node. Unlike
-/// [`protocol::Nested`], it does so with outputs too, because nobody in the node reads them.
+/// Forwards every effect of a client to its node. Unlike [`protocol::Nested`], it forwards outputs
+/// too, because the node does not consume them.
 #[derive(Debug)]
 pub struct Forward<'a, P, E> {
     owner: &'a mut E,

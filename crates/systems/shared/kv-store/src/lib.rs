@@ -1,16 +1,13 @@
-//! A key-value store without its replication, so that several protocols can replicate the same one.
+//! A key-value state machine and its clients, shared by Raft and Multi-Paxos.
 //!
-//! The [`Machine`] is the state that a sequence of [`Operation`]s builds. A [`Client`] sends one
-//! [`Request`] at a time to a server, is redirected, waits and gives up. Its messages are in
-//! [`Message`]. The servers belong to the protocol: `kv_server` has them on Raft.
+//! A [`Machine`] applies [`Operation`]s. A [`Client`] sends one [`Request`] at a time, follows
+//! redirects and retries. The servers are part of each protocol, such as `kv_server` for Raft.
 //!
-//! A node that is a client runs a [`Client`] within [`Forward`], which passes its effects on.
+//! A client node runs a [`Client`] through [`Forward`].
 //!
-//! A client without a session never repeats a write that may have been accepted, because it could
-//! be applied twice. It repeats refused requests, and reads. With a session (Raft thesis 6.3) it
-//! repeats everything, and the machine filters requests that it has already applied.
-//!
-//! Left out: servers, and the order in which they apply requests.
+//! Without a session, a client retries only reads and rejected requests, because a write could be
+//! applied twice. With a session (Raft thesis 6.3) it retries everything, and the machine
+//! deduplicates.
 
 mod client;
 mod client_io;

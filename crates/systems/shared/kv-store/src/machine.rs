@@ -1,5 +1,5 @@
-//! The state machine: keys and values, and the sessions of clients, which identify repeated
-//! requests (Raft thesis 6.3).
+//! The state machine: keys, values, and the client sessions that deduplicate retries (Raft thesis
+//! 6.3).
 
 use std::fmt;
 
@@ -37,7 +37,7 @@ pub enum Operation {
         /// The new value.
         value: Word,
     },
-    /// Append to the value of a key, if the result fits into a word.
+    /// Append to the value of a key, if the result fits in a [`Word`].
     Append {
         /// The key.
         key: Word,
@@ -48,20 +48,20 @@ pub enum Operation {
     Register,
 }
 
-/// The name of a session: the index of the entry that opened it.
+/// A session id: the index of the entry that opened the session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SessionId(pub u64);
 
 /// The result of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Answer {
-    /// It is done.
+    /// The write succeeded.
     Done,
     /// The value read; none if the key has no value.
     Value(Option<Word>),
     /// The key had this value instead of the expected one; nothing was changed.
     Differs(Option<Word>),
-    /// The two values together do not fit into a word; nothing was changed.
+    /// The appended value would be too long; nothing was changed.
     Full,
     /// The session is open.
     Registered(SessionId),
@@ -72,54 +72,54 @@ pub enum Answer {
     Superseded,
 }
 
-/// The contents, determined by the applied operations and their order.
+/// The state of the store.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Machine {
     pub(crate) values: SortedMap<Word, Word>,
     pub(crate) sessions: SortedMap<SessionId, Session>,
 }
 
-/// The state of a session: its last request, and the answer to it.
+/// A session's last request and its cached result.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Session {
     pub(crate) last: Option<(Serial, Answer)>,
-    /// The index of the last entry that used it.
-    pub(crate) used: u64,
+    /// The index of the last entry that used the session.
+    pub(crate) last_used: u64,
 }
 
 /// The result of applying a request of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Applied {
-    /// It was applied now, with this answer.
-    Now(Answer),
-    /// It was not applied now. This is the earlier answer, or the reason.
-    Before(Answer),
+    /// The request was applied, with this result.
+    Fresh(Answer),
+    /// The request was skipped. This is the cached result, or the session error.
+    Duplicate(Answer),
 }
 
 impl Applied {
-    /// The answer in either case.
+    /// The result in either case.
     pub const fn answer(self) -> Answer {
         match self {
-            Self::Now(answer) | Self::Before(answer) => answer,
+            Self::Fresh(answer) | Self::Duplicate(answer) => answer,
         }
     }
 }
 
 impl Machine {
-    /// Maximum number of open sessions. A new one closes the least recently used. Every server
-    /// applies the same entries, so all close the same one (thesis 6.3).
+    /// Maximum number of open sessions. A new one evicts the least recently used, which is the same
+    /// one on every server (Raft thesis 6.3).
     pub const SESSIONS_MAX: usize = 8;
 
     /// Opens a session at this index of the log.
     pub fn register(&mut self, index: u64) -> Answer {
         if self.sessions.len() >= Self::SESSIONS_MAX {
-            let least = self.sessions.iter().min_by_key(|(_, session)| session.used);
-            if let Some(least) = least.map(|(id, _)| id) {
-                self.sessions.remove(least);
+            let oldest = self.sessions.iter().min_by_key(|(_, session)| session.last_used);
+            if let Some(oldest) = oldest.map(|(id, _)| id) {
+                self.sessions.remove(oldest);
             }
         }
         let id = SessionId(index);
-        self.sessions.insert(id, Session { last: None, used: index });
+        self.sessions.insert(id, Session { last: None, last_used: index });
         Answer::Registered(id)
     }
 
@@ -132,19 +132,19 @@ impl Machine {
         operation: Operation,
     ) -> Applied {
         let Some(session) = self.sessions.get_mut(id) else {
-            return Applied::Before(Answer::NoSession);
+            return Applied::Duplicate(Answer::NoSession);
         };
-        session.used = index;
+        session.last_used = index;
         match session.last {
-            Some((last, answer)) if last == serial => return Applied::Before(answer),
-            Some((last, _)) if serial < last => return Applied::Before(Answer::Superseded),
+            Some((last, answer)) if last == serial => return Applied::Duplicate(answer),
+            Some((last, _)) if serial < last => return Applied::Duplicate(Answer::Superseded),
             Some(_) | None => {}
         }
         let answer = self.apply(operation);
         if let Some(session) = self.sessions.get_mut(id) {
             session.last = Some((serial, answer));
         }
-        Applied::Now(answer)
+        Applied::Fresh(answer)
     }
 
     /// Number of open sessions.
@@ -186,7 +186,7 @@ impl Machine {
                 self.values.insert(key, joined);
                 Answer::Done
             }
-            // It needs the index of its entry: see `register`.
+            // Registration needs the log index: see `register`.
             Operation::Register => Answer::NoSession,
         }
     }
@@ -198,7 +198,7 @@ impl Machine {
 }
 
 impl Operation {
-    /// True if it changes nothing, so that it may be repeated.
+    /// Whether the operation changes nothing, so that it is safe to retry.
     pub const fn only_reads(&self) -> bool {
         matches!(self, Self::Get { .. })
     }
@@ -234,30 +234,13 @@ impl fmt::Display for Operation {
 impl Canonical for Operation {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Put { key, value } => {
-                digest.word(1);
-                key.canonical(digest);
-                value.canonical(digest);
-            }
-            Self::Get { key } => {
-                digest.word(2);
-                key.canonical(digest);
-            }
-            Self::Delete { key } => {
-                digest.word(3);
-                key.canonical(digest);
-            }
+            Self::Put { key, value } => digest.variant(1, &(key, value)),
+            Self::Get { key } => digest.variant(2, key),
+            Self::Delete { key } => digest.variant(3, key),
             Self::CompareAndSet { key, expected, value } => {
-                digest.word(4);
-                key.canonical(digest);
-                expected.canonical(digest);
-                value.canonical(digest);
+                digest.variant(4, &(key, expected, value))
             }
-            Self::Append { key, value } => {
-                digest.word(5);
-                key.canonical(digest);
-                value.canonical(digest);
-            }
+            Self::Append { key, value } => digest.variant(5, &(key, value)),
             Self::Register => digest.word(6),
         }
     }
@@ -270,19 +253,11 @@ impl Canonical for Answer {
             Self::Value(value) => (2, *value),
             Self::Differs(value) => (3, *value),
             Self::Full => (4, None),
-            Self::Registered(SessionId(session)) => {
-                digest.word(5);
-                digest.word(*session);
-                return;
-            }
+            Self::Registered(SessionId(session)) => return digest.variant(5, session),
             Self::NoSession => (6, None),
             Self::Superseded => (7, None),
         };
-        digest.word(kind);
-        digest.word(u64::from(value.is_some()));
-        if let Some(value) = value {
-            value.canonical(digest);
-        }
+        digest.variant(kind, &value);
     }
 }
 
@@ -291,7 +266,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn operations_do_what_they_say() {
+    fn operations_return_expected_results() {
         let word = |text: &str| text.parse::<Word>().unwrap();
         let (x, one, two) = (word("x"), word("1"), word("2"));
         let mut machine = Machine::default();
@@ -317,16 +292,16 @@ mod tests {
     }
 
     #[test]
-    fn a_request_of_a_session_is_applied_once() {
+    fn session_deduplicates_requests() {
         let word = |text: &str| text.parse::<Word>().unwrap();
         let append = Operation::Append { key: word("x"), value: word("a") };
         let mut machine = Machine::default();
-        let Answer::Registered(id) = machine.register(1) else { panic!("it opens") };
+        let Answer::Registered(id) = machine.register(1) else { panic!("registration succeeds") };
         for (index, serial, expected) in [
-            (2, 1, Applied::Now(Answer::Done)),
-            (3, 1, Applied::Before(Answer::Done)),
-            (4, 2, Applied::Now(Answer::Done)),
-            (5, 1, Applied::Before(Answer::Superseded)),
+            (2, 1, Applied::Fresh(Answer::Done)),
+            (3, 1, Applied::Duplicate(Answer::Done)),
+            (4, 2, Applied::Fresh(Answer::Done)),
+            (5, 1, Applied::Duplicate(Answer::Superseded)),
         ] {
             assert_eq!(machine.apply_once(index, id, Serial(serial), append), expected, "{index}");
         }
@@ -336,11 +311,11 @@ mod tests {
             "two requests, four entries"
         );
         let unknown = machine.apply_once(6, SessionId(99), Serial(1), append);
-        assert_eq!(unknown, Applied::Before(Answer::NoSession));
+        assert_eq!(unknown, Applied::Duplicate(Answer::NoSession));
     }
 
     #[test]
-    fn the_session_used_least_lately_makes_room() {
+    fn evicts_least_recently_used_session() {
         let get = Operation::Get { key: "x".parse().unwrap() };
         let mut machine = Machine::default();
         let ids = 1..=Machine::SESSIONS_MAX as u64;
@@ -349,8 +324,9 @@ mod tests {
         }
         machine.apply_once(20, SessionId(1), Serial(1), get);
         machine.register(21);
-        let gone = |id| machine.clone().apply_once(30, SessionId(id), Serial(9), get).answer();
-        assert_eq!((gone(1), gone(2)), (Answer::Value(None), Answer::NoSession));
+        let result_for =
+            |id| machine.clone().apply_once(30, SessionId(id), Serial(9), get).answer();
+        assert_eq!((result_for(1), result_for(2)), (Answer::Value(None), Answer::NoSession));
         assert_eq!(machine.sessions(), ids.end().to_owned());
     }
 }

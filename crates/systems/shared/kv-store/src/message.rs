@@ -9,30 +9,30 @@ use crate::word::Word;
 /// A message between a client and a server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A client asks a server.
+    /// A request that goes through the log.
     Request(Request),
-    /// A client asks a server to read something without ordering it (Raft thesis 6.4).
+    /// A read that bypasses the log (Raft thesis 6.4).
     Read {
         /// The serial number of the request.
         serial: Serial,
         /// The key to read.
         key: Word,
-        /// The kind of read.
-        how: How,
+        /// The read mode.
+        mode: How,
     },
-    /// A server answers a client.
+    /// A server's reply.
     Reply {
-        /// The request it answers.
+        /// The serial number of the request.
         serial: Serial,
         /// The result.
         outcome: Outcome,
     },
 }
 
-/// How a read is answered.
+/// How a read is served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum How {
-    /// By an entry in the log, like a write.
+    /// Through the log, like a write.
     Log,
     /// By a server that has applied the log up to the commit index of its leader (thesis 6.4).
     ReadIndex,
@@ -45,23 +45,24 @@ pub enum How {
 /// The result of a request, as a server reports it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// It was applied, and this is the answer.
+    /// The request was applied, with this result.
     Applied(Answer),
-    /// It was read without the log.
+    /// The value was read without a log entry.
     Read {
         /// The value; none if the key has no value.
         value: Option<Word>,
-        /// The kind of read, which may differ from the requested one.
-        how: How,
+        /// The read mode, which may differ from the requested one.
+        mode: How,
     },
-    /// This server does not lead and has done nothing. The named one may lead (thesis 6.2).
+    /// The server is not the leader and did nothing. It names the leader if it knows one (Raft
+    /// thesis 6.2).
     NotLeader(Option<NodeId>),
-    /// It was appended, but this server no longer leads: it may still be applied, or never.
+    /// The server lost its leadership after appending the request, which may or may not be applied.
     Unknown,
 }
 
 impl How {
-    const fn number(self) -> u64 {
+    const fn tag(self) -> u64 {
         match self {
             Self::Log => 1,
             Self::ReadIndex => 2,
@@ -73,28 +74,18 @@ impl How {
 
 impl Canonical for Message {
     fn canonical(&self, digest: &mut Digest) {
-        // Protocols number their own messages from 1 and from 5 on.
+        // Tags 1 and 5 onwards are reserved for the protocol's messages.
         match self {
             Self::Request(request) => {
-                digest.word(2);
-                digest.word(u64::from(request.serial.0));
-                request.operation.canonical(digest);
-                // A request without a session adds nothing.
+                digest.variant(2, &(request.serial, request.operation));
                 if let Some(SessionId(session)) = request.session {
                     digest.word(session);
                 }
             }
-            Self::Read { serial, key, how } => {
-                digest.word(4);
-                digest.word(u64::from(serial.0));
-                key.canonical(digest);
-                digest.word(how.number());
+            Self::Read { serial, key, mode } => {
+                digest.variant(4, &(serial, key, how.tag()));
             }
-            Self::Reply { serial, outcome } => {
-                digest.word(3);
-                digest.word(u64::from(serial.0));
-                outcome.canonical(digest);
-            }
+            Self::Reply { serial, outcome } => digest.variant(3, &(serial, outcome)),
         }
     }
 }
@@ -102,17 +93,14 @@ impl Canonical for Message {
 impl Canonical for Outcome {
     fn canonical(&self, digest: &mut Digest) {
         match self {
-            Self::Applied(answer) => {
-                digest.word(1);
-                answer.canonical(digest);
-            }
+            Self::Applied(answer) => digest.variant(1, answer),
             Self::NotLeader(leader) => {
                 digest.word(2);
                 digest.word(leader.map_or(0, |node| u64::from(node.0) + 1));
             }
-            Self::Read { value, how } => {
+            Self::Read { value, mode } => {
                 digest.word(4);
-                digest.word(how.number());
+                digest.word(mode.tag());
                 if let Some(value) = value {
                     value.canonical(digest);
                 }

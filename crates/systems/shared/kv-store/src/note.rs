@@ -11,22 +11,22 @@ use crate::word::Word;
 #[expect(missing_docs, reason = "each variant documents its fields")]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClientNote {
-    /// It asked a server for the first time.
-    Asked { request: Request, server: NodeId },
-    /// It asked again, another server if there is one.
-    AskedAgain { request: Request, server: NodeId },
-    /// It heard that its operation is applied.
-    Heard { request: Request, answer: Answer },
-    /// It received a value that was read without the log.
-    HeardRead { request: Request, value: Option<Word>, how: How },
-    /// `by` does not lead, so the client will ask `to`.
-    SentOn { by: NodeId, to: NodeId },
-    /// It got no answer, or the answer that the outcome is unknown.
+    /// Sent a request for the first time.
+    Sent { request: Request, server: NodeId },
+    /// Retried a request, at another server if there is one.
+    Retried { request: Request, server: NodeId },
+    /// Received the result of an applied operation.
+    ReceivedReply { request: Request, answer: Answer },
+    /// Received a value that was read without a log entry.
+    ReceivedRead { request: Request, value: Option<Word>, mode: How },
+    /// Was redirected by `by`, and will retry at `to`.
+    Redirected { by: NodeId, to: NodeId },
+    /// Gave up without learning the outcome.
     Unknown { request: Request },
-    /// It has a session now (thesis 6.3).
+    /// Opened a session (Raft thesis 6.3).
     Registered { session: SessionId },
-    /// Its session is closed: the request was not applied now, but may have been before.
-    SessionGone { request: Request },
+    /// Found its session expired. An earlier attempt may have been applied.
+    SessionExpired { request: Request },
     /// Every attempt was refused: the request was certainly not applied.
     Failed { request: Request },
 }

@@ -1,4 +1,4 @@
-//! A request as servers order it: an operation, and the client that asked for it.
+//! A client's request, as it is stored in the log.
 
 use std::rc::Rc;
 
@@ -10,10 +10,10 @@ use crate::machine::{Operation, SessionId};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Serial(pub u32);
 
-/// An operation, and the client that asked for it.
+/// An operation, with the client that requested it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Command {
-    /// The client that asked.
+    /// The requesting client.
     pub client: NodeId,
     /// The serial number of its request.
     pub serial: Serial,
@@ -26,12 +26,15 @@ pub struct Command {
 /// A shared command: messages, logs and notes point to the same one.
 pub type Request = Rc<Command>;
 
+impl Canonical for Serial {
+    fn canonical(&self, digest: &mut Digest) {
+        digest.word(u64::from(self.0));
+    }
+}
+
 impl Canonical for Command {
     fn canonical(&self, digest: &mut Digest) {
-        self.client.canonical(digest);
-        digest.word(u64::from(self.serial.0));
-        self.operation.canonical(digest);
-        // A command without a session adds nothing.
+        (self.client, self.serial, self.operation).canonical(digest);
         if let Some(SessionId(session)) = self.session {
             digest.word(session);
         }

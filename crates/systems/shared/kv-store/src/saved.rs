@@ -11,33 +11,33 @@ use crate::word::Word;
 /// Whether a snapshot contains the sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sessions {
-    /// Yes (thesis 6.3).
+    /// Sessions are included (Raft thesis 6.3).
     Saved,
-    /// No: an injected bug.
-    Forgotten,
+    /// Sessions are omitted, which is an injected bug.
+    Omitted,
 }
 
 impl Machine {
-    /// Serialises it.
+    /// Serialises the machine.
     pub fn save(&self, sessions: Sessions) -> Rc<[u8]> {
         let mut bytes = Vec::new();
-        number(self.values.len() as u64, &mut bytes);
+        write_u64(self.values.len() as u64, &mut bytes);
         for (key, value) in self.values.iter() {
-            word(key, &mut bytes);
-            word(*value, &mut bytes);
+            write_word(key, &mut bytes);
+            write_word(*value, &mut bytes);
         }
         let kept = match sessions {
             Sessions::Saved => self.sessions.len(),
-            Sessions::Forgotten => 0,
+            Sessions::Omitted => 0,
         };
-        number(kept as u64, &mut bytes);
+        write_u64(kept as u64, &mut bytes);
         for (SessionId(id), session) in self.sessions.iter().take(kept) {
-            number(id, &mut bytes);
-            number(session.used, &mut bytes);
+            write_u64(id, &mut bytes);
+            write_u64(session.last_used, &mut bytes);
             bytes.push(u8::from(session.last.is_some()));
-            if let Some((Serial(serial), given)) = session.last {
-                number(u64::from(serial), &mut bytes);
-                answer(given, &mut bytes);
+            if let Some((Serial(serial), result)) = session.last {
+                write_u64(u64::from(serial), &mut bytes);
+                write_answer(result, &mut bytes);
             }
         }
         bytes.into()
@@ -53,70 +53,70 @@ impl Machine {
         }
         for _ in 0..rest.number() {
             let id = SessionId(rest.number());
-            let used = rest.number();
+            let last_used = rest.number();
             let last = (rest.byte() == 1).then(|| (rest.serial(), rest.answer()));
-            machine.sessions.insert(id, Session { last, used });
+            machine.sessions.insert(id, Session { last, last_used });
         }
         machine
     }
 }
 
-fn number(number: u64, bytes: &mut Vec<u8>) {
-    bytes.extend(number.to_le_bytes());
+fn write_u64(value: u64, bytes: &mut Vec<u8>) {
+    bytes.extend(value.to_le_bytes());
 }
 
-/// A word is never empty, so an empty text stands for none.
-fn word(word: Word, bytes: &mut Vec<u8>) {
-    text(word.as_str(), bytes);
+/// A word is never empty, so the empty string encodes `None`.
+fn write_word(word: Word, bytes: &mut Vec<u8>) {
+    write_str(word.as_str(), bytes);
 }
 
-fn text(text: &str, bytes: &mut Vec<u8>) {
-    bytes.push(u8::try_from(text.len()).expect("a word is short"));
+fn write_str(text: &str, bytes: &mut Vec<u8>) {
+    bytes.push(u8::try_from(text.len()).expect("a word has at most 15 bytes"));
     bytes.extend(text.as_bytes());
 }
 
-fn answer(answer: Answer, bytes: &mut Vec<u8>) {
-    let maybe = |value: Option<Word>, bytes: &mut Vec<u8>| {
-        text(value.as_ref().map_or("", Word::as_str), bytes);
+fn write_answer(answer: Answer, bytes: &mut Vec<u8>) {
+    let write_optional = |value: Option<Word>, bytes: &mut Vec<u8>| {
+        write_str(value.as_ref().map_or("", Word::as_str), bytes);
     };
     match answer {
         Answer::Done => bytes.push(1),
         Answer::Value(value) => {
             bytes.push(2);
-            maybe(value, bytes);
+            write_optional(value, bytes);
         }
         Answer::Differs(value) => {
             bytes.push(3);
-            maybe(value, bytes);
+            write_optional(value, bytes);
         }
         Answer::Full => bytes.push(4),
         Answer::Registered(SessionId(session)) => {
             bytes.push(5);
-            number(session, bytes);
+            write_u64(session, bytes);
         }
         Answer::NoSession => bytes.push(6),
         Answer::Superseded => bytes.push(7),
     }
 }
 
-/// The unread rest of a snapshot. It is whole: servers write snapshots, and links hold none.
+/// The unread bytes of a snapshot. They are trusted, because only servers write snapshots.
 struct Reader<'a>(&'a [u8]);
 
 impl Reader<'_> {
     fn byte(&mut self) -> u8 {
-        let (first, rest) = self.0.split_first().expect("a snapshot is whole");
+        let (first, rest) = self.0.split_first().expect("the snapshot is not truncated");
         self.0 = rest;
         *first
     }
 
     fn number(&mut self) -> u64 {
-        let (first, rest) = self.0.split_first_chunk().expect("a snapshot is whole");
+        let (first, rest) = self.0.split_first_chunk().expect("the snapshot is not truncated");
         self.0 = rest;
         u64::from_le_bytes(*first)
     }
 
     fn serial(&mut self) -> Serial {
-        Serial(u32::try_from(self.number()).expect("it was one"))
+        Serial(u32::try_from(self.number()).expect("a serial number was saved"))
     }
 
     fn word(&mut self) -> Option<Word> {
@@ -124,7 +124,7 @@ impl Reader<'_> {
         let (first, rest) = self.0.split_at(len);
         self.0 = rest;
         let text = std::str::from_utf8(first).expect("a word is ASCII");
-        (len > 0).then(|| text.parse().expect("it was a word"))
+        (len > 0).then(|| text.parse().expect("a valid word was saved"))
     }
 
     fn answer(&mut self) -> Answer {
@@ -146,7 +146,7 @@ mod tests {
     use crate::machine::Operation;
 
     #[test]
-    fn what_was_saved_is_loaded() {
+    fn snapshot_round_trips() {
         let word = |text: &str| text.parse::<Word>().unwrap();
         let (x, y) = (word("x"), word("fifteen-letters"));
         let mut machine = Machine::default();
@@ -165,7 +165,9 @@ mod tests {
         }
         assert_eq!(Machine::load(&machine.save(Sessions::Saved)), machine);
         assert_eq!(Machine::load(&Machine::default().save(Sessions::Saved)), Machine::default());
-        let forgotten = Machine::load(&machine.save(Sessions::Forgotten));
-        assert!(forgotten.contents().eq(machine.contents()) && forgotten.sessions() == 0);
+        let without_sessions = Machine::load(&machine.save(Sessions::Omitted));
+        assert!(
+            without_sessions.contents().eq(machine.contents()) && without_sessions.sessions() == 0
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! Keys and values: short words that need no allocation.
+//! Keys and values: short strings that are stored inline.
 
 use std::fmt;
 use std::str::FromStr;
@@ -12,15 +12,15 @@ pub struct Word {
     len: u8,
 }
 
-/// The reason why a text is not a valid word.
+/// Why a string is not a valid [`Word`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum WordError {
-    /// It is empty.
+    /// The string is empty.
     Empty,
-    /// It has more than 15 bytes.
+    /// The string has more than 15 bytes.
     TooLong,
-    /// It has a character that is not printable ASCII, or a space.
-    BadCharacter,
+    /// The string contains a space, or a character that is not printable ASCII.
+    InvalidCharacter,
 }
 
 impl Word {
@@ -35,12 +35,12 @@ impl Word {
     pub fn join(&self, other: Self) -> Option<Self> {
         let (at, len) = (usize::from(self.len), self.len + other.len);
         let mut bytes = self.bytes;
-        let room = bytes.get_mut(at..usize::from(len))?;
-        room.copy_from_slice(other.as_str().as_bytes());
+        let tail = bytes.get_mut(at..usize::from(len))?;
+        tail.copy_from_slice(other.as_str().as_bytes());
         Some(Self { bytes, len })
     }
 
-    /// A whole number as a word.
+    /// A number in decimal.
     pub fn number(number: u32) -> Self {
         number.to_string().parse().expect("ten digits fit")
     }
@@ -54,7 +54,7 @@ impl FromStr for Word {
             return Err(WordError::Empty);
         }
         if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
-            return Err(WordError::BadCharacter);
+            return Err(WordError::InvalidCharacter);
         }
         let mut bytes = [0; Self::BYTES_MAX];
         bytes.get_mut(..text.len()).ok_or(WordError::TooLong)?.copy_from_slice(text.as_bytes());
@@ -67,7 +67,7 @@ impl fmt::Display for WordError {
         f.write_str(match self {
             Self::Empty => "is empty",
             Self::TooLong => "is longer than 15 characters",
-            Self::BadCharacter => "may contain only ASCII letters, digits and punctuation",
+            Self::InvalidCharacter => "may contain only ASCII letters, digits and punctuation",
         })
     }
 }
@@ -106,15 +106,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_word_is_short_printable_ascii() {
+    fn parses_short_printable_ascii() {
         for (text, expected) in [
             ("x", Ok("x")),
             ("fifteen-letters", Ok("fifteen-letters")),
             ("sixteen-letters!", Err(WordError::TooLong)),
             ("", Err(WordError::Empty)),
-            ("a b", Err(WordError::BadCharacter)),
-            ("é", Err(WordError::BadCharacter)),
-            ("a\n", Err(WordError::BadCharacter)),
+            ("a b", Err(WordError::InvalidCharacter)),
+            ("é", Err(WordError::InvalidCharacter)),
+            ("a\n", Err(WordError::InvalidCharacter)),
         ] {
             let word: Result<Word, WordError> = text.parse();
             assert_eq!(word.as_ref().map(Word::as_str).map_err(|error| *error), expected, "{text}");
@@ -122,12 +122,12 @@ mod tests {
     }
 
     #[test]
-    fn a_word_counts_like_its_text() {
+    fn digest_equals_text_digest() {
         for text in ["x", "1234567", "12345678", "123456789", "fifteen-letters"] {
-            let (mut of_word, mut of_text) = (Digest::default(), Digest::default());
-            text.parse::<Word>().unwrap().canonical(&mut of_word);
-            of_text.text(text);
-            assert_eq!(of_word, of_text, "{text}");
+            let (mut word_digest, mut text_digest) = (Digest::default(), Digest::default());
+            text.parse::<Word>().unwrap().canonical(&mut word_digest);
+            text_digest.text(text);
+            assert_eq!(word_digest, text_digest, "{text}");
         }
     }
 }

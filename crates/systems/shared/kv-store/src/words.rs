@@ -1,4 +1,4 @@
-//! Operations and answers in words, so that people type and read the same under every protocol.
+//! Parses operations and formats results, identically for every protocol.
 
 use std::fmt;
 
@@ -7,11 +7,11 @@ use crate::message::How;
 use crate::word::Word;
 
 impl Operation {
-    /// Reads an operation as people type it, and as it is displayed. An error says what is wrong.
-    pub fn read(words: &[&str]) -> Result<Self, String> {
+    /// Parses the tokens of a command such as `put x 7`.
+    pub fn parse(tokens: &[&str]) -> Result<Self, String> {
         let usage = "put x 7, get x, delete x or cas x 7 8, optionally followed by “to s1”";
-        let word = |text: &str| text.parse::<Word>().map_err(|why| format!("“{text}” {why}"));
-        Ok(match words {
+        let word = |text: &str| text.parse::<Word>().map_err(|error| format!("“{text}” {error}"));
+        Ok(match tokens {
             ["put", key, value] => Self::Put { key: word(key)?, value: word(value)? },
             ["append", key, value] => Self::Append { key: word(key)?, value: word(value)? },
             ["get", key] => Self::Get { key: word(key)? },
@@ -58,7 +58,7 @@ impl Answer {
 
     /// The result of this operation as Multi-Paxos traces store it: `put x 7 is done`. The wording
     /// is part of that format.
-    pub fn about(self, operation: Operation) -> String {
+    pub fn trace_text(self, operation: Operation) -> String {
         match self {
             Self::Done => format!("{operation} is done"),
             Self::Value(Some(value)) => format!("{operation} gives {value}"),
@@ -76,7 +76,7 @@ impl Answer {
 }
 
 impl How {
-    /// The kind of read in a sentence: `with ReadIndex`.
+    /// The read mode as part of a sentence: `with ReadIndex`.
     pub const fn describe(self) -> &'static str {
         match self {
             Self::Log => "through the log",
@@ -87,7 +87,7 @@ impl How {
     }
 }
 
-/// The kind of read as Multi-Paxos traces store it. The wording is part of that format.
+/// The read mode as Multi-Paxos traces store it. The wording is part of that format.
 impl fmt::Display for How {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {

@@ -1,4 +1,4 @@
-//! Settings of clients, and the operations that they begin by themselves.
+//! Client settings, and the generated workload.
 
 use protocol::{Micros, NodeId, Span};
 
@@ -7,26 +7,26 @@ use crate::message::How;
 use crate::request::Serial;
 use crate::word::Word;
 
-/// Settings of clients: their own operations, timeouts and retries.
+/// Client settings: think time, timeouts and retries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Workload {
-    /// The servers they know.
+    /// The servers that clients can contact.
     pub servers: Vec<NodeId>,
-    /// Pause between two operations that a client begins by itself; none if it begins none.
+    /// The pause between generated operations; `None` if clients act only on commands.
     pub think: Option<Span>,
-    /// Time that a client waits for an answer.
+    /// The request timeout.
     pub timeout: Micros,
     /// Delay before the first retry. It doubles with each further retry, up to five times.
     pub backoff: Micros,
     /// Maximum number of attempts for one request.
     pub attempts: u32,
-    /// The kind of read that clients request.
+    /// The read mode that clients request.
     pub reads: How,
-    /// True if clients open a session, so that they can safely repeat writes (thesis 6.3).
+    /// Whether clients open a session, so that they can safely retry writes (Raft thesis 6.3).
     pub sessions: bool,
 }
 
-/// The default workload: a fixed round of operations, different from client to client.
+/// The default workload: a fixed cycle of operations, different from client to client.
 pub fn own_operation(client: NodeId, serial: Serial) -> Operation {
     let word = |text: &str| text.parse::<Word>().expect("a literal word");
     let n = serial.0 & 0xf_ffff;

@@ -1,4 +1,4 @@
-//! The properties of a run, from what its nodes reported.
+//! Checks agreement, execution order and linearizability on the outputs of a test run.
 
 use std::collections::BTreeMap;
 
@@ -8,13 +8,13 @@ use synod_multipaxos::{Output, Slot, Value};
 
 use crate::net::Net;
 
-/// Finds a broken property.
+/// Finds a violated property.
 pub(crate) fn violation(net: &Net) -> Option<String> {
     let chosen = match chosen(net) {
         Ok(chosen) => chosen,
         Err(slot) => return Some(format!("slot {} has two values", slot.0)),
     };
-    out_of_order(net, &chosen).or_else(|| History::of(net, &chosen).violation())
+    out_of_order(net, &chosen).or_else(|| History::new(net, &chosen).violation())
 }
 
 /// What is chosen for each slot, or a slot with two values.
@@ -30,8 +30,8 @@ pub(crate) fn chosen(net: &Net) -> Result<BTreeMap<Slot, Value>, Slot> {
     Ok(chosen)
 }
 
-/// Does a server execute anything but what is chosen, slot by slot? After a restart it continues
-/// from its checkpoint.
+/// Finds a server that skips a slot or executes a value that is not chosen. After a restart, a
+/// server continues from its checkpoint.
 fn out_of_order(net: &Net, chosen: &BTreeMap<Slot, Value>) -> Option<String> {
     let mut last: BTreeMap<NodeId, Slot> = BTreeMap::new();
     for (_, node, output) in &net.outputs {
@@ -53,37 +53,37 @@ fn out_of_order(net: &Net, chosen: &BTreeMap<Slot, Value>) -> Option<String> {
 
 type Id = (NodeId, Serial);
 
-/// What clients saw, beside the one sequence of writes that all servers execute. Reads may take
-/// place after any slot.
+/// The clients' history, and the sequence of writes that all servers execute. A read may be
+/// linearised after any slot.
 struct History {
-    /// When each operation began and was answered, counted in reports.
-    begun: Vec<(usize, Id, Request)>,
-    answered: BTreeMap<Id, (usize, Answer)>,
-    /// For each write, its slot and its answer.
+    /// When each operation was invoked and completed, as an index into the outputs.
+    invoked: Vec<(usize, Id, Request)>,
+    completed: BTreeMap<Id, (usize, Answer)>,
+    /// For each write, its slot and its result.
     written: BTreeMap<Id, (u64, Answer)>,
     /// The contents after each slot from 0 on.
     states: Vec<Machine>,
 }
 
 impl History {
-    fn of(net: &Net, chosen: &BTreeMap<Slot, Value>) -> Self {
-        let (mut begun, mut answered) = (Vec::new(), BTreeMap::new());
+    fn new(net: &Net, chosen: &BTreeMap<Slot, Value>) -> Self {
+        let (mut invoked, mut completed) = (Vec::new(), BTreeMap::new());
         for (at, (_, node, output)) in net.outputs.iter().enumerate() {
             match output {
                 Output::Client(ClientOutput::Invoked(request)) => {
-                    begun.push((at, (*node, request.serial), request.clone()));
+                    invoked.push((at, (*node, request.serial), request.clone()));
                 }
                 Output::Client(ClientOutput::Answered { serial, answer }) => {
-                    answered.insert((*node, *serial), (at, *answer));
+                    completed.insert((*node, *serial), (at, *answer));
                 }
-                // A repeated message can still be executed, though every attempt was refused.
+                // A duplicated message can still be executed, though every attempt was refused.
                 _ => {}
             }
         }
         let (mut written, mut states) = (BTreeMap::new(), vec![Machine::default()]);
         let mut last: BTreeMap<NodeId, Serial> = BTreeMap::new();
         for (slot, value) in (1..).map(Slot).map_while(|slot| Some((slot, chosen.get(&slot)?))) {
-            let mut machine = states.last().expect("there is a first one").clone();
+            let mut machine = states.last().expect("there is an initial state").clone();
             if let Value::Request(request) = value
                 && last.get(&request.client).is_none_or(|last| *last < request.serial)
             {
@@ -96,42 +96,43 @@ impl History {
             }
             states.push(machine);
         }
-        Self { begun, answered, written, states }
+        Self { invoked, completed, written, states }
     }
 
-    /// Each operation must take place after all that were answered before it began.
+    /// Each operation must be linearised after all that completed before it was invoked.
     fn violation(&self) -> Option<String> {
-        let mut places: BTreeMap<Id, u64> = BTreeMap::new();
-        for (begun, id, request) in &self.begun {
-            let is_before = |id: &Id| self.answered.get(id).is_some_and(|(at, _)| at < begun);
-            let before = places.iter().filter(|(id, _)| is_before(id)).map(|(_, place)| *place);
+        let mut points: BTreeMap<Id, u64> = BTreeMap::new();
+        for (invoked, id, request) in &self.invoked {
+            let is_before = |id: &Id| self.completed.get(id).is_some_and(|(at, _)| at < invoked);
+            let before = points.iter().filter(|(id, _)| is_before(id)).map(|(_, point)| *point);
             let before = before.max().unwrap_or(0);
-            let answer = self.answered.get(id).map(|(_, answer)| *answer);
-            let place = match (request.operation, answer) {
+            let answer = self.completed.get(id).map(|(_, answer)| *answer);
+            let point = match (request.operation, answer) {
                 (Operation::Get { key }, Some(Answer::Value(value))) => {
-                    self.read_place(before, key, value)
+                    self.read_point(before, key, value)
                 }
                 (Operation::Get { .. }, None) => continue,
                 (_, answer) => match self.written.get(id) {
-                    Some((slot, given)) => {
-                        let fits = before < *slot && answer.is_none_or(|answer| answer == *given);
-                        fits.then_some(*slot)
+                    Some((slot, result)) => {
+                        let is_consistent =
+                            before < *slot && answer.is_none_or(|answer| answer == *result);
+                        is_consistent.then_some(*slot)
                     }
                     None if answer.is_none() => continue,
                     None => None,
                 },
             };
-            let Some(place) = place else {
+            let Some(point) = point else {
                 return Some(format!("{} of {id:?}: {answer:?}", request.operation));
             };
-            places.insert(*id, place);
+            points.insert(*id, point);
         }
         None
     }
 
-    fn read_place(&self, before: u64, key: Word, value: Option<Word>) -> Option<u64> {
+    fn read_point(&self, before: u64, key: Word, value: Option<Word>) -> Option<u64> {
         let states = (0..).zip(&self.states).skip_while(|(slot, _)| *slot < before);
-        let mut fitting = states.filter(|(_, machine)| machine.read(key) == value);
-        fitting.next().map(|(slot, _)| slot)
+        let mut matching = states.filter(|(_, machine)| machine.read(key) == value);
+        matching.next().map(|(slot, _)| slot)
     }
 }

@@ -8,10 +8,10 @@ use crate::checks::violation;
 use crate::net::{Net, cluster, put};
 
 #[test]
-fn a_client_is_sent_to_the_leader() {
+fn client_is_redirected_to_leader() {
     let mut net = Net::new(cluster(3));
     net.elect("s2");
-    net.ask("c1", "s1", put("x", "1"));
+    net.submit("c1", "s1", put("x", "1"));
     let outcome = Outcome::NotLeader(Some(net.id("s2")));
     let replied = net.between("s1", "c1").pop();
     assert!(
@@ -22,12 +22,12 @@ fn a_client_is_sent_to_the_leader() {
     assert!(
         net.notes
             .iter()
-            .any(|(.., note)| { matches!(note, Note::Client(ClientNote::Heard { .. })) })
+            .any(|(.., note)| { matches!(note, Note::Client(ClientNote::ReceivedReply { .. })) })
     );
 }
 
 #[test]
-fn clients_with_and_without_sessions_work_by_themselves() {
+fn generated_workload_is_linearizable() {
     for sessions in [false, true] {
         let config = cluster(3);
         let think = Some(Span { min: Micros::from_millis(10), max: Micros::from_millis(50) });

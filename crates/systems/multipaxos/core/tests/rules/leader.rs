@@ -1,4 +1,4 @@
-//! MP-1, MP-2 and MP-9: how a new leader begins, and how leaders replace each other.
+//! How a new leader takes over, and how leaders replace each other.
 
 use std::rc::Rc;
 
@@ -33,12 +33,12 @@ fn proposed(net: &Net, server: &str) -> Vec<(u64, Value, ValueSource)> {
 }
 
 #[test]
-fn mp1_one_prepare_request_covers_all_slots() {
+fn one_prepare_covers_all_slots() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
     for client in ["c1", "c2", "c3"] {
-        net.ask(client, "s1", put("x", client));
-        // s1 and s2 accept it, and s2 hears that it is chosen only for the first slot.
+        net.submit(client, "s1", put("x", client));
+        // s1 and s2 accept it, and s2 learns that it is chosen only for the first slot.
         net.play("s1>s2 s2>s1");
     }
     net.flying.truncate(0);
@@ -65,16 +65,16 @@ fn mp1_one_prepare_request_covers_all_slots() {
     assert_eq!(promise.accepted.len(), 1, "only from the requested slot on");
 }
 
-/// The example of the paper, with smaller numbers: the new leader hears of slots 1 and 4.
+/// The example of the paper, with smaller numbers: the new leader gets reports for slots 1 and 4.
 #[test]
-fn mp2_a_new_leader_proposes_what_was_reported_and_fills_gaps() {
+fn new_leader_reproposes_and_fills_gaps() {
     let mut net = Net::new(synod_multipaxos::Config { window: 10, ..cluster(5) });
     net.ballot("s1");
     net.ballot("s1");
     net.ballot("s1");
     let own = ballot(3, 0);
     let report = |accepted: &[Proposal]| {
-        Message::Promise(Promise { ballot: own, dropped: Slot(0), accepted: Rc::from(accepted) })
+        Message::Promise(Promise { ballot: own, compacted: Slot(0), accepted: Rc::from(accepted) })
     };
     let (low, high) = (ballot(1, 1), ballot(2, 2));
     let from_s2 = [proposal(1, low, members(1)), proposal(4, high, members(4))];
@@ -91,21 +91,21 @@ fn mp2_a_new_leader_proposes_what_was_reported_and_fills_gaps() {
         (4, members(4), reported(1, high)),
     ];
     assert_eq!(proposed(&net, "s1"), expected);
-    net.ask("c1", "s1", put("x", "1"));
+    net.submit("c1", "s1", put("x", "1"));
     let proposed = proposed(&net, "s1");
     let (slot, _, source) = proposed.last().expect("it proposed something");
     assert_eq!((*slot, *source), (5, ValueSource::Queue), "new commands come after that");
 }
 
 #[test]
-fn mp9_a_leader_and_its_acceptor_have_separate_ballots() {
+fn leader_and_acceptor_ballots_are_separate() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
     net.ballot("s2");
     net.play("s2>s1");
     assert_eq!(net.server("s1").acceptor().promised(), Some(ballot(2, 1)));
     assert_eq!(net.server("s1").role().ballot(), Some(ballot(1, 0)));
-    net.ask("c1", "s1", put("x", "1"));
+    net.submit("c1", "s1", put("x", "1"));
     let Some(Message::Accept(proposal)) = net.between("s1", "s3").pop() else {
         panic!("s1 proposes");
     };
@@ -114,7 +114,7 @@ fn mp9_a_leader_and_its_acceptor_have_separate_ballots() {
 }
 
 #[test]
-fn a_ballot_leaves_only_after_its_round_is_durable_and_is_never_used_again() {
+fn ballot_is_durable_and_never_reused() {
     let mut net = Net::new(cluster(3));
     let before = net.sent.len();
     net.stall("s1");
@@ -127,7 +127,7 @@ fn a_ballot_leaves_only_after_its_round_is_durable_and_is_never_used_again() {
 }
 
 #[test]
-fn a_crashed_leader_is_replaced_and_follows_when_it_returns() {
+fn crashed_leader_rejoins_as_follower() {
     let mut net = Net::new(cluster(3));
     net.run(Micros::from_millis(1_000));
     let leader = |net: &Net| {

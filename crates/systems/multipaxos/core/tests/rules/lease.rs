@@ -1,48 +1,48 @@
-//! MP-8: reads through a slot, and reads by a lease.
+//! Reads through the log, and lease reads.
 
 use kv_store::{How, Workload};
 use protocol::{Input, Micros, NodeSet, Now, Span};
-use synod_multipaxos::{Command, Config, LeaseTerms, Message, Note, Slot};
+use synod_multipaxos::{Command, Config, LeaseConfig, Message, Note, Slot};
 
 use crate::checks::{chosen, violation};
 use crate::net::{Net, Packet, cluster, get, put};
 
-const LEASE: LeaseTerms = LeaseTerms { length: Micros::from_millis(100), drift_permille: 100 };
+const LEASE: LeaseConfig = LeaseConfig { length: Micros::from_millis(100), drift_permille: 100 };
 
-fn with_reads(how: How) -> Net {
+fn with_reads(mode: How) -> Net {
     let config = cluster(3);
-    let workload = Workload { reads: how, ..(*config.workload).clone() };
+    let workload = Workload { reads: mode, ..(*config.workload).clone() };
     Net::new(Config { lease: Some(LEASE), workload: workload.into(), ..config })
 }
 
 #[test]
-fn mp8_a_read_takes_a_slot_unless_a_lease_allows_it() {
-    for (how, slots) in [(How::Log, 2), (How::ReadIndex, 2), (How::Lease, 1), (How::Local, 1)] {
-        let mut net = with_reads(how);
+fn only_lease_and_local_reads_skip_log() {
+    for (mode, slots) in [(How::Log, 2), (How::ReadIndex, 2), (How::Lease, 1), (How::Local, 1)] {
+        let mut net = with_reads(mode);
         net.run(Micros::from_millis(1_000));
         let leads = |server: &&str| net.leads(server);
         let leader = ["s1", "s2", "s3"].into_iter().find(leads).expect("a server leads");
-        net.ask("c1", leader, put("x", "1"));
+        net.submit("c1", leader, put("x", "1"));
         net.run(Micros::from_millis(100));
-        net.ask("c2", leader, get("x"));
+        net.submit("c2", leader, get("x"));
         net.run(Micros::from_millis(100));
-        assert_eq!(chosen(&net).expect("one value a slot").len(), slots, "{how:?}");
+        assert_eq!(chosen(&net).expect("one value a slot").len(), slots, "{mode:?}");
         assert_eq!(violation(&net), None);
     }
 }
 
 #[test]
-fn mp8_a_lease_counts_from_before_the_request_and_ends_first_at_the_leader() {
+fn lease_expires_first_at_leader() {
     let mut net = with_reads(How::Lease);
     net.run(LEASE.length);
     net.flying.clear();
     net.ballot("s1");
     net.play("s1>s2 s2>s1");
-    let asked = net.now();
+    let sent_at = net.now();
     assert!(net.leads("s1") && net.server("s1").lease_until().is_none());
     net.run(Micros::from_millis(25));
     let until = net.server("s1").lease_until().expect("it has a lease");
-    assert_eq!(until, Micros(asked.0 + LEASE.usable().0));
+    assert_eq!(until, Micros(sent_at.0 + LEASE.usable().0));
     let at = |us| Now { monotonic: Micros(us), wall: Micros(us) };
     assert!(net.server("s1").may_read(at(until.0 - 1)) && !net.server("s1").may_read(at(until.0)));
     let granted = net.server("s2").grant().expect("it has granted one");
@@ -51,7 +51,7 @@ fn mp8_a_lease_counts_from_before_the_request_and_ends_first_at_the_leader() {
 }
 
 #[test]
-fn mp8_an_acceptor_keeps_its_lease_also_after_a_restart() {
+fn granted_lease_survives_restart() {
     let mut net = with_reads(How::Lease);
     net.run(LEASE.length);
     net.flying.clear();
@@ -71,37 +71,37 @@ fn mp8_an_acceptor_keeps_its_lease_also_after_a_restart() {
 
 /// s2 leads, but does not know yet that slot 1 is chosen.
 #[test]
-fn mp8_a_new_leader_reads_by_its_lease_only_once_it_knows_all_earlier_slots() {
+fn lease_read_waits_for_earlier_slots() {
     let mut net = with_reads(How::Lease);
     net.travel = Span::exactly(Micros::from_millis(1));
     net.run(LEASE.length);
     net.flying.clear();
     net.elect("s1");
-    net.ask("c1", "s1", put("x", "1"));
+    net.submit("c1", "s1", put("x", "1"));
     net.play("s1>s3 s3>s1 s1>c1");
     net.lose_power("s1");
     net.flying.clear();
     net.run(LEASE.length);
     net.ballot("s2");
     net.play("s2>s3 s3>s2");
-    // s3 answers the heartbeat, but has not seen the proposal yet.
+    // s3 acknowledges the heartbeat, but has not seen the proposal yet.
     let heartbeat = net.flying.iter().position(|packet| packet.to == net.id("s3"));
-    let heartbeat = net.flying.remove(heartbeat.expect("it is under way"));
+    let heartbeat = net.flying.remove(heartbeat.expect("the heartbeat is in flight"));
     net.deliver(heartbeat);
     net.play("s3>s2");
     assert!(net.leads("s2") && net.server("s2").lease_until().is_some());
     assert!(!net.server("s2").may_read(net.clocks("s2")));
-    net.ask("c2", "s2", get("x"));
+    net.submit("c2", "s2", get("x"));
     net.settle();
     assert_eq!(net.server("s2").replica().executed(), Slot(2), "the read took a slot");
     assert!(net.server("s2").may_read(net.clocks("s2")));
     assert_eq!(violation(&net), None);
 }
 
-/// Slot 1 makes s3 the only member. It has answered a heartbeat of s1, but promised nothing yet, so
-/// it may have chosen values of which s1 has not heard.
+/// Slot 1 makes s3 the only member. It has acknowledged a heartbeat of s1, but promised nothing
+/// yet, so it may have chosen values that s1 does not know.
 #[test]
-fn mp8_a_leader_reads_by_its_lease_only_with_promises_of_the_current_members() {
+fn lease_read_needs_current_members_promises() {
     let mut net = with_reads(How::Lease);
     net.run(LEASE.length);
     net.flying.clear();
@@ -116,7 +116,7 @@ fn mp8_a_leader_reads_by_its_lease_only_with_promises_of_the_current_members() {
     let is_heartbeat = |packet: &Packet| matches!(packet.message, Message::Heartbeat { .. });
     let heartbeat =
         net.flying.iter().position(|packet| packet.to == net.id("s3") && is_heartbeat(packet));
-    let heartbeat = net.flying.remove(heartbeat.expect("it is under way"));
+    let heartbeat = net.flying.remove(heartbeat.expect("the heartbeat is in flight"));
     net.deliver(heartbeat);
     net.play("s3>s1");
     assert!(net.leads("s1") && net.server("s1").lease_until().is_some());

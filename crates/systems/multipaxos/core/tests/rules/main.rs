@@ -1,7 +1,6 @@
-//! The rules of Multi-Paxos, MP-1 to MP-9: a few nodes over a small network, driven by hand, by
-//! time or at random.
+//! The rules of Multi-Paxos, tested on a few nodes whose messages are delivered by hand or by time.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
 mod checks;
 mod clients;

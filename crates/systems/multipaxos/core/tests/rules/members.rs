@@ -1,4 +1,4 @@
-//! MP-6: new members decide from a window later on.
+//! Membership changes, which take effect a window later.
 
 use protocol::{Input, Micros, NodeId, NodeSet};
 use synod_multipaxos::{Command, Config, Message, Note, Slot};
@@ -15,7 +15,7 @@ fn change(net: &mut Net, leader: &str, members: NodeSet) {
 }
 
 #[test]
-fn mp6_the_members_of_a_slot_are_those_a_window_before() {
+fn members_change_after_one_window() {
     let mut net = Net::new(Config { members: set(&[0, 1, 2]), ..cluster(5) });
     net.elect("s1");
     change(&mut net, "s1", set(&[0, 3, 4]));
@@ -32,14 +32,14 @@ fn mp6_the_members_of_a_slot_are_those_a_window_before() {
     assert_eq!(net.server("s1").members(), set(&[0, 3, 4]));
     net.lose_power("s2");
     net.lose_power("s3");
-    net.ask("c1", "s1", put("x", "1"));
+    net.submit("c1", "s1", put("x", "1"));
     net.settle();
     assert_eq!(net.server("s5").replica().executed(), Slot(5), "the old members are not needed");
     assert_eq!(violation(&net), None);
 }
 
 #[test]
-fn mp6_a_removed_leader_resigns_and_a_member_takes_over() {
+fn removed_leader_resigns() {
     let mut net = Net::new(Config { members: set(&[0, 1, 2]), ..cluster(5) });
     net.elect("s1");
     change(&mut net, "s1", set(&[3, 4]));
@@ -51,7 +51,7 @@ fn mp6_a_removed_leader_resigns_and_a_member_takes_over() {
 
 /// All five decide slot 2, and then only s1 and s2. The others are gone when s2 starts again.
 #[test]
-fn mp6_a_leader_learns_the_slots_of_members_that_are_gone() {
+fn leader_learns_slots_of_lost_members() {
     let mut net = Net::new(Config { members: set(&[0, 1, 2]), window: 1, ..cluster(5) });
     net.elect("s1");
     for members in [set(&[0, 1, 2, 3, 4]), set(&[0, 1])] {
@@ -64,7 +64,7 @@ fn mp6_a_leader_learns_the_slots_of_members_that_are_gone() {
     net.boot("s2");
     net.elect("s2");
     net.run(Micros::from_millis(500));
-    net.ask("c1", "s2", put("x", "1"));
+    net.submit("c1", "s2", put("x", "1"));
     net.settle();
     assert_eq!(net.server("s1").replica().state().machine().read(word("x")), Some(word("1")));
     assert_eq!(violation(&net), None);
@@ -72,7 +72,7 @@ fn mp6_a_leader_learns_the_slots_of_members_that_are_gone() {
 
 /// s1 has executed slot 1, in which s2, s4 and s5 become the members. s2 has not, and s3 is gone.
 #[test]
-fn mp6_a_server_that_gets_no_quorum_learns_of_the_new_members() {
+fn stale_candidate_learns_new_members() {
     let mut net = Net::new(Config { members: set(&[0, 1, 2]), window: 1, ..cluster(5) });
     net.elect("s1");
     change(&mut net, "s1", set(&[1, 3, 4]));
@@ -87,7 +87,7 @@ fn mp6_a_server_that_gets_no_quorum_learns_of_the_new_members() {
 }
 
 #[test]
-fn only_a_leader_changes_members_and_only_to_servers() {
+fn rejects_invalid_membership_change() {
     let mut net = Net::new(cluster(3));
     change(&mut net, "s2", set(&[0]));
     net.elect("s1");

@@ -26,14 +26,14 @@ pub(crate) fn get(key: &str) -> Operation {
     Operation::Get { key: word(key) }
 }
 
-pub(crate) fn servers(many: u8) -> NodeSet {
-    (0..many).map(NodeId).collect()
+pub(crate) fn servers(count: u8) -> NodeSet {
+    (0..count).map(NodeId).collect()
 }
 
-/// So many servers, all of them members, with a window of three slots.
-pub(crate) fn cluster(many: u8) -> Config {
+/// A cluster in which every server is a member, with a window of three slots.
+pub(crate) fn cluster(count: u8) -> Config {
     let workload = Workload {
-        servers: servers(many).iter().collect(),
+        servers: servers(count).iter().collect(),
         think: None,
         timeout: Micros::from_millis(500),
         backoff: Micros::from_millis(20),
@@ -42,8 +42,8 @@ pub(crate) fn cluster(many: u8) -> Config {
         sessions: false,
     };
     Config {
-        servers: servers(many),
-        members: servers(many),
+        servers: servers(count),
+        members: servers(count),
         quorums: paxos::Quorums::default(),
         window: 3,
         checkpoint_every: None,
@@ -65,22 +65,22 @@ impl Net {
     }
 
     pub(crate) fn server(&self, name: &str) -> &Server {
-        self.node(name).and_then(Node::server).expect("it is a server that runs")
+        self.node(name).and_then(Node::server).expect("the server is running")
     }
 
-    /// Orders a server to begin a ballot.
+    /// Makes a server start a ballot.
     pub(crate) fn ballot(&mut self, server: &str) {
         self.command(server, Command::Ballot);
     }
 
-    /// Orders a client to ask this server, and delivers its request.
-    pub(crate) fn ask(&mut self, client: &str, server: &str, operation: Operation) {
+    /// Makes a client send a request to this server, and delivers it.
+    pub(crate) fn submit(&mut self, client: &str, server: &str, operation: Operation) {
         let command = ClientCommand { operation, server: Some(self.id(server)) };
         self.command(client, Command::Client(command));
         self.play(&format!("{client}>{server}"));
     }
 
-    /// Lets a server lead with the promises of all that run.
+    /// Elects a server with the promises of all running servers.
     pub(crate) fn elect(&mut self, server: &str) {
         self.ballot(server);
         self.settle();

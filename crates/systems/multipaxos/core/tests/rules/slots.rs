@@ -1,4 +1,4 @@
-//! MP-3, MP-4, MP-5 and MP-7: the window, the order of execution, lost slots and checkpoints.
+//! The window, the order of execution, lost slots and checkpoints.
 
 use kv_store::{ClientOutput, Operation};
 use protocol::Micros;
@@ -14,12 +14,12 @@ fn answers(net: &Net) -> usize {
 }
 
 #[test]
-fn mp3_a_leader_needs_phase_2_only_and_proposes_up_to_a_window_ahead() {
+fn leader_pipelines_within_window() {
     let mut net = Net::new(Config { window: 2, ..cluster(3) });
     net.elect("s1");
     let before = net.sent.len();
     for client in ["c1", "c2", "c3"] {
-        net.ask(client, "s1", put("x", client));
+        net.submit(client, "s1", put("x", client));
     }
     let is_accept = |message: &Message| matches!(message, Message::Accept(_));
     let accepts = |net: &Net| net.between("s1", "s2").into_iter().filter(is_accept).count();
@@ -39,11 +39,11 @@ fn mp3_a_leader_needs_phase_2_only_and_proposes_up_to_a_window_ahead() {
 }
 
 #[test]
-fn mp3_a_new_leader_fills_a_gap_before_chosen_slots() {
+fn new_leader_fills_gap_with_noop() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
     for client in ["c1", "c2", "c3"] {
-        net.ask(client, "s1", put("x", client));
+        net.submit(client, "s1", put("x", client));
     }
     // Slots 3 and 2 are chosen. Only s1 has accepted slot 1.
     net.play("s1>s2 s1>s2 s2>s1 s2>s1");
@@ -57,15 +57,15 @@ fn mp3_a_new_leader_fills_a_gap_before_chosen_slots() {
 }
 
 #[test]
-fn mp4_slots_are_executed_in_order_and_a_request_once() {
+fn retried_request_executes_once() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
     let append = Operation::Append { key: word("x"), value: word("a") };
-    net.ask("c1", "s1", append);
-    net.ask("c2", "s1", put("y", "1"));
+    net.submit("c1", "s1", append);
+    net.submit("c2", "s1", put("y", "1"));
     net.settle();
     // s1 dies after s2 has accepted a third request, and the client asks the next leader too.
-    net.ask("c1", "s1", append);
+    net.submit("c1", "s1", append);
     net.play("s1>s2");
     let request = net.between("c1", "s1").pop().expect("it was sent");
     net.lose_power("s1");
@@ -74,7 +74,7 @@ fn mp4_slots_are_executed_in_order_and_a_request_once() {
     net.play("s2>s3 s3>s2");
     net.hand("c1", "s2", request);
     net.settle();
-    let twice = net.notes.iter().any(|(.., note)| matches!(note, Note::ExecutedBefore { .. }));
+    let twice = net.notes.iter().any(|(.., note)| matches!(note, Note::SkippedDuplicate { .. }));
     assert!(twice, "slots 3 and 4 hold the same request");
     assert_eq!(net.server("s2").replica().executed(), Slot(4));
     assert_eq!(net.server("s2").replica().state().machine().read(word("x")), Some(word("aa")));
@@ -82,16 +82,16 @@ fn mp4_slots_are_executed_in_order_and_a_request_once() {
 }
 
 #[test]
-fn mp5_a_request_that_lost_its_slot_gets_another() {
+fn displaced_request_gets_new_slot() {
     for leads_again in [false, true] {
         let mut net = Net::new(cluster(3));
         net.elect("s1");
         // Only s1 accepts this.
-        net.ask("c1", "s1", put("x", "1"));
+        net.submit("c1", "s1", put("x", "1"));
         net.flying.clear();
         net.ballot("s2");
         net.play("s2>s3 s3>s2");
-        net.ask("c2", "s2", put("x", "2"));
+        net.submit("c2", "s2", put("x", "2"));
         net.play("s2>s3 s3>s2 s2>c2");
         if leads_again {
             net.flying.clear();
@@ -99,13 +99,13 @@ fn mp5_a_request_that_lost_its_slot_gets_another() {
             net.elect("s1");
         }
         net.settle();
-        let goes = net.notes.iter().find_map(|(.., note)| match note {
-            Note::LostSlot { goes, .. } => Some(*goes),
+        let outcome = net.notes.iter().find_map(|(.., note)| match note {
+            Note::LostSlot { outcome, .. } => Some(*outcome),
             _ => None,
         });
         let s2 = net.id("s2");
-        let expected = if leads_again { LostRequest::Again } else { LostRequest::PassedOn(s2) };
-        assert_eq!(goes, Some(expected));
+        let expected = if leads_again { LostRequest::Requeued } else { LostRequest::Forwarded(s2) };
+        assert_eq!(outcome, Some(expected));
         assert_eq!(answers(&net), 2, "both clients have an answer");
         assert_eq!(chosen(&net).expect("one value a slot").len(), 2);
         assert_eq!(violation(&net), None);
@@ -113,15 +113,15 @@ fn mp5_a_request_that_lost_its_slot_gets_another() {
 }
 
 #[test]
-fn mp7_a_leader_that_lacks_dropped_slots_gets_a_checkpoint_first() {
+fn lagging_leader_installs_checkpoint_first() {
     let mut net = Net::new(Config { checkpoint_every: Some(2), ..cluster(3) });
     net.elect("s1");
     for client in ["c1", "c2", "c3"] {
-        net.ask(client, "s1", put("x", client));
+        net.submit(client, "s1", put("x", client));
         net.play("s1>s3 s3>s1 s1>s3");
     }
     net.flying.clear();
-    assert_eq!(net.server("s3").acceptor().dropped(), Slot(2));
+    assert_eq!(net.server("s3").acceptor().compacted(), Slot(2));
     assert_eq!(net.server("s3").acceptor().accepted().len(), 1, "the rest is dropped");
     net.ballot("s2");
     net.play("s2>s3 s3>s2");
@@ -139,18 +139,18 @@ fn mp7_a_leader_that_lacks_dropped_slots_gets_a_checkpoint_first() {
     let installed = Note::InstalledCheckpoint { slot: Slot(2), from: net.id("s3") };
     assert!(net.noted("s2", |note| *note == installed));
     assert_eq!(proposes(&net).first().copied().unwrap_or(Slot(3)), Slot(3));
-    net.ask("c1", "s2", get("x"));
+    net.submit("c1", "s2", get("x"));
     net.settle();
     assert_eq!(net.server("s2").replica().state().machine().read(word("x")), Some(word("c3")));
     assert_eq!(violation(&net), None);
 }
 
 #[test]
-fn mp7_a_leader_begins_again_if_the_server_with_the_checkpoint_crashes() {
+fn leader_retries_when_checkpoint_source_crashes() {
     let mut net = Net::new(Config { checkpoint_every: Some(1), ..cluster(5) });
     net.elect("s1");
-    net.ask("c1", "s1", put("x", "1"));
-    // s1, s2 and s3 accept it, and only s3 hears that it is chosen.
+    net.submit("c1", "s1", put("x", "1"));
+    // s1, s2 and s3 accept it, and only s3 learns that it is chosen.
     net.play("s1>s2 s1>s3 s2>s1 s3>s1 s1>s3");
     net.lose_power("s1");
     net.flying.clear();
@@ -165,11 +165,11 @@ fn mp7_a_leader_begins_again_if_the_server_with_the_checkpoint_crashes() {
 }
 
 #[test]
-fn a_restarted_server_continues_from_its_checkpoint_and_learns_the_rest() {
+fn restart_resumes_from_checkpoint() {
     let mut net = Net::new(Config { checkpoint_every: Some(2), ..cluster(3) });
     net.elect("s1");
     for client in ["c1", "c2", "c3"] {
-        net.ask(client, "s1", put("x", client));
+        net.submit(client, "s1", put("x", client));
         net.settle();
     }
     net.play("!s2");
@@ -180,11 +180,11 @@ fn a_restarted_server_continues_from_its_checkpoint_and_learns_the_rest() {
 }
 
 #[test]
-fn an_acceptance_leaves_only_after_it_is_durable() {
+fn acceptance_waits_for_fsync() {
     let mut net = Net::new(cluster(3));
     net.elect("s1");
     net.stall("s1");
-    net.ask("c1", "s1", put("x", "1"));
+    net.submit("c1", "s1", put("x", "1"));
     net.stall("s2");
     net.play("s1>s2");
     assert!(

@@ -1,4 +1,4 @@
-//! P-1 and P-7: which ballot a proposer uses.
+//! How a proposer chooses its ballots.
 
 use protocol::{Input, NodeId};
 use synod_paxos::{Ballot, Command, Message};
@@ -15,7 +15,7 @@ fn prepared(net: &Net, proposer: &str) -> Vec<Ballot> {
 }
 
 #[test]
-fn p1_a_proposer_uses_no_ballot_twice() {
+fn ballots_are_never_reused() {
     let mut net = Net::new(separate());
     for proposer in ["p1", "p2", "p1", "p1", "p2"] {
         net.step(id(proposer), Input::Command(Command::Ballot));
@@ -26,7 +26,7 @@ fn p1_a_proposer_uses_no_ballot_twice() {
 }
 
 #[test]
-fn p1_nobody_hears_of_a_ballot_before_it_is_on_disk() {
+fn prepare_waits_for_fsync() {
     let mut net = Net::new(separate());
     net.stall(id("p1"));
     net.step(id("p1"), Input::Command(Command::Ballot));
@@ -36,7 +36,7 @@ fn p1_nobody_hears_of_a_ballot_before_it_is_on_disk() {
 }
 
 #[test]
-fn p7_a_refusal_carries_the_higher_ballot_and_the_proposer_goes_above_it() {
+fn refused_proposer_skips_past_promise() {
     let mut net = Net::new(separate());
     (0..7).for_each(|_| net.step(id("p2"), Input::Command(Command::Ballot)));
     net.play("p2>a1");
@@ -49,7 +49,7 @@ fn p7_a_refusal_carries_the_higher_ballot_and_the_proposer_goes_above_it() {
 }
 
 #[test]
-fn p7_it_is_as_safe_to_lose_every_refusal() {
+fn lost_refusals_only_delay_progress() {
     let mut net = Net::new(separate());
     net.step(id("p2"), Input::Command(Command::Ballot));
     net.play("p2>a1 p2>a2 p2>a3");

@@ -1,4 +1,4 @@
-//! P-8: two proposers refuse each other for ever, unless they back off.
+//! Duelling proposers: two proposers preempt each other forever, unless they back off.
 
 use protocol::{Input, Micros};
 use synod_paxos::{Command, Config, Message, Phase};
@@ -6,8 +6,8 @@ use test_net::Links;
 
 use crate::net::{Net, id, separate};
 
-/// How long a message travels.
-const TRAVEL: Micros = Links::Datagrams.travel();
+/// The one-way network latency.
+const LATENCY: Micros = Links::Datagrams.travel();
 
 /// Each proposer completes phase 1 just before the other one's proposal arrives (2.4).
 const ROUND: &str = "p2>a1 p2>a2 a1>p2 a2>p2  p1>a1 a1>p1  p1>a1 p1>a2 a1>p1 a2>p1  p2>a1 a1>p2";
@@ -26,7 +26,7 @@ fn start(config: Config) -> Net {
 }
 
 #[test]
-fn p8_without_back_off_a_fixed_schedule_lets_them_duel_for_ever() {
+fn livelock_without_backoff() {
     let mut net = start(separate());
     for round in 1..=1_000 {
         net.play(ROUND);
@@ -38,7 +38,7 @@ fn p8_without_back_off_a_fixed_schedule_lets_them_duel_for_ever() {
 }
 
 #[test]
-fn p8_with_back_off_the_same_schedule_decides() {
+fn backoff_ends_livelock() {
     let backoff = Some(Micros::from_millis(50));
     let mut net = start(Config { backoff, ..separate() });
     net.play(ROUND);
@@ -47,12 +47,12 @@ fn p8_with_back_off_the_same_schedule_decides() {
     assert_eq!(net.learned().len(), 1);
 }
 
-/// The same duel by the clock. A ballot needs two round trips, and each proposer begins the next
-/// one after one and a half.
+/// The same livelock, driven by timers. A ballot needs two round trips, and each proposer retries
+/// after one and a half.
 #[test]
-fn p8_timeouts_shorter_than_a_ballot_make_a_duel() {
-    let ballot_timeout = Micros(TRAVEL.0 * 3);
-    for (backoff, decides) in [(None, false), (Some(TRAVEL), true)] {
+fn short_timeouts_cause_livelock() {
+    let ballot_timeout = Micros(LATENCY.0 * 3);
+    for (backoff, decides) in [(None, false), (Some(LATENCY), true)] {
         let mut net = Net::new(Config { ballot_timeout, backoff, ..separate() });
         net.propose("c1", "p1", "x");
         net.run(Micros(ballot_timeout.0 / 2));
@@ -66,8 +66,8 @@ fn p8_timeouts_shorter_than_a_ballot_make_a_duel() {
 }
 
 #[test]
-fn p8_a_person_can_drive_the_duel() {
-    let mut net = Net::new(Config { backoff: Some(TRAVEL), ..separate() });
+fn manual_ballots_cause_livelock() {
+    let mut net = Net::new(Config { backoff: Some(LATENCY), ..separate() });
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");
     for _ in 0..20 {

@@ -1,4 +1,4 @@
-//! P-6: how learners learn, and how clients hear of it.
+//! How learners and clients learn the chosen value.
 
 use protocol::{Input, Micros, Span};
 use synod_paxos::{Command, Config, Learning, Message, Output};
@@ -10,7 +10,7 @@ fn chosen_at(net: &Net, server: &str) -> Option<synod_paxos::Value> {
 }
 
 #[test]
-fn p6_a_value_is_learned_after_a_quorum_accepted_it_under_one_ballot() {
+fn learning_requires_quorum_in_one_ballot() {
     let mut net = Net::new(separate());
     net.propose("c1", "p1", "x");
     net.play("p1>a1 p1>a2 p1>a3 a1>p1 a2>p1 p1>a1 p1>a2");
@@ -22,49 +22,49 @@ fn p6_a_value_is_learned_after_a_quorum_accepted_it_under_one_ballot() {
 }
 
 #[test]
-fn p6_each_way_of_learning_tells_those_that_it_should() {
+fn learning_modes_notify_expected_nodes() {
     for (learning, accepted, chosen) in [
         (Learning::AllToAll, &["l1", "l2", "p1", "p2"] as &[&str], &["c1"] as &[&str]),
         (Learning::Distinguished, &["l1"], &["c1", "l2", "p1", "p2"]),
-        (Learning::Asking, &["p1"], &["c1"]),
+        (Learning::OnRequest, &["p1"], &["c1"]),
     ] {
         let mut net = Net::new(Config { learning, ..separate() });
         net.propose("c1", "p1", "x");
         net.settle();
         for name in ["p1", "p2", "a1", "a2", "a3", "l1", "l2", "c1", "c2"] {
-            let heard = |wanted: fn(&Message) -> bool| {
+            let received = |wanted: fn(&Message) -> bool| {
                 net.sent.iter().any(|packet| packet.to == id(name) && wanted(&packet.message))
             };
-            let heard_accepted = heard(|message| matches!(message, Message::Accepted(_)));
-            let heard_chosen = heard(|message| matches!(message, Message::Chosen(_)));
-            assert_eq!(heard_accepted, accepted.contains(&name), "{learning:?}: {name}");
-            assert_eq!(heard_chosen, chosen.contains(&name), "{learning:?}: {name}");
+            let got_accepted = received(|message| matches!(message, Message::Accepted(_)));
+            let got_chosen = received(|message| matches!(message, Message::Chosen(_)));
+            assert_eq!(got_accepted, accepted.contains(&name), "{learning:?}: {name}");
+            assert_eq!(got_chosen, chosen.contains(&name), "{learning:?}: {name}");
         }
         assert!(net.outputs_of("c1", 0).any(|output| *output == Output::Answered(value("x"))));
     }
 }
 
 #[test]
-fn p6_a_learner_finds_out_by_a_ballot() {
-    let config = Config { learning: Learning::Asking, ..separate() };
+fn learner_requests_ballot() {
+    let config = Config { learning: Learning::OnRequest, ..separate() };
     let mut net = Net::new(config.clone());
     net.propose("c1", "p1", "x");
     net.settle();
-    assert_eq!(chosen_at(&net, "l1"), None, "nobody told it");
+    assert_eq!(chosen_at(&net, "l1"), None, "the learner was not notified");
     net.step(id("l1"), Input::Command(Command::Ask));
     net.settle();
-    assert_eq!(chosen_at(&net, "l1"), Some(value("x")), "a proposer found out for it");
+    assert_eq!(chosen_at(&net, "l1"), Some(value("x")), "a proposer ran a ballot for the learner");
 
     let ask = Some(Span::exactly(Micros::from_millis(300)));
     let mut net = Net::new(Config { ask, ..config });
     net.run(Micros::from_millis(1_000));
     net.propose("c1", "p1", "x");
     net.run(Micros::from_millis(1_000));
-    assert_eq!(chosen_at(&net, "l2"), Some(value("x")), "it asks by itself until it knows");
+    assert_eq!(chosen_at(&net, "l2"), Some(value("x")), "the learner retries on a timer");
 }
 
 #[test]
-fn a_client_hears_the_chosen_value_also_from_another_proposer() {
+fn any_proposer_returns_chosen_value() {
     let mut net = Net::new(separate());
     net.propose("c1", "p1", "x");
     net.settle();
@@ -78,7 +78,7 @@ fn a_client_hears_the_chosen_value_also_from_another_proposer() {
 }
 
 #[test]
-fn clients_propose_letters_of_their_own_through_different_proposers() {
+fn clients_start_at_different_proposers() {
     let think = Some(Span::exactly(Micros::from_millis(100)));
     let mut net = Net::new(Config { think, ..separate() });
     net.run(Micros::from_millis(2_000));
@@ -89,7 +89,7 @@ fn clients_propose_letters_of_their_own_through_different_proposers() {
 }
 
 #[test]
-fn p9_every_message_may_arrive_twice() {
+fn tolerates_duplicate_messages() {
     let mut net = Net::new(separate());
     net.propose("c1", "p1", "x");
     net.propose("c2", "p2", "y");

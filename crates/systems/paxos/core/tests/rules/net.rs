@@ -26,7 +26,7 @@ pub(crate) fn id(name: &str) -> NodeId {
 }
 
 pub(crate) fn value(text: &str) -> Value {
-    text.parse().expect("a short word")
+    text.parse().expect("a valid value")
 }
 
 /// A ballot: `ballot(2, "p1")`.
@@ -38,8 +38,8 @@ pub(crate) fn proposal(round: u32, proposer: &str, text: &str) -> Proposal {
     Proposal { ballot: ballot(round, proposer), value: value(text) }
 }
 
-/// Two proposers, three acceptors and two learners, each on a machine of its own. A refused
-/// proposer begins its next ballot at once.
+/// Two proposers, three acceptors and two learners, each on a separate server. A refused proposer
+/// begins its next ballot at once.
 pub(crate) fn separate() -> Config {
     let nodes = |names: &[&str]| -> NodeSet { names.iter().map(|name| id(name)).collect() };
     Config {
@@ -62,10 +62,10 @@ impl Net {
     }
 
     pub(crate) fn server(&self, name: &str) -> &Server {
-        self.node(name).and_then(Node::server).expect("it is a server that runs")
+        self.node(name).and_then(Node::server).expect("the server is running")
     }
 
-    /// Gives a client the order to propose a value through this proposer, and delivers its request.
+    /// Makes a client propose a value through this proposer, and delivers its request.
     pub(crate) fn propose(&mut self, client: &str, proposer: &str, text: &str) {
         self.command(client, Command::Propose { value: value(text), proposer: Some(id(proposer)) });
         self.play(&format!("{client}>{proposer}"));

@@ -1,4 +1,4 @@
-//! P-2 to P-5: the two phases of a ballot.
+//! The two phases of a ballot.
 
 use std::hash::{DefaultHasher, Hasher};
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use synod_paxos::{Command, Config, Disk, Message, Node, Note, Output, Record, Va
 
 use crate::net::{Net, ballot, id, proposal, separate, value};
 
-fn hand(net: &mut Net, from: &str, to: &str, message: Message) {
+fn inject(net: &mut Net, from: &str, to: &str, message: Message) {
     net.step(id(to), Input::Message { from: id(from), message });
 }
 
@@ -18,67 +18,67 @@ fn accepts(net: &Net, from: &str, to: &str) -> Vec<Message> {
 }
 
 #[test]
-fn p2_an_acceptor_promises_only_a_higher_ballot_and_reports_what_it_accepted() {
+fn promises_only_higher_ballots() {
     let mut net = Net::new(separate());
     let (x, y) = (proposal(2, "p1", "x"), proposal(3, "p1", "y"));
     let promise = |round, accepted| Message::Promise { ballot: ballot(round, "p2"), accepted };
-    hand(&mut net, "p2", "a1", Message::Prepare(ballot(1, "p2")));
-    hand(&mut net, "p2", "a1", Message::Prepare(ballot(1, "p2")));
+    inject(&mut net, "p2", "a1", Message::Prepare(ballot(1, "p2")));
+    inject(&mut net, "p2", "a1", Message::Prepare(ballot(1, "p2")));
     assert_eq!(
         net.between("a1", "p2"),
         [promise(1, None)],
         "the same ballot is not promised again"
     );
-    hand(&mut net, "p1", "a1", Message::Accept(x));
-    hand(&mut net, "p1", "a1", Message::Accept(y));
-    hand(&mut net, "p2", "a1", Message::Prepare(ballot(2, "p2")));
+    inject(&mut net, "p1", "a1", Message::Accept(x));
+    inject(&mut net, "p1", "a1", Message::Accept(y));
+    inject(&mut net, "p2", "a1", Message::Prepare(ballot(2, "p2")));
     let refusal = Message::Refused { ballot: ballot(2, "p2"), promised: ballot(3, "p1") };
     assert_eq!(net.between("a1", "p2").last(), Some(&refusal));
-    hand(&mut net, "p2", "a1", Message::Prepare(ballot(3, "p2")));
+    inject(&mut net, "p2", "a1", Message::Prepare(ballot(3, "p2")));
     assert_eq!(net.between("a1", "p2").last(), Some(&promise(3, Some(y))));
 }
 
 #[test]
-fn p2_p4_an_answer_leaves_only_after_its_record_is_durable() {
+fn acceptor_replies_wait_for_fsync() {
     let mut net = Net::new(separate());
     for request in [Message::Prepare(ballot(1, "p1")), Message::Accept(proposal(1, "p1", "x"))] {
         let before = net.sent.len();
         net.stall(id("a1"));
-        hand(&mut net, "p1", "a1", request);
+        inject(&mut net, "p1", "a1", request);
         assert_eq!(net.sent.len(), before, "the record of {request:?} is not on disk yet");
         net.play("!a1");
-        assert_eq!(net.sent.len(), before, "it lost power, so nobody ever hears of it");
+        assert_eq!(net.sent.len(), before, "the power loss discards the reply");
         assert!(net.server("a1").acceptor().is_some_and(|acceptor| acceptor.accepted().is_none()));
         net.stall(id("a1"));
-        hand(&mut net, "p1", "a1", request);
+        inject(&mut net, "p1", "a1", request);
         net.sync(id("a1"));
         assert!(before < net.sent.len());
     }
     net.play("!a1");
     let accepted = net.server("a1").acceptor().unwrap().accepted();
-    assert_eq!(accepted, Some(proposal(1, "p1", "x")), "it starts again with what it answered");
+    assert_eq!(accepted, Some(proposal(1, "p1", "x")), "the acceptance survives a restart");
 }
 
 #[test]
-fn p3_a_proposer_needs_a_quorum_of_promises_for_this_very_ballot() {
+fn promises_count_only_for_current_ballot() {
     let mut net = Net::new(separate());
     net.propose("c1", "p1", "x");
     let promise = |round| Message::Promise { ballot: ballot(round, "p1"), accepted: None };
-    hand(&mut net, "a1", "p1", promise(1));
-    hand(&mut net, "a1", "p1", promise(1));
+    inject(&mut net, "a1", "p1", promise(1));
+    inject(&mut net, "a1", "p1", promise(1));
     assert!(accepts(&net, "p1", "a1").is_empty(), "a repeated promise counts once");
     let refusal = Message::Refused { ballot: ballot(1, "p1"), promised: ballot(1, "p2") };
-    hand(&mut net, "a2", "p1", refusal);
-    hand(&mut net, "a3", "p1", promise(1));
-    hand(&mut net, "a3", "p1", promise(2));
+    inject(&mut net, "a2", "p1", refusal);
+    inject(&mut net, "a3", "p1", promise(1));
+    inject(&mut net, "a3", "p1", promise(2));
     assert!(accepts(&net, "p1", "a1").is_empty(), "a promise for an earlier ballot does not count");
-    hand(&mut net, "a1", "p1", promise(2));
-    hand(&mut net, "a2", "p1", promise(2));
+    inject(&mut net, "a1", "p1", promise(2));
+    inject(&mut net, "a2", "p1", promise(2));
     assert_eq!(accepts(&net, "p1", "a1"), [Message::Accept(proposal(2, "p1", "x"))], "sent once");
 }
 
 #[test]
-fn p3_it_proposes_the_reported_value_with_the_highest_ballot() {
+fn proposes_highest_reported_value() {
     for (first, second, chosen, from) in [
         (None, None, "x", None),
         (Some(proposal(2, "p2", "y")), None, "y", Some("a1")),
@@ -90,14 +90,14 @@ fn p3_it_proposes_the_reported_value_with_the_highest_ballot() {
         net.propose("c1", "p1", "x");
         for (acceptor, accepted) in [("a1", first), ("a2", second)] {
             let promise = Message::Promise { ballot: ballot(4, "p1"), accepted };
-            hand(&mut net, acceptor, "p1", promise);
+            inject(&mut net, acceptor, "p1", promise);
         }
         assert_eq!(accepts(&net, "p1", "a3"), [Message::Accept(proposal(4, "p1", chosen))]);
         let source = net.notes.iter().find_map(|(.., note)| match note {
             Note::Proposed { source, .. } => Some(*source),
             _ => None,
         });
-        match source.expect("it says which value it took") {
+        match source.expect("the proposer notes its source") {
             ValueSource::Own => assert_eq!(from, None),
             ValueSource::Reported { acceptor, instead_of, .. } => {
                 assert_eq!((from.map(id), instead_of), (Some(acceptor), Some(value("x"))));
@@ -107,7 +107,7 @@ fn p3_it_proposes_the_reported_value_with_the_highest_ballot() {
 }
 
 #[test]
-fn p3_without_any_value_it_proposes_nothing() {
+fn proposes_nothing_without_value() {
     let mut net = Net::new(separate());
     net.step(id("p1"), Input::Command(Command::Ballot));
     net.settle();
@@ -118,15 +118,15 @@ fn p3_without_any_value_it_proposes_nothing() {
 }
 
 #[test]
-fn p4_to_accept_a_ballot_is_to_promise_it() {
+fn accepting_implies_promising() {
     let mut net = Net::new(separate());
-    hand(&mut net, "p2", "a1", Message::Accept(proposal(5, "p2", "y")));
+    inject(&mut net, "p2", "a1", Message::Accept(proposal(5, "p2", "y")));
     let promised = ballot(5, "p2");
     for (request, refused) in [
         (Message::Prepare(ballot(5, "p1")), ballot(5, "p1")),
         (Message::Accept(proposal(4, "p1", "x")), ballot(4, "p1")),
     ] {
-        hand(&mut net, "p1", "a1", request);
+        inject(&mut net, "p1", "a1", request);
         let refusal = Message::Refused { ballot: refused, promised };
         assert_eq!(net.between("a1", "p1").last(), Some(&refusal));
     }
@@ -135,7 +135,7 @@ fn p4_to_accept_a_ballot_is_to_promise_it() {
 }
 
 #[test]
-fn p5_others_than_those_who_promised_may_accept() {
+fn phases_may_use_different_quorums() {
     let mut net = Net::new(separate());
     net.propose("c1", "p1", "x");
     net.play("p1>a1 p1>a2 a1>p1 a2>p1");
@@ -147,7 +147,7 @@ fn p5_others_than_those_who_promised_may_accept() {
 
 /// A proposer, an acceptor and a learner on one machine follow the same rules as on three.
 #[test]
-fn p2_p4_its_own_promise_and_acceptance_count_only_once_they_are_on_disk() {
+fn local_votes_wait_for_fsync() {
     let config = Rc::new(Config::paper([NodeId(0)]));
     let mut node = Node::boot(config, NodeId(0), &Disk::default());
     let mut last_write = WriteId(0);
@@ -173,7 +173,7 @@ fn p2_p4_its_own_promise_and_acceptance_count_only_once_they_are_on_disk() {
 }
 
 #[test]
-fn a_search_does_not_tell_nodes_apart_by_the_numbers_of_their_writes() {
+fn state_hash_ignores_write_ids() {
     let after = |last_write| {
         let mut node = Node::boot(Rc::new(Config::paper([NodeId(0)])), NodeId(0), &Disk::default());
         let mut out = EffectList::after(WriteId(last_write));

@@ -6,8 +6,8 @@ use verify::Rng;
 
 use crate::config::ClusterConfig;
 
-/// Draws the features of later sections and of the dissertation, each in about half of these runs.
-pub(crate) fn draw_more(rng: &mut Rng, run: &mut SavedRun) {
+/// Enables each optional feature in about half of the runs.
+pub(crate) fn draw_optional(rng: &mut Rng, run: &mut SavedRun) {
     let settings = &mut run.config;
     let mut set = |key: &str, value: &str| {
         settings.retain(|setting| setting.key != key);
@@ -40,8 +40,8 @@ pub(crate) fn draw_more(rng: &mut Rng, run: &mut SavedRun) {
             set(key, value);
         }
     }
-    let how = ["log", "log", "log", "read-index", "read-index", "lease", "lease", "local"];
-    let reads = rng.one(how);
+    let modes = ["log", "log", "log", "read-index", "read-index", "lease", "lease", "local"];
+    let reads = rng.one(modes);
     set("reads", reads);
     if matches!(reads, "read-index" | "lease") {
         set("noop", "on");
@@ -63,8 +63,10 @@ pub(crate) fn draw_more(rng: &mut Rng, run: &mut SavedRun) {
     }
 }
 
-/// True if a run uses features beyond the core of the paper.
-pub(crate) fn has_more(config: &ClusterConfig) -> bool {
+/// Whether a run uses any optional feature.
+pub(crate) fn uses_optional(config: &ClusterConfig) -> bool {
     let (raft, workload) = (&config.store.raft, &config.store.workload);
-    config.may_change() || raft.snapshot_count.is_some() || workload.reads != kv_server::How::Log
+    config.has_spare_servers()
+        || raft.snapshot_count.is_some()
+        || workload.reads != kv_server::How::Log
 }

@@ -2,111 +2,124 @@
 
 use super::StallCause;
 
-/// The leader of the servers of a majority.
+/// The leadership of a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lead {
+pub enum Leadership {
     /// No leader, or none that has led for the longest election timeout.
-    Nobody,
-    /// A server of the majority.
+    Leaderless,
+    /// The leader is part of the majority.
     Inside {
-        /// True if its no-op or a client's new entry has waited for the longest election timeout.
+        /// Whether its no-op or a new client entry has been pending for the maximum election
+        /// timeout.
         has_new: bool,
-        /// True if it learned within that time that one of them has more of its log.
-        is_heard: bool,
+        /// Whether the match index of a follower in the majority advanced within that time.
+        is_replicating: bool,
         /// True if it has uncommitted entries of earlier terms.
         has_old: bool,
     },
-    /// A server outside the majority.
+    /// The leader is outside the majority.
     Outside {
-        /// True if it hears a majority.
-        is_answered: bool,
+        /// Whether it receives replies from a quorum.
+        has_quorum_contact: bool,
     },
 }
 
 /// Observations of a majority while it was healthy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Facts {
-    /// True if it is a quorum at the end, by the configuration of its most up-to-date server.
-    pub decides: bool,
+pub struct StallFacts {
+    /// Whether it is a quorum at the end, in the configuration of its most up-to-date server.
+    pub is_quorum: bool,
     /// Its leader at the end.
-    pub lead: Lead,
+    pub leadership: Leadership,
     /// Number of elections and pre-votes that its servers began.
     pub campaigns: u64,
-    /// Votes refused among them because the voter had already voted.
-    pub taken: u64,
-    /// Votes refused among them because of the candidate's log.
-    pub behind: u64,
-    /// Votes refused, or requests ignored, among them because the voter heard a leader.
-    pub hears: u64,
-    /// Number of later terms that they learned from servers outside; 0 if they were without a
-    /// leader, but undisturbed, for half of the time.
-    pub disturbed: u64,
-    /// Votes refused among them because the voter took itself for a learner.
-    pub unaware: u64,
-    /// The same number for terms from servers that are not members.
-    pub removed: u64,
-    /// Votes refused among them because the voter had voted for itself, by a configuration without
-    /// the candidate, though its log was not ahead.
-    pub overruled: u64,
-    /// The reason why no server with the last entry campaigns, if none may.
-    pub kept: Option<StallCause>,
-    /// Set if one of them lately followed a leader outside: true if that leader heard a majority.
+    /// Votes refused within the majority because the voter had already voted.
+    pub already_voted: u64,
+    /// Votes refused within the majority because the candidate's log was behind.
+    pub log_behind: u64,
+    /// Votes refused or ignored within the majority because the voter had an active leader.
+    pub leader_active: u64,
+    /// Higher terms adopted from outside servers; 0 if the majority was leaderless but undisturbed
+    /// for half of the time.
+    pub disruptions: u64,
+    /// Votes refused within the majority because the voter considered itself a learner.
+    pub learner_refusals: u64,
+    /// Like `disruptions`, for terms from servers that are no longer members.
+    pub removed_disruptions: u64,
+    /// Votes refused within the majority because the voter had voted for itself, in a configuration
+    /// that excludes the candidate, although its log was not ahead.
+    pub overwritten_config: u64,
+    /// The cause, if only servers that cannot campaign have the last entry.
+    pub stranded_entry: Option<StallCause>,
+    /// Whether the outside leader that a server recently followed had quorum contact, if there was
+    /// one.
     pub followed: Option<bool>,
-    /// True if they followed a leader outside for half of the time.
+    /// Whether the majority followed an outside leader for half of the time.
     pub led_outside: bool,
-    /// Set if one of them led for half of the time without new requests: the reason why it
-    /// committed nothing.
+    /// The cause, if an inside leader had no new requests for half of the time.
     pub idle: Option<StallCause>,
 }
 
-impl Facts {
+impl StallFacts {
     /// The cause that these facts show.
     pub const fn stall(self) -> StallCause {
         let Self {
-            decides,
-            lead,
+            is_quorum,
+            leadership,
             campaigns,
-            taken,
-            behind,
-            hears,
-            disturbed,
-            unaware,
-            removed,
-            overruled,
-            kept,
+            already_voted,
+            log_behind,
+            leader_active,
+            disruptions,
+            learner_refusals,
+            removed_disruptions,
+            overwritten_config,
+            stranded_entry,
             followed,
             led_outside,
             idle,
         } = self;
-        match lead {
-            _ if !decides => StallCause::NoMajority,
-            Lead::Inside { has_new: true, is_heard: true, .. } => StallCause::FollowersBehind,
-            Lead::Inside { has_new: true, .. } => StallCause::NotCommitted,
-            Lead::Inside { has_old: true, .. } => StallCause::OldEntriesWait,
-            Lead::Inside { .. } => StallCause::NoRequests,
-            Lead::Outside { is_answered: false } => StallCause::SendOnlyLeader,
-            Lead::Outside { is_answered: true } => StallCause::PartlyConnectedLeader,
-            Lead::Nobody if let Some(stall) = kept => stall,
-            Lead::Nobody if led_outside && matches!(followed, Some(false)) => {
+        match leadership {
+            _ if !is_quorum => StallCause::NoMajority,
+            Leadership::Inside { has_new: true, is_replicating: true, .. } => {
+                StallCause::FollowersBehind
+            }
+            Leadership::Inside { has_new: true, .. } => StallCause::NotCommitted,
+            Leadership::Inside { has_old: true, .. } => StallCause::OldEntriesWait,
+            Leadership::Inside { .. } => StallCause::NoRequests,
+            Leadership::Outside { has_quorum_contact: false } => StallCause::SendOnlyLeader,
+            Leadership::Outside { has_quorum_contact: true } => StallCause::PartlyConnectedLeader,
+            Leadership::Leaderless if let Some(stall) = stranded_entry => stall,
+            Leadership::Leaderless if led_outside && matches!(followed, Some(false)) => {
                 StallCause::SendOnlyLeader
             }
-            Lead::Nobody if led_outside && matches!(followed, Some(true)) => {
+            Leadership::Leaderless if led_outside && matches!(followed, Some(true)) => {
                 StallCause::PartlyConnectedLeader
             }
             // Each disruption restarts the election. A removed server outside counts as any other.
-            Lead::Nobody if disturbed > 1 && removed <= disturbed => StallCause::Disrupted,
-            Lead::Nobody if removed > 1 => StallCause::RemovedDisrupts,
-            Lead::Nobody if disturbed > 1 => StallCause::Disrupted,
-            Lead::Nobody if matches!(followed, Some(false)) => StallCause::SendOnlyLeader,
-            Lead::Nobody if matches!(followed, Some(true)) => StallCause::PartlyConnectedLeader,
-            Lead::Nobody if let Some(stall) = idle => stall,
-            Lead::Nobody if campaigns == 0 => StallCause::NobodyCampaigns,
-            Lead::Nobody if hears + taken + behind < 2 * overruled => StallCause::Overruled,
-            Lead::Nobody if unaware > 0 => StallCause::LearnerRefuses,
-            Lead::Nobody if hears > taken + behind => StallCause::CandidatesIgnored,
-            Lead::Nobody if behind > taken => StallCause::LogsBehind,
-            Lead::Nobody if taken > 0 => StallCause::VotesSplit,
-            Lead::Nobody => StallCause::VotesUnanswered,
+            Leadership::Leaderless if disruptions > 1 && removed_disruptions <= disruptions => {
+                StallCause::Disrupted
+            }
+            Leadership::Leaderless if removed_disruptions > 1 => StallCause::RemovedDisrupts,
+            Leadership::Leaderless if disruptions > 1 => StallCause::Disrupted,
+            Leadership::Leaderless if matches!(followed, Some(false)) => StallCause::SendOnlyLeader,
+            Leadership::Leaderless if matches!(followed, Some(true)) => {
+                StallCause::PartlyConnectedLeader
+            }
+            Leadership::Leaderless if let Some(stall) = idle => stall,
+            Leadership::Leaderless if campaigns == 0 => StallCause::NobodyCampaigns,
+            Leadership::Leaderless
+                if leader_active + already_voted + log_behind < 2 * overwritten_config =>
+            {
+                StallCause::Overruled
+            }
+            Leadership::Leaderless if learner_refusals > 0 => StallCause::LearnerRefuses,
+            Leadership::Leaderless if leader_active > already_voted + log_behind => {
+                StallCause::CandidatesIgnored
+            }
+            Leadership::Leaderless if log_behind > already_voted => StallCause::LogsBehind,
+            Leadership::Leaderless if already_voted > 0 => StallCause::VotesSplit,
+            Leadership::Leaderless => StallCause::VotesUnanswered,
         }
     }
 }
@@ -115,71 +128,126 @@ impl Facts {
 mod tests {
     use super::*;
 
-    const QUIET: Facts = Facts {
-        decides: true,
-        lead: Lead::Nobody,
+    const BASELINE: StallFacts = StallFacts {
+        is_quorum: true,
+        leadership: Leadership::Leaderless,
         campaigns: 9,
-        taken: 0,
-        behind: 0,
-        hears: 0,
-        disturbed: 0,
-        unaware: 0,
-        removed: 0,
-        overruled: 0,
-        kept: None,
+        already_voted: 0,
+        log_behind: 0,
+        leader_active: 0,
+        disruptions: 0,
+        learner_refusals: 0,
+        removed_disruptions: 0,
+        overwritten_config: 0,
+        stranded_entry: None,
         followed: None,
         led_outside: false,
         idle: None,
     };
 
     #[test]
-    fn facts_make_their_class() {
-        let inside = |has_new, is_heard, has_old| Lead::Inside { has_new, is_heard, has_old };
-        let led = |lead| Facts { lead, taken: 5, behind: 5, hears: 5, disturbed: 5, ..QUIET };
+    fn facts_determine_stall_cause() {
+        let inside = |has_new, is_replicating, has_old| Leadership::Inside {
+            has_new,
+            is_replicating,
+            has_old,
+        };
+        let with_leader = |leadership| StallFacts {
+            leadership,
+            already_voted: 5,
+            log_behind: 5,
+            leader_active: 5,
+            disruptions: 5,
+            ..BASELINE
+        };
         for (facts, stall) in [
-            (Facts { campaigns: 0, ..QUIET }, StallCause::NobodyCampaigns),
-            (QUIET, StallCause::VotesUnanswered),
-            (Facts { decides: false, disturbed: 5, removed: 9, ..QUIET }, StallCause::NoMajority),
-            (Facts { taken: 3, behind: 2, ..QUIET }, StallCause::VotesSplit),
-            (Facts { taken: 2, behind: 3, ..QUIET }, StallCause::LogsBehind),
-            (Facts { taken: 2, behind: 3, hears: 6, ..QUIET }, StallCause::CandidatesIgnored),
-            // A single later term from outside only starts the first of many elections.
-            (Facts { taken: 3, disturbed: 1, ..QUIET }, StallCause::VotesSplit),
-            (Facts { taken: 3, hears: 6, disturbed: 2, ..QUIET }, StallCause::Disrupted),
+            (StallFacts { campaigns: 0, ..BASELINE }, StallCause::NobodyCampaigns),
+            (BASELINE, StallCause::VotesUnanswered),
             (
-                Facts { behind: 3, kept: Some(StallCause::LearnerAhead), ..QUIET },
-                StallCause::LearnerAhead,
+                StallFacts { is_quorum: false, disruptions: 5, removed_disruptions: 9, ..BASELINE },
+                StallCause::NoMajority,
             ),
-            (Facts { taken: 3, followed: Some(false), ..QUIET }, StallCause::SendOnlyLeader),
-            (Facts { taken: 3, followed: Some(true), ..QUIET }, StallCause::PartlyConnectedLeader),
+            (StallFacts { already_voted: 3, log_behind: 2, ..BASELINE }, StallCause::VotesSplit),
+            (StallFacts { already_voted: 2, log_behind: 3, ..BASELINE }, StallCause::LogsBehind),
             (
-                Facts { taken: 3, followed: Some(true), disturbed: 2, ..QUIET },
+                StallFacts { already_voted: 2, log_behind: 3, leader_active: 6, ..BASELINE },
+                StallCause::CandidatesIgnored,
+            ),
+            // A single later term from outside only starts the first of many elections.
+            (StallFacts { already_voted: 3, disruptions: 1, ..BASELINE }, StallCause::VotesSplit),
+            (
+                StallFacts { already_voted: 3, leader_active: 6, disruptions: 2, ..BASELINE },
                 StallCause::Disrupted,
             ),
             (
-                Facts { followed: Some(true), disturbed: 2, led_outside: true, ..QUIET },
+                StallFacts {
+                    log_behind: 3,
+                    stranded_entry: Some(StallCause::LearnerAhead),
+                    ..BASELINE
+                },
+                StallCause::LearnerAhead,
+            ),
+            (
+                StallFacts { already_voted: 3, followed: Some(false), ..BASELINE },
+                StallCause::SendOnlyLeader,
+            ),
+            (
+                StallFacts { already_voted: 3, followed: Some(true), ..BASELINE },
                 StallCause::PartlyConnectedLeader,
             ),
             (
-                Facts { hears: 9, idle: Some(StallCause::NoRequests), ..QUIET },
+                StallFacts { already_voted: 3, followed: Some(true), disruptions: 2, ..BASELINE },
+                StallCause::Disrupted,
+            ),
+            (
+                StallFacts { followed: Some(true), disruptions: 2, led_outside: true, ..BASELINE },
+                StallCause::PartlyConnectedLeader,
+            ),
+            (
+                StallFacts { leader_active: 9, idle: Some(StallCause::NoRequests), ..BASELINE },
                 StallCause::NoRequests,
             ),
             (
-                Facts { removed: 3, idle: Some(StallCause::NoRequests), ..QUIET },
+                StallFacts {
+                    removed_disruptions: 3,
+                    idle: Some(StallCause::NoRequests),
+                    ..BASELINE
+                },
                 StallCause::RemovedDisrupts,
             ),
-            (Facts { taken: 3, disturbed: 2, removed: 3, ..QUIET }, StallCause::RemovedDisrupts),
-            (Facts { taken: 3, disturbed: 2, removed: 2, ..QUIET }, StallCause::Disrupted),
-            (Facts { taken: 9, behind: 2, overruled: 6, ..QUIET }, StallCause::Overruled),
-            (Facts { taken: 9, behind: 3, overruled: 6, ..QUIET }, StallCause::VotesSplit),
-            (Facts { taken: 3, hears: 6, unaware: 1, ..QUIET }, StallCause::LearnerRefuses),
-            (led(Lead::Outside { is_answered: false }), StallCause::SendOnlyLeader),
-            (led(Lead::Outside { is_answered: true }), StallCause::PartlyConnectedLeader),
-            (led(inside(false, false, false)), StallCause::NoRequests),
-            (led(inside(false, true, true)), StallCause::OldEntriesWait),
-            (led(inside(true, true, true)), StallCause::FollowersBehind),
-            (led(inside(true, false, true)), StallCause::NotCommitted),
-            (led(inside(true, false, false)), StallCause::NotCommitted),
+            (
+                StallFacts { already_voted: 3, disruptions: 2, removed_disruptions: 3, ..BASELINE },
+                StallCause::RemovedDisrupts,
+            ),
+            (
+                StallFacts { already_voted: 3, disruptions: 2, removed_disruptions: 2, ..BASELINE },
+                StallCause::Disrupted,
+            ),
+            (
+                StallFacts { already_voted: 9, log_behind: 2, overwritten_config: 6, ..BASELINE },
+                StallCause::Overruled,
+            ),
+            (
+                StallFacts { already_voted: 9, log_behind: 3, overwritten_config: 6, ..BASELINE },
+                StallCause::VotesSplit,
+            ),
+            (
+                StallFacts { already_voted: 3, leader_active: 6, learner_refusals: 1, ..BASELINE },
+                StallCause::LearnerRefuses,
+            ),
+            (
+                with_leader(Leadership::Outside { has_quorum_contact: false }),
+                StallCause::SendOnlyLeader,
+            ),
+            (
+                with_leader(Leadership::Outside { has_quorum_contact: true }),
+                StallCause::PartlyConnectedLeader,
+            ),
+            (with_leader(inside(false, false, false)), StallCause::NoRequests),
+            (with_leader(inside(false, true, true)), StallCause::OldEntriesWait),
+            (with_leader(inside(true, true, true)), StallCause::FollowersBehind),
+            (with_leader(inside(true, false, true)), StallCause::NotCommitted),
+            (with_leader(inside(true, false, false)), StallCause::NotCommitted),
         ] {
             assert_eq!(facts.stall(), stall, "{facts:?}");
         }

@@ -1,147 +1,163 @@
 //! Observes a healthy majority, to find out why it commits nothing new.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many notes are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
 use kv_server::Note;
 use lab::kit::{Cluster, Node, notes};
 use protocol::{Micros, NodeId, NodeSet, SortedMap};
-use raft::{Counting, Effective, Note as NoteText, Position, Role, Term, VoteRefusal};
-use raft_view::{HasRaft, decides, in_force};
+use raft::{Counting, Effective, Note as RaftNote, Position, Role, Term, VoteRefusal};
+use raft_view::{HasRaft, decides, possible_configurations};
 use sim::{Event, World};
 
-use super::{Facts, Lead, StallCause};
+use super::{Leadership, StallCause, StallFacts};
 use crate::system::{RaftKv, server, servers};
 
 type Raft = raft::Raft<kv_server::Request>;
 
-/// The data from which [`Facts`] are derived.
+/// The data from which [`StallFacts`] are derived.
 #[derive(Clone, Debug, Default)]
 pub struct ProgressTracker {
     campaigns: u64,
-    taken: u64,
-    behind: u64,
-    hears: u64,
-    unaware: u64,
-    overruled: u64,
-    disturbed: Disruptions,
-    removed: Disruptions,
-    spent: Spent,
-    /// The last term that they learned from another server.
+    already_voted: u64,
+    log_behind: u64,
+    leader_active: u64,
+    learner_refusals: u64,
+    overwritten_config: u64,
+    disruptions: Disruptions,
+    removed_disruptions: Disruptions,
+    time: LeaderTime,
+    /// The last term that a server of the majority adopted.
     learned: Option<Term>,
-    /// The last leader outside that one of them followed, and when.
+    /// The last outside leader that a server of the majority followed, and when.
     followed: Option<(NodeId, Micros)>,
-    /// Time of the last election that one of them won.
+    /// When a server of the majority last won an election.
     won: Option<Micros>,
-    /// Time when a leader among them first appended a client's entry after that.
-    asked: Option<Micros>,
-    /// Time when a leader among them last learned that another of them has more of its log.
+    /// When its leader first appended a client's entry after that election.
+    first_request: Option<Micros>,
+    /// When its leader last advanced the match index of a follower in the majority.
     matched: Option<Micros>,
-    /// The servers that each leader heard, and when last.
-    heard: SortedMap<NodeId, SortedMap<NodeId, Micros>>,
+    /// When each leader last received a reply from each server.
+    contacts: SortedMap<NodeId, SortedMap<NodeId, Micros>>,
 }
 
 impl ProgressTracker {
     /// Records a step during which these servers were healthy.
-    pub(crate) fn attend(&mut self, world: &World<Cluster>, core: NodeSet, events: &[Event<Node>]) {
-        self.spent.go_on(world.now());
-        let mut rule = Rule::Nobody;
-        for (leader, leads) in servers(world) {
-            if let Role::Leader { heard, .. } = leads.raft().role() {
-                let known = self.heard.entry(leader);
-                heard.iter().for_each(|node| {
+    pub(crate) fn observe(
+        &mut self,
+        world: &World<Cluster>,
+        majority: NodeSet,
+        events: &[Event<Node>],
+    ) {
+        self.time.advance(world.now());
+        let mut state = LeaderState::Leaderless;
+        for (leader, leader_server) in servers(world) {
+            if let Role::Leader { active: contacts, .. } = leader_server.raft().role() {
+                let known = self.contacts.entry(leader);
+                contacts.iter().for_each(|node| {
                     known.insert(node, world.now());
                 });
                 let follows =
                     |node| server(world, node).is_some_and(|it| it.raft().leader() == Some(leader));
-                if core.contains(leader) {
-                    rule = Rule::Busy;
-                } else if core.iter().any(follows) {
+                if majority.contains(leader) {
+                    state = LeaderState::Busy;
+                } else if majority.iter().any(follows) {
                     self.followed = Some((leader, world.now()));
-                    if matches!(rule, Rule::Nobody) {
-                        rule = Rule::Outside;
+                    if matches!(state, LeaderState::Leaderless) {
+                        state = LeaderState::Outside;
                     }
                 }
             }
         }
         for (node, note) in notes(events) {
             let Note::Raft(note) = note else { continue };
-            if !core.contains(node) {
+            if !majority.contains(node) {
                 continue;
             }
             match *note {
-                NoteText::Won { .. } => (self.won, self.asked) = (Some(world.now()), None),
-                NoteText::Matched { follower, .. } if core.contains(follower) => {
+                RaftNote::Won { .. } => (self.won, self.first_request) = (Some(world.now()), None),
+                RaftNote::Matched { follower, .. } if majority.contains(follower) => {
                     self.matched = Some(world.now());
                 }
-                NoteText::Appended { noop: false, .. } => {
-                    self.asked = self.asked.or(Some(world.now()));
+                RaftNote::Appended { noop: false, .. } => {
+                    self.first_request = self.first_request.or(Some(world.now()));
                 }
-                NoteText::Campaigned { .. } | NoteText::PreCampaigned { .. } => self.campaigns += 1,
+                RaftNote::Campaigned { .. } | RaftNote::PreCampaigned { .. } => self.campaigns += 1,
                 // Several servers may learn of the same election, which counts once.
-                NoteText::AdoptedTerm { term, from } => {
+                RaftNote::AdoptedTerm { term, from } => {
                     if self.learned < Some(term) {
                         self.learned = Some(term);
-                        if !core.contains(from) {
-                            self.disturbed.see(term, self.spent.alone_us);
+                        if !majority.contains(from) {
+                            self.disruptions.record(term, self.time.leaderless_us);
                         }
                     }
-                    if decides_without(world, node, from) {
-                        self.removed.see(term, self.spent.alone_us);
+                    if is_removed_and_stale(world, node, from) {
+                        self.removed_disruptions.record(term, self.time.leaderless_us);
                     }
                 }
-                NoteText::RefusedVote { candidate, why, .. } if core.contains(candidate) => {
-                    match why {
+                RaftNote::RefusedVote { candidate, reason, .. } if majority.contains(candidate) => {
+                    match reason {
                         VoteRefusal::VotedFor(other) => {
-                            self.taken += 1;
-                            let overruled = other == node && was_overruled(world, node, candidate);
-                            self.overruled += u64::from(overruled);
+                            self.already_voted += 1;
+                            let overwritten_config =
+                                other == node && has_overwritten_config(world, node, candidate);
+                            self.overwritten_config += u64::from(overwritten_config);
                         }
-                        VoteRefusal::LogBehind { .. } => self.behind += 1,
-                        VoteRefusal::HearsLeader => self.hears += 1,
-                        VoteRefusal::Learner => self.unaware += 1,
+                        VoteRefusal::LogBehind { .. } => self.log_behind += 1,
+                        VoteRefusal::LeaderActive => self.leader_active += 1,
+                        VoteRefusal::Learner => self.learner_refusals += 1,
                         VoteRefusal::OldTerm => {}
                     }
                 }
-                NoteText::IgnoredCandidate { candidate, .. } if core.contains(candidate) => {
-                    self.hears += 1;
+                RaftNote::IgnoredCandidate { candidate, .. } if majority.contains(candidate) => {
+                    self.leader_active += 1;
                 }
                 _ => {}
             }
         }
-        let idle = self.asked.is_none().then(|| idle(world, core)).flatten();
-        self.spent.rule = idle.map_or(rule, Rule::Idle);
+        let idle = self.first_request.is_none().then(|| idle(world, majority)).flatten();
+        self.time.state = idle.map_or(state, LeaderState::Idle);
     }
 
     /// The facts, after nothing new was committed in time.
-    pub(crate) fn facts(&self, world: &World<Cluster>, core: NodeSet) -> Facts {
-        let Self { campaigns, taken, behind, hears, unaware, overruled, .. } = *self;
-        let (lead, kept) = (self.lead(world, core), keepers(world, core));
-        let Spent { alone_us, outside_us, idle_us, .. } = self.spent;
-        let lasted_us = self.spent.lasted_us();
-        let disturbed = self.disturbed.count(alone_us, lasted_us);
-        let removed = self.removed.count(alone_us, lasted_us);
-        // One timeout each to miss the leader, to elect another one, and to get a request.
-        let most_us = 3 * RaftKv::raft_config(world.config()).election.max.0;
-        let followed = self.followed.filter(|(_, at)| world.now().0 < at.0 + most_us);
-        let followed = followed.map(|(leader, at)| self.is_answered(world, leader, at));
-        let best = core.iter().max_by_key(|node| last(world, *node));
-        let counts = best.and_then(|node| server(world, node));
-        let counts = counts.map(|server| *server.raft().configuration());
-        let decides = counts.is_none_or(|counts| counts.has_quorum(Counting::Majorities, core));
-        let idle = self.spent.idle.filter(|_| self.spent.is_half(idle_us));
-        let led_outside = self.spent.is_half(outside_us);
-        Facts {
-            decides,
-            lead,
+    pub(crate) fn facts(&self, world: &World<Cluster>, majority: NodeSet) -> StallFacts {
+        let Self {
             campaigns,
-            taken,
-            behind,
-            hears,
-            disturbed,
-            unaware,
-            removed,
-            overruled,
-            kept,
+            already_voted,
+            log_behind,
+            leader_active,
+            learner_refusals,
+            overwritten_config,
+            ..
+        } = *self;
+        let (leadership, stranded_entry) =
+            (self.leadership(world, majority), stranded_entry_cause(world, majority));
+        let LeaderTime { leaderless_us, outside_us, idle_us, .. } = self.time;
+        let elapsed_us = self.time.elapsed_us();
+        let disruptions = self.disruptions.count(leaderless_us, elapsed_us);
+        let removed_disruptions = self.removed_disruptions.count(leaderless_us, elapsed_us);
+        // One timeout each to miss the leader, to elect another one, and to get a request.
+        let window_us = 3 * RaftKv::raft_config(world.config()).election.max.0;
+        let followed = self.followed.filter(|(_, at)| world.now().0 < at.0 + window_us);
+        let followed = followed.map(|(leader, at)| self.has_quorum_contact(world, leader, at));
+        let best = majority.iter().max_by_key(|node| last(world, *node));
+        let configuration = best.and_then(|node| server(world, node));
+        let configuration = configuration.map(|server| *server.raft().configuration());
+        let is_quorum = configuration
+            .is_none_or(|configuration| configuration.has_quorum(Counting::Majorities, majority));
+        let idle = self.time.idle.filter(|_| self.time.covers_half(idle_us));
+        let led_outside = self.time.covers_half(outside_us);
+        StallFacts {
+            is_quorum,
+            leadership,
+            campaigns,
+            already_voted,
+            log_behind,
+            leader_active,
+            disruptions,
+            learner_refusals,
+            removed_disruptions,
+            overwritten_config,
+            stranded_entry,
             followed,
             led_outside,
             idle,
@@ -149,210 +165,220 @@ impl ProgressTracker {
     }
 
     /// The leader with the latest term among those that a server of the majority follows.
-    fn lead(&self, world: &World<Cluster>, core: NodeSet) -> Lead {
+    fn leadership(&self, world: &World<Cluster>, majority: NodeSet) -> Leadership {
         let follows = |leader: NodeId| {
-            core.iter().any(|node| {
+            majority.iter().any(|node| {
                 server(world, node).is_some_and(|server| server.raft().leader() == Some(leader))
             })
         };
         let leading =
             servers(world).filter(|(node, server)| server.raft().leads() && follows(*node));
-        let outside =
-            |node| Lead::Outside { is_answered: self.is_answered(world, node, world.now()) };
-        let settled = RaftKv::raft_config(world.config()).election.max;
-        let is_new = |at: Micros| world.now().0 < at.0 + settled.0;
+        let outside = |node| Leadership::Outside {
+            has_quorum_contact: self.has_quorum_contact(world, node, world.now()),
+        };
+        let timeout = RaftKv::raft_config(world.config()).election.max;
+        let is_new = |at: Micros| world.now().0 < at.0 + timeout.0;
         let Some((node, leader)) = leading.max_by_key(|(_, server)| server.raft().term()) else {
-            return Lead::Nobody;
+            return Leadership::Leaderless;
         };
         let raft = leader.raft();
         // A leader that needs other servers for its quorum counts as outside.
-        let is_theirs = raft.configuration().has_quorum(Counting::Majorities, core);
-        if !core.contains(node) || !is_theirs {
+        let majority_is_quorum = raft.configuration().has_quorum(Counting::Majorities, majority);
+        if !majority.contains(node) || !majority_is_quorum {
             return outside(node);
         }
-        let has_new = self.asked.is_some_and(|at| !is_new(at));
+        let has_new = self.first_request.is_some_and(|at| !is_new(at));
         // A leader that is deposed again and again leads briefly, and gets hardly any requests.
-        let deposed = self.disturbed.terms.max(self.removed.terms);
-        let for_moments = deposed > 1 && !has_new;
-        let lately = |at: Micros| world.now().0 < at.0 + 3 * settled.0;
-        if self.won.is_some_and(|at| is_new(at) || (for_moments && lately(at))) {
-            return Lead::Nobody;
+        let deposed = self.disruptions.terms.max(self.removed_disruptions.terms);
+        let is_unstable = deposed > 1 && !has_new;
+        let is_recent = |at: Micros| world.now().0 < at.0 + 3 * timeout.0;
+        if self.won.is_some_and(|at| is_new(at) || (is_unstable && is_recent(at))) {
+            return Leadership::Leaderless;
         }
         let has_new = has_new || waits_for_noop(raft);
-        let is_heard = self.matched.is_some_and(is_new);
-        Lead::Inside { has_new, is_heard, has_old: has_old(raft) }
+        let is_replicating = self.matched.is_some_and(is_new);
+        Leadership::Inside { has_new, is_replicating, has_old: has_old(raft) }
     }
 
-    /// True if this leader heard a majority at that time, by its configuration. With check-quorum,
-    /// it counts the servers that it heard lately; without, all that it ever heard and that can
-    /// exchange messages with it.
-    fn is_answered(&self, world: &World<Cluster>, leader: NodeId, then: Micros) -> bool {
+    /// Whether this leader was in contact with a quorum at that time. With check-quorum, this
+    /// counts the servers that replied recently; without it, all that ever replied and are still
+    /// reachable.
+    fn has_quorum_contact(&self, world: &World<Cluster>, leader: NodeId, then: Micros) -> bool {
         let raft = RaftKv::raft_config(world.config());
-        let open = |node: NodeId| {
+        let is_reachable = |node: NodeId| {
             let blocks = |from, to| world.active_faults().blocks(from, to, world.now());
             !blocks(node, leader) && !blocks(leader, node) && server(world, node).is_some()
         };
-        let lately = |at: Micros| then.0 < at.0 + 2 * raft.election.max.0;
-        let heard = self.heard.get(leader).into_iter().flat_map(SortedMap::iter);
-        let heard =
-            heard.filter(|(node, at)| if raft.step_down { lately(**at) } else { open(*node) });
-        let heard: NodeSet = heard.map(|(node, _)| node).chain([leader]).collect();
-        let counts = server(world, leader).map(|server| *server.raft().configuration());
-        counts.is_some_and(|counts| counts.has_quorum(Counting::Majorities, heard))
+        let is_recent = |at: Micros| then.0 < at.0 + 2 * raft.election.max.0;
+        let contacts = self.contacts.get(leader).into_iter().flat_map(SortedMap::iter);
+        let contacts =
+            contacts.filter(
+                |(node, at)| if raft.step_down { is_recent(**at) } else { is_reachable(*node) },
+            );
+        let contacts: NodeSet = contacts.map(|(node, _)| node).chain([leader]).collect();
+        let configuration = server(world, leader).map(|server| *server.raft().configuration());
+        configuration
+            .is_some_and(|configuration| configuration.has_quorum(Counting::Majorities, contacts))
     }
 }
 
-/// The reason why no candidate wins: the servers that do not campaign have longer logs, and the
-/// others have no quorum without them.
-fn keepers(world: &World<Cluster>, core: NodeSet) -> Option<StallCause> {
-    let of_core = || servers(world).filter(|(node, _)| core.contains(*node));
+/// The cause of the stall if servers that cannot campaign have the longest logs, and the others
+/// have no quorum without them.
+fn stranded_entry_cause(world: &World<Cluster>, majority: NodeSet) -> Option<StallCause> {
+    let majority_servers = || servers(world).filter(|(node, _)| majority.contains(*node));
     let last = |server: &kv_server::Server| raft::log::last(server.raft().log());
     let committed = servers(world).map(|(_, server)| server.raft().commit()).max();
-    let effective = RaftKv::raft_config(world.config()).effective;
-    let asks = |(node, server): &(NodeId, &kv_server::Server)| match effective {
+    let activation = RaftKv::raft_config(world.config()).effective;
+    let may_campaign = |(node, server): &(NodeId, &kv_server::Server)| match activation {
         Effective::Applied => server.raft().configuration().is_voter(*node),
-        Effective::Appended => {
+        Effective::OnAppend => {
             let (at, latest) = server.raft().membership().latest();
             latest.is_voter(*node) || committed < Some(at)
         }
     };
-    let best = of_core().filter(asks).map(|(_, server)| last(server)).max();
+    let best = majority_servers().filter(may_campaign).map(|(_, server)| last(server)).max();
     let ahead = |(_, server): &(NodeId, &kv_server::Server)| best < Some(last(server));
-    let keepers: NodeSet = of_core().filter(ahead).map(|(node, _)| node).collect();
-    if keepers.is_empty() || decides(&in_force::<RaftKv>(world), core.without(keepers)) {
+    let holders: NodeSet = majority_servers().filter(ahead).map(|(node, _)| node).collect();
+    if holders.is_empty()
+        || decides(&possible_configurations::<RaftKv>(world), majority.without(holders))
+    {
         return None;
     }
-    Some(match effective {
+    Some(match activation {
         Effective::Applied => StallCause::LeftBehind,
-        Effective::Appended => StallCause::LearnerAhead,
+        Effective::OnAppend => StallCause::LearnerAhead,
     })
 }
 
-/// Time with each kind of leader.
+/// The time spent in each [`LeaderState`].
 #[derive(Clone, Debug, Default)]
-struct Spent {
-    /// Start and end of the observed time, and the kind of leader since then.
-    began: Option<Micros>,
+struct LeaderTime {
+    /// When the observation started. It lasts to `until`, and `state` has held since then.
+    start: Option<Micros>,
     until: Micros,
-    rule: Rule,
+    state: LeaderState,
     /// Time without a leader.
-    alone_us: u64,
-    /// Time with a leader outside.
+    leaderless_us: u64,
+    /// Time with an outside leader.
     outside_us: u64,
-    /// Time with a leader among them that got no requests, and the cause of the stall then.
+    /// Time with an inside leader that had no requests, and the cause of the stall then.
     idle_us: u64,
     idle: Option<StallCause>,
 }
 
-/// The kind of leader that they have.
+/// The kind of leader that the majority has.
 #[derive(Clone, Copy, Debug, Default)]
-enum Rule {
+enum LeaderState {
     #[default]
-    Nobody,
+    Leaderless,
     Outside,
     Idle(StallCause),
     Busy,
 }
 
-impl Spent {
-    fn go_on(&mut self, now: Micros) {
-        self.began.get_or_insert(now);
-        let us = now.0 - self.until.0.max(self.began.map_or(0, |began| began.0));
+impl LeaderTime {
+    fn advance(&mut self, now: Micros) {
+        self.start.get_or_insert(now);
+        let us = now.0 - self.until.0.max(self.start.map_or(0, |start| start.0));
         self.until = now;
-        match self.rule {
-            Rule::Nobody => self.alone_us += us,
-            Rule::Outside => self.outside_us += us,
-            Rule::Idle(why) => (self.idle_us, self.idle) = (self.idle_us + us, Some(why)),
-            Rule::Busy => {}
+        match self.state {
+            LeaderState::Leaderless => self.leaderless_us += us,
+            LeaderState::Outside => self.outside_us += us,
+            LeaderState::Idle(reason) => {
+                (self.idle_us, self.idle) = (self.idle_us + us, Some(reason))
+            }
+            LeaderState::Busy => {}
         }
     }
 
-    fn lasted_us(&self) -> u64 {
-        self.until.0 - self.began.unwrap_or(self.until).0
+    fn elapsed_us(&self) -> u64 {
+        self.until.0 - self.start.unwrap_or(self.until).0
     }
 
-    fn is_half(&self, us: u64) -> bool {
-        0 < us && self.lasted_us() <= 2 * us
+    fn covers_half(&self, us: u64) -> bool {
+        0 < us && self.elapsed_us() <= 2 * us
     }
 }
 
-/// The cause of the stall if one of them leads and could commit new requests.
-fn idle(world: &World<Cluster>, core: NodeSet) -> Option<StallCause> {
+/// The cause of the stall if the majority has a leader that could commit new requests.
+fn idle(world: &World<Cluster>, majority: NodeSet) -> Option<StallCause> {
     let leads = |(node, server): &(NodeId, &kv_server::Server)| {
         let raft = server.raft();
-        let counts = raft.configuration().has_quorum(Counting::Majorities, core);
-        core.contains(*node) && raft.leads() && counts && !waits_for_noop(raft)
+        let has_quorum = raft.configuration().has_quorum(Counting::Majorities, majority);
+        majority.contains(*node) && raft.leads() && has_quorum && !waits_for_noop(raft)
     };
     let (_, server) = servers(world).find(leads)?;
     Some(if has_old(server.raft()) { StallCause::OldEntriesWait } else { StallCause::NoRequests })
 }
 
-/// True if it has uncommitted entries of earlier terms.
+/// Whether a leader has uncommitted entries of earlier terms.
 fn has_old(raft: &Raft) -> bool {
-    let open = raft.log().slice(raft.commit().0 + 1, raft.log().len());
-    open.iter().any(|entry| entry.term < raft.term())
+    let uncommitted = raft.log().slice(raft.commit().0 + 1, raft.log().len());
+    uncommitted.iter().any(|entry| entry.term < raft.term())
 }
 
-/// True if its no-op, the first entry of its term, is not committed yet.
+/// Whether a leader's no-op is still uncommitted.
 fn waits_for_noop(raft: &Raft) -> bool {
-    let own = raft::log::position(raft.log(), raft.commit());
-    raft.config().noop && own.is_some_and(|at| at.term < raft.term())
+    let committed = raft::log::position(raft.log(), raft.commit());
+    raft.config().noop && committed.is_some_and(|at| at.term < raft.term())
 }
 
 /// The terms that disruptive servers began.
 #[derive(Clone, Debug, Default)]
 struct Disruptions {
-    /// Their number.
+    /// The number of such terms.
     terms: u64,
-    /// The last of them, and the total time without a leader until then.
+    /// The last such term, and the total leaderless time until then.
     last: Option<(Term, u64)>,
-    /// The longest time without a leader between two of them.
-    peace_us: u64,
+    /// The longest leaderless time between two such terms.
+    longest_gap_us: u64,
 }
 
 impl Disruptions {
     /// Records a term, and the time without a leader so far. Other servers may report it again.
-    fn see(&mut self, term: Term, alone_us: u64) {
+    fn record(&mut self, term: Term, leaderless_us: u64) {
         if self.last.is_none_or(|(last, _)| last < term) {
-            self.peace_us = self.longest_peace_us(alone_us);
-            (self.terms, self.last) = (self.terms + 1, Some((term, alone_us)));
+            self.longest_gap_us = self.max_gap_us(leaderless_us);
+            (self.terms, self.last) = (self.terms + 1, Some((term, leaderless_us)));
         }
     }
 
-    fn longest_peace_us(&self, alone_us: u64) -> u64 {
-        self.peace_us.max(alone_us - self.last.map_or(0, |(_, alone_us)| alone_us))
+    fn max_gap_us(&self, leaderless_us: u64) -> u64 {
+        self.longest_gap_us
+            .max(leaderless_us - self.last.map_or(0, |(_, leaderless_us)| leaderless_us))
     }
 
-    /// Their number; 0 if there was no leader and no disruption for half of the time, which is
-    /// enough to elect a leader and to get a request.
-    fn count(&self, alone_us: u64, lasted_us: u64) -> u64 {
-        if 2 * self.longest_peace_us(alone_us) < lasted_us { self.terms } else { 0 }
+    /// The number of disruptions; 0 if the majority was leaderless and undisturbed for half of the
+    /// time, which is enough to elect a leader and receive a request.
+    fn count(&self, leaderless_us: u64, elapsed_us: u64) -> u64 {
+        if 2 * self.max_gap_us(leaderless_us) < elapsed_us { self.terms } else { 0 }
     }
 }
 
-/// True if this server votes in a configuration without the other one, whose log is too old to win
-/// its vote. No leader contacts the other one any more, so it campaigns again and again, whether or
-/// not the change is committed or known to others (thesis 4.2.3).
-fn decides_without(world: &World<Cluster>, node: NodeId, that: NodeId) -> bool {
-    let lacks = last(world, that).is_some_and(|its| Some(its) < last(world, node));
-    lacks && leaves_out(world, node, that)
+/// Whether `node` is a voter in a configuration that excludes `other`, whose log is too old to win
+/// its vote. No leader contacts `other` any more, so it campaigns repeatedly, whether or not the
+/// change is committed or known to others (thesis 4.2.3).
+fn is_removed_and_stale(world: &World<Cluster>, node: NodeId, other: NodeId) -> bool {
+    let is_behind =
+        last(world, other).is_some_and(|other_last| Some(other_last) < last(world, node));
+    is_behind && excludes(world, node, other)
 }
 
-/// True if the other one would get this server's vote, had this server not voted for itself. It did
-/// so by a configuration without the other one, and so did not tell it of its terms.
-fn was_overruled(world: &World<Cluster>, node: NodeId, that: NodeId) -> bool {
-    leaves_out(world, node, that) && last(world, node) <= last(world, that)
+/// Whether `other` would get the vote of `node`, had `node` not voted for itself in a configuration
+/// that excludes `other`, and so never sent it its terms.
+fn has_overwritten_config(world: &World<Cluster>, node: NodeId, other: NodeId) -> bool {
+    excludes(world, node, other) && last(world, node) <= last(world, other)
 }
 
-/// True if, as far as this server knows, it votes and the other one is no member.
-fn leaves_out(world: &World<Cluster>, node: NodeId, that: NodeId) -> bool {
+/// Whether `node` is a voter and `other` is not a member, in the configuration of `node`.
+fn excludes(world: &World<Cluster>, node: NodeId, other: NodeId) -> bool {
     server(world, node).is_some_and(|server| {
         let configuration = server.raft().configuration();
-        configuration.is_voter(node) && !configuration.members().contains(that)
+        configuration.is_voter(node) && !configuration.members().contains(other)
     })
 }
 
-/// The end of its log, if it runs.
+/// The last position in a running server's log.
 fn last(world: &World<Cluster>, node: NodeId) -> Option<Position> {
     server(world, node).map(|server| raft::log::last(server.raft().log()))
 }
@@ -362,7 +388,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_disrupts_is_to_blame_unless_nobody_led_in_peace_for_half_of_the_time() {
+    fn long_quiet_gap_clears_disruptions() {
         for (learned, count) in [
             (&[][..], 0),
             (&[(1, 3), (2, 5), (3, 8)][..], 3),
@@ -372,24 +398,33 @@ mod tests {
             (&[(1, 5), (2, 7)], 0),
             (&[(2, 4), (1, 5), (3, 8)], 2),
         ] {
-            let mut seen = Disruptions::default();
-            learned.iter().for_each(|(term, at)| seen.see(Term(*term), *at));
-            assert_eq!(seen.count(10, 10), count, "{learned:?}");
+            let mut disruptions = Disruptions::default();
+            learned.iter().for_each(|(term, at)| disruptions.record(Term(*term), *at));
+            assert_eq!(disruptions.count(10, 10), count, "{learned:?}");
         }
     }
 
     #[test]
-    fn time_is_spent_under_whoever_led_until_then() {
-        let mut spent = Spent::default();
-        let (idle, old) =
-            (Rule::Idle(StallCause::NoRequests), Rule::Idle(StallCause::OldEntriesWait));
-        for (at, rule) in [(5, idle), (7, Rule::Outside), (12, Rule::Nobody), (14, old), (15, old)]
-        {
-            spent.go_on(Micros(at));
-            spent.rule = rule;
+    fn time_accrues_to_previous_state() {
+        let mut time = LeaderTime::default();
+        let (idle, old) = (
+            LeaderState::Idle(StallCause::NoRequests),
+            LeaderState::Idle(StallCause::OldEntriesWait),
+        );
+        for (at, state) in [
+            (5, idle),
+            (7, LeaderState::Outside),
+            (12, LeaderState::Leaderless),
+            (14, old),
+            (15, old),
+        ] {
+            time.advance(Micros(at));
+            time.state = state;
         }
-        assert_eq!((spent.idle_us, spent.outside_us, spent.alone_us), (3, 5, 2));
-        assert_eq!((spent.lasted_us(), spent.idle), (10, Some(StallCause::OldEntriesWait)));
-        assert!(spent.is_half(5) && !spent.is_half(4) && !Spent::default().is_half(0));
+        assert_eq!((time.idle_us, time.outside_us, time.leaderless_us), (3, 5, 2));
+        assert_eq!((time.elapsed_us(), time.idle), (10, Some(StallCause::OldEntriesWait)));
+        assert!(
+            time.covers_half(5) && !time.covers_half(4) && !LeaderTime::default().covers_half(0)
+        );
     }
 }

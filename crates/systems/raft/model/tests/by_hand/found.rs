@@ -1,7 +1,7 @@
-//! The fewest steps that break an invariant for each flaw, by hand, where a search finds no fewer.
+//! Hand-written minimal counterexamples for the bugs that the model checker finds.
 
-/// Each flaw with the invariant that it breaks, and the fewest steps to that, by hand.
-pub(crate) const BY_HAND: &[(&str, &str, &[&str])] = &[
+/// Each bug, the invariant that it violates, and a shortest sequence of steps that does so.
+pub(crate) const FAST: &[(&str, &str, &[&str])] = &[
     (
         "vote-not-durable",
         "One vote per term",
@@ -33,7 +33,7 @@ pub(crate) const BY_HAND: &[(&str, &str, &[&str])] = &[
             "deliver s2>s3#2",
             "sync s3",
             "deliver s3>s2#2",
-            // A heartbeat sends the commit index, but confirms nothing of the log of s1.
+            // A heartbeat carries the commit index, but matches nothing in the log of s1.
             "timeout s2 heartbeat",
             "deliver s2>s1#4",
         ],
@@ -69,7 +69,8 @@ pub(crate) const BY_HAND: &[(&str, &str, &[&str])] = &[
             "deliver s1>s2#1",
             "sync s2",
             "deliver s2>s1#1",
-            // s3 hears the leader and steps down. Then s1 asks for the vote that s3 gave itself.
+            // s3 receives a heartbeat and steps down. Then s1 requests the vote that s3 gave
+            // itself.
             "deliver s1>s3#2",
             "deliver s1>s3#1",
             "sync s3",
@@ -105,7 +106,7 @@ pub(crate) const BY_HAND: &[(&str, &str, &[&str])] = &[
             "sync s2",
             "deliver s2>s1#1",
             "deliver s1>s2#2",
-            // s2 answers before its disk has the entry.
+            // s2 replies before its disk has the entry.
             "deliver s2>s1#2",
             "sync s1",
         ],
@@ -125,7 +126,7 @@ pub(crate) const BY_HAND: &[(&str, &str, &[&str])] = &[
             "deliver s2>s3#1",
             "sync s3",
             "deliver s3>s2#1",
-            // s1 knows nothing of that, and answers a write that it has alone.
+            // s1 is unaware of term 2, and acknowledges a write that only it has.
             "c1 put x 1 to s1",
             "deliver c1>s1#1",
             "deliver s1>c1#1",
@@ -133,13 +134,13 @@ pub(crate) const BY_HAND: &[(&str, &str, &[&str])] = &[
     ),
 ];
 
-/// The flaws for which a search takes more than a few seconds.
+/// The bugs for which a model check takes more than a few seconds.
 pub(crate) const SLOW: &[(&str, &str, &[&str])] = &[
     (
         "old-append-reply",
         "Durable before committed",
         &[
-            // s1 leads term 1; s2 stores its entry, and the answer is delayed.
+            // s1 leads term 1; s2 stores its entry, and the reply is delayed.
             "timeout s1 election",
             "sync s1",
             "deliver s1>s2#1",
@@ -147,7 +148,7 @@ pub(crate) const SLOW: &[(&str, &str, &[&str])] = &[
             "deliver s2>s1#1",
             "deliver s1>s2#2",
             "sync s2",
-            // s1 loses the entry, leads term 2, and takes the old answer for one to its new entry.
+            // s1 loses the entry, leads term 2, and counts the old reply for its new entry.
             "power s1",
             "restart s1",
             "timeout s1 election",

@@ -1,18 +1,19 @@
-//! The fewest interventions after which a leader reads stale data within its lease, by hand. They
-//! have times, because a lease needs time to pass.
+//! A hand-written minimal run in which a leader serves a stale read under its lease. The
+//! interventions are timed, because a lease needs a running clock.
 
 use std::path::Path;
 
-use run_format::{Intervention, Network, SavedRun, Setting, link};
+use run_format::{Network, SavedRun, link};
 use sim::delay::Delay;
 use synod_raft_model::ENTRY;
 
-use crate::by_hand::broken;
+use super::{first_violation, timed};
+use crate::common::{settings, without_bug};
 
-const FLAW: &str = "lease-without-drift";
+const BUG: &str = "lease-without-drift";
 const INVARIANT: &str = "Fresh reads";
 
-/// The allowed clock drift exceeds that of this run, so with the rule a lease is short enough.
+/// The allowed clock drift exceeds that of this run, so without the bug a lease is short enough.
 const SETTINGS: &[(&str, &str)] = &[
     ("servers", "3"),
     ("clients", "3"),
@@ -28,60 +29,52 @@ const SETTINGS: &[(&str, &str)] = &[
 /// timeout.
 const SEED: u64 = 71;
 
-/// The interventions with their times in ms. Clients also write by themselves, to the leader.
-const DONE: &[(u64, &str)] = &[
+/// The interventions with their times in ms. Clients also run their generated workload.
+const INTERVENTIONS: &[(u64, &str)] = &[
     // A second on the clock of s3 takes 1.11 seconds, and for so long it trusts its lease.
     (3_000, "drift s3 -100000"),
     (3_000, "bridge s3 | s1 s2 over c1"),
-    // Another server leads by now, and a client knows that its write there is done.
+    // Another server leads by now, and has acknowledged a write.
     (4_060, "c1 get x to s3"),
 ];
 
 fn run() -> SavedRun {
-    let flaw = [("flaw", FLAW)];
-    let settings = SETTINGS.iter().chain(&flaw);
-    let setting = |(key, value): &(&str, &str)| Setting {
-        key: (*key).to_owned(),
-        value: (*value).to_owned(),
-    };
-    let done = DONE.iter().map(|(ms, words)| Intervention {
-        at_us: ms * 1_000,
-        nth: 0,
-        words: (*words).to_owned(),
-    });
+    let interventions = timed(INTERVENTIONS);
     SavedRun {
-        config: settings.map(setting).collect(),
+        config: settings(SETTINGS.iter().chain(&[("flaw", BUG)])),
         // Elections and writes take much less time than clocks drift apart in a second.
         network: Network { delay: Delay::Constant { us: 1_000 }, loss_permille: 0 },
         seed: SEED,
-        interventions: done.collect(),
+        interventions,
         ..SavedRun::new("raft")
     }
 }
 
 #[test]
-fn a_lease_by_a_slow_clock_reads_something_old_and_all_that_is_done_is_needed() {
-    let known = ENTRY.flaws.iter().find(|known| known.name == FLAW).unwrap();
-    assert_eq!(known.breaks, [INVARIANT]);
-    assert_eq!(broken(&run()).as_deref(), Some(INVARIANT));
-    for (left_out, (_, words)) in DONE.iter().enumerate() {
-        let mut less = run();
-        less.interventions.remove(left_out);
-        assert_ne!(broken(&less).as_deref(), Some(INVARIANT), "without {words}");
+fn stale_lease_script_is_minimal() {
+    let entry = ENTRY.flaws.iter().find(|entry| entry.name == BUG).unwrap();
+    assert_eq!(entry.breaks, [INVARIANT]);
+    assert_eq!(first_violation(&run()).as_deref(), Some(INVARIANT));
+    for (index, (_, command)) in INTERVENTIONS.iter().enumerate() {
+        let mut shorter = run();
+        shorter.interventions.remove(index);
+        assert_ne!(first_violation(&shorter).as_deref(), Some(INVARIANT), "without {command}");
     }
-    let mut honest = run();
-    honest.config.retain(|setting| setting.key != "flaw");
-    assert_eq!(broken(&honest), None, "switched on again");
+    assert_eq!(first_violation(&without_bug(run())), None, "without the bug");
 }
 
 #[test]
-fn the_shrunk_run_is_at_most_a_fifth_longer() {
+fn shrunk_run_is_near_minimal() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../../docs/results/bugs/raft.md");
     let document = std::fs::read_to_string(path).unwrap();
-    let (_, part) = document.split_once(&format!("\n## {FLAW}\n")).unwrap();
+    let (_, part) = document.split_once(&format!("\n## {BUG}\n")).unwrap();
     let text = part.lines().find(|line| line.starts_with("#s=")).unwrap();
     let short = link::decode(text).unwrap();
-    assert_eq!(broken(&short).as_deref(), Some(INVARIANT));
-    let left = short.interventions.len();
-    assert!(5 * left <= 6 * DONE.len(), "{left} interventions, and {} by hand", DONE.len());
+    assert_eq!(first_violation(&short).as_deref(), Some(INVARIANT));
+    let count = short.interventions.len();
+    assert!(
+        5 * count <= 6 * INTERVENTIONS.len(),
+        "{count} interventions, and {} by hand",
+        INTERVENTIONS.len()
+    );
 }

@@ -1,18 +1,17 @@
-//! The fewest steps that break an invariant, written by hand from the rule, for flaws that a search
-//! of usual size does not find.
+//! Hand-written minimal counterexamples for bugs that the default model check does not find.
 
-/// A cluster with a rule switched off, and steps after which it breaks an invariant.
+/// A cluster with an injected bug, and the steps that make it violate an invariant.
 pub(crate) struct Script {
-    pub(crate) flaw: &'static str,
+    pub(crate) bug: &'static str,
     pub(crate) invariant: &'static str,
-    /// Settings besides the flaw.
+    /// Settings besides the bug.
     pub(crate) settings: &'static [(&'static str, &'static str)],
     pub(crate) steps: &'static [&'static str],
 }
 
 pub(crate) const SCRIPTS: &[Script] = &[
     Script {
-        flaw: "old-term-commit",
+        bug: "old-term-commit",
         invariant: "Leader Completeness",
         settings: &[("servers", "3"), ("clients", "0"), ("batch", "1")],
         steps: &[
@@ -28,7 +27,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
             "deliver s2>s3#1",
             "sync s3",
             "deliver s3>s2#1",
-            // s1 hears of term 2, and leads term 3 by the vote of s3.
+            // s1 learns of term 2, and leads term 3 by the vote of s3.
             "deliver s2>s1#2",
             "timeout s1 election",
             "sync s1",
@@ -53,7 +52,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ],
     },
     Script {
-        flaw: "longer-log-only",
+        bug: "longer-log-only",
         invariant: "Leader Completeness",
         settings: &[("servers", "3"), ("clients", "0")],
         steps: &[
@@ -73,7 +72,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
             "deliver s2>s3#2",
             "sync s3",
             "deliver s3>s2#2",
-            // s1 hears of term 2; its log is as long as that of s3, which votes for it.
+            // s1 learns of term 2; its log is as long as that of s3, which votes for it.
             "deliver s2>s1#2",
             "timeout s1 election",
             "sync s1",
@@ -84,7 +83,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ],
     },
     Script {
-        flaw: "votes-counted-twice",
+        bug: "votes-counted-twice",
         invariant: "Leader Completeness",
         settings: &[("clients", "0")],
         steps: &[
@@ -115,7 +114,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ],
     },
     Script {
-        flaw: "repeat-applied",
+        bug: "repeat-applied",
         invariant: "Exactly once",
         settings: &[
             ("servers", "1"),
@@ -141,11 +140,12 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ],
     },
     Script {
-        flaw: "change-without-own-commit",
+        bug: "change-without-own-commit",
         invariant: "Leader Completeness",
         settings: &[("servers", "2"), ("spare", "1"), ("clients", "0"), ("noop", "off")],
         steps: &[
-            // s1 leads two servers in term 1 and adds s3. Only s3 hears it; s1 loses the entry.
+            // s1 leads two servers in term 1 and adds s3. Only s3 receives the entry; s1 loses the
+            // entry.
             "timeout s1 election",
             "sync s1",
             "deliver s1>s2#1",
@@ -177,7 +177,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ],
     },
     Script {
-        flaw: "union-majority",
+        bug: "union-majority",
         invariant: "Durable before committed",
         settings: &[("servers", "1"), ("spare", "2"), ("clients", "0")],
         steps: &[
@@ -198,13 +198,13 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ],
     },
     Script {
-        flaw: "read-without-own-commit",
+        bug: "read-without-own-commit",
         invariant: "Fresh reads",
         settings: &[("servers", "1"), ("clients", "1"), ("think", "off"), ("reads", "read-index")],
         steps: &[
             "timeout s1 election",
             "sync s1",
-            // c1 knows that its write is done.
+            // c1's write is acknowledged.
             "c1 put x 1 to s1",
             "deliver c1>s1#1",
             "sync s1",
@@ -220,7 +220,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ],
     },
     Script {
-        flaw: "suffix-dropped",
+        bug: "suffix-dropped",
         invariant: "Durable before committed",
         settings: &[
             ("servers", "3"),
@@ -242,7 +242,8 @@ pub(crate) const SCRIPTS: &[Script] = &[
             "sync s3",
             "deliver s3>s1#1",
             "sync s1",
-            // s2 gets the snapshot, since it has not answered. Its answer to both entries is late.
+            // s2 gets the snapshot, since it has not replied. Its acknowledgement of both entries
+            // is delayed.
             "timeout s1 heartbeat",
             "deliver s1>s2#3",
             "deliver s1>s2#4",
@@ -252,7 +253,7 @@ pub(crate) const SCRIPTS: &[Script] = &[
         ],
     },
     Script {
-        flaw: "sessions-not-saved",
+        bug: "sessions-not-saved",
         invariant: "State Machine Safety",
         settings: &[
             ("servers", "1"),

@@ -1,45 +1,74 @@
-//! Shared by the tests of whole clusters: a run with monitors, and steps chosen by hand.
+//! Helpers for whole-cluster tests.
 
 use kv_server::{ClientCommand, NodeCommand, Note, Output};
 use lab::kit::{self, Cluster, Node};
 use lab::{RunController, Simulation, Stop, Travel, Window};
 use protocol::{Micros, NodeId};
-use run_format::SavedRun;
+use run_format::{SavedRun, Setting};
 use sim::{Choice, Event, Setup, Step, World};
-use synod_raft_model::ClusterConfig;
-use verify::{Plan, Run, Subject};
+use synod_raft_model::{ClusterConfig, RaftKv};
+use verify::{Named, Plan, Run, Subject};
+
+/// Opens a run as the page does.
+pub(crate) fn open(run: &SavedRun) -> RunController<Cluster> {
+    RunController::<Cluster>::open_as(RaftKv::WHICH, run).expect("the run is valid")
+}
+
+/// A saved run before its first step, and its script.
+pub(crate) fn start(saved: &SavedRun) -> (Run<Cluster>, Plan<Cluster>) {
+    let config = Cluster::read(RaftKv::WHICH, saved).expect("the settings are valid");
+    let script = Plan::read(saved, &config).expect("the script is valid");
+    let setup = Setup { network: saved.network, fsync: saved.fsync, seed: saved.seed };
+    (Run::new(World::new(config, setup), &script), script)
+}
+
+/// Converts key-value pairs to settings.
+pub(crate) fn settings<'a>(
+    pairs: impl IntoIterator<Item = &'a (&'a str, &'a str)>,
+) -> Vec<Setting> {
+    pairs
+        .into_iter()
+        .map(|&(key, value)| Setting { key: key.into(), value: value.into() })
+        .collect()
+}
+
+/// The same run without its injected bug.
+pub(crate) fn without_bug(mut run: SavedRun) -> SavedRun {
+    run.config.retain(|setting| setting.key != "flaw");
+    run
+}
 
 /// A run of this cluster with monitors and without a script.
-pub(crate) struct Watched {
+pub(crate) struct TestCluster {
     pub(crate) run: Run<Cluster>,
-    pub(crate) plan: Plan<Cluster>,
+    pub(crate) script: Plan<Cluster>,
     pub(crate) events: Vec<Event<Node>>,
 }
 
-impl Watched {
+impl TestCluster {
     pub(crate) fn new(config: &ClusterConfig, setup: Setup) -> Self {
         let config = config.to_run();
-        let plan = Plan::read(&SavedRun::new("raft"), &config).expect("nothing is planned");
-        let run = Run::new(World::new(config, setup), &plan);
-        Self { run, plan, events: Vec::new() }
+        let script = Plan::read(&SavedRun::new("raft"), &config).expect("the script is empty");
+        let run = Run::new(World::new(config, setup), &script);
+        Self { run, script, events: Vec::new() }
     }
 
     pub(crate) fn now(&self) -> Micros {
         self.run.world().now()
     }
 
-    /// Makes the next step that is due by then; false if there is none.
+    /// Executes the next step that is due by `until`; false if there is none.
     pub(crate) fn step(&mut self, until: Micros) -> bool {
-        let made = self.run.step(&self.plan, until, &mut self.events).is_some();
+        let applied = self.run.step(&self.script, until, &mut self.events).is_some();
         self.check();
-        made
+        applied
     }
 
-    /// Makes this choice at this time.
+    /// Applies a choice at this time.
     pub(crate) fn force(&mut self, at: Micros, choice: Choice<Node>) {
         let step = Step { at, choice };
-        let made = self.run.force(&self.plan, step.clone(), &mut self.events);
-        made.unwrap_or_else(|refused| panic!("{step:?}: {refused}"));
+        let applied = self.run.force(&self.script, step.clone(), &mut self.events);
+        applied.unwrap_or_else(|refused| panic!("{step:?}: {refused}"));
         self.check();
     }
 
@@ -65,17 +94,17 @@ impl Watched {
 }
 
 /// The expiry of the election timer of s1.
-pub(crate) fn first_times_out(world: &World<Cluster>) -> Choice<Node> {
+pub(crate) fn s1_timeout(world: &World<Cluster>) -> Choice<Node> {
     Cluster::choice(world, "timeout s1 election").expect("s1 has this timer")
 }
 
 /// Plays to the next pause point. False if it does not come.
-pub(crate) fn next_pause_point(lab: &mut RunController<Cluster>) -> bool {
+pub(crate) fn next_pause_point(sim: &mut RunController<Cluster>) -> bool {
     loop {
-        match lab.travel(Travel::NextPausePoint, 1_000).stop {
+        match sim.travel(Travel::NextPausePoint, 1_000).stop {
             Stop::PausePoint => return true,
-            // A violation and what the script says about it are one stop.
-            Stop::Violation if lab.frame(Window::default()).pause_point.is_some() => return true,
+            // A violation and the script's pause point about it are a single stop.
+            Stop::Violation if sim.frame(Window::default()).pause_point.is_some() => return true,
             Stop::Budget | Stop::Violation => {}
             Stop::Reached | Stop::Quiet | Stop::TimedOut => return false,
         }

@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 
 use lab::kit::{Cluster, Node};
 use sim::{Choice, Event, Fault, World};
-use synod_raft_model::coverage::{CoverageGoal, CoverageTracker, look_before};
+use synod_raft_model::coverage::{CoverageGoal, CoverageTracker, observe_before};
 
 /// How often each coverage goal was reached, in one run or in several.
 #[derive(Debug, Default)]
 pub(crate) struct CoverageCounts {
-    seen: BTreeMap<&'static str, u64>,
+    counts: BTreeMap<&'static str, u64>,
     steps: u64,
     tracker: CoverageTracker,
 }
@@ -23,30 +23,31 @@ impl CoverageCounts {
     /// Adds the counts of another run.
     pub(crate) fn add(&mut self, other: Self) {
         self.steps += other.steps;
-        for (goal, count) in other.seen {
-            *self.seen.entry(goal).or_default() += count;
+        for (goal, count) in other.counts {
+            *self.counts.entry(goal).or_default() += count;
         }
     }
 
     /// Prints the counts, and asserts that each of these goals was reached.
-    pub(crate) fn include(&self, wanted: &[CoverageGoal]) {
-        eprintln!("{} steps: {:?}", self.steps, self.seen);
+    pub(crate) fn assert_reached(&self, wanted: &[CoverageGoal]) {
+        eprintln!("{} steps: {:?}", self.steps, self.counts);
         for goal in wanted {
-            assert!(self.seen.contains_key(goal.name()), "nowhere was seen: {}", goal.name());
+            assert!(self.counts.contains_key(goal.name()), "goal not reached: {}", goal.name());
         }
     }
 
-    /// Counts the goals that can only be seen before this fault.
+    /// Counts the goals that can only be detected before this fault.
     pub(crate) fn before(&mut self, world: &World<Cluster>, fault: &Fault) {
-        let seen = &mut self.seen;
-        let mut see = |goal: CoverageGoal| *seen.entry(goal.name()).or_default() += 1;
-        look_before(world, &Choice::Fault(Box::new(fault.clone())), &mut see);
+        let counts = &mut self.counts;
+        let mut count = |goal: CoverageGoal| *counts.entry(goal.name()).or_default() += 1;
+        observe_before(world, &Choice::Fault(Box::new(fault.clone())), &mut count);
     }
 
     /// Counts the goals that a step has reached.
-    pub(crate) fn look(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
-        let seen = &mut self.seen;
-        self.tracker.look(world, events, &mut |goal| *seen.entry(goal.name()).or_default() += 1);
+    pub(crate) fn observe(&mut self, world: &World<Cluster>, events: &[Event<Node>]) {
+        let counts = &mut self.counts;
+        self.tracker
+            .observe(world, events, &mut |goal| *counts.entry(goal.name()).or_default() += 1);
     }
 }
 

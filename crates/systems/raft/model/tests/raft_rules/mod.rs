@@ -1,6 +1,6 @@
-//! The rules of Raft, tested on a single server that gets one input after another.
+//! The rules of Raft, tested by feeding inputs to a single server.
 
-#![expect(clippy::wildcard_enum_match_arm, reason = "a few of many effects are looked for")]
+#![expect(clippy::wildcard_enum_match_arm, reason = "only a few effects matter here")]
 
 mod flaws;
 mod membership;

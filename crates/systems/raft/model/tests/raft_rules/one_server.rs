@@ -1,4 +1,4 @@
-//! A single server for tests: it gets one input after another, and returns its effects.
+//! A single server under test, and constructors for its messages.
 
 use std::rc::Rc;
 
@@ -23,46 +23,47 @@ pub(crate) enum Noop {
     Off,
 }
 
-/// A server, and the last write it made.
+/// A server, its clock and its last write.
 #[derive(Clone)]
-pub(crate) struct Bench {
+pub(crate) struct TestServer {
     pub(crate) server: Server,
     pub(crate) now: Now,
-    pub(crate) last: WriteId,
+    pub(crate) last_write: WriteId,
 }
 
-impl Bench {
+impl TestServer {
     /// Server 0 in a cluster of this size, in this term, with a log of these terms on disk.
     pub(crate) fn new(servers: u8, noop: Noop, term: u64, log: &[u64]) -> Self {
         Self::with(servers, term, log, |config| config.noop = noop == Noop::On)
     }
 
-    /// The same with other settings.
+    /// Like [`Self::new`], with custom settings.
     pub(crate) fn with(servers: u8, term: u64, log: &[u64], set: impl Fn(&mut Config)) -> Self {
         let mut config = Config::paper((0..servers).map(NodeId).collect());
         set(&mut config);
         let mut disk = Disk { term: Term(term), ..Disk::default() };
         entries(log).into_iter().for_each(|entry| disk.log.push(entry));
         let server = Raft::boot(Rc::new(config), NodeId(0), &disk);
-        let mut bench = Self { server, now: NOW, last: WriteId(0) };
-        bench.step(Input::Start);
-        bench
+        let mut node = Self { server, now: NOW, last_write: WriteId(0) };
+        node.step(Input::Start);
+        node
     }
 
     /// A leader of the next term, elected by everyone, its own writes durable.
     pub(crate) fn leader(servers: u8, noop: Noop, term: u64, log: &[u64]) -> Self {
-        let mut bench = Self::new(servers, noop, term, log);
-        bench.elect();
-        bench
+        let mut node = Self::new(servers, noop, term, log);
+        node.elect();
+        node
     }
 
-    /// Everyone votes for it, and its writes become durable.
+    /// Elects the server unanimously, and syncs its writes.
     pub(crate) fn elect(&mut self) {
         let term = self.server.term().0 + 1;
-        let peers = 1..u8::try_from(self.server.config().members.len()).expect("a byte's worth");
+        let peers =
+            1..u8::try_from(self.server.config().members.len()).expect("the cluster is small");
         self.step(Input::Timer(Timer::Election));
         self.sync();
-        peers.for_each(|voter| drop(self.hear(voter, yes(term))));
+        peers.for_each(|voter| drop(self.receive(voter, vote_granted(term))));
         self.sync();
         assert!(self.server.leads());
     }
@@ -73,19 +74,28 @@ impl Bench {
     }
 
     pub(crate) fn step(&mut self, input: Input<Server>) -> Vec<Effect<Server>> {
-        let mut out = EffectList::after(self.last);
-        self.server.step(self.now, input, &mut out);
-        self.last = out.last_write();
-        out.list
+        let now = self.now;
+        self.call(|server, out| server.step(now, input, out)).1
     }
 
-    pub(crate) fn hear(&mut self, from: u8, message: Message<Op>) -> Vec<Effect<Server>> {
+    /// Calls a method of the server, and returns its result and its effects.
+    pub(crate) fn call<T>(
+        &mut self,
+        method: impl FnOnce(&mut Server, &mut EffectList<Server>) -> T,
+    ) -> (T, Vec<Effect<Server>>) {
+        let mut out = EffectList::after(self.last_write);
+        let result = method(&mut self.server, &mut out);
+        self.last_write = out.last_write();
+        (result, out.list)
+    }
+
+    pub(crate) fn receive(&mut self, from: u8, message: Message<Op>) -> Vec<Effect<Server>> {
         self.step(Input::Message { from: NodeId(from), message })
     }
 
     /// Makes all its writes durable.
     pub(crate) fn sync(&mut self) -> Vec<Effect<Server>> {
-        self.step(Input::Synced(self.last))
+        self.step(Input::Synced(self.last_write))
     }
 
     pub(crate) fn terms(&self) -> Vec<u64> {
@@ -98,15 +108,13 @@ impl Bench {
     }
 }
 
-/// The effects of a direct call to the server.
-pub(crate) fn act<T>(
-    bench: &mut Bench,
-    does: impl FnOnce(&mut Server, &mut EffectList<Server>) -> T,
-) -> Vec<Effect<Server>> {
-    let mut out = EffectList::after(bench.last);
-    does(&mut bench.server, &mut out);
-    bench.last = out.last_write();
-    out.list
+/// Applies the writes among these effects to a disk.
+pub(crate) fn write_to(disk: &mut Disk<Op>, effects: Vec<Effect<Server>>) {
+    for effect in effects {
+        if let Effect::Persist(_, record) = effect {
+            Server::write(disk, record);
+        }
+    }
 }
 
 /// No-ops of these terms.
@@ -114,19 +122,24 @@ pub(crate) fn entries(terms: &[u64]) -> Vec<Entry<Op>> {
     terms.iter().map(|term| Entry::noop(Term(*term))).collect()
 }
 
-/// The entry at an index.
+/// The position with this term and index.
 pub(crate) fn at(term: u64, index: u64) -> Position {
     Position { term: Term(term), index: Index(index) }
 }
 
 /// A granted vote.
-pub(crate) fn yes(term: u64) -> Message<Op> {
+pub(crate) fn vote_granted(term: u64) -> Message<Op> {
     Message::VoteReply(VoteReply { term: Term(term), granted: true })
 }
 
 /// A request for a vote.
-pub(crate) fn ask(term: u64, last: Position) -> Message<Op> {
-    Message::RequestVote(RequestVote { term: Term(term), last, transfer: false, counts: true })
+pub(crate) fn request_vote(term: u64, last: Position) -> Message<Op> {
+    Message::RequestVote(RequestVote {
+        term: Term(term),
+        last,
+        transfer: false,
+        receiver_is_voter: true,
+    })
 }
 
 /// Entries after `previous`.
@@ -136,17 +149,17 @@ pub(crate) fn append(term: u64, previous: Position, new: &[u64], commit: u64) ->
     Message::Append(Append { term, previous, entries, commit })
 }
 
-/// An answer to entries.
+/// A reply to `AppendEntries`.
 pub(crate) fn reply(term: u64, result: AppendResult) -> Message<Op> {
     Message::AppendReply(AppendReply { term: Term(term), result, to_heartbeat: false })
 }
 
-/// An answer that the log matches up to this index.
+/// A reply that the log matches up to this index.
 pub(crate) fn matched(term: u64, index: u64) -> Message<Op> {
     reply(term, AppendResult::Matched(Index(index)))
 }
 
-/// An answer that the log does not match.
+/// A reply that the log does not match.
 pub(crate) fn refused(term: u64, probed: u64, hint: Position) -> Message<Op> {
     reply(term, AppendResult::Refused { probed: Index(probed), hint })
 }

@@ -6,34 +6,34 @@ use raft::{
     TransferRefusal,
 };
 
-use crate::raft_rules::one_server::{Bench, Op, act, append, at, matched, notes, sends};
+use crate::raft_rules::one_server::{Op, Server, TestServer, append, at, matched, notes, sends};
 
-fn now(term: u64) -> Message<Op> {
+fn timeout_now(term: u64) -> Message<Op> {
     Message::TimeoutNow(TimeoutNow { term: Term(term) })
 }
 
-fn leader() -> Bench {
-    let mut leader = Bench::with(3, 1, &[1], |config| config.ignore_candidates = true);
+fn leader() -> TestServer {
+    let mut leader = TestServer::with(3, 1, &[1], |config| config.ignore_candidates = true);
     leader.elect();
-    leader.hear(1, matched(2, 2));
+    leader.receive(1, matched(2, 2));
     leader
 }
 
-fn transfer(bench: &mut Bench, to: u8) -> Vec<Effect<crate::raft_rules::one_server::Server>> {
-    act(bench, |server, out| server.transfer(NodeId(to), out))
+fn transfer(node: &mut TestServer, to: u8) -> Vec<Effect<Server>> {
+    node.call(|server, out| server.transfer(NodeId(to), out)).1
 }
 
-fn told(effects: &[Effect<crate::raft_rules::one_server::Server>]) -> Vec<u8> {
-    let told = sends(effects).into_iter().filter(|(_, message, _)| *message == now(2));
-    told.map(|(to, ..)| to.0).collect()
+fn timeout_now_recipients(effects: &[Effect<Server>]) -> Vec<u8> {
+    let sent = sends(effects).into_iter().filter(|(_, message, _)| *message == timeout_now(2));
+    sent.map(|(to, ..)| to.0).collect()
 }
 
 /// `TestLeaderTransferToUpToDateNode`.
 #[test]
-fn a_server_that_has_everything_is_told_at_once() {
+fn up_to_date_target_gets_timeout_now() {
     let mut leader = leader();
     let effects = transfer(&mut leader, 1);
-    assert_eq!(told(&effects), [1]);
+    assert_eq!(timeout_now_recipients(&effects), [1]);
     let timer =
         |effect: &Effect<_>| matches!(effect, Effect::SetTimer { timer: Timer::Transfer, .. });
     assert!(effects.iter().any(timer));
@@ -41,39 +41,43 @@ fn a_server_that_has_everything_is_told_at_once() {
 
 /// `TestLeaderTransferToSlowFollower`.
 #[test]
-fn a_server_that_lacks_something_gets_that_first() {
+fn lagging_target_catches_up_first() {
     let mut leader = leader();
-    assert_eq!(told(&transfer(&mut leader, 2)), [0_u8; 0]);
-    assert_eq!(told(&leader.hear(2, matched(2, 1))), [0_u8; 0]);
-    assert_eq!(told(&leader.hear(2, matched(2, 2))), [2]);
-    assert_eq!(told(&leader.hear(2, matched(2, 2))), [0_u8; 0], "once");
+    assert_eq!(timeout_now_recipients(&transfer(&mut leader, 2)), [0_u8; 0]);
+    assert_eq!(timeout_now_recipients(&leader.receive(2, matched(2, 1))), [0_u8; 0]);
+    assert_eq!(timeout_now_recipients(&leader.receive(2, matched(2, 2))), [2]);
+    assert_eq!(timeout_now_recipients(&leader.receive(2, matched(2, 2))), [0_u8; 0], "once");
 }
 
 /// `TestLeaderTransferToSelf`, `TestLeaderTransferToNonExistingNode`,
 /// `TestLeaderTransferToLearner`.
 #[test]
-fn only_another_voter_can_take_over() {
-    for (to, why) in
-        [(0, TransferRefusal::Itself), (8, TransferRefusal::NoVoter), (3, TransferRefusal::NoVoter)]
-    {
+fn rejects_invalid_transfer_target() {
+    for (to, reason) in [
+        (0, TransferRefusal::TargetIsLeader),
+        (8, TransferRefusal::NonVoter),
+        (3, TransferRefusal::NonVoter),
+    ] {
         let mut leader = leader();
-        act(&mut leader, |server, out| server.change(Change::AddLearner(NodeId(3)), out));
+        leader.call(|server, out| server.change(Change::AddLearner(NodeId(3)), out));
         let effects = transfer(&mut leader, to);
-        assert_eq!(notes(&effects), [Note::RefusedTransfer { to: NodeId(to), why }]);
+        assert_eq!(notes(&effects), [Note::RefusedTransfer { to: NodeId(to), reason }]);
     }
-    let mut follower = Bench::with(3, 1, &[1], |_| {});
-    let why = TransferRefusal::NotLeader;
-    assert_eq!(notes(&transfer(&mut follower, 1)), [Note::RefusedTransfer { to: NodeId(1), why }]);
+    let mut follower = TestServer::with(3, 1, &[1], |_| {});
+    let reason = TransferRefusal::NotLeader;
+    assert_eq!(
+        notes(&transfer(&mut follower, 1)),
+        [Note::RefusedTransfer { to: NodeId(1), reason }]
+    );
 }
 
 /// `TestLeaderTransferIgnoreProposal`, `TestLeaderTransferTimeout`.
 #[test]
-fn meanwhile_it_takes_nothing_on_and_after_an_election_timeout_it_goes_on() {
+fn transfer_blocks_proposals_until_timeout() {
     let mut leader = leader();
     transfer(&mut leader, 2);
     leader.step(Input::Command(Micros(7)));
-    let mut refused = None;
-    act(&mut leader, |server, out| refused = server.change(Change::Remove(NodeId(1)), out).err());
+    let refused = leader.call(|server, out| server.change(Change::Remove(NodeId(1)), out)).0.err();
     assert_eq!((refused, leader.terms().len()), (Some(ChangeRefusal::Transferring), 2));
     let effects = leader.step(Input::Timer(Timer::Transfer));
     assert_eq!(notes(&effects), [Note::TransferAborted { to: NodeId(2) }]);
@@ -83,104 +87,104 @@ fn meanwhile_it_takes_nothing_on_and_after_an_election_timeout_it_goes_on() {
 
 /// `TestLeaderTransferSecondTransferToAnotherNode`, `TestLeaderTransferSecondTransferToSameNode`.
 #[test]
-fn another_target_takes_the_place_of_the_first_and_the_same_one_changes_nothing() {
+fn new_target_replaces_old() {
     let mut leader = leader();
     transfer(&mut leader, 2);
-    let (to, why) = (NodeId(2), TransferRefusal::InProgress);
-    assert_eq!(notes(&transfer(&mut leader, 2)), [Note::RefusedTransfer { to, why }]);
+    let (to, reason) = (NodeId(2), TransferRefusal::InProgress);
+    assert_eq!(notes(&transfer(&mut leader, 2)), [Note::RefusedTransfer { to, reason }]);
     let effects = transfer(&mut leader, 1);
     assert!(notes(&effects).contains(&Note::TransferAborted { to }));
-    assert_eq!(told(&effects), [1]);
-    assert_eq!(told(&leader.hear(2, matched(2, 2))), [0_u8; 0]);
+    assert_eq!(timeout_now_recipients(&effects), [1]);
+    assert_eq!(timeout_now_recipients(&leader.receive(2, matched(2, 2))), [0_u8; 0]);
 }
 
 /// `TestLeaderTransferRemoveNode`.
 #[test]
-fn a_target_that_takes_no_part_any_more_is_no_target() {
+fn rejects_transfer_to_removed_server() {
     let mut leader = leader();
-    leader.hear(2, matched(2, 2));
-    act(&mut leader, |server, out| server.change(Change::Remove(NodeId(2)), out));
-    let why = TransferRefusal::NoVoter;
-    assert_eq!(notes(&transfer(&mut leader, 2)), [Note::RefusedTransfer { to: NodeId(2), why }]);
+    leader.receive(2, matched(2, 2));
+    leader.call(|server, out| server.change(Change::Remove(NodeId(2)), out));
+    let reason = TransferRefusal::NonVoter;
+    assert_eq!(notes(&transfer(&mut leader, 2)), [Note::RefusedTransfer { to: NodeId(2), reason }]);
 }
 
 #[test]
-fn a_transfer_ends_with_the_vote_of_its_target() {
+fn removing_target_aborts_transfer() {
     // The change is appended before the transfer begins, and takes effect after that.
-    let mut leader = Bench::with(3, 1, &[1], |config| config.effective = Effective::Applied);
+    let mut leader = TestServer::with(3, 1, &[1], |config| config.effective = Effective::Applied);
     leader.elect();
-    leader.hear(1, matched(2, 2));
-    act(&mut leader, |server, out| server.change(Change::Remove(NodeId(2)), out));
+    leader.receive(1, matched(2, 2));
+    leader.call(|server, out| server.change(Change::Remove(NodeId(2)), out));
     leader.sync();
     transfer(&mut leader, 2);
-    let effects = leader.hear(1, matched(2, 3));
+    let effects = leader.receive(1, matched(2, 3));
     assert!(notes(&effects).contains(&Note::TransferAborted { to: NodeId(2) }), "{effects:?}");
     assert!(effects.contains(&Effect::CancelTimer(Timer::Transfer)));
 }
 
 /// etcd's `confchange_v2_replace_leader`; thesis 4.2.2.
 #[test]
-fn a_leader_that_leaves_tells_its_target_first_or_says_that_it_gives_up() {
-    for (has_all, to) in [(true, 1), (false, 2)] {
-        let mut leader = Bench::with(4, 1, &[1], |_| {});
+fn removed_leader_completes_or_aborts_transfer() {
+    for (caught_up, to) in [(true, 1), (false, 2)] {
+        let mut leader = TestServer::with(4, 1, &[1], |_| {});
         leader.elect();
-        leader.hear(1, matched(2, 2));
-        leader.hear(2, matched(2, 2));
-        act(&mut leader, |server, out| server.change(Change::Remove(NodeId(0)), out));
+        leader.receive(1, matched(2, 2));
+        leader.receive(2, matched(2, 2));
+        leader.call(|server, out| server.change(Change::Remove(NodeId(0)), out));
         leader.sync();
         transfer(&mut leader, to);
-        leader.hear(3, matched(2, 3));
-        let effects = leader.hear(1, matched(2, 3));
+        leader.receive(3, matched(2, 3));
+        let effects = leader.receive(1, matched(2, 3));
         assert!(notes(&effects).contains(&Note::LeftCluster { term: Term(2) }));
-        assert_eq!(told(&effects), if has_all { vec![1] } else { vec![] });
-        let given_up = Note::TransferAborted { to: NodeId(to) };
-        assert_eq!(notes(&effects).contains(&given_up), !has_all, "{effects:?}");
+        assert_eq!(timeout_now_recipients(&effects), if caught_up { vec![1] } else { vec![] });
+        let aborted = Note::TransferAborted { to: NodeId(to) };
+        assert_eq!(notes(&effects).contains(&aborted), !caught_up, "{effects:?}");
     }
 }
 
 /// `TestLeaderTransferReceiveHigherTermVote`.
 #[test]
-fn a_deposed_leader_hands_nothing_over() {
+fn higher_term_cancels_transfer() {
     let mut leader = leader();
     transfer(&mut leader, 2);
-    let effects = leader.hear(1, append(9, at(0, 0), &[], 0));
+    let effects = leader.receive(1, append(9, at(0, 0), &[], 0));
     assert!(effects.contains(&Effect::CancelTimer(Timer::Transfer)), "{effects:?}");
     assert_eq!(*leader.server.role(), Role::Follower);
 }
 
 #[test]
-fn who_is_told_asks_for_votes_without_asking_whether_it_could_win() {
-    let mut target = Bench::with(3, 2, &[1, 2], |config| {
+fn timeout_now_skips_pre_vote() {
+    let mut target = TestServer::with(3, 2, &[1, 2], |config| {
         (config.pre_vote, config.ignore_candidates) = (true, true);
     });
-    target.hear(1, append(2, at(2, 2), &[], 2));
-    let effects = target.hear(1, now(2));
-    let asks = Message::RequestVote(RequestVote {
+    target.receive(1, append(2, at(2, 2), &[], 2));
+    let effects = target.receive(1, timeout_now(2));
+    let request = Message::RequestVote(RequestVote {
         term: Term(3),
         last: at(2, 2),
         transfer: true,
-        counts: true,
+        receiver_is_voter: true,
     });
-    assert!(sends(&effects).iter().all(|(_, message, _)| *message == asks), "{effects:?}");
+    assert!(sends(&effects).iter().all(|(_, message, _)| *message == request), "{effects:?}");
     assert!(matches!(target.server.role(), Role::Candidate { .. }));
-    let mut late = Bench::with(3, 3, &[1, 2], |_| {});
-    late.hear(1, now(2));
-    assert_eq!(*late.server.role(), Role::Follower, "that term is over");
+    let mut late = TestServer::with(3, 3, &[1, 2], |_| {});
+    late.receive(1, timeout_now(2));
+    assert_eq!(*late.server.role(), Role::Follower, "the term is stale");
 }
 
-/// `TestDisruptiveFollower`, thesis 4.2.3: voters that hear a leader ignore any other candidate.
+/// `TestDisruptiveFollower`, thesis 4.2.3: voters with an active leader ignore any other candidate.
 #[test]
-fn also_who_hears_the_leader_votes_for_the_one_that_it_chose() {
+fn transfer_overrides_leader_stickiness() {
     for (transfer, term) in [(false, 2), (true, 3)] {
-        let mut voter = Bench::with(3, 2, &[1, 2], |config| config.ignore_candidates = true);
-        voter.hear(1, append(2, at(2, 2), &[], 2));
-        voter.hear(
+        let mut voter = TestServer::with(3, 2, &[1, 2], |config| config.ignore_candidates = true);
+        voter.receive(1, append(2, at(2, 2), &[], 2));
+        voter.receive(
             2,
             Message::RequestVote(RequestVote {
                 term: Term(3),
                 last: at(2, 2),
                 transfer,
-                counts: true,
+                receiver_is_voter: true,
             }),
         );
         assert_eq!(voter.server.term(), Term(term), "{transfer}");
