@@ -18,7 +18,7 @@ use verify::linear::Heard;
 use verify::{Monitor, Named};
 
 use crate::{
-    ballots, bugs, commands, depict, facts, fuzz, invariants, messages, notes, panels, settings,
+    ballots, bugs, commands, facts, fuzz, invariants, messages, node_view, notes, panels, settings,
     status, waits,
 };
 
@@ -241,7 +241,7 @@ impl Presentation for MultiPaxos {
     }
 
     fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
-        depict::node_view(world, node)
+        node_view::node_view(world, node)
     }
 
     fn facts(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> (String, Vec<FactGroup>) {
@@ -261,6 +261,6 @@ impl Presentation for MultiPaxos {
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {
-        depict::narrate(world)
+        node_view::narrate(world)
     }
 }

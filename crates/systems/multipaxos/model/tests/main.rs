@@ -1,4 +1,4 @@
 //! The integration tests of this crate, linked as one binary.
 
-mod checks;
+mod fuzz;
 mod picture;

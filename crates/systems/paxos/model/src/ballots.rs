@@ -4,8 +4,8 @@ use lab::kit::{Config, RoundEvent, RoundEventKind, Seen};
 use paxos::{Note, Proposal, Value, ValueSource};
 use scene::{GridCell, Panel, Tone};
 
-use crate::depict::tone;
 use crate::invariants::Past;
+use crate::node_view::tone;
 use crate::system::nodes;
 
 /// The entry of a note in the ballot table, if it has one.

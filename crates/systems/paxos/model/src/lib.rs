@@ -3,12 +3,12 @@
 mod ballots;
 mod bugs;
 mod commands;
-mod depict;
 mod facts;
 mod fuzz;
 mod invariants;
 mod messages;
 mod model_check;
+mod node_view;
 mod notes;
 pub mod quorums;
 mod scenarios;

@@ -7,7 +7,7 @@ use protocol::NodeSet;
 use scene::PacketKind::{Granted, Refused, Request};
 use scene::Tone;
 
-use crate::depict::tone;
+use crate::node_view::tone;
 use crate::notes::{ballot, number, proposal, value};
 use crate::system::nodes;
 

@@ -17,7 +17,7 @@ use verify::{Monitor, Named};
 
 use crate::invariants::Past;
 use crate::{
-    ballots, bugs, commands, depict, facts, invariants, messages, notes, settings, status, waits,
+    ballots, bugs, commands, facts, invariants, messages, node_view, notes, settings, status, waits,
 };
 
 /// Servers that choose one value, and clients that propose values.
@@ -194,7 +194,7 @@ impl Presentation for Paxos {
         let has_chosen = |it: &Past| it.has_chosen(node, nodes(world.config()));
         NodeView {
             in_quorum: observed.own.get().is_some_and(has_chosen),
-            ..depict::node_view(world, node)
+            ..node_view::node_view(world, node)
         }
     }
 
@@ -219,6 +219,6 @@ impl Presentation for Paxos {
     }
 
     fn narrate(&self, world: &World<Cluster>) -> Narration {
-        depict::narrate(world)
+        node_view::narrate(world)
     }
 }

@@ -1,5 +1,5 @@
 //! The integration tests of this crate, linked as one binary.
 
-mod checks;
+mod fuzz;
 mod picture;
 mod random_faults;

@@ -16,9 +16,9 @@ mod message;
 mod node;
 mod node_command;
 mod note;
-mod reading;
-mod replicated;
+mod reads;
 mod server;
+mod state_machine;
 
 pub use driver::{Driver, Event, Owner, StateMachine};
 pub use kv_store::{

@@ -11,7 +11,7 @@ use crate::driver::Owner;
 use crate::message::Message;
 use crate::node_command::NodeCommand;
 use crate::note::Note;
-use crate::reading::PendingRead;
+use crate::reads::PendingRead;
 use crate::server::Server;
 
 /// Settings of a cluster and its clients.

@@ -11,8 +11,8 @@ use crate::driver::{Driver, Event};
 use crate::message::Message;
 use crate::node::{Duplicates, Node, Output};
 use crate::note::{Note, ServerNote};
-use crate::reading::PendingRead;
-use crate::replicated::KvStateMachine;
+use crate::reads::PendingRead;
+use crate::state_machine::KvStateMachine;
 
 /// A client that waits for an entry to be applied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -7,8 +7,8 @@ use protocol::NodeId;
 use sim::World;
 
 use crate::config::ClusterConfig;
-use crate::depict::value_text;
 use crate::messages;
+use crate::node_view::value_text;
 use crate::system::{RaftKv, process};
 
 /// A subtitle and groups of facts.

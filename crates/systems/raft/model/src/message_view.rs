@@ -5,7 +5,7 @@ use lab::MessageView;
 use scene::measure::clip;
 use scene::{PacketKind, Tone};
 
-use crate::depict::value_text;
+use crate::node_view::value_text;
 use crate::system::RaftKv;
 
 /// The maximum length of a tag, in characters.

@@ -9,7 +9,7 @@ use sim::World;
 
 use crate::invariants::Observed;
 use crate::system::{RaftKv, process};
-use crate::{depict, facts, message_view, messages, notes, panels};
+use crate::{facts, message_view, messages, node_view, notes, panels};
 
 impl Presentation for RaftKv {
     fn message_view(&self, message: &kit::Message) -> MessageView {
@@ -34,7 +34,7 @@ impl Presentation for RaftKv {
 
     fn node_view(&self, world: &World<Cluster>, _: &Seen, node: NodeId) -> NodeView {
         if world.config().roster.is_client(node) {
-            depict::client(world, process(world, node).and_then(Node::client))
+            node_view::client(world, process(world, node).and_then(Node::client))
         } else {
             raft_view::node_view::<Self>(world, node)
         }

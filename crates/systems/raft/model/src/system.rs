@@ -19,7 +19,7 @@ use verify::{ChangeSet, Monitor, Named};
 
 use crate::config::{self, ClusterConfig};
 use crate::invariants::{self, Observed};
-use crate::{bugs, depict, kinds, messages, script, settings};
+use crate::{bugs, kinds, messages, node_view, script, settings};
 
 /// Raft servers with a key-value store on top, and clients.
 #[derive(Clone, Debug, Default)]
@@ -127,7 +127,7 @@ impl HasRaft for RaftKv {
     }
 
     fn op_cell(request: &Request) -> String {
-        depict::cell(request.operation)
+        node_view::cell(request.operation)
     }
 
     fn op_data(request: &Request) -> Data {

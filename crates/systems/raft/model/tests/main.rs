@@ -1,16 +1,16 @@
 //! The integration tests of this crate, linked as one binary.
 
 mod acceptance;
-mod by_hand;
 mod common;
-mod console;
 mod coverage;
+mod fault_menu;
 mod fingerprint;
 mod fuzz;
-mod glances;
 mod liveness;
+mod manual_schedule;
+mod minimal;
 mod model_check;
-mod network;
+mod monitor_skipping;
 mod pause_points;
 mod picture;
 mod raft_rules;

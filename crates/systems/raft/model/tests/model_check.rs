@@ -5,9 +5,9 @@
 
 use std::hash::Hasher;
 
-use crate::by_hand::found::{FAST, SLOW};
-use crate::by_hand::with_steps;
 use crate::common::s1_timeout;
+use crate::minimal::model_checked::{FAST, SLOW};
+use crate::minimal::with_steps;
 use lab::kit::{Cluster, Node};
 use lab::{Stop, Travel};
 use protocol::{Micros, NodeId};

@@ -2,9 +2,9 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
+mod bugs;
 mod checks;
 mod clients;
-mod flaws;
 mod leader;
 mod lease;
 mod members;

@@ -3,8 +3,8 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few notes matter here")]
 
 mod ballots;
+mod bugs;
 mod duel;
-mod flaws;
 mod learning;
 mod net;
 mod phases;

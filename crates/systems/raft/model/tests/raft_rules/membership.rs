@@ -9,7 +9,7 @@ use raft::{
     Index, Message, Note, Position, Raft, RequestVote, Role, Term, Timer, VoteReply,
 };
 
-use crate::raft_rules::one_server::{
+use crate::raft_rules::test_server::{
     Noop, Op, Server, TestServer, append, at, matched, notes, request_vote, sends, vote_granted,
     write_to,
 };

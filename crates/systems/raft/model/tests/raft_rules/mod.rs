@@ -2,12 +2,12 @@
 
 #![expect(clippy::wildcard_enum_match_arm, reason = "only a few effects matter here")]
 
-mod flaws;
+mod bugs;
 mod membership;
-mod one_server;
 mod paper;
 mod reads;
 mod recovery;
 mod snapshot;
 mod stability;
+mod test_server;
 mod transfer;

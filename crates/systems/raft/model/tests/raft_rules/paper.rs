@@ -8,7 +8,7 @@ use raft::{
     Record, Role, Term, Timer, VoteReply,
 };
 
-use crate::raft_rules::one_server::{
+use crate::raft_rules::test_server::{
     Noop, Op, Server, TestServer, append, at, entries, matched, notes, refused, request_vote,
     sends, vote_granted, writes,
 };

@@ -8,7 +8,7 @@ use raft::{
     Term, Timer, VoteReply,
 };
 
-use crate::raft_rules::one_server::{
+use crate::raft_rules::test_server::{
     Op, Server, TestServer, append, at, matched, request_vote, sends,
 };
 

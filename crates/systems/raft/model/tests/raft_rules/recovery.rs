@@ -5,7 +5,7 @@ use std::rc::Rc;
 use protocol::{Input, NodeId, WriteId};
 use raft::{Configuration, Disk, Effective, Entry, Note, Raft, Term, Timer};
 
-use crate::raft_rules::one_server::{Op, Server, TestServer, append, at, notes, sends, write_to};
+use crate::raft_rules::test_server::{Op, Server, TestServer, append, at, notes, sends, write_to};
 
 #[test]
 fn forced_server_commits_whole_log() {

@@ -8,7 +8,7 @@ use raft::{
     Role, Snapshot, State, Term, Timer,
 };
 
-use crate::raft_rules::one_server::{
+use crate::raft_rules::test_server::{
     Op, Server, TestServer, append, at, entries, matched, notes, refused, reply, sends, write_to,
     writes,
 };

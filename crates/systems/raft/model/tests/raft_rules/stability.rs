@@ -3,7 +3,7 @@
 use protocol::{Effect, Input, NodeId};
 use raft::{Flow, Index, Message, Note, Position, RequestVote, Role, Term, Timer, VoteReply};
 
-use crate::raft_rules::one_server::{
+use crate::raft_rules::test_server::{
     Op, Server, TestServer, append, at, matched, notes, refused, request_vote, sends, vote_granted,
     writes,
 };

@@ -6,7 +6,7 @@ use raft::{
     TransferRefusal,
 };
 
-use crate::raft_rules::one_server::{Op, Server, TestServer, append, at, matched, notes, sends};
+use crate::raft_rules::test_server::{Op, Server, TestServer, append, at, matched, notes, sends};
 
 fn timeout_now(term: u64) -> Message<Op> {
     Message::TimeoutNow(TimeoutNow { term: Term(term) })

@@ -6,15 +6,15 @@
 
 #![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
 
-pub(crate) mod found;
 mod leases;
+pub(crate) mod model_checked;
 mod scripts;
 mod stalls;
 
 use expect_test::expect_file;
-use found::{FAST, SLOW};
 use lab::kit::Cluster;
 use lab::{Stop, Travel};
+use model_checked::{FAST, SLOW};
 use run_format::{ClockMode, Intervention, SavedRun, link};
 use scripts::SCRIPTS;
 use synod_raft_model::{ENTRY, MODEL_CHECKER, RaftKv};

@@ -3,7 +3,7 @@
 use protocol::{Effect, Input, NodeId, Span};
 use raft::{Flaw, Role, Timer};
 
-use crate::raft_rules::one_server::{
+use crate::raft_rules::test_server::{
     TestServer, append, at, matched, request_vote, sends, vote_granted,
 };
 
@@ -36,7 +36,7 @@ fn old_term_commit_counts_replicas() {
 }
 
 /// The same server, but it appends no no-op as a leader.
-fn without_noop(bench: &TestServer) -> crate::raft_rules::one_server::Server {
+fn without_noop(bench: &TestServer) -> crate::raft_rules::test_server::Server {
     let bug = bench.server.config().bug;
     TestServer::with(3, 1, &[1], |config| (config.noop, config.bug) = (false, bug)).server
 }
