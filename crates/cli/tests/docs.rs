@@ -133,12 +133,12 @@ fn every_word_that_is_read_is_explained() {
     assert!(conditions.len() >= 11 && conditions.contains("entries"), "{conditions:?}");
     let mut actions = quoted(&common, "fn plain_choice(", "fn words(");
     let admin = text("crates/systems/raft/view/src/admin.rs");
-    actions.extend(quoted(&admin, "let command = match words", "fn server_named<"));
+    actions.extend(quoted(&admin, "let command = match tokens", "fn server_named<"));
     assert!(actions.contains("timeout") && actions.contains("transfer"), "{actions:?}");
     let roles = listed(&roles, "const ROLES");
     assert!(roles.len() >= 8 && roles.contains("halves"), "{roles:?}");
-    let store = text("crates/systems/shared/kv-store/src/words.rs");
-    let operations = quoted(&store, "pub fn read(", "pub fn short(");
+    let store = text("crates/systems/shared/kv-store/src/text.rs");
+    let operations = quoted(&store, "pub fn parse(", "pub fn short(");
     assert!(operations.len() >= 4 && operations.contains("cas"), "{operations:?}");
     let fields = listed(&files, "const ROOT");
     assert!(fields.len() >= 14 && fields.contains("landmark"), "{fields:?}");

@@ -68,7 +68,7 @@ fn shrunk(flaw: &str, invariant: &str, run: &str) -> (String, SavedRun) {
     (said.out, short)
 }
 
-/// The other runs take longer; `crates/systems/raft/model/tests/by_hand` compares them with scripts.
+/// The other runs take longer; `crates/systems/raft/model/tests/minimal` compares them with scripts.
 #[test]
 fn a_long_run_is_shrunk_to_few_steps_of_the_same_invariant() {
     for (flaw, most) in [("vote-not-durable", 5), ("half-quorum", 3)] {

@@ -1,4 +1,4 @@
-//! The acceptor: phases 1b and 2b, for all slots at once (3).
+//! The acceptor: phases 1b and 2b, for all slots at once (§3).
 
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use crate::note::Note;
 use crate::slot::{Proposal, Slot};
 use crate::slots::Slots;
 
-/// An acceptor. All its state is on its disk (2.5).
+/// An acceptor. All its state is on its disk (§2.5).
 ///
 /// Invariant: no accepted ballot is above the promised one, and no accepted slot is dropped before
 /// a checkpoint has its result.
@@ -41,8 +41,8 @@ impl Acceptor {
     }
 
     /// Promises a ballot for all slots, and reports every accepted proposal from slot `from` on,
-    /// with the compacted prefix (PMMC 4.2). Refuses a lower ballot. A duplicate request gets the
-    /// same reply, since only one server uses this ballot (PMMC 2).
+    /// with the compacted prefix (PMMC §4.2). Refuses a lower ballot. A duplicate request gets the
+    /// same reply, since only one server uses this ballot (PMMC §2).
     pub(crate) fn prepare(
         &mut self,
         ballot: Ballot,
@@ -96,7 +96,7 @@ impl Acceptor {
         self.accepted.drop_up_to(slot);
     }
 
-    /// Updates the state and persists the change. The reply waits for the write (2.5).
+    /// Updates the state and persists the change. The reply waits for the write (§2.5).
     fn save(&mut self, record: Record, config: &Config, out: &mut impl Effects<Node>) {
         self.write(&record);
         if !config.has_bug(Bug::AcceptorForgets) {

@@ -45,7 +45,7 @@ impl Canonical for Message {
             Self::Client(message) => message.canonical(digest),
             Self::Prepare { ballot, from } => digest.variant(5, &(ballot, from)),
             Self::Promise(promise) => {
-                digest.variant(6, &(promise.ballot, promise.dropped));
+                digest.variant(6, &(promise.ballot, promise.compacted));
                 promise.accepted.iter().for_each(|proposal| proposal.canonical(digest));
             }
             Self::Accept(proposal) => digest.variant(7, proposal),

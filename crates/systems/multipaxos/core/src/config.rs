@@ -19,9 +19,9 @@ pub struct Config {
     /// quorum that could elect another leader.
     pub quorums: Quorums,
     /// How many slots a leader may propose beyond the last executed one, at least 1: the α of the
-    /// paper (3).
+    /// paper (§3).
     pub window: u64,
-    /// The number of executed slots between checkpoints, which compact those slots (PMMC 4.2). With
+    /// The number of executed slots between checkpoints, which compact those slots (PMMC §4.2). With
     /// `None`, a checkpoint is saved only when new members take over.
     pub checkpoint_every: Option<u64>,
     /// The time without a leader after which a server starts a ballot.
@@ -36,7 +36,7 @@ pub struct Config {
     pub flaw: Option<Bug>,
 }
 
-/// The settings of leader leases (PMMC 4.4).
+/// The settings of leader leases (PMMC §4.4).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct LeaseConfig {
     /// The time for which an acceptor promises no ballot of another server. A ballot
@@ -65,7 +65,7 @@ impl Config {
         Ballot { round, proposer: common.unwrap_or(server) }
     }
 
-    /// The number of slots after a change of members in which the old ones still decide (3).
+    /// The number of slots after a change of members in which the old ones still decide (§3).
     pub(crate) fn members_delay(&self) -> u64 {
         if self.has_bug(Bug::MembersAtOnce) { 1 } else { self.window }
     }

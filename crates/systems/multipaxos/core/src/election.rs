@@ -1,4 +1,4 @@
-//! Leader election and stepping down (2.4; PMMC 2, `scout` and `preempted`).
+//! Leader election and stepping down (§2.4; PMMC §2, `scout` and `preempted`).
 
 use std::collections::VecDeque;
 use std::mem;
@@ -26,7 +26,7 @@ impl Server {
         out.set_timer(Timer::Election, if self.is_member() { Span { min, max } } else { longer });
     }
 
-    /// True if it is an acceptor of some slot within the next window.
+    /// Whether it is an acceptor of some slot within the next window.
     fn is_member(&self) -> bool {
         self.replica.state().members_ahead(&self.config).contains(self.id)
     }
@@ -43,7 +43,7 @@ impl Server {
     }
 
     /// Starts a ballot above all that it has used or seen, and writes its round, so that it is
-    /// never used again (2.5). One request covers all slots that it has not executed (3).
+    /// never used again (§2.5). One request covers all slots that it has not executed (§3).
     pub(crate) fn prepare(&mut self, reason: BallotReason, out: &mut impl Effects<Node>) {
         self.stop_leading(None, out);
         self.round += 1;
@@ -162,7 +162,7 @@ impl Server {
     }
 
     /// Abandons a refused ballot. A random backoff keeps two servers from preempting each other
-    /// forever (2.4).
+    /// forever (§2.4).
     pub(crate) fn on_refusal(
         &mut self,
         acceptor: NodeId,
@@ -194,7 +194,7 @@ impl Server {
     }
 
     /// Stops leading if it does, and lets the members time out first, because it is no longer one of
-    /// them (3). If no member can take over, it may lead again.
+    /// them (§3). If no member can take over, it may lead again.
     pub(crate) fn resign(&mut self, out: &mut impl Effects<Node>) {
         if let Role::Leading(leading) = &self.role {
             let ballot = leading.promises.ballot();
@@ -213,8 +213,8 @@ impl Server {
         Some(Micros(since.0 + lease.usable().0))
     }
 
-    /// True if it may read from its own state: it holds a lease, and has executed every slot that
-    /// can have been chosen under a lower ballot (PMMC 4.4). Only the members of the next slot can
+    /// Whether it may read from its own state: it holds a lease, and has executed every slot that
+    /// can have been chosen under a lower ballot (PMMC §4.4). Only the members of the next slot can
     /// confirm that, so a quorum of them must have promised.
     pub fn may_read(&self, now: Now) -> bool {
         let Role::Leading(leading) = &self.role else { return false };
@@ -232,7 +232,7 @@ impl Server {
         }
     }
 
-    /// Sends Prepare to new members while it lacks a quorum of their promises (3). Returns whether
+    /// Sends Prepare to new members while it lacks a quorum of their promises (§3). Returns whether
     /// it sent any.
     pub(crate) fn prepare_new_members(&mut self, out: &mut impl Effects<Node>) -> bool {
         let Role::Leading(leading) = &self.role else { return false };

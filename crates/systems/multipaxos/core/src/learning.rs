@@ -1,4 +1,4 @@
-//! How a server learns what is chosen, executes it, and catches up (2.3, 3; PMMC 4.2).
+//! How a server learns what is chosen, executes it, and catches up (§2.3, §3; PMMC §4.2).
 
 use std::rc::Rc;
 
@@ -81,7 +81,7 @@ impl Server {
     }
 
     /// Requests the slots that an acceptor has compacted and this leader lacks. They are chosen, so
-    /// the leader must not propose anything for them (PMMC 4.2).
+    /// the leader must not propose anything for them (PMMC §4.2).
     pub(crate) fn request_compacted(&mut self, out: &mut impl Effects<Node>) {
         if let Some(acceptor) = self.missing_compacted() {
             self.request_chosen(acceptor, out);

@@ -1,4 +1,4 @@
-//! Leases: the time in which no other server can lead (PMMC 4.4; "Paxos Made Live" 5.2).
+//! Leases: the time in which no other server can lead (PMMC §4.4; "Paxos Made Live" §5.2).
 //!
 //! An acceptor that acknowledges a heartbeat promises no ballot of another server for some time.
 //! The leader counts that time from before it sent the heartbeat, so by its clock the lease ends
@@ -55,7 +55,7 @@ impl Lease {
     fn round(&self, members: NodeSet, quorums: Quorums) -> Option<u64> {
         let acked = members.iter().map(|member| self.acked.get(member).copied());
         let mut acked: Vec<Option<u64>> = acked.collect();
-        let quorum = usize::try_from(quorums.acceptances(members)).expect("servers are few");
+        let quorum = usize::try_from(quorums.acceptances(members)).expect("there are few servers");
         reached_by(&mut acked, quorum).flatten()
     }
 }

@@ -13,25 +13,25 @@ pub enum Message {
     /// Between a client and a server. A server that does not lead forwards a request if it had
     /// proposed it and another value was chosen for the slot (PMMC figure 1).
     Client(kv_store::Message),
-    /// A server asks an acceptor for a promise that covers all slots (3; 2.2, phase 1a).
+    /// A server asks an acceptor for a promise that covers all slots (§3; §2.2, phase 1a).
     Prepare {
         /// The ballot.
         ballot: Ballot,
         /// The first slot that the server has not executed.
         from: Slot,
     },
-    /// The acceptor promises it (2.2, phase 1b).
+    /// The acceptor promises it (§2.2, phase 1b).
     Promise(Promise),
-    /// A leader asks an acceptor to accept a proposal (2.2, phase 2a).
+    /// A leader asks an acceptor to accept a proposal (§2.2, phase 2a).
     Accept(Proposal),
-    /// The acceptor has accepted it (2.2, phase 2b).
+    /// The acceptor has accepted it (§2.2, phase 2b).
     Accepted {
         /// The ballot.
         ballot: Ballot,
         /// The slot.
         slot: Slot,
     },
-    /// The acceptor refuses this ballot, because it has promised a higher one (2.2).
+    /// The acceptor refuses this ballot, because it has promised a higher one (§2.2).
     Refused {
         /// The refused ballot.
         ballot: Ballot,
@@ -42,14 +42,14 @@ pub enum Message {
     Chosen(Rc<[(Slot, Value)]>),
     /// A leader's heartbeat.
     Heartbeat {
-        /// Its ballot.
+        /// The leader's ballot.
         ballot: Ballot,
         /// The last slot that it had executed at the previous heartbeat.
         executed: Slot,
-        /// The round of its lease, if leases are on (PMMC 4.4).
+        /// The round of its lease, if leases are on (PMMC §4.4).
         round: Option<u64>,
     },
-    /// An acceptor extends the lease of a leader (PMMC 4.4).
+    /// An acceptor extends the lease of a leader (PMMC §4.4).
     Extended {
         /// The leader's ballot.
         ballot: Ballot,
@@ -61,7 +61,7 @@ pub enum Message {
         /// The last slot that it has executed.
         executed: Slot,
     },
-    /// A checkpoint, for a server that needs slots which the sender has compacted (PMMC 4.2).
+    /// A checkpoint, for a server that needs slots which the sender has compacted (PMMC §4.2).
     Checkpoint(Rc<State>),
 }
 
@@ -70,7 +70,7 @@ pub enum Message {
 pub struct Promise {
     /// The ballot.
     pub ballot: Ballot,
-    /// Slots up to this one are chosen, and the acceptor has compacted them (PMMC 4.2).
+    /// Slots up to this one are chosen, and the acceptor has compacted them (PMMC §4.2).
     pub compacted: Slot,
     /// What the acceptor has accepted, from the requested slot on.
     pub accepted: Rc<[Proposal]>,

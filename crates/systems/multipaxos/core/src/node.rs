@@ -46,14 +46,14 @@ pub enum Command {
     Members(NodeSet),
 }
 
-/// The state of a server that survives a crash (2.5); a client's stays empty.
+/// The state of a server that survives a crash (§2.5); a client's stays empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// The last round that it has used.
     pub round: u32,
-    /// Its acceptor.
+    /// The acceptor's state.
     pub acceptor: Acceptor,
-    /// Its last checkpoint.
+    /// The latest checkpoint.
     pub checkpoint: Rc<State>,
 }
 

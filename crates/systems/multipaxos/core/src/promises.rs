@@ -1,4 +1,4 @@
-//! Phase 1: the promises for one ballot, and what the acceptors reported with them (2.2, 3).
+//! Phase 1: the promises for one ballot, and what the acceptors reported with them (§2.2, §3).
 
 use paxos::Ballot;
 use protocol::{NodeId, NodeSet, SortedMap};
@@ -38,14 +38,9 @@ impl Promises {
     }
 
     /// The last slot that an acceptor has compacted, and that acceptor. All slots up to it are
-    /// chosen, so they must be learned and not proposed (PMMC 4.2).
+    /// chosen, so they must be learned and not proposed (PMMC §4.2).
     pub const fn compacted(&self) -> Option<(Slot, NodeId)> {
         self.compacted
-    }
-
-    /// The reported proposals that still have to be proposed again.
-    pub fn reported(&self) -> impl Iterator<Item = &Proposal> {
-        self.reported.values().map(|(proposal, _)| proposal)
     }
 
     /// The last slot that any of them has accepted a proposal for, or compacted.

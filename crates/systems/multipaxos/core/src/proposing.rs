@@ -1,4 +1,4 @@
-//! Phase 2: a leader proposes a value for each slot, several at a time (3; PMMC 2, `commander`).
+//! Phase 2: a leader proposes a value for each slot, several at a time (§3; PMMC §2, `commander`).
 
 use std::rc::Rc;
 
@@ -35,7 +35,7 @@ impl Server {
         let (slot, state) = (leading.next, self.replica.state());
         let promises = &mut leading.promises;
         let is_compacted = promises.compacted().is_some_and(|(compacted, _)| slot <= compacted);
-        // The members of later slots are not known yet (3).
+        // The members of later slots are not known yet (§3).
         if last < slot
             || is_compacted
             || !promises.has_quorum(state.members_of(slot, &self.config), &self.config)
@@ -118,7 +118,7 @@ impl Server {
         lost.iter().for_each(|(to, message)| self.send_all(*to, message, out));
     }
 
-    /// Proposes a membership change, which takes effect a window later (3).
+    /// Proposes a membership change, which takes effect a window later (§3).
     pub(crate) fn change_members(&mut self, members: NodeSet, out: &mut impl Effects<Node>) {
         let is_possible = !members.is_empty() && members.without(self.config.servers).is_empty();
         match &mut self.role {

@@ -1,4 +1,4 @@
-//! The replica: learns what is chosen, and executes it in order (3; PMMC figure 1).
+//! The replica: learns what is chosen, and executes it in order (§3; PMMC figure 1).
 
 use std::rc::Rc;
 
@@ -44,7 +44,7 @@ impl Replica {
         &self.chosen
     }
 
-    /// Its last checkpoint.
+    /// The latest checkpoint.
     pub const fn checkpoint(&self) -> &Rc<State> {
         &self.checkpoint
     }
@@ -96,7 +96,7 @@ impl Replica {
         Some(value)
     }
 
-    /// True if enough slots are executed since the last checkpoint (PMMC 4.2).
+    /// Whether enough slots are executed since the last checkpoint (PMMC §4.2).
     pub(crate) fn is_checkpoint_due(&self, config: &Config) -> bool {
         let due = config.checkpoint_every.map(|every| self.checkpoint.executed().after(every));
         due.is_some_and(|due| due <= self.executed())

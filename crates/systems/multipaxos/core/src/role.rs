@@ -9,7 +9,7 @@ use crate::lease::Lease;
 use crate::promises::Promises;
 use crate::slot::{Proposal, Slot, Value};
 
-/// The current role of a server. Its acceptor has a ballot of its own, in each of them (PMMC 4.3).
+/// The current role of a server. Its acceptor has a ballot of its own, in each of them (PMMC §4.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
     /// Follows a leader, or waits for one.
@@ -34,9 +34,9 @@ pub struct Leadership {
     pub in_flight: SortedMap<Slot, InFlight>,
     /// The values that wait for a slot.
     pub queue: VecDeque<Value>,
-    /// Its lease, if leases are on.
+    /// The lease, if leases are enabled.
     pub(crate) lease: Lease,
-    /// Its progress at the last heartbeat. Messages since then may still be in flight, so only what
+    /// The progress at the last heartbeat. Messages since then may still be in flight, so only what
     /// is older is presumed lost.
     pub(crate) at_last_heartbeat: LeaderProgress,
 }
@@ -58,7 +58,7 @@ pub(crate) struct LeaderProgress {
 }
 
 impl Role {
-    /// Its own ballot, if it has one.
+    /// The server's own ballot, unless it is a follower.
     pub const fn ballot(&self) -> Option<Ballot> {
         match self {
             Self::Following { .. } => None,

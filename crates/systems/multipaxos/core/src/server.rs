@@ -21,7 +21,7 @@ use crate::slot::{Proposal, Slot};
 
 /// A server.
 ///
-/// Invariant: its own ballot and that of its acceptor are separate (PMMC 4.3).
+/// Invariant: its own ballot and that of its acceptor are separate (PMMC §4.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     pub(crate) config: Rc<Config>,
@@ -56,12 +56,12 @@ impl Server {
         }
     }
 
-    /// Its role.
+    /// The current role.
     pub const fn role(&self) -> &Role {
         &self.role
     }
 
-    /// Its acceptor.
+    /// The acceptor.
     pub const fn acceptor(&self) -> &Acceptor {
         &self.acceptor
     }
@@ -71,17 +71,12 @@ impl Server {
         self.grant
     }
 
-    /// Its replica.
+    /// The replica.
     pub const fn replica(&self) -> &Replica {
         &self.replica
     }
 
-    /// The requests that it has proposed and not replied to yet, by slot.
-    pub const fn waiting(&self) -> &SortedMap<Slot, Request> {
-        &self.waiting
-    }
-
-    /// The last slot that a leader in its state may propose (3).
+    /// The last slot that a leader in its state may propose (§3).
     pub fn window_end(&self) -> Slot {
         self.replica.executed().after(self.config.window)
     }
@@ -220,7 +215,7 @@ impl Server {
         }
     }
 
-    /// Promises no ballot of another server for some time, if leases are on (PMMC 4.4).
+    /// Promises no ballot of another server for some time, if leases are on (PMMC §4.4).
     fn grant_lease(&mut self, holder: Option<NodeId>, now: Now) {
         let until = |length: Micros| Micros(now.monotonic.0 + length.0);
         self.grant = self.config.lease.map(|lease| Grant { holder, until: until(lease.length) });

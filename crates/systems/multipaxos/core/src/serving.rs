@@ -71,7 +71,7 @@ impl Server {
         queued || self.waiting.values().any(|waiting| waiting == request)
     }
 
-    /// Reads from its own state if the client wants that or a lease allows it (PMMC 4.4). Otherwise
+    /// Reads from its own state if the client wants that or a lease allows it (PMMC §4.4). Otherwise
     /// the read takes a slot.
     fn read(&mut self, now: Now, command: Command, mode: How, out: &mut impl Effects<Node>) {
         let may_read = match mode {
@@ -120,15 +120,15 @@ impl Server {
                 leading.queue.push_back(Value::Request(request));
             }
             (LostRequest::Requeued | LostRequest::Refused, _) => {
-                Self::redirect(&request, None, out)
+                Self::redirect(&request, None, out);
             }
         }
     }
 
-    fn reply_applied(request: Request, reply_applied: Answer, out: &mut impl Effects<Node>) {
+    fn reply_applied(request: Request, answer: Answer, out: &mut impl Effects<Node>) {
         let (client, serial) = (request.client, request.serial);
-        out.note(Note::Answered { request, answer: reply_applied });
-        reply(client, serial, Outcome::Applied(reply_applied), out);
+        out.note(Note::Answered { request, answer });
+        reply(client, serial, Outcome::Applied(answer), out);
     }
 
     pub(crate) fn redirect(

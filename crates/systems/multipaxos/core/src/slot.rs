@@ -1,11 +1,11 @@
-//! Slots, and the values that are proposed for them (3).
+//! Slots, and the values that are proposed for them (§3).
 
 use kv_store::Request;
 use protocol::NodeSet;
 
 use paxos::Ballot;
 
-/// A position in the log, counted from 1. Each slot is an instance of Basic Paxos (3).
+/// A position in the log, counted from 1. Each slot is an instance of Basic Paxos (§3).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot(pub u64);
 
@@ -26,11 +26,11 @@ impl Slot {
 /// The value of a slot.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
-    /// Nothing to execute. It fills a gap, so that the slots after it can be executed (3).
+    /// Nothing to execute. It fills a gap, so that the slots after it can be executed (§3).
     NoOp,
     /// A client's request.
     Request(Request),
-    /// A membership change, which takes effect a window later (3).
+    /// A membership change, which takes effect a window later (§3).
     Members(NodeSet),
 }
 

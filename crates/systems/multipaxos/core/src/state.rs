@@ -1,5 +1,5 @@
 //! The result of executing the slots in order: what every server has in common, and what a
-//! checkpoint saves (PMMC 4.2; "Paxos Made Live" 5.5).
+//! checkpoint saves (PMMC §4.2; "Paxos Made Live" §5.5).
 
 use kv_store::{Answer, Applied, Command, Machine, Operation, Serial};
 use protocol::{NodeId, NodeSet, SortedMap};
@@ -41,7 +41,7 @@ impl State {
         &self.members
     }
 
-    /// The acceptors of a slot that is not executed yet. Known for a window of slots (3).
+    /// The acceptors of a slot that is not executed yet. Known for a window of slots (§3).
     pub fn members_of(&self, slot: Slot, config: &Config) -> NodeSet {
         let mut changes = self.members.iter().rev();
         changes.find(|(from, _)| *from <= slot).map_or(config.members, |(_, members)| *members)
@@ -53,7 +53,7 @@ impl State {
         self.members.values().fold(next, |all, members| all.union(*members))
     }
 
-    /// True if a server is no longer a member from the last executed slot on.
+    /// Whether a server is no longer a member from the last executed slot on.
     pub(crate) fn has_removed(&self, server: NodeId) -> bool {
         self.members.get(self.executed).is_some_and(|members| !members.contains(server))
     }
@@ -143,7 +143,7 @@ mod tests {
 
     #[test]
     fn duplicate_request_applies_once() {
-        let word = |text: &str| text.parse().expect("a short word");
+        let word = |text: &str| text.parse().expect("a valid word");
         let operation = Operation::Append { key: word("x"), value: word("a") };
         let request = |serial| {
             let (client, serial) = (NodeId(7), Serial(serial));

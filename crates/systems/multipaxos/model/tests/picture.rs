@@ -12,7 +12,7 @@ fn scene_at(run: &SavedRun, at_us: u64) -> Scene {
 }
 
 fn scenario(slug: &str, at_us: u64) -> Scene {
-    let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("it is listed");
+    let scenario = SCENARIOS.iter().find(|it| it.slug == slug).expect("the scenario is listed");
     scene_at(&file::read(scenario.toml).expect("a scenario is valid"), at_us)
 }
 

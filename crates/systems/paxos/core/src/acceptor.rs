@@ -1,4 +1,4 @@
-//! The acceptor: phases 1b and 2b (2.2).
+//! The acceptor: phases 1b and 2b (§2.2).
 
 use protocol::{Effects, NodeId, NodeSet};
 
@@ -9,7 +9,7 @@ use crate::message::Message;
 use crate::node::{Node, Record};
 use crate::note::Note;
 
-/// An acceptor. All its state is on its disk (2.5).
+/// An acceptor. All its state is on its disk (§2.5).
 ///
 /// Invariant: the accepted ballot is at most the promised one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -78,7 +78,7 @@ impl Acceptor {
         (Message::Accepted(proposal), config.accepted_recipients(from))
     }
 
-    /// Updates the state and persists the change. The reply waits for the write (2.5).
+    /// Updates the state and persists the change. The reply waits for the write (§2.5).
     fn save(&mut self, record: Record, config: &Config, out: &mut impl Effects<Node>) {
         self.write(record);
         if !config.has_bug(Bug::AcceptorForgets) {

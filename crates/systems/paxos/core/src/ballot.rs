@@ -1,4 +1,4 @@
-//! Ballots and proposals (2.2).
+//! Ballots and proposals (§2.2).
 
 use std::fmt;
 
@@ -6,7 +6,7 @@ use protocol::{Canonical, Digest, NodeId};
 
 use crate::value::Value;
 
-/// A proposal number, ordered by round and then by proposer, so that it is unique (2.5).
+/// A proposal number, ordered by round and then by proposer, so that it is unique (§2.5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
     /// Increases with each ballot of a proposer, starting at 1.

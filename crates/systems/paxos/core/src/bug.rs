@@ -4,22 +4,22 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Bug {
     /// An acceptor replies to Prepare without promising anything: it still accepts proposals of
-    /// lower ballots (2.2, phase 1b).
+    /// lower ballots (§2.2, phase 1b).
     PrepareNotPromised,
-    /// A proposer proposes its own value, though acceptors reported others (2.2, P2c).
+    /// A proposer proposes its own value, though acceptors reported others (§2.2, P2c).
     ReportsIgnored,
-    /// A proposer takes the reported value with the lowest ballot instead of the highest (2.2,
+    /// A proposer takes the reported value with the lowest ballot instead of the highest (§2.2,
     /// P2c).
     LowestReport,
-    /// An acceptor keeps its promise and its accepted proposal in memory only (2.5).
+    /// An acceptor keeps its promise and its accepted proposal in memory only (§2.5).
     AcceptorForgets,
-    /// All proposers use the same ballots (2.5), and an acceptor promises a ballot again (2.2,
+    /// All proposers use the same ballots (§2.5), and an acceptor promises a ballot again (§2.2,
     /// phase 1b).
     BallotsCollide,
     /// A learner treats a value as chosen once a quorum has accepted it, each acceptor under any
-    /// ballot (2.2).
+    /// ballot (§2.2).
     BallotsMixed,
     /// An acceptor that accepts a ballot above its promise does not raise the promise, so a lower
-    /// ballot can still overwrite the acceptance (2.2, P2c).
+    /// ballot can still overwrite the acceptance (§2.2, P2c).
     AcceptWithoutPromise,
 }

@@ -10,7 +10,7 @@ impl Canonical for Record {
             Self::Round(round) => digest.variant(1, &u64::from(*round)),
             Self::Promised(ballot) => digest.variant(2, ballot),
             Self::Accepted(proposal) | Self::AcceptedWithoutPromise(proposal) => {
-                digest.variant(3, proposal)
+                digest.variant(3, proposal);
             }
         }
     }

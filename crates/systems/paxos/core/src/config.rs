@@ -19,12 +19,12 @@ pub struct Config {
     pub quorums: Quorums,
     /// The recipients of Accepted messages.
     pub learning: Learning,
-    /// The interval at which a learner without a chosen value requests a ballot (2.3). With `None`,
+    /// The interval at which a learner without a chosen value requests a ballot (§2.3). With `None`,
     /// it does so only on command.
     pub ask: Option<Span>,
     /// The time after which a proposer gives up a ballot and starts the next one.
     pub ballot_timeout: Micros,
-    /// The maximum random backoff after a proposer's first refused ballot (2.4). It doubles with
+    /// The maximum random backoff after a proposer's first refused ballot (§2.4). It doubles with
     /// each further ballot, up to six times, and ballot timeouts grow by the same amount. With
     /// `None`, a refused proposer retries immediately and with a fixed timeout, so two proposers
     /// can livelock.
@@ -37,7 +37,7 @@ pub struct Config {
     pub bug: Option<Bug>,
 }
 
-/// The recipients of Accepted messages (2.3).
+/// The recipients of Accepted messages (§2.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Learning {
     /// Each acceptor notifies every learner.
@@ -50,7 +50,7 @@ pub enum Learning {
 }
 
 impl Config {
-    /// Settings in which every server plays all roles (2.5): all acceptors notify all learners, and
+    /// Settings in which every server plays all roles (§2.5): all acceptors notify all learners, and
     /// refused proposers back off randomly.
     pub fn paper(servers: impl IntoIterator<Item = NodeId>) -> Self {
         let servers = servers.into_iter().collect();

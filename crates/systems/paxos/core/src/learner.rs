@@ -1,4 +1,4 @@
-//! The learner (2.3).
+//! The learner (§2.3).
 
 use protocol::{Effects, NodeId, NodeSet};
 use rpds::RedBlackTreeMap;
@@ -13,7 +13,7 @@ use crate::value::Value;
 /// A learner. It has no disk, because a chosen value can always be learned again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Learner {
-    /// It grows with every ballot of a livelock, so checkpoints share it.
+    /// This map grows with every ballot of a livelock, so checkpoints share it.
     accepted: RedBlackTreeMap<Proposal, NodeSet>,
     chosen: Option<Value>,
 }

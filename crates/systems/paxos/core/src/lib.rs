@@ -13,7 +13,7 @@
 //!
 //! One bug at a time can be injected: see [`Bug`].
 //!
-//! Left out: a sequence of values (3), an elected distinguished proposer (2.4).
+//! Left out: a sequence of values (§3), an elected distinguished proposer (§2.4).
 
 mod acceptor;
 mod ballot;

@@ -10,22 +10,22 @@ use crate::value::Value;
 pub enum Message {
     /// A client asks a proposer to propose this value.
     Propose(Value),
-    /// A learner asks a proposer to find out the chosen value by a ballot (2.3).
+    /// A learner asks a proposer to find out the chosen value by a ballot (§2.3).
     Ask,
-    /// A proposer asks an acceptor for a promise (2.2, phase 1a).
+    /// A proposer asks an acceptor for a promise (§2.2, phase 1a).
     Prepare(Ballot),
-    /// An acceptor promises to accept nothing below this ballot (2.2, phase 1b).
+    /// An acceptor promises to accept nothing below this ballot (§2.2, phase 1b).
     Promise {
         /// The ballot.
         ballot: Ballot,
         /// The proposal with the highest ballot that it has accepted, if any.
         accepted: Option<Proposal>,
     },
-    /// A proposer asks an acceptor to accept this proposal (2.2, phase 2a).
+    /// A proposer asks an acceptor to accept this proposal (§2.2, phase 2a).
     Accept(Proposal),
-    /// An acceptor has accepted this proposal (2.2, phase 2b).
+    /// An acceptor has accepted this proposal (§2.2, phase 2b).
     Accepted(Proposal),
-    /// The acceptor refuses this ballot, because it has promised a higher one (2.2).
+    /// The acceptor refuses this ballot, because it has promised a higher one (§2.2).
     Refused {
         /// The refused ballot.
         ballot: Ballot,

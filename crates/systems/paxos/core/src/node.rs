@@ -52,12 +52,12 @@ pub enum Command {
     Ask,
 }
 
-/// The state of a server that survives a crash (2.5); a client's stays empty.
+/// The state of a server that survives a crash (§2.5); a client's stays empty.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     /// The last round that its proposer has used.
     pub round: u32,
-    /// Its acceptor.
+    /// The acceptor's state.
     pub acceptor: Acceptor,
 }
 
@@ -66,7 +66,7 @@ pub struct Disk {
 pub enum Record {
     /// A proposer uses this round.
     Round(u32),
-    /// An acceptance under [`Flaw::AcceptWithoutPromise`](crate::Flaw::AcceptWithoutPromise).
+    /// An acceptance under [`Bug::AcceptWithoutPromise`](crate::Bug::AcceptWithoutPromise).
     AcceptedWithoutPromise(Proposal),
     /// An acceptor promises this ballot.
     Promised(Ballot),

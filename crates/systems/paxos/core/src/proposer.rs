@@ -1,4 +1,4 @@
-//! The proposer: phases 1a and 2a (2.2), and the retry after a refusal (2.4).
+//! The proposer: phases 1a and 2a (§2.2), and the retry after a refusal (§2.4).
 
 use protocol::{Effects, NodeId, NodeSet};
 
@@ -88,7 +88,7 @@ impl Proposer {
     }
 
     /// Starts a ballot above all that it has used or seen, and writes its round, so that it is
-    /// never used again (2.5). The result goes to all acceptors (phase 1a).
+    /// never used again (§2.5). The result goes to all acceptors (phase 1a).
     pub(crate) fn prepare(
         &mut self,
         reason: BallotReason,
@@ -177,8 +177,8 @@ impl Proposer {
         Some(Message::Accept(proposal))
     }
 
-    /// Abandons a refused ballot (2.2). Returns true if the next one starts at once, and otherwise
-    /// sets a timer for it (2.4).
+    /// Abandons a refused ballot (§2.2). Returns true if the next one starts at once, and otherwise
+    /// sets a timer for it (§2.4).
     pub(crate) fn on_refusal(
         &mut self,
         acceptor: NodeId,

@@ -5,7 +5,7 @@
 
 use protocol::{NodeSet, majority};
 
-/// The size of a quorum in each phase. None is a majority.
+/// The size of a quorum in each phase. `None` means a majority.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Quorums {
     /// Promises.
@@ -48,7 +48,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quorums_intersect_only_if_their_sizes_exceed_the_acceptors() {
+    fn intersection_depends_on_quorum_sizes() {
         let four: NodeSet = (0..4).map(NodeId).collect();
         for (phase_1, phase_2, intersect) in [
             (None, None, true),

@@ -17,7 +17,7 @@ use crate::proposer::{Phase, Proposer};
 use crate::value::Value;
 
 /// A server with one role or more. Its proposer and its acceptor know nothing of each other's
-/// ballots (PMMC 4.3).
+/// ballots (PMMC §4.3).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     config: Rc<Config>,
@@ -50,17 +50,17 @@ impl Server {
         }
     }
 
-    /// Its proposer, if it has this role.
+    /// The proposer, if the server has this role.
     pub const fn proposer(&self) -> Option<&Proposer> {
         self.proposer.as_ref()
     }
 
-    /// Its acceptor, if it has this role.
+    /// The acceptor, if the server has this role.
     pub const fn acceptor(&self) -> Option<&Acceptor> {
         self.acceptor.as_ref()
     }
 
-    /// Its learner, if it has this role or proposes.
+    /// The learner, if the server has this role or proposes.
     pub const fn learner(&self) -> Option<&Learner> {
         self.learner.as_ref()
     }
@@ -209,7 +209,7 @@ impl Server {
         self.send(to, Message::Chosen(value), out);
     }
 
-    /// Has a proposer find out the chosen value by a ballot (2.3): its own, if it has one.
+    /// Requests a ballot to learn the chosen value (§2.3), from its own proposer if it has one.
     fn ask(&mut self, out: &mut impl Effects<Node>) {
         if self.learner.as_ref().is_none_or(|learner| learner.chosen().is_some()) {
             return;

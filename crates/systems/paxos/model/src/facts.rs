@@ -41,7 +41,7 @@ pub(crate) fn node_facts(world: &World<Cluster>, node: NodeId) -> (String, Vec<F
     let config = world.config();
     let mut groups = Vec::new();
     if nodes(config).servers().contains(node) {
-        let disk: Disk = world.host(node).expect("every node has a machine").disk.get();
+        let disk: Disk = world.host(node).expect("every node has a host").disk.get();
         let mut persistent = acceptor_fields(&disk.acceptor);
         persistent.push(("Last round of its proposer", disk.round.to_string()));
         groups.push(facts("On disk: survives a crash", persistent));

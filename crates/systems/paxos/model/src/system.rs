@@ -36,7 +36,7 @@ pub(crate) fn nodes(config: &Config) -> &paxos::Config {
 
 /// The durable state of a server.
 pub(crate) fn disk(world: &World<Cluster>, node: NodeId) -> Disk {
-    world.host(node).expect("every node has a machine").disk.get()
+    world.host(node).expect("every node has a host").disk.get()
 }
 
 pub(crate) const SPEC: Spec = Spec {

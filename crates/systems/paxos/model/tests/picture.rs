@@ -28,7 +28,7 @@ fn table(scene: &Scene) -> &GridPanel {
 }
 
 fn actor<'a>(scene: &'a Scene, name: &str) -> &'a Actor {
-    scene.actors.iter().find(|actor| actor.name == name).expect("it is in the picture")
+    scene.actors.iter().find(|actor| actor.name == name).expect("the node is in the scene")
 }
 
 fn state<'a>(scene: &'a Scene, name: &str) -> Vec<&'a str> {
@@ -43,7 +43,7 @@ fn tags(scene: &Scene) -> Vec<&str> {
 fn chosen_appears_after_fsync() {
     for (command, at_us) in [("", 100_000), ("", 122_500), ("power a2", 124_000)] {
         let scene = adopted_value(command, at_us);
-        assert_eq!(highlighted(&scene), [""; 0], "{more} {at_us}");
+        assert_eq!(highlighted(&scene), [""; 0], "{command} {at_us}");
         assert_eq!(table(&scene).title, "Ballots", "{command} {at_us}");
     }
     let scene = adopted_value("", 124_000);

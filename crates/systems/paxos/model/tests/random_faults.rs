@@ -52,7 +52,7 @@ fn play(run: &mut Run<Cluster>, script: &Plan<Cluster>, until: Micros) {
 fn force(run: &mut Run<Cluster>, script: &Plan<Cluster>, at: Micros, fault: Fault) {
     let choice = Choice::Fault(Box::new(fault));
     if run.world().check(&choice).is_ok() {
-        run.force(script, Step { at, choice }, &mut Vec::new()).expect("it was checked");
+        run.force(script, Step { at, choice }, &mut Vec::new()).expect("the fault is enabled");
     }
 }
 
@@ -84,9 +84,10 @@ fn clients_learn_despite_random_faults() {
         let mut rng = RandomFaults::new(seed ^ 0xd1ce, 1);
         let saved = draw(&mut rng, seed);
         let config = Cluster::read(&Paxos, &saved).expect("the settings are valid");
-        let script = Plan::read(&saved, &config).expect("it has no script");
+        let script = Plan::read(&saved, &config).expect("the script is empty");
         let servers = config.roster.servers().count();
-        let mut faults = RandomFaults::new(seed, u8::try_from(servers).expect("there are few"));
+        let mut faults =
+            RandomFaults::new(seed, u8::try_from(servers).expect("there are few nodes"));
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
         let mut run = Run::new(World::new(config, setup), &script);
         let mut now = Micros(0);
@@ -98,7 +99,9 @@ fn clients_learn_despite_random_faults() {
             }
         }
         decided += u64::from(learners(run.world()).any(|knows| knows));
-        for node in (0..servers).map(|node| NodeId(u8::try_from(node).expect("there are few"))) {
+        for node in
+            (0..servers).map(|node| NodeId(u8::try_from(node).expect("there are few nodes")))
+        {
             for fault in [Fault::Resume(node), Fault::Restart(node), Fault::Normal(node)] {
                 force(&mut run, &script, now, fault);
             }

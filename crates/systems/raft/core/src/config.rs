@@ -1,6 +1,6 @@
 //! Settings of a cluster: its servers, its timeouts, and its optional rules.
 
-use protocol::{Micros, NodeId, Span, majority};
+use protocol::{Micros, NodeId, Span};
 
 use crate::bug::Bug;
 use crate::configuration::Configuration;
@@ -12,20 +12,20 @@ use crate::membership::Effective;
 pub struct Config {
     /// The servers of the initial configuration, in ascending order.
     pub members: Vec<NodeId>,
-    /// The election timeout, drawn at random each time (5.2).
+    /// The election timeout, drawn at random each time (§5.2).
     pub election: Span,
     /// The heartbeat interval.
     pub heartbeat: Micros,
-    /// Whether a new leader appends a no-op entry (8).
+    /// Whether a new leader appends a no-op entry (§8).
     pub noop: bool,
     /// The maximum number of entries per message, at least 1.
     pub batch: u64,
-    /// Whether elections begin with a pre-vote (thesis 9.6).
+    /// Whether elections begin with a pre-vote (thesis §9.6).
     pub pre_vote: bool,
-    /// Leader stickiness: whether servers with an active leader ignore candidates (6, last
-    /// paragraph; thesis 4.2.3).
+    /// Leader stickiness: whether servers with an active leader ignore candidates (§6, last
+    /// paragraph; thesis §4.2.3).
     pub ignore_candidates: bool,
-    /// Whether a leader steps down when no majority responds (thesis 6.2). etcd's `CheckQuorum`
+    /// Whether a leader steps down when no majority responds (thesis §6.2). etcd's `CheckQuorum`
     /// combines this with leader stickiness.
     pub step_down: bool,
     /// The pipelining limit per follower (etcd's `max-inflight`), at least 1. With `None`, each
@@ -34,7 +34,7 @@ pub struct Config {
     /// The number of applied entries between two snapshots (etcd's `snapshot-count`, at least 1).
     /// Half as many entries before a snapshot stay in the log. None for no snapshots.
     pub snapshot_count: Option<u64>,
-    /// Enables lease reads (thesis 6.4.1), assuming at most this much clock drift between any two
+    /// Enables lease reads (thesis §6.4.1), assuming at most this much clock drift between any two
     /// servers. Requires `ignore_candidates`.
     pub lease_drift_permille: Option<u64>,
     /// When a membership change takes effect.
@@ -44,7 +44,7 @@ pub struct Config {
 }
 
 impl Config {
-    /// The paper's settings, without extensions: election timeouts of 150 to 300 ms (9.3), a
+    /// The paper's settings, without extensions: election timeouts of 150 to 300 ms (§9.3), a
     /// heartbeat every 50 ms, and at most 8 entries per message.
     pub const fn paper(members: Vec<NodeId>) -> Self {
         Self {
@@ -73,11 +73,5 @@ impl Config {
     pub fn initial_configuration(&self, server: NodeId) -> Configuration {
         let servers = self.members.iter().copied().filter(|_| self.members.contains(&server));
         Configuration::of(servers)
-    }
-
-    /// The size of a majority.
-    pub fn majority(&self) -> u64 {
-        let servers = self.members.len() as u64;
-        if self.has_bug(Bug::HalfQuorum) { (servers / 2).max(1) } else { majority(servers) }
     }
 }

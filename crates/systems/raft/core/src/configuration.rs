@@ -1,4 +1,4 @@
-//! Configurations and their quorums (Raft 6, thesis 4; etcd's `quorum` and `confchange`).
+//! Configurations and their quorums (Raft §6, thesis §4; etcd's `quorum` and `confchange`).
 //!
 //! A quorum is one majority, or two while the configuration is *joint*. The `membership` module
 //! decides which configuration a server uses.
@@ -24,7 +24,7 @@ pub struct Configuration {
 /// How quorums are counted. All variants but the first are injected bugs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counting {
-    /// A majority of the voters; while joint, of both the old and the new voters (6).
+    /// A majority of the voters; while joint, of both the old and the new voters (§6).
     Majorities,
     /// Half of them, rounded down, is enough.
     Half,
@@ -37,13 +37,13 @@ pub enum Counting {
 pub enum Change {
     /// Adds a voter, which may have been a learner.
     Add(NodeId),
-    /// Adds a learner, which receives the log but does not count towards a quorum (thesis 4.2.1).
+    /// Adds a learner, which receives the log but does not count towards a quorum (thesis §4.2.1).
     AddLearner(NodeId),
     /// A learner becomes a voter.
     Promote(NodeId),
     /// Removes a voter or a learner.
     Remove(NodeId),
-    /// Replaces all voters and learners, through a joint configuration (6).
+    /// Replaces all voters and learners, through a joint configuration (§6).
     Replace {
         /// The new voters.
         voters: NodeSet,
@@ -55,7 +55,7 @@ pub enum Change {
 /// Why a change is invalid in a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BadChange {
-    /// The configuration is joint, and must be left first (6).
+    /// The configuration is joint, and must be left first (§6).
     Joint,
     /// The change would have no effect.
     Already,
@@ -205,7 +205,7 @@ impl Configuration {
         Self { voters, outgoing: self.voters, learners: learners.without(demoted), demoted }
     }
 
-    /// The configuration that follows a joint one (6, `C_new`).
+    /// The configuration that follows a joint one (§6, `C_new`).
     #[must_use]
     pub fn leave_joint(&self) -> Self {
         let learners = self.learners.union(self.demoted);

@@ -1,9 +1,6 @@
-//! Elections (Raft 5.1, 5.2, 5.4.1).
+//! Elections (Raft §5.1, §5.2, §5.4.1).
 
-use std::fmt::Debug;
-use std::hash::Hash;
-
-use protocol::{Canonical, Effects, Micros, NodeId, NodeSet, Now, Span, WriteId};
+use protocol::{Effects, Micros, NodeId, NodeSet, Now, Span, WriteId};
 
 use crate::bug::Bug;
 use crate::log;
@@ -11,13 +8,13 @@ use crate::message::{Message, RequestVote, VoteReply};
 use crate::note::{CampaignReason, IgnoreReason, Note, VoteRefusal};
 use crate::numbers::Term;
 use crate::reads::Reads;
-use crate::server::{Output, Raft, Role, Timer};
+use crate::server::{Output, Payload, Raft, Role, Timer};
 use crate::tally::{Tally, Vote, VoteResult};
 
 /// Why a server does not campaign when its election timer expires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Abstention {
-    /// The server may have granted a lease before it restarted (thesis 6.4.1).
+    /// The server may have granted a lease before it restarted (thesis §6.4.1).
     RecentRestart,
     /// The server is not a voter, and no election needs it.
     NonVoter,
@@ -25,7 +22,7 @@ pub enum Abstention {
     Lease,
 }
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     pub(crate) fn start(&mut self, now: Now, out: &mut impl Effects<Self>) {
         if let Some(drift) = self.config.lease_drift_permille {
             let longest = self.config.election.max.0;
@@ -36,7 +33,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.reset_election_timer(out);
     }
 
-    /// Restarts the election timer with a new random timeout (5.2).
+    /// Restarts the election timer with a new random timeout (§5.2).
     pub(crate) fn reset_election_timer(&self, out: &mut impl Effects<Self>) {
         if let Some(timeout) = self.timeout_of_term() {
             return self.set_timer(Timer::Election, timeout, out);
@@ -47,7 +44,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Adopts a later term: becomes a follower that has not voted in it and does not know its
-    /// leader yet (5.1).
+    /// leader yet (§5.1).
     pub(crate) fn adopt_term(&mut self, term: Term, from: NodeId, out: &mut impl Effects<Self>) {
         assert!(term > self.term, "terms only grow");
         out.note(Note::AdoptedTerm { term, from });
@@ -89,7 +86,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Steps down unless a majority has responded within an election timeout. The leader may have
-    /// been replaced without knowing it, and its clients must retry elsewhere (thesis 6.2).
+    /// been replaced without knowing it, and its clients must retry elsewhere (thesis §6.2).
     pub(crate) fn check_quorum(&mut self, out: &mut impl Effects<Self>) {
         let Role::Leader { active, .. } = &mut self.role else { return };
         let mut active = std::mem::take(active);
@@ -130,12 +127,12 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         let (abstention, reason) = (self.abstention(now), self.campaign_reason());
         self.needed_for_election = false;
         // Non-voters time out forever, so a note would be noise.
-        if let Some(why) = abstention.filter(|reason| *reason != Abstention::NonVoter) {
-            out.note(Note::Abstained { reason: why });
+        if let Some(reason) = abstention.filter(|it| *it != Abstention::NonVoter) {
+            out.note(Note::Abstained { reason });
         }
         match abstention {
             Some(Abstention::RecentRestart | Abstention::NonVoter) => {
-                // Otherwise it would send clients to a leader that is long gone (thesis 6.2).
+                // Otherwise it would send clients to a leader that is long gone (thesis §6.2).
                 self.leader = None;
                 self.reset_election_timer(out);
             }
@@ -145,7 +142,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
     }
 
-    /// Starts an election: increments the term, votes for itself, and sends `RequestVote` (5.2).
+    /// Starts an election: increments the term, votes for itself, and sends `RequestVote` (§5.2).
     pub(crate) fn campaign(&mut self, reason: CampaignReason, out: &mut impl Effects<Self>) {
         assert!(!self.leads(), "a leader has no election timer");
         self.term = Term(self.term.0 + 1);
@@ -177,7 +174,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Grants a vote to the first candidate of this term whose log is at least as up to date as its
-    /// own, and saves it before it replies (5.2, 5.4.1). A refusal does not reset the election
+    /// own, and saves it before it replies (§5.2, §5.4.1). A refusal does not reset the election
     /// timer.
     pub(crate) fn on_request_vote(
         &mut self,
@@ -218,7 +215,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.check_log_up_to_date(request)
     }
 
-    /// Refuses a candidate whose log is less up to date than this server's (5.4.1).
+    /// Refuses a candidate whose log is less up to date than this server's (§5.4.1).
     pub(crate) fn check_log_up_to_date(&self, request: RequestVote) -> Option<VoteRefusal> {
         let (voter_last, candidate_last) = (log::last(&self.log), request.last);
         let behind = if self.has_bug(Bug::LongerLogOnly) {
@@ -263,7 +260,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         tally.record(voter, vote);
         let (have, need) = tally.vote_count(&configuration, rule);
         out.note(match vote {
-            // The non-voter may be the candidate itself, or a learner (thesis 4.2.1).
+            // The non-voter may be the candidate itself, or a learner (thesis §4.2.1).
             _ if !configuration.is_voter(voter) => {
                 Note::IgnoredReply { from: voter, reason: IgnoreReason::NonVoter }
             }
@@ -273,13 +270,13 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         let tally = *tally;
         match tally.result(&configuration, rule) {
             VoteResult::Won => self.become_leader(tally, out),
-            // A candidate that cannot win any more waits for its timer, or for the winner (5.2).
+            // A candidate that cannot win any more waits for its timer, or for the winner (§5.2).
             VoteResult::Lost | VoteResult::Pending => {}
         }
     }
 
-    /// Becomes leader and sends heartbeats. The no-op lets it commit entries of earlier terms (5.3,
-    /// 8).
+    /// Becomes leader and sends heartbeats. The no-op lets it commit entries of earlier terms (§5.3,
+    /// §8).
     fn become_leader(&mut self, tally: Tally, out: &mut impl Effects<Self>) {
         let (servers, _) = self.voters_and_quorum();
         let configuration = self.configuration();

@@ -1,4 +1,4 @@
-//! Pure functions on logs: matching, conflict hints and truncation (Raft 5.3, 5.4.1).
+//! Pure functions on logs: matching, conflict hints and truncation (Raft §5.3, §5.4.1).
 
 use protocol::{Log, Slice};
 
@@ -25,7 +25,7 @@ pub fn position<O: Clone + Eq>(log: &Log<Entry<O>>, index: Index) -> Option<Posi
 
 /// The last entry at or before `index` whose term is at most `term`. A log that has `term` at
 /// `index` cannot match this log beyond that entry. A follower sends it as a conflict hint, so the
-/// leader needs at most one probe per term (Raft 5.3, end).
+/// leader needs at most one probe per term (Raft §5.3, end).
 pub fn last_at_most<O: Clone + Eq>(log: &Log<Entry<O>>, index: Index, term: Term) -> Position {
     let mut at = Index(index.0.min(log.len()));
     loop {
@@ -72,7 +72,7 @@ pub fn store<O: Clone + Eq>(
 
 /// Stores entries after `previous` and drops everything else that followed it, conflict or not.
 /// `AppendEntries` must not do this: an old or short message would remove entries that a later one
-/// brought ([`Flaw::TruncateAlways`](crate::Flaw::TruncateAlways)).
+/// brought ([`Bug::TruncateAlways`](crate::Bug::TruncateAlways)).
 pub(crate) fn replace<O: Clone + Eq>(
     log: &mut Log<Entry<O>>,
     previous: Index,

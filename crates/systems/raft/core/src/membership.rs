@@ -1,4 +1,4 @@
-//! The configurations in a log, and which of them is active (Raft 6, thesis 4.1).
+//! The configurations in a log, and which of them is active (Raft §6, thesis §4.1).
 //!
 //! Truncating or compacting the log also removes the configurations of those entries, under either
 //! rule of [`Effective`].
@@ -14,7 +14,7 @@ use crate::server::Entry;
 /// When a configuration takes effect.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Effective {
-    /// As soon as a server has it in its log, committed or not (Raft 6, thesis 4.1).
+    /// As soon as a server has it in its log, committed or not (Raft §6, thesis §4.1).
     OnAppend,
     /// When a server applies it, as in etcd. A server that has not learned of the commit still
     /// needs a majority of the old configuration. So a removed leader stays until the others know
@@ -75,7 +75,7 @@ impl Membership {
     }
 
     /// The index of the configuration before the latest one. It must be committed, because a leader
-    /// allows only one pending change (6, thesis 4.1).
+    /// allows only one pending change (§6, thesis §4.1).
     pub(crate) fn previous_index(&self) -> Index {
         let before = self.configurations.len().saturating_sub(2);
         self.configurations[before].0

@@ -22,21 +22,21 @@ pub enum Message<O: Clone + Eq> {
     Append(Append<O>),
     /// The reply to `AppendEntries`.
     AppendReply(AppendReply),
-    /// A server asks whether it could win the next term, without starting it (thesis 9.6).
+    /// A server asks whether it could win the next term, without starting it (thesis §9.6).
     PreVote(RequestVote),
     /// The reply to `PreVote`. If granted, it carries the requested term.
     PreVoteReply(VoteReply),
-    /// A leader checks that it is still the leader (thesis 6.4).
+    /// A leader checks that it is still the leader (thesis §6.4).
     Confirm(Confirm),
     /// The reply to `Confirm`.
     Confirmed(Confirm),
-    /// A follower asks its leader for the read index (thesis 6.4).
+    /// A follower asks its leader for the read index (thesis §6.4).
     ReadIndex(ReadIndexRequest),
     /// The reply to `ReadIndex`.
     ReadIndexReply(ReadIndexReply),
-    /// A leader makes a follower campaign immediately (thesis 3.10).
+    /// A leader makes a follower campaign immediately (thesis §3.10).
     TimeoutNow(TimeoutNow),
-    /// A leader sends its snapshot (7). The reply is an `AppendReply`.
+    /// A leader sends its snapshot (§7). The reply is an `AppendReply`.
     Snapshot(InstallSnapshot<O>),
 }
 
@@ -48,7 +48,7 @@ pub struct RequestVote {
     /// The term and index of the candidate's last entry.
     pub last: Position,
     /// Whether this election is a leadership transfer, which overrides leader stickiness (thesis
-    /// 3.10).
+    /// §3.10).
     pub transfer: bool,
     /// Whether the candidate counts the receiver's vote. Learners are asked too, and may learn from
     /// this that they were promoted.
@@ -147,7 +147,7 @@ impl Hash for AppendReply {
 }
 
 /// Whether a follower's log matched. In the paper the reply is a boolean. These fields spare the
-/// leader from remembering its request, and add the conflict hint (5.3).
+/// leader from remembering its request, and add the conflict hint (§5.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum AppendResult {
     /// The follower's log matches the leader's up to this index.
@@ -156,7 +156,7 @@ pub enum AppendResult {
     Refused {
         /// The rejected `prevLogIndex`.
         probed: Index,
-        /// Its last entry at or before that index with at most the term of `previous`. The logs
+        /// The follower's last entry up to there with at most the term of `previous`. The logs
         /// cannot agree between this entry and `probed`.
         hint: Position,
     },
@@ -184,7 +184,7 @@ impl<O: Clone + Eq> Message<O> {
     }
 
     /// Whether the message requests an election other than a leadership transfer. Servers with an
-    /// active leader may ignore it (6, thesis 4.2.3, 3.10).
+    /// active leader may ignore it (§6, thesis §4.2.3, §3.10).
     pub const fn is_disruptive(&self) -> bool {
         matches!(self, Self::RequestVote(request) | Self::PreVote(request) if !request.transfer)
     }
@@ -209,11 +209,11 @@ impl<O: Canonical + Clone + Eq> Canonical for Message<O> {
             Self::Confirmed(Confirm { term, round }) => digest.variant(10, &(term, round)),
             Self::ReadIndex(request) => digest.variant(11, &(request.term, request.read.0)),
             Self::ReadIndexReply(reply) => {
-                digest.variant(12, &(reply.term, reply.read.0, reply.index))
+                digest.variant(12, &(reply.term, reply.read.0, reply.index));
             }
             Self::TimeoutNow(TimeoutNow { term }) => digest.variant(8, term),
             Self::Snapshot(InstallSnapshot { term, snapshot }) => {
-                digest.variant(7, &(term, snapshot))
+                digest.variant(7, &(term, snapshot));
             }
         }
     }

@@ -2,7 +2,7 @@
 
 use protocol::{Canonical, Digest};
 
-/// A term: a period with at most one leader (Raft 5.1). Term 0 is before any election.
+/// A term: a period with at most one leader (Raft §5.1). Term 0 is before any election.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Term(pub u64);
 
@@ -24,13 +24,13 @@ impl Index {
     }
 }
 
-/// An entry by its term and index. The order is that of Raft 5.4.1: the later term is more up to
+/// An entry by its term and index. The order is that of Raft §5.4.1: the later term is more up to
 /// date, and in the same term the longer log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
     /// The term of the entry.
     pub term: Term,
-    /// Its index.
+    /// The index of the entry.
     pub index: Index,
 }
 

@@ -1,23 +1,20 @@
-//! Pre-vote (thesis 9.6): a server asks whether it could win before it starts a new term. So a
+//! Pre-vote (thesis §9.6): a server asks whether it could win before it starts a new term. So a
 //! server that was partitioned does not depose a healthy leader when it returns.
 
-use std::fmt::Debug;
-use std::hash::Hash;
-
-use protocol::{Canonical, Effects, Micros, NodeId, Now};
+use protocol::{Effects, Micros, NodeId, Now};
 
 use crate::bug::Bug;
 use crate::log;
 use crate::message::{Message, RequestVote, VoteReply};
 use crate::note::{CampaignReason, IgnoreReason, Note, VoteRefusal};
 use crate::numbers::Term;
-use crate::server::{Raft, Role};
+use crate::server::{Payload, Raft, Role};
 use crate::tally::{Tally, Vote, VoteResult};
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     /// Whether this server is the leader, or was contacted by one within the minimum election
     /// timeout. With leases, a leader of an earlier term counts too, as its lease may still be
-    /// valid (thesis 6.4.1).
+    /// valid (thesis §6.4.1).
     pub(crate) fn has_active_leader(&self, now: Now) -> bool {
         let knows_leader =
             self.leader.is_some() || (self.uses_leases() && self.last_leader_contact > Micros(0));

@@ -54,7 +54,7 @@ impl Progress {
         &self.flow
     }
 
-    /// True if another message with entries may be sent, with at most `inflight` in flight.
+    /// Whether another message with entries may be sent, with at most `inflight` in flight.
     pub const fn is_ready(&self, inflight: u64) -> bool {
         match &self.flow {
             Flow::StopAndWait | Flow::Probe => !self.waiting,

@@ -1,4 +1,4 @@
-//! Reads without the log (thesis 6.4): the read index, and leases (6.4.1).
+//! Reads without the log (thesis §6.4): the read index, and leases (§6.4.1).
 //!
 //! A leader confirms its leadership in numbered rounds. If a quorum acknowledges a round that
 //! started after a read arrived, no other leader existed when the read arrived. Round numbers are
@@ -6,17 +6,14 @@
 //!
 //! A follower requests the read index from its leader, and serves the read once it is applied.
 
-use std::fmt::Debug;
-use std::hash::Hash;
-
-use protocol::{Canonical, Effects, Micros, NodeId, Now, SortedMap};
+use protocol::{Effects, Micros, NodeId, Now, SortedMap};
 
 use crate::bug::Bug;
 use crate::log;
 use crate::message::{Confirm, Message, ReadIndexReply, ReadIndexRequest};
 use crate::note::{IgnoreReason, Note};
 use crate::numbers::Index;
-use crate::server::{Output, Raft, Role};
+use crate::server::{Output, Payload, Raft, Role};
 
 /// The caller's unique id for a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -47,8 +44,8 @@ struct PendingRead {
     index_and_round: Option<(Index, u64)>,
 }
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
-    /// Requests the index that must be applied before this read is served (thesis 6.4). The result
+impl<O: Payload> Raft<O> {
+    /// Requests the index that must be applied before this read is served (thesis §6.4). The result
     /// is an [`Output::ReadReady`]. If a message is lost there is none, and the client must retry.
     pub fn read_index(&mut self, now: Now, read: ReadId, out: &mut impl Effects<Self>) {
         match (self.leads(), self.leader) {
@@ -63,7 +60,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Whether this leader may serve a read locally, because by its clock no other leader can exist
-    /// yet (thesis 6.4.1). Sending `TimeoutNow` forfeits the lease.
+    /// yet (thesis §6.4.1). Sending `TimeoutNow` forfeits the lease.
     pub fn has_lease(&self, now: Now) -> bool {
         let Role::Leader { reads, sent_timeout_now, .. } = &self.role else { return false };
         let lease_us = self.lease_us();
@@ -82,7 +79,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Whether a leader may still hold a lease that this server granted before it restarted (thesis
-    /// 6.4.1).
+    /// §6.4.1).
     pub(crate) const fn is_in_restart_grace(&self, now: Now) -> bool {
         now.monotonic.0 < self.restart_grace_until.0
     }

@@ -1,5 +1,5 @@
-//! Membership changes: one server at a time (thesis 4.1), through a joint configuration (Raft 6),
-//! and with learners (thesis 4.2.1). They take effect when appended, as in the paper, or when
+//! Membership changes: one server at a time (thesis §4.1), through a joint configuration (Raft §6),
+//! and with learners (thesis §4.2.1). They take effect when appended, as in the paper, or when
 //! applied, as in etcd.
 //!
 //! An entry holds the whole configuration; etcd's entries hold only the change. A change that must
@@ -12,11 +12,9 @@
 //! Left out: the thesis's catch-up rounds. As in etcd, a learner can be promoted once it has 90% of
 //! the log.
 
-use std::fmt::Debug;
-use std::hash::Hash;
 use std::rc::Rc;
 
-use protocol::{Canonical, Effects, NodeId, SortedMap};
+use protocol::{Effects, NodeId, SortedMap};
 
 use crate::bug::Bug;
 use crate::configuration::{BadChange, Change, Configuration, Counting};
@@ -25,19 +23,19 @@ use crate::message::RequestVote;
 use crate::note::{Note, VoteRefusal};
 use crate::numbers::{Index, Position};
 use crate::progress::{Flow, Progress};
-use crate::server::{Entry, Raft, Record, Role, Timer};
+use crate::server::{Entry, Payload, Raft, Record, Role, Timer};
 
 /// Why a change was refused. Nothing was appended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChangeRefusal {
     /// This server is not the leader.
     NotLeader,
-    /// A leadership transfer is in progress (thesis 3.10).
+    /// A leadership transfer is in progress (thesis §3.10).
     Transferring,
-    /// The previous change is not committed yet (thesis 4.1).
+    /// The previous change is not committed yet (thesis §4.1).
     Pending,
     /// The leader has not committed an entry in its term, so it may not know of an earlier leader's
-    /// change (erratum to thesis 4.1).
+    /// change (erratum to thesis §4.1).
     NoOwnCommit,
     /// The learner has not caught up yet (etcd).
     LearnerBehind,
@@ -45,7 +43,7 @@ pub enum ChangeRefusal {
     Bad(BadChange),
 }
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     /// Appends a change of membership as leader, and returns its position.
     pub fn change(
         &mut self,
@@ -164,7 +162,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Handles newly committed entries. A leader leaves a joint configuration as soon as that is
-    /// committed (6), and steps down if it is no longer a voter (6, thesis 4.2.2).
+    /// committed (§6), and steps down if it is no longer a voter (§6, thesis §4.2.2).
     pub(crate) fn on_commit(&mut self, out: &mut impl Effects<Self>) {
         self.update_configuration(out);
         let (index, latest) = self.membership.latest();
@@ -182,7 +180,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// Steps down after being removed. With [`Effective::Applied`], the new voters may not know yet
     /// that the change is committed, and would need a majority of the old ones. So it first appends
     /// an entry and waits until that is committed. A server with this entry knows of the commit,
-    /// and no server without it can win (5.4.1).
+    /// and no server without it can win (§5.4.1).
     fn leave_cluster(&mut self, out: &mut impl Effects<Self>) {
         let Role::Leader { removed_at, .. } = &self.role else { return };
         let last = Index(self.log.len());
@@ -208,7 +206,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Whether this server is a voter, or is being removed by a pending change. Until that change
-    /// is committed, it may be the only server with the entry (thesis 4.2.2). With
+    /// is committed, it may be the only server with the entry (thesis §4.2.2). With
     /// [`Effective::Applied`] only voters campaign, because a configuration is activated only after
     /// its commit.
     pub(crate) fn may_campaign(&self) -> bool {
@@ -223,7 +221,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     /// Schedules one campaign by a non-voter, if a candidate needs its vote but lacks its entries.
     /// One of their logs then misses the change that added or removed this server, and the cluster
     /// may need the longer log. Its own vote does not count. The campaign is cancelled if a leader
-    /// contacts it, or it grants a vote, within an election timeout (thesis 4.2.2).
+    /// contacts it, or it grants a vote, within an election timeout (thesis §4.2.2).
     pub(crate) fn campaign_if_needed(
         &mut self,
         candidate: NodeId,

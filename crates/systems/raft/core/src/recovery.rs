@@ -7,19 +7,17 @@
 //! because they may have been acknowledged to a client. Left out: the new cluster id with which
 //! etcd rejects messages from the old cluster.
 
-use std::fmt::Debug;
-use std::hash::Hash;
 use std::rc::Rc;
 
-use protocol::{Canonical, Effects};
+use protocol::Effects;
 
 use crate::configuration::Configuration;
 use crate::note::Note;
 use crate::numbers::{Index, Position, Term};
-use crate::server::{Entry, Raft, Record, Role};
+use crate::server::{Entry, Payload, Raft, Record, Role};
 use crate::tally::Tally;
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     /// Makes this server the only voter, without consensus. The configuration is active
     /// immediately, so the server elects itself and then commits its whole log.
     pub fn force_new_cluster(&mut self, out: &mut impl Effects<Self>) {

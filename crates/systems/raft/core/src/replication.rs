@@ -1,9 +1,6 @@
-//! Replication and commitment (Raft 5.3, 5.4.2).
+//! Replication and commitment (Raft §5.3, §5.4.2).
 
-use std::fmt::Debug;
-use std::hash::Hash;
-
-use protocol::{Canonical, Effects, NodeId, NodeSet, Now};
+use protocol::{Effects, NodeId, NodeSet, Now};
 
 use crate::bug::Bug;
 use crate::log;
@@ -11,9 +8,9 @@ use crate::message::{Append, AppendReply, AppendResult, Message};
 use crate::note::{AppendRefusal, IgnoreReason, Note};
 use crate::numbers::{Index, Position};
 use crate::progress::Flow;
-use crate::server::{Entry, Raft, Role, Timer};
+use crate::server::{Entry, Payload, Raft, Role, Timer};
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     /// Appends an entry to the leader's log. A leader never changes earlier entries (figure 3,
     /// Leader Append-Only).
     pub(crate) fn append_as_leader(
@@ -30,7 +27,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Sends a heartbeat to every server, with the entries that it may lack, and sets the timer for
-    /// the next one (5.2).
+    /// the next one (§5.2).
     pub(crate) fn heartbeat(&mut self, out: &mut impl Effects<Self>) {
         assert!(self.leads(), "only a leader has a heartbeat timer");
         out.note(Note::Heartbeat { term: self.term });
@@ -112,7 +109,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         }
         let append = Append { term: self.term, previous, entries, commit: self.commit };
         // This need not wait for the leader's own write: the leader counts its entry only when that
-        // is durable (thesis 10.2.1).
+        // is durable (thesis §10.2.1).
         out.send_at_once(to, Message::Append(append));
     }
 
@@ -274,7 +271,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Commits the last entry that a majority has on disk, if it is of the leader's own term; the
-    /// entries before it are then committed too (5.4.2, figure 8).
+    /// entries before it are then committed too (§5.4.2, figure 8).
     pub(crate) fn maybe_commit(&mut self, out: &mut impl Effects<Self>) {
         let Role::Leader { progress, .. } = &self.role else { return };
         let (configuration, rule) = (self.configuration(), self.quorum_rule());

@@ -19,10 +19,15 @@ use crate::note::Note;
 use crate::numbers::{Index, Position, Term};
 use crate::progress::Progress;
 use crate::reads::{ReadId, Reads};
-use crate::snapshot::{self, Snapshot};
+use crate::snapshot::Snapshot;
 use crate::tally::Tally;
 use crate::ticks::Ticks;
 use crate::transfer::Transfer;
+
+/// The operation in a log entry, which is opaque to Raft.
+pub trait Payload: Clone + Debug + Eq + Hash + Canonical + 'static {}
+
+impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Payload for O {}
 
 /// An entry of the log. A no-op has no operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -31,7 +36,7 @@ pub struct Entry<O> {
     pub term: Term,
     /// The operation to apply once the entry is committed.
     pub op: Option<O>,
-    /// The configuration from this entry on (6). Such an entry has no operation.
+    /// The configuration from this entry on (§6). Such an entry has no operation.
     pub configuration: Option<Rc<Configuration>>,
 }
 
@@ -114,17 +119,17 @@ pub enum Output<O: Clone + Eq> {
     /// This entry is committed: apply it. Sent once for each index, in order, except for those that
     /// a snapshot covers.
     Committed {
-        /// Its index.
+        /// The entry's index.
         index: Index,
         /// The entry.
         entry: Entry<O>,
     },
-    /// This snapshot replaces the state machine. The entries after it follow (7).
+    /// This snapshot replaces the state machine. The entries after it follow (§7).
     Restored {
         /// The leader's snapshot.
         snapshot: Rc<Snapshot<O>>,
     },
-    /// A read may be served once everything up to `index` is applied (thesis 6.4).
+    /// A read may be served once everything up to `index` is applied (thesis §6.4).
     ReadReady {
         /// The caller's id for the read.
         read: ReadId,
@@ -157,7 +162,7 @@ pub struct NotLeader {
 pub enum Role {
     /// Responds to leaders and candidates.
     Follower,
-    /// Requests pre-votes, without starting a new term (thesis 9.6).
+    /// Requests pre-votes, without starting a new term (thesis §9.6).
     PreCandidate {
         /// The pre-votes so far, including its own.
         tally: Tally,
@@ -175,14 +180,14 @@ pub enum Role {
         progress: SortedMap<NodeId, Progress>,
         /// The servers that have responded since the last quorum check.
         active: NodeSet,
-        /// The leadership transfer in progress, if any (thesis 3.10).
+        /// The leadership transfer in progress, if any (thesis §3.10).
         transfer: Option<Transfer>,
         /// Whether it has sent `TimeoutNow` in this term, which lets the target override leader
         /// stickiness.
         sent_timeout_now: bool,
         /// The length of the log when the applied configuration removed this leader as a voter.
         removed_at: Option<Index>,
-        /// The confirmation rounds, the lease and the pending reads (thesis 6.4).
+        /// The confirmation rounds, the lease and the pending reads (thesis §6.4).
         reads: Box<Reads>,
     },
 }
@@ -203,7 +208,7 @@ pub struct Raft<O: Clone + Eq + Hash> {
     /// When a leader last contacted this server, by the local clock.
     pub(crate) last_leader_contact: Micros,
     /// The server neither votes nor campaigns before this time, because it may have granted a lease
-    /// before it restarted (thesis 6.4.1).
+    /// before it restarted (thesis §6.4.1).
     pub(crate) restart_grace_until: Micros,
     /// Whether this non-voter must campaign once, because a voter lacks its entries.
     pub(crate) needed_for_election: bool,
@@ -216,7 +221,7 @@ pub struct Raft<O: Clone + Eq + Hash> {
     pub(crate) ticks: Option<Ticks>,
 }
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     /// Boots a follower from its disk. Only entries in the snapshot are known to be committed.
     pub fn boot(config: Rc<Config>, id: NodeId, disk: &Disk<O>) -> Self {
         let base = match &disk.snapshot {
@@ -414,7 +419,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 
     /// Writes the entries after `kept`. An earlier write that becomes durable later counts only up
-    /// to `kept`, since the entries after it were replaced (thesis 10.2.1).
+    /// to `kept`, since the entries after it were replaced (thesis §10.2.1).
     pub(crate) fn save_entries(&mut self, kept: Index, out: &mut impl Effects<Self>) {
         self.durable = self.durable.min(kept);
         self.unsynced.iter_mut().for_each(|(_, index)| *index = (*index).min(kept));
@@ -445,7 +450,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
     }
 }
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Process for Raft<O> {
+impl<O: Payload> Process for Raft<O> {
     type Message = Message<O>;
     type Timer = Timer;
     type Command = O;
@@ -475,7 +480,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Process for Raft<O> {
                 }
             }
             Input::Synced(write) => self.on_synced(write, out),
-            // Raft retries lost messages (5.1), so a closed connection needs no handling.
+            // Raft retries lost messages (§5.1), so a closed connection needs no handling.
             Input::Closed { peer: _ } => {}
         }
         if committed < self.commit {
@@ -486,7 +491,14 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Process for Raft<O> {
 
     fn write(disk: &mut Disk<O>, record: Record<O>) {
         match record {
-            Record::Snapshot { .. } | Record::Installed { .. } => snapshot::write(disk, &record),
+            Record::Snapshot { snapshot, start } => {
+                disk.log.compact(start.0);
+                disk.snapshot = Some(snapshot);
+            }
+            Record::Installed { snapshot } => {
+                disk.log = snapshot.compacted.clone();
+                disk.snapshot = Some(snapshot);
+            }
             Record::Configured(index) => disk.configured = index,
             Record::Forced(index) => (disk.configured, disk.forced) = (index, true),
             Record::Vote { term, voted_for } => {

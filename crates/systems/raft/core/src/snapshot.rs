@@ -1,4 +1,4 @@
-//! Snapshots and log compaction (Raft 7; thesis 5.1).
+//! Snapshots and log compaction (Raft §7; thesis §5.1).
 //!
 //! The caller provides the state. Raft adds the last entry and the configuration. As in etcd, some
 //! entries before the snapshot stay in the log, so that a follower that is a little behind needs no
@@ -6,8 +6,6 @@
 //!
 //! Left out: a snapshot in several chunks; it is one message here, as in etcd.
 
-use std::fmt::Debug;
-use std::hash::Hash;
 use std::rc::Rc;
 
 use protocol::{Canonical, Digest, Effects, Log, NodeId, Now};
@@ -19,7 +17,7 @@ use crate::membership::Membership;
 use crate::message::{Append, AppendResult, InstallSnapshot, Message};
 use crate::note::{AppendRefusal, Note};
 use crate::numbers::{Index, Position};
-use crate::server::{Disk, Entry, Output, Raft, Record, Role};
+use crate::server::{Entry, Output, Payload, Raft, Record, Role};
 use crate::state::State;
 
 /// The state after all entries up to `last`.
@@ -32,10 +30,10 @@ pub struct Snapshot<O: Clone + Eq> {
     /// The state machine, in the caller's encoding.
     pub state: State,
     /// The log up to `last`, all of it compacted, so no server can read its entries.
-    compacted: Log<Entry<O>>,
+    pub(crate) compacted: Log<Entry<O>>,
 }
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     /// The latest snapshot, if any. The log starts at or before its last entry.
     pub const fn snapshot(&self) -> Option<&Rc<Snapshot<O>>> {
         self.snapshot.as_ref()
@@ -70,7 +68,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         self.membership.compact(start);
     }
 
-    /// Sends the snapshot to a follower whose next entry is compacted (Raft 7).
+    /// Sends the snapshot to a follower whose next entry is compacted (Raft §7).
     pub(crate) fn send_snapshot(&mut self, to: NodeId, out: &mut impl Effects<Self>) {
         let Role::Leader { progress, .. } = &mut self.role else { return };
         let Some(follower) = progress.get_mut(to) else { return };
@@ -126,7 +124,7 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         let dropped = self.log.len().saturating_sub(self.commit.0);
         out.note(Note::InstalledSnapshot { leader, last, dropped });
         // Entries that are still being written may differ from those in the snapshot
-        // (thesis 10.2.1).
+        // (thesis §10.2.1).
         let kept = self.commit;
         self.durable = self.durable.min(kept);
         self.unsynced.iter_mut().for_each(|(_, index)| *index = (*index).min(kept));
@@ -157,24 +155,6 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
         let skip = usize::try_from(start.0 - append.previous.index.0).unwrap_or(usize::MAX);
         let entries = append.entries.iter().skip(skip).collect();
         Some(Append { term: append.term, previous, entries, commit: append.commit })
-    }
-}
-
-/// Applies a write of a snapshot to a disk.
-pub(crate) fn write<O: Clone + Eq + Hash>(disk: &mut Disk<O>, record: &Record<O>) {
-    match record {
-        Record::Snapshot { snapshot, start } => {
-            disk.log.compact(start.0);
-            disk.snapshot = Some(Rc::clone(snapshot));
-        }
-        Record::Installed { snapshot } => {
-            disk.log = snapshot.compacted.clone();
-            disk.snapshot = Some(Rc::clone(snapshot));
-        }
-        Record::Vote { .. }
-        | Record::Entries { .. }
-        | Record::Configured(_)
-        | Record::Forced(_) => {}
     }
 }
 

@@ -1,4 +1,4 @@
-//! The votes of one candidacy (Raft 5.2).
+//! The votes of one candidacy (Raft §5.2).
 
 use protocol::{NodeId, NodeSet};
 

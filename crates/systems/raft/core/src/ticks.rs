@@ -6,12 +6,9 @@
 //!
 //! Ticks are computed from the clock; only those at which something happens need a timer.
 
-use std::fmt::Debug;
-use std::hash::Hash;
-
 use protocol::{Canonical, Digest, Effects, Micros, Now, Span};
 
-use crate::server::{Raft, Timer};
+use crate::server::{Payload, Raft, Timer};
 
 /// Clock drift is rounded, so a timer may expire this long before the tick that it was set for.
 const ROUNDING_US: u64 = 10;
@@ -30,7 +27,7 @@ impl Ticks {
     }
 }
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     /// Counts timeouts in ticks from now on, with the first tick now. The caller calls it once, at
     /// a random time after the start.
     pub fn start_ticking(&mut self, now: Now, out: &mut impl Effects<Self>) {

@@ -1,14 +1,11 @@
-//! Leadership transfer (thesis 3.10).
+//! Leadership transfer (thesis §3.10).
 
-use std::fmt::Debug;
-use std::hash::Hash;
-
-use protocol::{Canonical, Effects, NodeId, Span};
+use protocol::{Effects, NodeId, Span};
 
 use crate::message::{Message, TimeoutNow};
 use crate::note::{CampaignReason, IgnoreReason, Note};
 use crate::numbers::Index;
-use crate::server::{Raft, Role, Timer};
+use crate::server::{Payload, Raft, Role, Timer};
 
 /// A leadership transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -32,7 +29,7 @@ pub enum TransferRefusal {
     NonVoter,
 }
 
-impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
+impl<O: Payload> Raft<O> {
     /// Begins a leadership transfer. The leader accepts no operations until it has succeeded, or an
     /// election timeout has passed. A new target replaces the first. If the target is the leader
     /// itself, it aborts the current transfer (etcd, `TestLeaderTransferBack`).
@@ -76,13 +73,8 @@ impl<O: Clone + Debug + Eq + Hash + Canonical + 'static> Raft<O> {
 
     /// The target of the leadership transfer in progress.
     pub(crate) const fn transfer_target(&self) -> Option<NodeId> {
-        match &self.role {
-            Role::Leader { transfer: Some(transfer), .. } => Some(transfer.to),
-            Role::Leader { .. }
-            | Role::Follower
-            | Role::PreCandidate { .. }
-            | Role::Candidate { .. } => None,
-        }
+        let Role::Leader { transfer: Some(transfer), .. } = &self.role else { return None };
+        Some(transfer.to)
     }
 
     /// Sends `TimeoutNow` once the target has the whole log.

@@ -1,12 +1,12 @@
 //! A replicated key-value store on Raft, and the clients that use it.
 //!
 //! The state machine, its requests and the clients are those of `kv_store`, and are re-exported. A
-//! [`Server`] is a Raft server that applies its log to a [`Machine`] and answers clients. A
+//! [`Server`] is a Raft server that applies its log to a [`Machine`] and serves clients. A
 //! [`Node`] is a server or a client, as the simulator runs it.
 //!
 //! The [`Driver`] inside a server works with any [`StateMachine`].
 //!
-//! Invariant: a client is answered only after its entry is applied (Raft figure 2); a request that
+//! Invariant: a client gets a reply only after its entry is applied (Raft figure 2); a request that
 //! a deposed leader had appended ends as *unknown*, never as *failed*.
 //!
 //! Reads can bypass the log: see [`How`].

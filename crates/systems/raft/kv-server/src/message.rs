@@ -12,7 +12,7 @@ pub enum Message {
     Raft(raft::Message<Request>),
     /// A client's request that goes through the log.
     Request(Request),
-    /// A client's read that bypasses the log (thesis 6.4).
+    /// A client's read that bypasses the log (thesis §6.4).
     Read {
         /// The serial number of the request.
         serial: Serial,

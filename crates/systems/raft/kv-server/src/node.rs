@@ -32,9 +32,9 @@ pub struct Config {
 /// How servers handle a request of a session that is in the log more than once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Duplicates {
-    /// They return the cached result (thesis 6.3).
+    /// The cached result is returned (thesis §6.3).
     Filtered,
-    /// They apply it again: an injected bug.
+    /// The request is applied again, which is an injected bug.
     Applied,
 }
 

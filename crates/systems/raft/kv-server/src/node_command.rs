@@ -11,7 +11,7 @@ pub enum NodeCommand {
     Client(ClientCommand),
     /// Makes the leader change the membership.
     Change(Change),
-    /// Makes the leader transfer leadership to this server (thesis 3.10).
+    /// Makes the leader transfer leadership to this server (thesis §3.10).
     Transfer(NodeId),
     /// Forces a server into a new single-node cluster (etcd's `--force-new-cluster`).
     ForceNewCluster,

@@ -21,17 +21,17 @@ pub enum Note {
 pub enum ServerNote {
     /// Appended a request to the log.
     Accepted { request: Request, index: Index },
-    /// Redirected a client, because this server is not the leader (thesis 6.2).
+    /// Redirected a client, because this server is not the leader (thesis §6.2).
     Redirected { client: NodeId, leader: Option<NodeId> },
-    /// Rejected a request during a leadership transfer (thesis 3.10).
+    /// Rejected a request during a leadership transfer (thesis §3.10).
     Transferring { client: NodeId },
-    /// Applied an entry (Raft 5.3).
+    /// Applied an entry (Raft §5.3).
     Applied { index: Index, request: Option<Request> },
-    /// Skipped an entry, because it is a duplicate or its session has expired (thesis 6.3).
+    /// Skipped an entry, because it is a duplicate or its session has expired (thesis §6.3).
     Filtered { request: Request, index: Index, answer: Answer },
     /// Replied to a client after applying its request (Raft figure 2).
     Answered { request: Request, answer: Answer },
-    /// Served a read without a log entry, with entries up to `index` applied (thesis 6.4).
+    /// Served a read without a log entry, with entries up to `index` applied (thesis §6.4).
     Read { client: NodeId, serial: Serial, key: Word, how: How, index: Index },
     /// Replied that the outcome of a request is unknown.
     GaveUp { client: NodeId, index: Index },

@@ -1,4 +1,4 @@
-//! Serves reads that bypass the log (thesis 6.4).
+//! Serves reads that bypass the log (thesis §6.4).
 
 use kv_store::{How, Outcome, Serial, Word};
 use protocol::{Effects, NodeId, Now};

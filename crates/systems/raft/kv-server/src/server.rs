@@ -144,7 +144,7 @@ impl Server {
         while let Some(event) = self.driver.next_event(out) {
             match event {
                 Event::Applied { index, entry, result } => {
-                    self.on_applied(index, entry, result, out)
+                    self.on_applied(index, entry, result, out);
                 }
                 Event::Deposed { term: _ } => self.fail_pending(out),
                 Event::ReadReady(read) => self.serve_read(read, How::ReadIndex, out),

@@ -111,12 +111,10 @@ fn status(world: &World<Cluster>, write: &Write) -> String {
 pub(crate) fn answer(events: &[Event<Node>], len: u64) -> Option<(Request, u64)> {
     let request = events.iter().rev().find_map(|event| {
         let Event::Note { note, .. } = event else { return None };
-        let Note::Server(ServerNote::Answered { request, answer: acknowledged_write }) = note.get()
-        else {
+        let Note::Server(ServerNote::Answered { request, answer }) = note.get() else {
             return None;
         };
-        (!request.operation.only_reads() && *acknowledged_write != Answer::NoSession)
-            .then_some(request)
+        (!request.operation.only_reads() && *answer != Answer::NoSession).then_some(request)
     })?;
     let applied = outputs(events).find_map(|(_, output)| {
         let (index, entry) = RaftKv::applied(output)?;

@@ -1,4 +1,4 @@
-//! The bugs that can be injected: the faulty behaviour, the source of the rule that it breaks, and
+//! The bugs that can be injected: the faulty behaviour, the source of the disabled rule, and
 //! the invariants that it violates.
 
 use lab::Flaw;

@@ -195,7 +195,7 @@ fn timers(settings: &Settings) -> (Span, Micros) {
     let (election_ms, heartbeat_ms) = match settings.text("timers") {
         "etcd" => (1_000, 100),
         "raftscope" => (100, 50),
-        // Raft 9.3.
+        // Raft §9.3.
         _ => (150, 50),
     };
     let setting_or = |key, default_ms: u64| settings.us(key).unwrap_or(1_000 * default_ms);

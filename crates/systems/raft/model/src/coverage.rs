@@ -6,7 +6,7 @@
 use kv_server::{Answer, ClientNote, How, Note, Output, ServerNote};
 use lab::kit::{Cluster, Node};
 use protocol::{NodeId, NodeSet, SortedMap, SortedSet};
-use raft::{AppendRefusal, IgnoreReason, Note as Raft, Term, VoteRefusal};
+use raft::{AppendRefusal, IgnoreReason, Note as RaftNote, Term, VoteRefusal};
 use sim::{Choice, Event, Fault, Loss, World};
 
 use crate::system::{RaftKv, server, servers};
@@ -76,7 +76,7 @@ goals! {
 }
 
 impl CoverageGoal {
-    /// Its name.
+    /// The goal's name in reports.
     pub const fn name(self) -> &'static str {
         NAMES[self as usize]
     }
@@ -151,7 +151,7 @@ impl CoverageTracker {
                     report(CoverageGoal::Restarted);
                 }
                 Event::Stopped(_) if servers(world).next().is_none() => {
-                    report(CoverageGoal::AllDown)
+                    report(CoverageGoal::AllDown);
                 }
                 Event::Lost { why: Loss::Chance, .. } => report(CoverageGoal::LostAtRandom),
                 Event::Lost { why: Loss::Cut, .. } => report(CoverageGoal::LostAtCut),
@@ -165,65 +165,62 @@ impl CoverageTracker {
         &mut self,
         world: &World<Cluster>,
         node: NodeId,
-        note: Raft,
+        note: RaftNote,
         report: &mut dyn FnMut(CoverageGoal),
     ) {
-        match note {
-            Raft::Won { term, .. } => {
+        let goal = match note {
+            RaftNote::Won { term, .. } => {
                 self.won.insert(term, ());
                 report(CoverageGoal::Elected);
-                if servers(world).filter(|(_, server)| server.raft().leads()).count() > 1 {
-                    report(CoverageGoal::TwoLeaders);
+                if servers(world).filter(|(_, server)| server.raft().leads()).count() < 2 {
+                    return;
                 }
+                CoverageGoal::TwoLeaders
             }
-            Raft::Campaigned { term, .. } => self.on_campaign(node, term, report),
-            Raft::SteppedDown { was_leader: true, .. } => report(CoverageGoal::Deposed),
-            Raft::RefusedAppend { reason: AppendRefusal::NoMatch { .. }, .. } => {
-                report(CoverageGoal::AppendRefused);
+            RaftNote::Campaigned { term, .. } => return self.on_campaign(node, term, report),
+            RaftNote::SteppedDown { was_leader: true, .. } => CoverageGoal::Deposed,
+            RaftNote::RefusedAppend { reason: AppendRefusal::NoMatch { .. }, .. } => {
+                CoverageGoal::AppendRefused
             }
-            Raft::RefusedVote { reason: VoteRefusal::LogBehind { .. }, .. } => {
-                report(CoverageGoal::VoteLogBehind);
+            RaftNote::RefusedVote { reason: VoteRefusal::LogBehind { .. }, .. } => {
+                CoverageGoal::VoteLogBehind
             }
-            Raft::RefusedVote { reason: VoteRefusal::VotedFor(_), .. } => {
-                report(CoverageGoal::AlreadyVoted)
+            RaftNote::RefusedVote { reason: VoteRefusal::VotedFor(_), .. } => {
+                CoverageGoal::AlreadyVoted
             }
-            Raft::PreCampaigned { .. } => report(CoverageGoal::PreVoteStarted),
-            Raft::CountedPreVote { have, need, .. } if have == need => {
-                report(CoverageGoal::PreVoteWon);
+            RaftNote::PreCampaigned { .. } => CoverageGoal::PreVoteStarted,
+            RaftNote::CountedPreVote { have, need, .. } if have == need => CoverageGoal::PreVoteWon,
+            RaftNote::RefusedVote { reason: VoteRefusal::LeaderActive, .. } => {
+                CoverageGoal::PreVoteLeaderActive
             }
-            Raft::RefusedVote { reason: VoteRefusal::LeaderActive, .. } => {
-                report(CoverageGoal::PreVoteLeaderActive);
+            RaftNote::IgnoredCandidate { .. } => CoverageGoal::CandidateIgnored,
+            RaftNote::LostQuorum { .. } => CoverageGoal::LostQuorum,
+            RaftNote::Pipelined { .. } => CoverageGoal::Pipelined,
+            RaftNote::LoweredNextIndex { .. } => CoverageGoal::NextIndexLowered,
+            RaftNote::Stored { dropped_from: Some(_), .. } => CoverageGoal::Repaired,
+            RaftNote::AlreadyStored { .. } => CoverageGoal::DuplicateEntries,
+            RaftNote::IgnoredReply { reason: IgnoreReason::OldTerm, .. } => {
+                CoverageGoal::OldTermReply
             }
-            Raft::IgnoredCandidate { .. } => report(CoverageGoal::CandidateIgnored),
-            Raft::LostQuorum { .. } => report(CoverageGoal::LostQuorum),
-            Raft::Pipelined { .. } => report(CoverageGoal::Pipelined),
-            Raft::LoweredNextIndex { .. } => report(CoverageGoal::NextIndexLowered),
-            Raft::Stored { dropped_from: Some(_), .. } => report(CoverageGoal::Repaired),
-            Raft::AlreadyStored { .. } => report(CoverageGoal::DuplicateEntries),
-            Raft::IgnoredReply { reason: IgnoreReason::OldTerm, .. } => {
-                report(CoverageGoal::OldTermReply)
-            }
-            Raft::IgnoredReply { reason: IgnoreReason::Stale, .. } => {
-                report(CoverageGoal::Overtaken)
-            }
-            Raft::Committed { .. } => {
+            RaftNote::IgnoredReply { reason: IgnoreReason::Stale, .. } => CoverageGoal::Overtaken,
+            RaftNote::Committed { .. } if world.config().roster.servers().count() == 1 => {
                 report(CoverageGoal::Committed);
-                if world.config().roster.servers().count() == 1 {
-                    report(CoverageGoal::CommittedAlone);
-                }
+                CoverageGoal::CommittedAlone
             }
-            Raft::NotCommitted { .. } => report(CoverageGoal::OldEntryWaits),
-            Raft::AppendedConfiguration { joint: false, .. } => report(CoverageGoal::Changed),
-            Raft::InForce { joint: true, .. } => report(CoverageGoal::Joint),
-            Raft::LeftCluster { .. } => report(CoverageGoal::Left),
-            Raft::NeededForElection { .. } => report(CoverageGoal::Needed),
-            Raft::RefusedChange { .. } => report(CoverageGoal::ChangeRefused),
-            Raft::ReceivedTimeoutNow { .. } => report(CoverageGoal::Transferred),
-            Raft::TransferAborted { .. } => report(CoverageGoal::TransferAborted),
-            Raft::InstalledSnapshot { .. } => report(CoverageGoal::Installed),
-            Raft::KeptLog { .. } => report(CoverageGoal::KeptLog),
-            _ => {}
-        }
+            RaftNote::Committed { .. } => CoverageGoal::Committed,
+            RaftNote::NotCommitted { .. } => CoverageGoal::OldEntryWaits,
+            RaftNote::AppendedConfiguration { joint: false, .. } => CoverageGoal::Changed,
+            RaftNote::InForce { joint: true, .. } => CoverageGoal::Joint,
+            RaftNote::LeftCluster { .. } => CoverageGoal::Left,
+            RaftNote::NeededForElection { .. } => CoverageGoal::Needed,
+            RaftNote::RefusedChange { .. } => CoverageGoal::ChangeRefused,
+            RaftNote::ReceivedTimeoutNow { .. } => CoverageGoal::Transferred,
+            RaftNote::TransferAborted { .. } => CoverageGoal::TransferAborted,
+            RaftNote::InstalledSnapshot { .. } => CoverageGoal::Installed,
+            RaftNote::KeptLog { .. } => CoverageGoal::KeptLog,
+            _ => return,
+        };
+        report(goal);
     }
 
     fn on_campaign(&mut self, node: NodeId, term: Term, report: &mut dyn FnMut(CoverageGoal)) {

@@ -1,6 +1,6 @@
 //! Inspector fields for a server's store, for clients, and for their messages.
 
-use kv_server::{Message, Node, Outcome, Phase};
+use kv_server::{Answer, Message, Node, Outcome, Phase};
 use lab::kit::{Cluster, Config, facts, listed};
 use lab::{Fact, FactGroup};
 use protocol::NodeId;
@@ -56,27 +56,22 @@ fn client_facts(world: &World<Cluster>, client: &kv_server::Client) -> (String, 
 
 fn outcome(config: &Config, outcome: Outcome) -> String {
     match outcome {
-        Outcome::Applied(kv_server::Answer::Done) => "applied".to_owned(),
-        Outcome::Applied(kv_server::Answer::Value(value)) => {
+        Outcome::Applied(Answer::Done) => "applied".to_owned(),
+        Outcome::Applied(Answer::Value(value)) => {
             format!("applied: {}", value_text(value))
         }
-        Outcome::Applied(kv_server::Answer::Differs(value)) => {
+        Outcome::Applied(Answer::Differs(value)) => {
             let found = value_text(value);
             format!("not applied: the value was {found}")
         }
-        Outcome::Applied(kv_server::Answer::Full) => {
-            "not applied: the value would be too long".to_owned()
-        }
-        Outcome::Applied(kv_server::Answer::Registered(session)) => {
+        Outcome::Applied(Answer::Full) => "not applied: the value would be too long".to_owned(),
+        Outcome::Applied(Answer::Registered(session)) => {
             format!("session {}", session.0)
         }
-        Outcome::Applied(kv_server::Answer::NoSession) => "session expired".to_owned(),
-        Outcome::Applied(kv_server::Answer::Superseded) => {
-            "superseded by a later request".to_owned()
-        }
+        Outcome::Applied(Answer::NoSession) => "session expired".to_owned(),
+        Outcome::Applied(Answer::Superseded) => "superseded by a later request".to_owned(),
         Outcome::Read { value, mode } => {
-            let value = value_text(value);
-            format!("read {}: {value}", mode.describe())
+            format!("read {}: {}", mode.describe(), value_text(value))
         }
         Outcome::NotLeader(None) => "rejected: no known leader".to_owned(),
         Outcome::NotLeader(Some(leader)) => format!("redirected to {}", config.roster.name(leader)),

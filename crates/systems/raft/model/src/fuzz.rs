@@ -21,7 +21,7 @@ use crate::system::RaftKv;
 
 const FUZZ: FuzzSpec = FuzzSpec {
     goals: coverage::NAMES,
-    stalls: stall::CARDS,
+    stalls: stall::CAUSES,
     // Leases expire by the clock, and a stall is defined by its length. Nothing else needs time.
     varies: |invariant| invariant == fuzz::PROGRESS || invariant == "Fresh reads",
     ..FuzzSpec::DEFAULT

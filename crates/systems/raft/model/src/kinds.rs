@@ -28,7 +28,7 @@ pub(crate) const ALL: &[&str] = &[
 /// The kinds that fuzz runs drop selectively. Adding a kind would change the run of every seed.
 pub(crate) const FUZZED: &[&str] = ALL.split_at(9).0;
 
-/// True if this node sends messages of this kind with these settings.
+/// Whether this node sends messages of this kind with these settings.
 pub(crate) fn is_sent(config: &ClusterConfig, node: NodeId, kind: &str) -> bool {
     let (raft, reads) = (&config.store.raft, config.store.workload.reads);
     let is_client = config.servers <= node.0;

@@ -23,15 +23,10 @@ pub(crate) fn fields(from: NodeId, message: &kv_server::Message) -> Data {
             ("ClientRead", data! { op: serial.0, key: key.to_string(), how: mode_name(*mode) })
         }
         kv_server::Message::Reply { serial, outcome } => {
-            ("ClientReply", with(data! { op: serial.0 }, outcome_fields(*outcome)))
+            ("ClientReply", [data! { op: serial.0 }, outcome_fields(*outcome)].concat())
         }
     };
-    with(data! { type: kind }, fields)
-}
-
-fn with(mut data: Data, more: Data) -> Data {
-    data.extend(more);
-    data
+    [data! { type: kind }, fields].concat()
 }
 
 fn text(word: Option<Word>) -> Option<String> {

@@ -60,12 +60,12 @@ fn answer_data(answer: Answer) -> Datum {
 }
 
 fn server_note(note: &ServerNote) -> Parts {
-    let describe = |request: &Request| request.operation.to_string();
+    let operation_text = |request: &Request| request.operation.to_string();
     let result_text =
         |request: &Request, answer: Answer| data! { about: answer.describe(request.operation) };
     let (code, fields) = match note {
         ServerNote::Accepted { request, index } => {
-            let (client, operation) = (request.client, describe(request));
+            let (client, operation) = (request.client, operation_text(request));
             ("accepted", data! { client: client, operation: operation, index: index.0 })
         }
         ServerNote::Redirected { client, leader } => {
@@ -76,16 +76,16 @@ fn server_note(note: &ServerNote) -> Parts {
             return ("redirected", fields, data! { hands_over: true });
         }
         ServerNote::Applied { index, request } => {
-            ("applied", data! { index: index.0, operation: request.as_ref().map(describe) })
+            ("applied", data! { index: index.0, operation: request.as_ref().map(operation_text) })
         }
         ServerNote::Answered { request, answer } => {
-            let (client, operation) = (request.client, describe(request));
+            let (client, operation) = (request.client, operation_text(request));
             let fields =
                 data! { client: client, operation: operation, answer: answer_data(*answer) };
             return ("answered", fields, result_text(request, *answer));
         }
         ServerNote::Filtered { request, index, answer } => {
-            let (client, operation) = (request.client, describe(request));
+            let (client, operation) = (request.client, operation_text(request));
             let answer = answer_data(*answer);
             let fields =
                 data! { client: client, index: index.0, operation: operation, answer: answer };
@@ -106,31 +106,22 @@ fn server_note(note: &ServerNote) -> Parts {
 
 fn client_note(config: &ClusterConfig, note: &ClientNote) -> Parts {
     let describe = |request: &Request| data! { op: request.serial.0, operation: request.operation.to_string() };
-    let with = |mut fields: Data, extra: Data| {
-        fields.extend(extra);
-        fields
-    };
+    let with = |request: &Request, fields: Data| [describe(request), fields].concat();
     let (code, fields) = match note {
-        ClientNote::Sent { request, server } => {
-            ("asked", with(describe(request), data! { server: *server }))
-        }
+        ClientNote::Sent { request, server } => ("asked", with(request, data! { server: *server })),
         ClientNote::Retried { request, server } => {
-            ("asked_again", with(describe(request), data! { server: *server }))
+            ("asked_again", with(request, data! { server: *server }))
         }
         ClientNote::ReceivedReply { request, answer } => {
             let reads = request.operation.only_reads();
             let extra = data! { about: answer.describe(request.operation), reads: reads };
-            return (
-                "heard",
-                with(describe(request), data! { answer: answer_data(*answer) }),
-                extra,
-            );
+            return ("heard", with(request, data! { answer: answer_data(*answer) }), extra);
         }
         ClientNote::ReceivedRead { request, value, mode } => {
             let answer = Answer::Value(*value);
             let fields = data! { answer: answer_data(answer), how: mode_name(*mode) };
             let extra = data! { about: answer.describe(request.operation), way: mode.describe() };
-            return ("heard_read", with(describe(request), fields), extra);
+            return ("heard_read", with(request, fields), extra);
         }
         ClientNote::Redirected { by, to } => ("sent_on", data! { by: *by, to: *to }),
         ClientNote::Registered { session } => ("registered", data! { session: session.0 }),

@@ -1,5 +1,5 @@
 //! Classifies why a healthy majority commits nothing new, from the observed events and the final
-//! leader. Raft guarantees progress while broadcasts are much faster than elections (5.6), but not
+//! leader. Raft guarantees progress while broadcasts are much faster than elections (§5.6), but not
 //! under partial network failures (Howard and Abraham 2021, “Raft does not guarantee liveness in
 //! the face of network faults”; Jensen, Howard and Mortier 2021, “Examining Raft's behaviour during
 //! partial network failures”).
@@ -28,7 +28,7 @@ macro_rules! stalls {
         pub enum StallCause { $($stall,)* }
 
         /// The descriptions of the causes, in the order of [`StallCause`].
-        pub const CARDS: &[fuzz::StallCause] =
+        pub const CAUSES: &[fuzz::StallCause] =
             &[$(fuzz::StallCause { name: $name, words: $description, source: $source },)*];
 
         #[cfg(test)]
@@ -110,7 +110,7 @@ impl StallCause {
         if persists && expected == Expected::WhileBroken { Expected::Always } else { expected }
     }
 
-    /// True if the cause is a server outside the majority.
+    /// Whether the cause is a server outside the majority.
     const fn is_interference(self) -> bool {
         matches!(
             self,
@@ -121,7 +121,7 @@ impl StallCause {
         )
     }
 
-    /// True if the stall can persist after all faults are repaired.
+    /// Whether the stall can persist after all faults are repaired.
     fn persists_after_healing(self, config: &ClusterConfig) -> bool {
         let workload = &config.store.workload;
         // Removed servers survive healing, and disrupt the cluster unless the others ignore them.
@@ -275,11 +275,11 @@ mod tests {
 
     #[test]
     fn causes_have_unique_descriptions() {
-        assert_eq!(ALL.len(), CARDS.len());
-        for (index, (stall, description)) in ALL.iter().zip(CARDS).enumerate() {
+        assert_eq!(ALL.len(), CAUSES.len());
+        for (index, (stall, description)) in ALL.iter().zip(CAUSES).enumerate() {
             assert_eq!(*stall as usize, index);
             assert!(!description.words.ends_with('.') && !description.source.is_empty());
-            assert!(CARDS[..index].iter().all(|other| other.name != description.name));
+            assert!(CAUSES[..index].iter().all(|other| other.name != description.name));
         }
     }
 

@@ -273,29 +273,17 @@ fn is_durable_ack(world: &World<Cluster>, id: PacketId) -> bool {
     let Some(packet) = world.packet(id) else { return false };
     let disk = raft_view::disk::<RaftKv>(world, id.from());
     let kv_server::Message::Raft(message) = packet.message.get() else { return false };
-    match message {
-        Message::VoteReply(reply) if reply.granted => {
-            assert_eq!((disk.term, disk.voted_for), (reply.term, Some(id.to())), "{id:?}");
-            true
-        }
-        Message::AppendReply(reply) => {
-            assert!(disk.term >= reply.term, "{id:?}");
-            let AppendResult::Matched(index) = reply.result else { return false };
-            assert!(disk.log.len() >= index.0, "{id:?}");
-            true
-        }
-        Message::VoteReply(_)
-        | Message::RequestVote(_)
-        | Message::Append(_)
-        | Message::PreVote(_)
-        | Message::PreVoteReply(_)
-        | Message::TimeoutNow(_)
-        | Message::Confirm(_)
-        | Message::Confirmed(_)
-        | Message::ReadIndex(_)
-        | Message::ReadIndexReply(_)
-        | Message::Snapshot(_) => false,
+    if let Message::VoteReply(reply) = message
+        && reply.granted
+    {
+        assert_eq!((disk.term, disk.voted_for), (reply.term, Some(id.to())), "{id:?}");
+        return true;
     }
+    let Message::AppendReply(reply) = message else { return false };
+    assert!(disk.term >= reply.term, "{id:?}");
+    let AppendResult::Matched(index) = reply.result else { return false };
+    assert!(disk.log.len() >= index.0, "{id:?}");
+    true
 }
 
 #[test]

@@ -110,7 +110,7 @@ fn lasting_faults_are_listed_and_healed() {
             menu_actions(&sim, selection.as_ref()).iter().filter(|action| action.disabled.is_none())
         {
             let (mut sim, _) = busy_run();
-            sim.intervene(&action.words).expect("it is not disabled");
+            sim.intervene(&action.words).expect("the action is enabled");
             let listed = !sim.frame(lab::Window::default()).faults.is_empty();
             let lost = action.verb == "wipe";
             assert_eq!(sim.change(Change::HealAll).is_ok(), listed && !lost, "{}", action.words);
@@ -137,7 +137,7 @@ fn heal_all_ends_overlapping_faults() {
 #[test]
 fn wiped_server_cannot_restart() {
     let (mut sim, _) = busy_run();
-    sim.intervene("wipe s2").expect("it has a disk");
+    sim.intervene("wipe s2").expect("the server has a disk");
     let actor = Some(Selection::Actor(1));
     let restart =
         menu_actions(&sim, actor.as_ref()).into_iter().find(|action| action.verb == "crash");
@@ -151,7 +151,7 @@ fn wiped_server_cannot_restart() {
     assert!(lines.iter().any(|line| line.text.contains("lost its disk") && line.heal.is_empty()));
     let error = sim.change(Change::HealAll).expect_err("only the lost disk remains");
     assert_eq!(error.0, "A wiped disk cannot be restored");
-    sim.intervene("crash s3").expect("it runs");
+    sim.intervene("crash s3").expect("the node is running");
     sim.change(Change::HealAll).expect("s3 can restart");
     assert_eq!(sim.frame(lab::Window::default()).faults.len(), 1);
     let client = sim.intervene("wipe c1").expect_err("a client has no disk");
@@ -285,7 +285,7 @@ fn arrived_message_cannot_be_held() {
             .expect("a message is in flight")
     };
     let target = packet(&mut sim, 700_000);
-    sim.intervene(&format!("pause s{}", target.to + 1)).expect("it runs");
+    sim.intervene(&format!("pause s{}", target.to + 1)).expect("the node is running");
     let hold = format!("hold {}", target.id);
     // Nothing else need happen between its arrival and the playhead.
     for (us, can) in [(target.due_us - 1, true), (target.due_us, false), (target.due_us + 1, false)]

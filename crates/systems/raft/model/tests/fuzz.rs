@@ -56,7 +56,7 @@ fn rejected_request_may_apply_via_duplicate() {
 fn report_is_order_independent() {
     let outcomes: Vec<_> = (0..20).map(|seed| (FUZZER.play)(seed, None)).collect();
     let report = |order: &mut dyn Iterator<Item = usize>| {
-        let mut report = Report::new(coverage::NAMES, stall::CARDS);
+        let mut report = Report::new(coverage::NAMES, stall::CAUSES);
         order.for_each(|nth| report.add(&outcomes[nth]));
         report
     };
@@ -70,8 +70,8 @@ fn report_is_order_independent() {
 #[test]
 fn shrinking_preserves_violation() {
     let seeds = (0..).map(|seed| (FUZZER.play)(seed, Some("half-quorum")));
-    let broken = seeds.filter(|outcome| outcome.found.is_some()).take(3);
-    for outcome in broken {
+    let failing = seeds.filter(|outcome| outcome.found.is_some()).take(3);
+    for outcome in failing {
         let invariant = outcome.found.expect("the run has a violation").invariant;
         let (short, found) = (FUZZER.shrink)(&outcome.run, invariant);
         let replayed = replay(&short);

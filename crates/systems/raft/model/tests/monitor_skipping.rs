@@ -36,7 +36,7 @@ fn skipping_monitors_misses_no_violation() {
         let reported: Vec<_> = reported
             .map(|violation| (violation.invariant.name, violation.words.clone(), violation.step))
             .collect();
-        assert!(reported.iter().any(|(name, ..)| *name == invariant), "{bug} breaks {invariant}");
+        assert!(reported.iter().any(|(name, ..)| *name == invariant), "{bug} violates {invariant}");
         assert_eq!(reported, unfiltered, "{bug}");
         violations += reported.len();
     }

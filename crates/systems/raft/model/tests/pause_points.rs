@@ -3,6 +3,8 @@
 use lab::kit::Cluster;
 use lab::{Frame, NextPausePoint, OpensAt, PlanState, RunController, Simulation, Stop, Travel};
 use run_format::{Expect, SavedRun, file};
+use synod_raft_model::RaftKv;
+use verify::Named;
 
 use crate::common::open;
 
@@ -37,7 +39,7 @@ beat = true
 "#;
 
 fn lesson() -> SavedRun {
-    file::read(LESSON).expect("it is a file")
+    file::read(LESSON).expect("the file is valid")
 }
 
 /// Plays until the run stops for another reason than its step budget.
@@ -52,7 +54,11 @@ fn play(sim: &mut RunController<Cluster>, until_us: u64) -> Stop {
 
 fn pause_point(sim: &mut RunController<Cluster>) -> (usize, u64, u64) {
     let frame = sim.frame(lab::Window::default());
-    (frame.pause_point.expect("it is at a pause point"), frame.position.at_us, frame.position.step)
+    (
+        frame.pause_point.expect("the run is at a pause point"),
+        frame.position.at_us,
+        frame.position.step,
+    )
 }
 
 fn pause_points(sim: &mut RunController<Cluster>) -> Vec<(usize, u64, u64)> {
@@ -177,7 +183,7 @@ fn intervention_at_pause_point_replays() {
             assert_eq!(play(&mut sim, 3_000_000), Stop::PausePoint);
         }
         let here = pause_point(&mut sim);
-        sim.intervene(command).expect("it can be done");
+        sim.intervene(command).expect("the command is valid");
         let frame = sim.frame(lab::Window::default());
         assert_eq!(frame.position.at_us, here.1);
         assert!(matches!(frame.plan[here.0].state, PlanState::Done(_)), "it is not asked twice");
@@ -198,9 +204,9 @@ fn intervention_precedes_next_scripted_action() {
     let text = "lab = \"raft\"\nseed = 5\nuntil = \"1s\"\n\
         [[action]]\nwhen = \"leader elected\"\nask = \"Who?\"\n\
         [[action]]\nwhen = \"s1 leads\"\ndo = \"pause follower\"\n";
-    let mut sim = open(&file::read(text).expect("it is a file"));
+    let mut sim = open(&file::read(text).expect("the file is valid"));
     assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
-    sim.intervene("crash leader").expect("one leads");
+    sim.intervene("crash leader").expect("there is a leader");
     play(&mut sim, 1_000_000);
     let mut again = open(&sim.saved(OpensAt::Start));
     while play(&mut again, 1_000_000) == Stop::PausePoint {}
@@ -219,7 +225,7 @@ fn undo_returns_to_pause_point() {
     play(&mut sim, 3_000_000);
     play(&mut sim, 3_000_000);
     let (here, digest) = (pause_point(&mut sim), sim.position().digest);
-    sim.intervene("crash s2").expect("it runs");
+    sim.intervene("crash s2").expect("the node is running");
     play(&mut sim, 2_000_000);
     sim.change(lab::Change::Undo).expect("there is an intervention to undo");
     assert_eq!((pause_point(&mut sim), sim.position().digest), (here, digest));
@@ -229,21 +235,21 @@ fn undo_returns_to_pause_point() {
 
 #[test]
 fn rejects_unknown_expected_invariant() {
-    let breaks = |name: &str| {
+    let open_error = |name: &str| {
         let expect = Some(Expect::Breaks(name.to_owned()));
         RunController::<Cluster>::open_as(RaftKv::WHICH, &SavedRun { expect, ..lesson() })
             .err()
             .map(|error| error.words)
     };
-    assert_eq!(breaks("Election Safety"), None);
+    assert_eq!(open_error("Election Safety"), None);
     let error = "Unknown invariant “Eternal Peace”";
-    assert_eq!(breaks("Eternal Peace").as_deref(), Some(error));
+    assert_eq!(open_error("Eternal Peace").as_deref(), Some(error));
 }
 
 #[test]
 fn open_errors_have_locations() {
     let location = |text: &str| {
-        let run = file::read(&format!("lab = \"raft\"\n{text}")).expect("it is a file");
+        let run = file::read(&format!("lab = \"raft\"\n{text}")).expect("the file is valid");
         RunController::<Cluster>::open_as(RaftKv::WHICH, &run)
             .err()
             .and_then(|error| Some(error.place?.to_string()))
@@ -263,7 +269,7 @@ fn at_once_follows_previous_action() {
         [[action]]\nwhen = \"at once\"\ndo = \"crash s2\"\n\
         [[action]]\nwhen = \"leader elected\"\ndo = \"crash s3\"\n\
         [[action]]\nwhen = \"at once\"\nsay = \"Two are down.\"\nbeat = true\n";
-    let mut sim = open(&file::read(text).expect("it is a file"));
+    let mut sim = open(&file::read(text).expect("the file is valid"));
     assert_eq!(play(&mut sim, 1_000_000), Stop::PausePoint);
     assert_eq!(
         sim.frame(lab::Window::default()).plan[1].state,

@@ -19,7 +19,7 @@ impl Rng {
         let mut bits = self.0;
         bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-        usize::try_from((bits ^ (bits >> 31)) % count as u64).expect("it fits")
+        usize::try_from((bits ^ (bits >> 31)) % count as u64).expect("the value is below the count")
     }
 }
 
@@ -38,7 +38,7 @@ fn random_command(sim: &mut RunController<Cluster>, rng: &mut Rng) -> Option<Str
         .into_iter()
         .map(|packet| packet.id)
         .collect();
-    let actor = |rng: &mut Rng| u8::try_from(rng.below(actors)).expect("there are few");
+    let actor = |rng: &mut Rng| u8::try_from(rng.below(actors)).expect("there are few nodes");
     let selection = match rng.below(5) {
         0 => None,
         1 | 2 => Some(Selection::Actor(actor(rng))),

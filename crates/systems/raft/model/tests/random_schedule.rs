@@ -50,7 +50,7 @@ struct FaultProfile {
 fn walk(seed: u64) -> CoverageCounts {
     let _seed = Seed(seed);
     let mut rng = RandomFaults::new(seed, 1);
-    let servers = 1 + u8::try_from(rng.below(5)).expect("it is small");
+    let servers = 1 + u8::try_from(rng.below(5)).expect("the number is small");
     let (noop, batch) = (rng.below(2) == 0, 1 + rng.below(4));
     // Each extension of the paper is on in a quarter of the walks, drawn by a separate generator.
     let mut features = RandomFaults::new(!seed, 1);
@@ -104,7 +104,7 @@ fn pick(
         enabled.into_iter().partition(|choice| matches!(choice, Choice::Expire(..)));
     let pool = if others.is_empty() || rng.below(1_000) < profile.timers { timers } else { others };
     let in_order = rng.below(100) < profile.in_order;
-    let nth = usize::try_from(rng.below(pool.len().max(1) as u64)).expect("it is small");
+    let nth = usize::try_from(rng.below(pool.len().max(1) as u64)).expect("the number is small");
     let choice = pool.get(nth)?.clone();
     if let Choice::Deliver(id) = choice
         && in_order
@@ -123,10 +123,10 @@ fn fault(cluster: &TestCluster, rng: &mut RandomFaults) -> Option<Fault> {
     let world = cluster.run.world();
     let server = NodeId(
         u8::try_from(rng.below(u64::from(ClusterConfig::of(world.config()).servers)))
-            .expect("it is small"),
+            .expect("the number is small"),
     );
-    let nth =
-        usize::try_from(rng.below(world.packets().count().max(1) as u64)).expect("it is small");
+    let nth = usize::try_from(rng.below(world.packets().count().max(1) as u64))
+        .expect("the number is small");
     let packet = world.packets().nth(nth).map(|(id, _)| id);
     Some(match rng.below(6) {
         _ if !world.host(server)?.is_up() => Fault::Restart(server),

@@ -32,15 +32,15 @@ fn recording_replays_with_same_digest() {
     for seed in 1..20 {
         let mut sim = open(&plain(seed));
         seek(&mut sim, 400_123);
-        sim.intervene("crash s1").expect("it runs");
-        sim.intervene("isolate s2").expect("it is connected");
-        sim.intervene("loss 100").expect("it can be done");
+        sim.intervene("crash s1").expect("the node is running");
+        sim.intervene("isolate s2").expect("the node is connected");
+        sim.intervene("loss 100").expect("the command is valid");
         seek(&mut sim, 1_200_000);
-        sim.intervene("restart s1").expect("it is down");
+        sim.intervene("restart s1").expect("the node is down");
         seek(&mut sim, 1_300_777);
-        sim.intervene("heal").expect("something is cut");
+        sim.intervene("heal").expect("there is a fault to heal");
         seek(&mut sim, 2_000_000);
-        let recorded = sim.record().expect("it is short");
+        let recorded = sim.record().expect("the run is short enough to record");
         assert_eq!(recorded.differs, None);
         assert_eq!((recorded.run.script.len(), recorded.run.until_us), (5, 2_000_000));
         assert_eq!(recorded.run.expect, Some(Expect::Holds));
@@ -51,7 +51,7 @@ fn recording_replays_with_same_digest() {
 #[test]
 fn records_interventions_at_pause_points() {
     for scenario in SCENARIOS {
-        let run = file::read(scenario.toml).expect("it is a file");
+        let run = file::read(scenario.toml).expect("the file is valid");
         let pause_points = run.script.iter().filter(|action| action.is_pause_point()).count();
         for pause_point in 1..=pause_points {
             let mut sim = open(&run);
@@ -59,10 +59,10 @@ fn records_interventions_at_pause_points() {
             if !(0..pause_point).all(|_| next_pause_point(&mut sim)) {
                 continue;
             }
-            sim.intervene("loss 7").expect("it can be done");
-            sim.intervene("fsync s1 constant 3ms").expect("it can be done");
+            sim.intervene("loss 7").expect("the command is valid");
+            sim.intervene("fsync s1 constant 3ms").expect("the command is valid");
             seek(&mut sim, run.until_us);
-            let recorded = sim.record().expect("it is short");
+            let recorded = sim.record().expect("the run is short enough to record");
             let slug = scenario.slug;
             assert_eq!(recorded.differs, None, "{slug}, pause point {pause_point}");
             let mut replayed = open(&recorded.run);
@@ -82,9 +82,9 @@ fn recording_reports_divergence() {
     for step in 20..120 {
         let mut sim = open(&plain(5));
         sim.travel(Travel::AfterStep(step), 10_000);
-        sim.intervene("loss 100").expect("it can be done");
+        sim.intervene("loss 100").expect("the command is valid");
         seek(&mut sim, 1_000_000);
-        let recorded = sim.record().expect("it is short");
+        let recorded = sim.record().expect("the run is short enough to record");
         let is_same = digest_of(&recorded.run) == sim.position().digest;
         assert_eq!(recorded.differs.is_none(), is_same, "after step {step}");
         *(if is_same { &mut same } else { &mut other }) += 1;
@@ -105,7 +105,7 @@ fn recording_omits_skipped_interventions() {
         [[intervention]]\nat = \"65ms\"\nnth = 1\ndo = \"partition s1 | s2 s3\"\n\
         [[intervention]]\nat = \"65ms\"\nnth = 2\ndo = \"restart s2\"\n\
         [[intervention]]\nat = \"65ms\"\nnth = 3\ndo = \"timeout s3 election\"\n";
-    let mut sim = open(&file::read(text).expect("it is a file"));
+    let mut sim = open(&file::read(text).expect("the file is valid"));
     seek(&mut sim, 300_000);
     let frame = sim.frame(lab::Window::default());
     assert_eq!(frame.skipped.len(), 1);
@@ -115,7 +115,7 @@ fn recording_omits_skipped_interventions() {
         .filter(|invariant| invariant.state == InvariantState::Violated)
         .count();
     assert!(violated > 0);
-    let recorded = sim.record().expect("it is short");
+    let recorded = sim.record().expect("the run is short enough to record");
     assert_eq!((recorded.run.script.len(), recorded.differs), (7, None));
     assert!(recorded.run.script.iter().all(|action| matches!(action.trigger, Trigger::At(_))));
     let first = frame.violation.expect("an invariant is violated").invariant;
@@ -127,7 +127,7 @@ fn recording_omits_skipped_interventions() {
 fn recording_ignores_playhead() {
     let mut sim = open(&plain(3));
     seek(&mut sim, 500_001);
-    sim.intervene("crash leader").expect("one leads");
+    sim.intervene("crash leader").expect("there is a leader");
     seek(&mut sim, 1_500_000);
     let whole = sim.record();
     seek(&mut sim, 200_000);

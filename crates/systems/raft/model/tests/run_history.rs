@@ -3,7 +3,7 @@
 
 use lab::kit::Cluster;
 use lab::{Change, Goal, OpensAt, RunController, Simulation, Stop, Travel};
-use run_format::{SavedRun, link};
+use run_format::link;
 use synod_raft_model::first;
 
 use crate::common::open;
@@ -65,7 +65,7 @@ fn past_intervention_creates_branch() {
     assert_eq!(digest_at(&mut sim, 3 * SECOND), old_future, "the old future is as it was");
     let number = sim.timeline(100).branches[0].number;
     sim.change(Change::Branch(number)).unwrap();
-    assert_eq!(digest_at(&mut sim, 3 * SECOND), new_future, "and so is the new one");
+    assert_eq!(digest_at(&mut sim, 3 * SECOND), new_future, "the new future is preserved too");
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn evicted_events_are_replayed_once() {
     assert!(beginning[0].0 < all[0].0, "the beginning is forgotten by now");
     while beginning[0].0 < all[0].0 {
         let more = event_log(&mut sim, usize::MAX);
-        assert!(more.len() > all.len() && more.ends_with(&all), "it only grows at its beginning");
+        assert!(more.len() > all.len() && more.ends_with(&all), "older lines are prepended");
         all = more;
     }
     assert_eq!(all[..beginning.len()], beginning);

@@ -77,7 +77,7 @@ fn votes<T: HasRaft>(raft: &Raft<T::Op>, tally: raft::Tally) -> Vec<VoteMark> {
 
 /// A server that is down shows what is on its disk.
 fn down_view<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> NodeView {
-    let host = world.host(node).expect("every node has a machine");
+    let host = world.host(node).expect("every node has a host");
     let disk = disk::<T>(world, node);
     let view = |role| NodeView { mark: Some(format!("t{}", disk.term.0)), ..NodeView::plain(role) };
     if host.boots == 0 {

@@ -2,7 +2,7 @@
 
 use lab::kit::{Cluster, Config, listed};
 use lab::{Fact, FactGroup, data};
-use protocol::{Log, NodeId};
+use protocol::{Log, NodeId, NodeSet};
 use raft::{Entry, Flow, Message, Position, Raft, Role};
 use sim::World;
 
@@ -67,6 +67,9 @@ fn persistent_state<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> FactGro
 
 fn volatile_state<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (String, FactGroup) {
     let config = world.config();
+    let names = |set: NodeSet| {
+        set.iter().map(|node| config.roster.name(node)).collect::<Vec<_>>().join(", ")
+    };
     let mut facts = vec![
         fact("currentTerm", raft.term().0),
         fact("votedFor", name_or_none(config, raft.voted_for())),
@@ -78,9 +81,6 @@ fn volatile_state<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (St
     ];
     if has_spare_servers::<T>(config) || raft.is_forced() {
         let members = raft.configuration();
-        let names = |set: protocol::NodeSet| {
-            set.iter().map(|node| config.roster.name(node)).collect::<Vec<_>>().join(", ")
-        };
         facts.push(fact("Voters", names(members.voters())));
         if members.is_joint() {
             facts.push(fact("Old voters", names(members.outgoing())));
@@ -96,10 +96,7 @@ fn volatile_state<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (St
     let role = match raft.role() {
         Role::Follower => "Follower",
         Role::Candidate { tally, .. } | Role::PreCandidate { tally } => {
-            let names = |set: protocol::NodeSet| {
-                let list: Vec<String> = set.iter().map(|node| config.roster.name(node)).collect();
-                if list.is_empty() { "none".to_owned() } else { list.join(", ") }
-            };
+            let names = |set: NodeSet| if set.is_empty() { "none".to_owned() } else { names(set) };
             let (_, need) = raft.voters_and_quorum();
             facts.push(fact("Votes granted", names(tally.granted())));
             facts.push(fact("Votes denied", names(tally.refused())));
@@ -111,16 +108,10 @@ fn volatile_state<T: HasRaft>(world: &World<Cluster>, raft: &Raft<T::Op>) -> (St
         }
         Role::Leader { progress, .. } => {
             for (peer, follower) in progress.iter() {
-                let value = format!(
-                    "next {}, match {}{}",
-                    follower.next().0,
-                    follower.matched().0,
-                    flow(follower.flow())
-                );
-                facts.push(fact(
-                    &format!("{} nextIndex, matchIndex", config.roster.name(peer)),
-                    value,
-                ));
+                let (next, matched) = (follower.next().0, follower.matched().0);
+                let label = format!("{} nextIndex, matchIndex", config.roster.name(peer));
+                let value = format!("next {next}, match {matched}{}", flow(follower.flow()));
+                facts.push(fact(&label, value));
             }
             "Leader"
         }

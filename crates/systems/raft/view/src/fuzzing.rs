@@ -61,7 +61,7 @@ pub fn possible_configurations<T: HasRaft>(world: &World<Cluster>) -> Vec<Config
     all
 }
 
-/// True if these servers have a quorum in each configuration.
+/// Whether these servers have a quorum in each configuration.
 pub fn decides(all: &[Configuration], servers: NodeSet) -> bool {
     all.iter().all(|configuration| configuration.has_quorum(Counting::Majorities, servers))
 }
@@ -93,7 +93,7 @@ pub fn random_admin_command<T: HasRaft>(
 }
 
 /// The first server adds a server, and the second one removes the first. Majorities of the two new
-/// configurations can be disjoint (erratum to thesis 4.1).
+/// configurations can be disjoint (erratum to thesis §4.1).
 pub fn conflicting_admin_commands<T: HasRaft>(
     world: &World<Cluster>,
     rng: &mut Rng,

@@ -63,7 +63,7 @@ pub fn leader<T: HasRaft>(world: &World<Cluster>) -> Option<(NodeId, &Raft<T::Op
 
 /// The Raft state on this node's disk.
 pub fn disk<T: HasRaft>(world: &World<Cluster>, node: NodeId) -> Cow<'_, raft::Disk<T::Op>> {
-    content::<T>(&world.host(node).expect("every node has a machine").disk)
+    content::<T>(&world.host(node).expect("every node has a host").disk)
 }
 
 /// Like [`disk`], but a lost disk yields its last content.
@@ -71,7 +71,7 @@ pub(crate) fn last_disk<T: HasRaft>(
     world: &World<Cluster>,
     node: NodeId,
 ) -> Cow<'_, raft::Disk<T::Op>> {
-    let host = world.host(node).expect("every node has a machine");
+    let host = world.host(node).expect("every node has a host");
     content::<T>(host.lost.as_ref().unwrap_or(&host.disk))
 }
 

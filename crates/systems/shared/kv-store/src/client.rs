@@ -27,7 +27,7 @@ pub enum Phase {
         server: NodeId,
         /// Number of attempts so far.
         attempts: u32,
-        /// True if an earlier attempt may still be acknowledged or applied. Without sessions, this
+        /// Whether an earlier attempt may still be acknowledged or applied. Without sessions, this
         /// happens to reads only.
         in_doubt: bool,
     },
@@ -183,7 +183,7 @@ impl Client {
     }
 
     /// Whether a request that may have been applied can be retried. Reads are idempotent, and
-    /// servers deduplicate the requests of a session (Raft thesis 6.3).
+    /// servers deduplicate the requests of a session (Raft thesis §6.3).
     fn may_retry(&self, operation: Operation) -> bool {
         operation.only_reads() || self.workload.sessions
     }
@@ -284,7 +284,7 @@ impl Client {
 
     /// Picks the next server after a timeout. Redirects may keep leading back to an unresponsive
     /// server, so after several timeouts it prefers servers that it has not tried (Raft thesis
-    /// 6.2).
+    /// §6.2).
     fn server_after_timeout(&mut self, unresponsive: NodeId) -> NodeId {
         self.retries.tried.insert(unresponsive);
         self.retries.timeouts = Retries::MAX_TIMEOUTS.min(self.retries.timeouts + 1);

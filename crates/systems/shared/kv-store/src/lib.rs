@@ -6,7 +6,7 @@
 //! A client node runs a [`Client`] through [`Forward`].
 //!
 //! Without a session, a client retries only reads and rejected requests, because a write could be
-//! applied twice. With a session (Raft thesis 6.3) it retries everything, and the machine
+//! applied twice. With a session (Raft thesis §6.3) it retries everything, and the machine
 //! deduplicates.
 
 mod client;

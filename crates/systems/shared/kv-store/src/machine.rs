@@ -1,5 +1,5 @@
 //! The state machine: keys, values, and the client sessions that deduplicate retries (Raft thesis
-//! 6.3).
+//! §6.3).
 
 use std::fmt;
 
@@ -44,7 +44,7 @@ pub enum Operation {
         /// The value to append.
         value: Word,
     },
-    /// Open a session (thesis 6.3, `RegisterClient`).
+    /// Open a session (thesis §6.3, `RegisterClient`).
     Register,
 }
 
@@ -66,7 +66,7 @@ pub enum Answer {
     /// The session is open.
     Registered(SessionId),
     /// The session is unknown or closed. Nothing was applied now; an earlier attempt may have been
-    /// applied (thesis 6.3).
+    /// applied (thesis §6.3).
     NoSession,
     /// A later request of this session was applied already.
     Superseded,
@@ -107,7 +107,7 @@ impl Applied {
 
 impl Machine {
     /// Maximum number of open sessions. A new one evicts the least recently used, which is the same
-    /// one on every server (Raft thesis 6.3).
+    /// one on every server (Raft thesis §6.3).
     pub const SESSIONS_MAX: usize = 8;
 
     /// Opens a session at this index of the log.
@@ -238,7 +238,7 @@ impl Canonical for Operation {
             Self::Get { key } => digest.variant(2, key),
             Self::Delete { key } => digest.variant(3, key),
             Self::CompareAndSet { key, expected, value } => {
-                digest.variant(4, &(key, expected, value))
+                digest.variant(4, &(key, expected, value));
             }
             Self::Append { key, value } => digest.variant(5, &(key, value)),
             Self::Register => digest.word(6),

@@ -11,7 +11,7 @@ use crate::word::Word;
 pub enum Message {
     /// A request that goes through the log.
     Request(Request),
-    /// A read that bypasses the log (Raft thesis 6.4).
+    /// A read that bypasses the log (Raft thesis §6.4).
     Read {
         /// The serial number of the request.
         serial: Serial,
@@ -34,9 +34,9 @@ pub enum Message {
 pub enum How {
     /// Through the log, like a write.
     Log,
-    /// By a server that has applied the log up to the commit index of its leader (thesis 6.4).
+    /// By a server that has applied the log up to the commit index of its leader (thesis §6.4).
     ReadIndex,
-    /// By a leader with a lease: by the clocks, no other leader can exist yet (thesis 6.4.1).
+    /// By a leader with a lease: by the clocks, no other leader can exist yet (thesis §6.4.1).
     Lease,
     /// By any server from its own state, which may be stale.
     Local,
@@ -55,7 +55,7 @@ pub enum Outcome {
         mode: How,
     },
     /// The server is not the leader and did nothing. It names the leader if it knows one (Raft
-    /// thesis 6.2).
+    /// thesis §6.2).
     NotLeader(Option<NodeId>),
     /// The server lost its leadership after appending the request, which may or may not be applied.
     Unknown,
@@ -83,7 +83,7 @@ impl Canonical for Message {
                 }
             }
             Self::Read { serial, key, mode } => {
-                digest.variant(4, &(serial, key, how.tag()));
+                digest.variant(4, &(serial, key, mode.tag()));
             }
             Self::Reply { serial, outcome } => digest.variant(3, &(serial, outcome)),
         }

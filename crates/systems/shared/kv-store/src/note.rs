@@ -23,7 +23,7 @@ pub enum ClientNote {
     Redirected { by: NodeId, to: NodeId },
     /// Gave up without learning the outcome.
     Unknown { request: Request },
-    /// Opened a session (Raft thesis 6.3).
+    /// Opened a session (Raft thesis §6.3).
     Registered { session: SessionId },
     /// Found its session expired. An earlier attempt may have been applied.
     SessionExpired { request: Request },

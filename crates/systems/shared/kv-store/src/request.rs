@@ -19,7 +19,7 @@ pub struct Command {
     pub serial: Serial,
     /// The requested operation.
     pub operation: Operation,
-    /// Its session, if clients have sessions.
+    /// The client's session, if clients have sessions.
     pub session: Option<SessionId>,
 }
 

@@ -1,4 +1,4 @@
-//! Serialises a machine for snapshots (Raft 7): its contents and its sessions (Raft thesis 6.3).
+//! Serialises a machine for snapshots (Raft §7): its contents and its sessions (Raft thesis §6.3).
 //!
 //! The format has no version, because only servers of the same build read it.
 
@@ -11,7 +11,7 @@ use crate::word::Word;
 /// Whether a snapshot contains the sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Sessions {
-    /// Sessions are included (Raft thesis 6.3).
+    /// Sessions are included (Raft thesis §6.3).
     Saved,
     /// Sessions are omitted, which is an injected bug.
     Omitted,

@@ -22,13 +22,13 @@ pub struct Workload {
     pub attempts: u32,
     /// The read mode that clients request.
     pub reads: How,
-    /// Whether clients open a session, so that they can safely retry writes (Raft thesis 6.3).
+    /// Whether clients open a session, so that they can safely retry writes (Raft thesis §6.3).
     pub sessions: bool,
 }
 
 /// The default workload: a fixed cycle of operations, different from client to client.
 pub fn own_operation(client: NodeId, serial: Serial) -> Operation {
-    let word = |text: &str| text.parse::<Word>().expect("a literal word");
+    let word = |text: &str| text.parse::<Word>().expect("a valid word");
     let n = serial.0 & 0xf_ffff;
     let key = word(["x", "y", "z"][(n as usize / 4 + usize::from(client.0)) % 3]);
     let value = |n: u32| Word::number(n % 1_000);

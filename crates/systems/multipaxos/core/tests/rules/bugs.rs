@@ -97,7 +97,7 @@ fn duplicate_execution_violates_linearizability() {
         net.submit("c1", "s1", append);
         let request = net.sent.iter().find(|packet| packet.from == net.id("c1")).cloned();
         net.settle();
-        net.deliver(request.expect("it was sent"));
+        net.deliver(request.expect("the request was sent"));
         net.settle();
         net.submit("c2", "s1", get("x"));
         net.settle();

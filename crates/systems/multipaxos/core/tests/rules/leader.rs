@@ -93,7 +93,7 @@ fn new_leader_reproposes_and_fills_gaps() {
     assert_eq!(proposed(&net, "s1"), expected);
     net.submit("c1", "s1", put("x", "1"));
     let proposed = proposed(&net, "s1");
-    let (slot, _, source) = proposed.last().expect("it proposed something");
+    let (slot, _, source) = proposed.last().expect("the leader has proposed");
     assert_eq!((*slot, *source), (5, ValueSource::Queue), "new commands come after that");
 }
 

@@ -26,7 +26,7 @@ fn only_lease_and_local_reads_skip_log() {
         net.run(Micros::from_millis(100));
         net.submit("c2", leader, get("x"));
         net.run(Micros::from_millis(100));
-        assert_eq!(chosen(&net).expect("one value a slot").len(), slots, "{mode:?}");
+        assert_eq!(chosen(&net).expect("one value per slot").len(), slots, "{mode:?}");
         assert_eq!(violation(&net), None);
     }
 }
@@ -41,11 +41,11 @@ fn lease_expires_first_at_leader() {
     let sent_at = net.now();
     assert!(net.leads("s1") && net.server("s1").lease_until().is_none());
     net.run(Micros::from_millis(25));
-    let until = net.server("s1").lease_until().expect("it has a lease");
+    let until = net.server("s1").lease_until().expect("the leader has a lease");
     assert_eq!(until, Micros(sent_at.0 + LEASE.usable().0));
     let at = |us| Now { monotonic: Micros(us), wall: Micros(us) };
     assert!(net.server("s1").may_read(at(until.0 - 1)) && !net.server("s1").may_read(at(until.0)));
-    let granted = net.server("s2").grant().expect("it has granted one");
+    let granted = net.server("s2").grant().expect("the acceptor has granted a lease");
     assert_eq!(granted.holder, Some(net.id("s1")));
     assert!(until < granted.until, "the acceptor keeps it longer");
 }
@@ -66,7 +66,7 @@ fn granted_lease_survives_restart() {
     assert_eq!(kept.count(), 4, "s2 does not promise either");
     net.lose_power("s1");
     net.run(Micros::from_millis(1_500));
-    assert!(net.leads("s2") || net.leads("s3"), "it ends when nobody renews it");
+    assert!(net.leads("s2") || net.leads("s3"), "the lease expires without renewal");
 }
 
 /// s2 leads, but does not know yet that slot 1 is chosen.

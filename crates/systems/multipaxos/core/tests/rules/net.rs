@@ -15,7 +15,7 @@ pub(crate) struct Net {
 }
 
 pub(crate) fn word(text: &str) -> Word {
-    text.parse().expect("a short word")
+    text.parse().expect("a valid word")
 }
 
 pub(crate) fn put(key: &str, value: &str) -> Operation {

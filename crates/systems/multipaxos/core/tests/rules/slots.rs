@@ -51,7 +51,7 @@ fn new_leader_fills_gap_with_noop() {
     net.flying.clear();
     net.elect("s3");
     assert_eq!(net.server("s3").replica().executed(), Slot(3));
-    let chosen = chosen(&net).expect("one value a slot");
+    let chosen = chosen(&net).expect("one value per slot");
     assert_eq!(chosen.get(&Slot(1)), Some(&Value::NoOp));
     assert_eq!(violation(&net), None);
 }
@@ -67,7 +67,7 @@ fn retried_request_executes_once() {
     // s1 dies after s2 has accepted a third request, and the client asks the next leader too.
     net.submit("c1", "s1", append);
     net.play("s1>s2");
-    let request = net.between("c1", "s1").pop().expect("it was sent");
+    let request = net.between("c1", "s1").pop().expect("the request was sent");
     net.lose_power("s1");
     net.ballot("s2");
     net.hand("c1", "s2", request.clone());
@@ -107,7 +107,7 @@ fn displaced_request_gets_new_slot() {
         let expected = if leads_again { LostRequest::Requeued } else { LostRequest::Forwarded(s2) };
         assert_eq!(outcome, Some(expected));
         assert_eq!(answers(&net), 2, "both clients have an answer");
-        assert_eq!(chosen(&net).expect("one value a slot").len(), 2);
+        assert_eq!(chosen(&net).expect("one value per slot").len(), 2);
         assert_eq!(violation(&net), None);
     }
 }
@@ -191,8 +191,8 @@ fn acceptance_waits_for_fsync() {
         !net.between("s2", "s1").iter().any(|message| matches!(message, Message::Accepted { .. }))
     );
     net.play("s1>s3 s3>s1");
-    assert!(chosen(&net).expect("one value a slot").is_empty(), "one disk is no quorum of three");
+    assert!(chosen(&net).expect("one value per slot").is_empty(), "one disk is no quorum of three");
     net.sync("s1");
-    let chosen = chosen(&net).expect("one value a slot");
+    let chosen = chosen(&net).expect("one value per slot");
     assert!(matches!(chosen.get(&Slot(1)), Some(Value::Request(_))), "its own copy counts now");
 }

@@ -31,7 +31,7 @@ fn each_bug_violates_agreement() {
             Bug::ReportsIgnored,
             "p1>a1 p1>a2 a1>p1 a2>p1 p1>a1 p1>a2  p2>a1 p2>a2 a1>p2 a2>p2 p2>a1 p2>a2",
         ),
-        // x is chosen by a1 and a2. Then a2 restarts, and answers p2 together with a3.
+        // x is chosen by a1 and a2. Then a2 restarts, and replies to p2 together with a3.
         (
             Bug::AcceptorForgets,
             "p1>a1 p1>a2 a1>p1 a2>p1 p1>a1 p1>a2 !a2  p2>a2 p2>a3 a2>p2 a3>p2 p2>a2 p2>a3",

@@ -9,7 +9,7 @@ use crate::net::{Net, id, separate};
 /// The one-way network latency.
 const LATENCY: Micros = Links::Datagrams.travel();
 
-/// Each proposer completes phase 1 just before the other one's proposal arrives (2.4).
+/// Each proposer completes phase 1 just before the other one's proposal arrives (§2.4).
 const ROUND: &str = "p2>a1 p2>a2 a1>p2 a2>p2  p1>a1 a1>p1  p1>a1 p1>a2 a1>p1 a2>p1  p2>a1 a1>p2";
 
 fn accepted(net: &Net) -> usize {

@@ -1,6 +1,6 @@
 //! Observations of a healthy majority that commits nothing new, and the cause that they show.
 
-use super::StallCause;
+use super::StallCause as Cause;
 
 /// The leadership of a majority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,7 +14,7 @@ pub enum Leadership {
         has_new: bool,
         /// Whether the match index of a follower in the majority advanced within that time.
         is_replicating: bool,
-        /// True if it has uncommitted entries of earlier terms.
+        /// Whether it has uncommitted entries of earlier terms.
         has_old: bool,
     },
     /// The leader is outside the majority.
@@ -29,7 +29,7 @@ pub enum Leadership {
 pub struct StallFacts {
     /// Whether it is a quorum at the end, in the configuration of its most up-to-date server.
     pub is_quorum: bool,
-    /// Its leader at the end.
+    /// The majority's leader at the end.
     pub leadership: Leadership,
     /// Number of elections and pre-votes that its servers began.
     pub campaigns: u64,
@@ -50,76 +50,54 @@ pub struct StallFacts {
     /// that excludes the candidate, although its log was not ahead.
     pub overwritten_config: u64,
     /// The cause, if only servers that cannot campaign have the last entry.
-    pub stranded_entry: Option<StallCause>,
+    pub stranded_entry: Option<Cause>,
     /// Whether the outside leader that a server recently followed had quorum contact, if there was
     /// one.
     pub followed: Option<bool>,
     /// Whether the majority followed an outside leader for half of the time.
     pub led_outside: bool,
     /// The cause, if an inside leader had no new requests for half of the time.
-    pub idle: Option<StallCause>,
+    pub idle: Option<Cause>,
 }
 
 impl StallFacts {
     /// The cause that these facts show.
-    pub const fn stall(self) -> StallCause {
-        let Self {
-            is_quorum,
-            leadership,
-            campaigns,
-            already_voted,
-            log_behind,
-            leader_active,
-            disruptions,
-            learner_refusals,
-            removed_disruptions,
-            overwritten_config,
-            stranded_entry,
-            followed,
-            led_outside,
-            idle,
-        } = self;
-        match leadership {
-            _ if !is_quorum => StallCause::NoMajority,
+    pub const fn stall(self) -> Cause {
+        match self.leadership {
+            _ if !self.is_quorum => Cause::NoMajority,
             Leadership::Inside { has_new: true, is_replicating: true, .. } => {
-                StallCause::FollowersBehind
+                Cause::FollowersBehind
             }
-            Leadership::Inside { has_new: true, .. } => StallCause::NotCommitted,
-            Leadership::Inside { has_old: true, .. } => StallCause::OldEntriesWait,
-            Leadership::Inside { .. } => StallCause::NoRequests,
-            Leadership::Outside { has_quorum_contact: false } => StallCause::SendOnlyLeader,
-            Leadership::Outside { has_quorum_contact: true } => StallCause::PartlyConnectedLeader,
-            Leadership::Leaderless if let Some(stall) = stranded_entry => stall,
-            Leadership::Leaderless if led_outside && matches!(followed, Some(false)) => {
-                StallCause::SendOnlyLeader
-            }
-            Leadership::Leaderless if led_outside && matches!(followed, Some(true)) => {
-                StallCause::PartlyConnectedLeader
-            }
+            Leadership::Inside { has_new: true, .. } => Cause::NotCommitted,
+            Leadership::Inside { has_old: true, .. } => Cause::OldEntriesWait,
+            Leadership::Inside { .. } => Cause::NoRequests,
+            Leadership::Outside { has_quorum_contact: false } => Cause::SendOnlyLeader,
+            Leadership::Outside { has_quorum_contact: true } => Cause::PartlyConnectedLeader,
+            Leadership::Leaderless => self.leaderless_cause(),
+        }
+    }
+
+    const fn leaderless_cause(self) -> Cause {
+        let Self { already_voted, log_behind, leader_active, disruptions, .. } = self;
+        match self.followed {
+            _ if let Some(cause) = self.stranded_entry => cause,
+            Some(false) if self.led_outside => Cause::SendOnlyLeader,
+            Some(true) if self.led_outside => Cause::PartlyConnectedLeader,
             // Each disruption restarts the election. A removed server outside counts as any other.
-            Leadership::Leaderless if disruptions > 1 && removed_disruptions <= disruptions => {
-                StallCause::Disrupted
+            _ if disruptions > 1 && self.removed_disruptions <= disruptions => Cause::Disrupted,
+            _ if self.removed_disruptions > 1 => Cause::RemovedDisrupts,
+            Some(false) => Cause::SendOnlyLeader,
+            Some(true) => Cause::PartlyConnectedLeader,
+            None if let Some(cause) = self.idle => cause,
+            None if self.campaigns == 0 => Cause::NobodyCampaigns,
+            None if leader_active + already_voted + log_behind < 2 * self.overwritten_config => {
+                Cause::Overruled
             }
-            Leadership::Leaderless if removed_disruptions > 1 => StallCause::RemovedDisrupts,
-            Leadership::Leaderless if disruptions > 1 => StallCause::Disrupted,
-            Leadership::Leaderless if matches!(followed, Some(false)) => StallCause::SendOnlyLeader,
-            Leadership::Leaderless if matches!(followed, Some(true)) => {
-                StallCause::PartlyConnectedLeader
-            }
-            Leadership::Leaderless if let Some(stall) = idle => stall,
-            Leadership::Leaderless if campaigns == 0 => StallCause::NobodyCampaigns,
-            Leadership::Leaderless
-                if leader_active + already_voted + log_behind < 2 * overwritten_config =>
-            {
-                StallCause::Overruled
-            }
-            Leadership::Leaderless if learner_refusals > 0 => StallCause::LearnerRefuses,
-            Leadership::Leaderless if leader_active > already_voted + log_behind => {
-                StallCause::CandidatesIgnored
-            }
-            Leadership::Leaderless if log_behind > already_voted => StallCause::LogsBehind,
-            Leadership::Leaderless if already_voted > 0 => StallCause::VotesSplit,
-            Leadership::Leaderless => StallCause::VotesUnanswered,
+            None if self.learner_refusals > 0 => Cause::LearnerRefuses,
+            None if leader_active > already_voted + log_behind => Cause::CandidatesIgnored,
+            None if log_behind > already_voted => Cause::LogsBehind,
+            None if already_voted > 0 => Cause::VotesSplit,
+            None => Cause::VotesUnanswered,
         }
     }
 }
@@ -147,107 +125,54 @@ mod tests {
 
     #[test]
     fn facts_determine_stall_cause() {
-        let inside = |has_new, is_replicating, has_old| Leadership::Inside {
-            has_new,
-            is_replicating,
-            has_old,
-        };
-        let with_leader = |leadership| StallFacts {
-            leadership,
-            already_voted: 5,
-            log_behind: 5,
-            leader_active: 5,
-            disruptions: 5,
+        let refusals = |already_voted, log_behind, leader_active| StallFacts {
+            already_voted,
+            log_behind,
+            leader_active,
             ..BASELINE
         };
+        let disrupted = |disruptions, removed_disruptions, facts| StallFacts {
+            disruptions,
+            removed_disruptions,
+            ..facts
+        };
+        let followed = |has_contact, facts| StallFacts { followed: Some(has_contact), ..facts };
+        let led = |leadership| StallFacts { leadership, ..disrupted(5, 0, refusals(5, 5, 5)) };
+        let inside = |has_new, is_replicating, has_old| {
+            led(Leadership::Inside { has_new, is_replicating, has_old })
+        };
+        let (split, idle) = (refusals(3, 0, 0), Some(Cause::NoRequests));
+        let stranded_entry = Some(Cause::LearnerAhead);
+        let led_outside = StallFacts { led_outside: true, ..BASELINE };
         for (facts, stall) in [
-            (StallFacts { campaigns: 0, ..BASELINE }, StallCause::NobodyCampaigns),
-            (BASELINE, StallCause::VotesUnanswered),
-            (
-                StallFacts { is_quorum: false, disruptions: 5, removed_disruptions: 9, ..BASELINE },
-                StallCause::NoMajority,
-            ),
-            (StallFacts { already_voted: 3, log_behind: 2, ..BASELINE }, StallCause::VotesSplit),
-            (StallFacts { already_voted: 2, log_behind: 3, ..BASELINE }, StallCause::LogsBehind),
-            (
-                StallFacts { already_voted: 2, log_behind: 3, leader_active: 6, ..BASELINE },
-                StallCause::CandidatesIgnored,
-            ),
-            // A single later term from outside only starts the first of many elections.
-            (StallFacts { already_voted: 3, disruptions: 1, ..BASELINE }, StallCause::VotesSplit),
-            (
-                StallFacts { already_voted: 3, leader_active: 6, disruptions: 2, ..BASELINE },
-                StallCause::Disrupted,
-            ),
-            (
-                StallFacts {
-                    log_behind: 3,
-                    stranded_entry: Some(StallCause::LearnerAhead),
-                    ..BASELINE
-                },
-                StallCause::LearnerAhead,
-            ),
-            (
-                StallFacts { already_voted: 3, followed: Some(false), ..BASELINE },
-                StallCause::SendOnlyLeader,
-            ),
-            (
-                StallFacts { already_voted: 3, followed: Some(true), ..BASELINE },
-                StallCause::PartlyConnectedLeader,
-            ),
-            (
-                StallFacts { already_voted: 3, followed: Some(true), disruptions: 2, ..BASELINE },
-                StallCause::Disrupted,
-            ),
-            (
-                StallFacts { followed: Some(true), disruptions: 2, led_outside: true, ..BASELINE },
-                StallCause::PartlyConnectedLeader,
-            ),
-            (
-                StallFacts { leader_active: 9, idle: Some(StallCause::NoRequests), ..BASELINE },
-                StallCause::NoRequests,
-            ),
-            (
-                StallFacts {
-                    removed_disruptions: 3,
-                    idle: Some(StallCause::NoRequests),
-                    ..BASELINE
-                },
-                StallCause::RemovedDisrupts,
-            ),
-            (
-                StallFacts { already_voted: 3, disruptions: 2, removed_disruptions: 3, ..BASELINE },
-                StallCause::RemovedDisrupts,
-            ),
-            (
-                StallFacts { already_voted: 3, disruptions: 2, removed_disruptions: 2, ..BASELINE },
-                StallCause::Disrupted,
-            ),
-            (
-                StallFacts { already_voted: 9, log_behind: 2, overwritten_config: 6, ..BASELINE },
-                StallCause::Overruled,
-            ),
-            (
-                StallFacts { already_voted: 9, log_behind: 3, overwritten_config: 6, ..BASELINE },
-                StallCause::VotesSplit,
-            ),
-            (
-                StallFacts { already_voted: 3, leader_active: 6, learner_refusals: 1, ..BASELINE },
-                StallCause::LearnerRefuses,
-            ),
-            (
-                with_leader(Leadership::Outside { has_quorum_contact: false }),
-                StallCause::SendOnlyLeader,
-            ),
-            (
-                with_leader(Leadership::Outside { has_quorum_contact: true }),
-                StallCause::PartlyConnectedLeader,
-            ),
-            (with_leader(inside(false, false, false)), StallCause::NoRequests),
-            (with_leader(inside(false, true, true)), StallCause::OldEntriesWait),
-            (with_leader(inside(true, true, true)), StallCause::FollowersBehind),
-            (with_leader(inside(true, false, true)), StallCause::NotCommitted),
-            (with_leader(inside(true, false, false)), StallCause::NotCommitted),
+            (StallFacts { campaigns: 0, ..BASELINE }, Cause::NobodyCampaigns),
+            (BASELINE, Cause::VotesUnanswered),
+            (StallFacts { is_quorum: false, ..disrupted(5, 9, BASELINE) }, Cause::NoMajority),
+            (refusals(3, 2, 0), Cause::VotesSplit),
+            (refusals(2, 3, 0), Cause::LogsBehind),
+            (refusals(2, 3, 6), Cause::CandidatesIgnored),
+            // A single higher term from outside only starts the first of many elections.
+            (disrupted(1, 0, split), Cause::VotesSplit),
+            (disrupted(2, 0, refusals(3, 0, 6)), Cause::Disrupted),
+            (StallFacts { stranded_entry, ..refusals(0, 3, 0) }, Cause::LearnerAhead),
+            (followed(false, split), Cause::SendOnlyLeader),
+            (followed(true, split), Cause::PartlyConnectedLeader),
+            (followed(true, disrupted(2, 0, split)), Cause::Disrupted),
+            (followed(true, disrupted(2, 0, led_outside)), Cause::PartlyConnectedLeader),
+            (StallFacts { idle, ..refusals(0, 0, 9) }, Cause::NoRequests),
+            (StallFacts { idle, ..disrupted(0, 3, BASELINE) }, Cause::RemovedDisrupts),
+            (disrupted(2, 3, split), Cause::RemovedDisrupts),
+            (disrupted(2, 2, split), Cause::Disrupted),
+            (StallFacts { overwritten_config: 6, ..refusals(9, 2, 0) }, Cause::Overruled),
+            (StallFacts { overwritten_config: 6, ..refusals(9, 3, 0) }, Cause::VotesSplit),
+            (StallFacts { learner_refusals: 1, ..refusals(3, 0, 6) }, Cause::LearnerRefuses),
+            (led(Leadership::Outside { has_quorum_contact: false }), Cause::SendOnlyLeader),
+            (led(Leadership::Outside { has_quorum_contact: true }), Cause::PartlyConnectedLeader),
+            (inside(false, false, false), Cause::NoRequests),
+            (inside(false, true, true), Cause::OldEntriesWait),
+            (inside(true, true, true), Cause::FollowersBehind),
+            (inside(true, false, true), Cause::NotCommitted),
+            (inside(true, false, false), Cause::NotCommitted),
         ] {
             assert_eq!(facts.stall(), stall, "{facts:?}");
         }

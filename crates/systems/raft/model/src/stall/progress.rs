@@ -120,21 +120,8 @@ impl ProgressTracker {
 
     /// The facts, after nothing new was committed in time.
     pub(crate) fn facts(&self, world: &World<Cluster>, majority: NodeSet) -> StallFacts {
-        let Self {
-            campaigns,
-            already_voted,
-            log_behind,
-            leader_active,
-            learner_refusals,
-            overwritten_config,
-            ..
-        } = *self;
-        let (leadership, stranded_entry) =
-            (self.leadership(world, majority), stranded_entry_cause(world, majority));
         let LeaderTime { leaderless_us, outside_us, idle_us, .. } = self.time;
         let elapsed_us = self.time.elapsed_us();
-        let disruptions = self.disruptions.count(leaderless_us, elapsed_us);
-        let removed_disruptions = self.removed_disruptions.count(leaderless_us, elapsed_us);
         // One timeout each to miss the leader, to elect another one, and to get a request.
         let window_us = 3 * RaftKv::raft_config(world.config()).election.max.0;
         let followed = self.followed.filter(|(_, at)| world.now().0 < at.0 + window_us);
@@ -144,23 +131,21 @@ impl ProgressTracker {
         let configuration = configuration.map(|server| *server.raft().configuration());
         let is_quorum = configuration
             .is_none_or(|configuration| configuration.has_quorum(Counting::Majorities, majority));
-        let idle = self.time.idle.filter(|_| self.time.covers_half(idle_us));
-        let led_outside = self.time.covers_half(outside_us);
         StallFacts {
             is_quorum,
-            leadership,
-            campaigns,
-            already_voted,
-            log_behind,
-            leader_active,
-            disruptions,
-            learner_refusals,
-            removed_disruptions,
-            overwritten_config,
-            stranded_entry,
+            leadership: self.leadership(world, majority),
+            campaigns: self.campaigns,
+            already_voted: self.already_voted,
+            log_behind: self.log_behind,
+            leader_active: self.leader_active,
+            disruptions: self.disruptions.count(leaderless_us, elapsed_us),
+            learner_refusals: self.learner_refusals,
+            removed_disruptions: self.removed_disruptions.count(leaderless_us, elapsed_us),
+            overwritten_config: self.overwritten_config,
+            stranded_entry: stranded_entry_cause(world, majority),
             followed,
-            led_outside,
-            idle,
+            led_outside: self.time.covers_half(outside_us),
+            idle: self.time.idle.filter(|_| self.time.covers_half(idle_us)),
         }
     }
 
@@ -285,7 +270,7 @@ impl LeaderTime {
             LeaderState::Leaderless => self.leaderless_us += us,
             LeaderState::Outside => self.outside_us += us,
             LeaderState::Idle(reason) => {
-                (self.idle_us, self.idle) = (self.idle_us + us, Some(reason))
+                (self.idle_us, self.idle) = (self.idle_us + us, Some(reason));
             }
             LeaderState::Busy => {}
         }
@@ -357,7 +342,7 @@ impl Disruptions {
 
 /// Whether `node` is a voter in a configuration that excludes `other`, whose log is too old to win
 /// its vote. No leader contacts `other` any more, so it campaigns repeatedly, whether or not the
-/// change is committed or known to others (thesis 4.2.3).
+/// change is committed or known to others (thesis §4.2.3).
 fn is_removed_and_stale(world: &World<Cluster>, node: NodeId, other: NodeId) -> bool {
     let is_behind =
         last(world, other).is_some_and(|other_last| Some(other_last) < last(world, node));

@@ -1,7 +1,7 @@
 //! Each injected bug changes a server's behaviour, compared with a correct server.
 
 use protocol::{Effect, Input, NodeId, Span};
-use raft::{Flaw, Role, Timer};
+use raft::{Bug, Role, Timer};
 
 use crate::raft_rules::test_server::{
     TestServer, append, at, matched, request_vote, sends, vote_granted,
@@ -18,7 +18,9 @@ fn vote_not_durable_sends_before_fsync() {
         let effects = server.receive(1, request_vote(2, at(0, 0)));
         let waits = sends(&effects)[0].2.is_some();
         server.step(Input::Timer(Timer::Election));
-        let Role::Candidate { tally, .. } = server.server.role() else { panic!("it campaigns") };
+        let Role::Candidate { tally, .. } = server.server.role() else {
+            panic!("expected a candidate")
+        };
         (waits, tally.granted().count())
     });
     assert_eq!((correct, buggy), ((true, 0), (false, 1)));

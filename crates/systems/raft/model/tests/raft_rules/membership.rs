@@ -1,5 +1,5 @@
-//! Membership: changes by one server, joint configurations, learners and removed servers (Raft 6,
-//! thesis 4, etcd's `confchange`).
+//! Membership: changes by one server, joint configurations, learners and removed servers (Raft §6,
+//! thesis §4, etcd's `confchange`).
 
 use std::rc::Rc;
 
@@ -10,8 +10,8 @@ use raft::{
 };
 
 use crate::raft_rules::test_server::{
-    Noop, Op, Server, TestServer, append, at, matched, notes, request_vote, sends, vote_granted,
-    write_to,
+    Noop, Op, Server, TestServer, append, at, candidacy, matched, notes, request_vote, sends,
+    vote_granted, write_to,
 };
 
 fn set(nodes: &[u8]) -> NodeSet {
@@ -189,7 +189,7 @@ fn removed_leader_steps_down_after_commit() {
     }
 }
 
-/// It accepts requests in the meantime, and leaves when the first of them is committed.
+/// A removed leader accepts requests until it steps down, including one to add it again.
 #[test]
 fn re_added_leader_stays() {
     let mut leader = leader(Effective::Applied, 3);
@@ -250,7 +250,7 @@ fn learner_votes_but_never_campaigns() {
 }
 
 /// Found by a fuzz run: a leader that a joint configuration turns into a learner may be the only
-/// server with that entry (thesis 4.2.2).
+/// server with that entry (thesis §4.2.2).
 #[test]
 fn demoted_voter_campaigns_until_committed() {
     for (commit, needed) in [(1, true), (2, false)] {
@@ -292,11 +292,7 @@ fn needed_non_voter_campaigns_once() {
             (config.effective, config.pre_vote, config.noop) = (activation, pre_vote, false);
         });
         let effects = if pre_vote {
-            let (term, last) = (Term(2), at(1, 1));
-            server.receive(
-                1,
-                Message::PreVote(RequestVote { term, last, transfer: false, counts: true }),
-            )
+            server.receive(1, Message::PreVote(candidacy(2, at(1, 1))))
         } else {
             server.receive(1, request_vote(2, at(1, 1)))
         };
@@ -326,8 +322,7 @@ fn needed_non_voter_campaigns_once() {
         }
     }
     let mut learner = non_voter(with_learner, |_| {});
-    let (term, last) = (Term(2), at(1, 1));
-    let uncounted = RequestVote { term, last, transfer: false, receiver_is_voter: false };
+    let uncounted = RequestVote { receiver_is_voter: false, ..candidacy(2, at(1, 1)) };
     learner.receive(1, Message::RequestVote(uncounted));
     assert!(
         recipients(&learner.step(Input::Timer(Timer::Election))).is_empty(),
@@ -379,7 +374,7 @@ fn spare_server_waits_for_configuration() {
     assert!(matches!(spare.server.role(), Role::Candidate { .. }));
 }
 
-/// Thesis 4.2.2; `RaftConsensus::startNewElection` of `LogCabin`.
+/// Thesis §4.2.2; `RaftConsensus::startNewElection` of `LogCabin`.
 #[test]
 fn removed_server_campaigns_until_committed() {
     for activation in [Effective::OnAppend, Effective::Applied] {
@@ -393,7 +388,7 @@ fn removed_server_campaigns_until_committed() {
     }
 }
 
-/// Thesis 4.2.3.
+/// Thesis §4.2.3.
 #[test]
 fn pre_vote_alone_allows_disruption() {
     for (pre_vote, ignore, disrupted) in

@@ -1,4 +1,4 @@
-//! The core rules of the paper: elections, replication and commitment (Raft 5).
+//! The core rules of the paper: elections, replication and commitment (Raft §5).
 
 use std::rc::Rc;
 
@@ -208,7 +208,7 @@ fn probes_once_per_conflicting_term() {
         let mut probes = 0;
         while let Some((_, message, _)) = wire.pop() {
             let replies = sends(&follower.receive(1, message));
-            let (_, reply, _) = replies.into_iter().next().expect("every append is answered");
+            let (_, reply, _) = replies.into_iter().next().expect("every append gets a reply");
             if let Message::AppendReply(AppendReply { result, .. }) = &reply {
                 probes += u64::from(matches!(result, AppendResult::Refused { .. }));
             }

@@ -1,4 +1,4 @@
-//! Reads without the log (thesis 6.4).
+//! Reads without the log (thesis §6.4).
 
 use std::hash::{DefaultHasher, Hasher};
 
@@ -150,7 +150,7 @@ fn lease_duration_accounts_for_drift() {
     }
 }
 
-/// Thesis 6.4.1: the transfer target may campaign late, and voters with an active leader accept it.
+/// Thesis §6.4.1: the transfer target may campaign late, and voters with an active leader accept it.
 #[test]
 fn timeout_now_forfeits_lease() {
     let mut leader = leader(None, Some(100));
@@ -194,7 +194,7 @@ fn restarted_server_waits_out_lease() {
 #[test]
 fn round_uses_active_configuration() {
     let mut leader = leader(None, None);
-    leader.call(|server, out| server.change(Change::Remove(NodeId(4)), out));
+    leader.call(|server, out| server.change(Change::Remove(NodeId(4)), out)).0.unwrap();
     read(&mut leader);
     leader.receive(4, confirmed(1));
     assert_eq!(ready(&leader.receive(1, confirmed(1))), None, "two of four");

@@ -1,4 +1,4 @@
-//! Snapshots and log compaction (Raft 7, figure 13; thesis 5.1).
+//! Snapshots and log compaction (Raft §7, figure 13; thesis §5.1).
 
 use std::rc::Rc;
 
@@ -23,7 +23,7 @@ fn snapshot(terms: &[u64]) -> Rc<Snapshot<Op>> {
     let last = at(*terms.last().expect("there are entries"), terms.len() as u64);
     follower.receive(1, append(9, last, &[], last.index.0));
     save(&mut follower, last.index.0);
-    Rc::clone(follower.server.snapshot().expect("it saved one"))
+    Rc::clone(follower.server.snapshot().expect("a snapshot was saved"))
 }
 
 /// Saves a snapshot when this many entries are applied.
@@ -53,7 +53,7 @@ fn compacted(inflight: Option<u64>) -> TestServer {
 }
 
 fn flow(leader: &TestServer, peer: u8) -> (u64, u64, Flow) {
-    let Role::Leader { progress, .. } = leader.server.role() else { panic!("it leads") };
+    let Role::Leader { progress, .. } = leader.server.role() else { panic!("expected a leader") };
     let follower = &progress[NodeId(peer)];
     (follower.next().0, follower.matched().0, follower.flow().clone())
 }
@@ -216,7 +216,7 @@ fn pending_snapshot_pauses_replication() {
     assert_eq!(flow(&leader, 2), (6, 3, paused), "a reply to an earlier message");
     let effects = leader.receive(2, matched(2, 5));
     assert!(notes(&effects).contains(&Note::Pipelined { follower: NodeId(2) }));
-    assert_eq!(sends(&effects).len(), 1, "and the entry that waited");
+    assert_eq!(sends(&effects).len(), 1, "the pending entry is sent");
     assert_eq!(flow(&leader, 2).2, Flow::Replicate { in_flight: vec![Index(6)] });
 }
 

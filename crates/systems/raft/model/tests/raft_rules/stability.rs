@@ -4,8 +4,8 @@ use protocol::{Effect, Input, NodeId};
 use raft::{Flow, Index, Message, Note, Position, RequestVote, Role, Term, Timer, VoteReply};
 
 use crate::raft_rules::test_server::{
-    Op, Server, TestServer, append, at, matched, notes, refused, request_vote, sends, vote_granted,
-    writes,
+    Op, Server, TestServer, append, at, candidacy, matched, notes, refused, request_vote, sends,
+    vote_granted, writes,
 };
 
 fn pre_vote_granted(term: u64) -> Message<Op> {
@@ -50,15 +50,10 @@ fn denied_pre_vote_propagates_higher_term() {
 }
 
 fn pre_vote(term: u64, last: Position) -> Message<Op> {
-    Message::PreVote(RequestVote {
-        term: Term(term),
-        last,
-        transfer: false,
-        receiver_is_voter: true,
-    })
+    Message::PreVote(candidacy(term, last))
 }
 
-/// Thesis 9.6: it is granted if the vote itself would be.
+/// Thesis §9.6: it is granted if the vote itself would be.
 #[test]
 fn same_term_pre_vote_respects_vote() {
     for (voted_for, expected) in
@@ -128,7 +123,7 @@ fn check_quorum_deposes_isolated_leader() {
 }
 
 fn flow(node: &TestServer, peer: u8) -> (u64, Flow) {
-    let Role::Leader { progress, .. } = node.server.role() else { panic!("it leads") };
+    let Role::Leader { progress, .. } = node.server.role() else { panic!("expected a leader") };
     let progress = &progress[NodeId(peer)];
     (progress.next().0, progress.flow().clone())
 }

@@ -132,14 +132,14 @@ pub(crate) fn vote_granted(term: u64) -> Message<Op> {
     Message::VoteReply(VoteReply { term: Term(term), granted: true })
 }
 
+/// The arguments of a regular `RequestVote` or `PreVote` to a voter.
+pub(crate) fn candidacy(term: u64, last: Position) -> RequestVote {
+    RequestVote { term: Term(term), last, transfer: false, receiver_is_voter: true }
+}
+
 /// A request for a vote.
 pub(crate) fn request_vote(term: u64, last: Position) -> Message<Op> {
-    Message::RequestVote(RequestVote {
-        term: Term(term),
-        last,
-        transfer: false,
-        receiver_is_voter: true,
-    })
+    Message::RequestVote(candidacy(term, last))
 }
 
 /// Entries after `previous`.

@@ -1,4 +1,4 @@
-//! Leadership transfer (thesis 3.10). Tests that follow one of etcd's give its name.
+//! Leadership transfer (thesis §3.10). Tests that follow one of etcd's give its name.
 
 use protocol::{Effect, Input, Micros, NodeId};
 use raft::{
@@ -6,7 +6,9 @@ use raft::{
     TransferRefusal,
 };
 
-use crate::raft_rules::test_server::{Op, Server, TestServer, append, at, matched, notes, sends};
+use crate::raft_rules::test_server::{
+    Op, Server, TestServer, append, at, candidacy, matched, notes, sends,
+};
 
 fn timeout_now(term: u64) -> Message<Op> {
     Message::TimeoutNow(TimeoutNow { term: Term(term) })
@@ -59,7 +61,7 @@ fn rejects_invalid_transfer_target() {
         (3, TransferRefusal::NonVoter),
     ] {
         let mut leader = leader();
-        leader.call(|server, out| server.change(Change::AddLearner(NodeId(3)), out));
+        leader.call(|server, out| server.change(Change::AddLearner(NodeId(3)), out)).0.unwrap();
         let effects = transfer(&mut leader, to);
         assert_eq!(notes(&effects), [Note::RefusedTransfer { to: NodeId(to), reason }]);
     }
@@ -103,7 +105,7 @@ fn new_target_replaces_old() {
 fn rejects_transfer_to_removed_server() {
     let mut leader = leader();
     leader.receive(2, matched(2, 2));
-    leader.call(|server, out| server.change(Change::Remove(NodeId(2)), out));
+    leader.call(|server, out| server.change(Change::Remove(NodeId(2)), out)).0.unwrap();
     let reason = TransferRefusal::NonVoter;
     assert_eq!(notes(&transfer(&mut leader, 2)), [Note::RefusedTransfer { to: NodeId(2), reason }]);
 }
@@ -114,7 +116,7 @@ fn removing_target_aborts_transfer() {
     let mut leader = TestServer::with(3, 1, &[1], |config| config.effective = Effective::Applied);
     leader.elect();
     leader.receive(1, matched(2, 2));
-    leader.call(|server, out| server.change(Change::Remove(NodeId(2)), out));
+    leader.call(|server, out| server.change(Change::Remove(NodeId(2)), out)).0.unwrap();
     leader.sync();
     transfer(&mut leader, 2);
     let effects = leader.receive(1, matched(2, 3));
@@ -122,7 +124,7 @@ fn removing_target_aborts_transfer() {
     assert!(effects.contains(&Effect::CancelTimer(Timer::Transfer)));
 }
 
-/// etcd's `confchange_v2_replace_leader`; thesis 4.2.2.
+/// etcd's `confchange_v2_replace_leader`; thesis §4.2.2.
 #[test]
 fn removed_leader_completes_or_aborts_transfer() {
     for (caught_up, to) in [(true, 1), (false, 2)] {
@@ -130,7 +132,7 @@ fn removed_leader_completes_or_aborts_transfer() {
         leader.elect();
         leader.receive(1, matched(2, 2));
         leader.receive(2, matched(2, 2));
-        leader.call(|server, out| server.change(Change::Remove(NodeId(0)), out));
+        leader.call(|server, out| server.change(Change::Remove(NodeId(0)), out)).0.unwrap();
         leader.sync();
         transfer(&mut leader, to);
         leader.receive(3, matched(2, 3));
@@ -159,12 +161,7 @@ fn timeout_now_skips_pre_vote() {
     });
     target.receive(1, append(2, at(2, 2), &[], 2));
     let effects = target.receive(1, timeout_now(2));
-    let request = Message::RequestVote(RequestVote {
-        term: Term(3),
-        last: at(2, 2),
-        transfer: true,
-        receiver_is_voter: true,
-    });
+    let request = Message::RequestVote(RequestVote { transfer: true, ..candidacy(3, at(2, 2)) });
     assert!(sends(&effects).iter().all(|(_, message, _)| *message == request), "{effects:?}");
     assert!(matches!(target.server.role(), Role::Candidate { .. }));
     let mut late = TestServer::with(3, 3, &[1, 2], |_| {});
@@ -172,21 +169,13 @@ fn timeout_now_skips_pre_vote() {
     assert_eq!(*late.server.role(), Role::Follower, "the term is stale");
 }
 
-/// `TestDisruptiveFollower`, thesis 4.2.3: voters with an active leader ignore any other candidate.
+/// `TestDisruptiveFollower`, thesis §4.2.3: voters with an active leader ignore any other candidate.
 #[test]
 fn transfer_overrides_leader_stickiness() {
     for (transfer, term) in [(false, 2), (true, 3)] {
         let mut voter = TestServer::with(3, 2, &[1, 2], |config| config.ignore_candidates = true);
         voter.receive(1, append(2, at(2, 2), &[], 2));
-        voter.receive(
-            2,
-            Message::RequestVote(RequestVote {
-                term: Term(3),
-                last: at(2, 2),
-                transfer,
-                receiver_is_voter: true,
-            }),
-        );
+        voter.receive(2, Message::RequestVote(RequestVote { transfer, ..candidacy(3, at(2, 2)) }));
         assert_eq!(voter.server.term(), Term(term), "{transfer}");
     }
 }
