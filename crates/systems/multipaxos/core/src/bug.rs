@@ -6,8 +6,8 @@ pub enum Bug {
     /// An acceptor replies to Prepare without promising anything: it still accepts proposals of
     /// lower ballots (§2.2, phase 1b).
     PrepareNotPromised,
-    /// A new leader proposes new commands for all slots, though acceptors reported others (§3; §2.2,
-    /// P2c).
+    /// A new leader proposes new commands for all slots, though acceptors reported others (§3;
+    /// §2.2, P2c).
     ReportsIgnored,
     /// A new leader takes the reported value with the lowest ballot of each slot instead of the
     /// highest (§2.2, P2c; PMMC §2, `pmax`).

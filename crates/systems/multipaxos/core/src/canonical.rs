@@ -33,7 +33,7 @@ impl Canonical for State {
     fn canonical(&self, digest: &mut Digest) {
         self.executed().canonical(digest);
         self.machine().contents().for_each(|entry| entry.canonical(digest));
-        self.answers().iter().for_each(|entry| entry.canonical(digest));
+        self.results().iter().for_each(|entry| entry.canonical(digest));
         self.changes().iter().for_each(|entry| entry.canonical(digest));
     }
 }

@@ -21,8 +21,8 @@ pub struct Config {
     /// How many slots a leader may propose beyond the last executed one, at least 1: the α of the
     /// paper (§3).
     pub window: u64,
-    /// The number of executed slots between checkpoints, which compact those slots (PMMC §4.2). With
-    /// `None`, a checkpoint is saved only when new members take over.
+    /// The number of executed slots between checkpoints, which compact those slots (PMMC §4.2).
+    /// With `None`, a checkpoint is saved only when new members take over.
     pub checkpoint_every: Option<u64>,
     /// The time without a leader after which a server starts a ballot.
     pub election: Span,

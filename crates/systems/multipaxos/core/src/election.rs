@@ -112,13 +112,13 @@ impl Server {
     fn take_lost_requests(&mut self, last: Slot, out: &mut impl Effects<Node>) -> VecDeque<Value> {
         let mut lost = VecDeque::new();
         for (slot, request) in self.waiting.after(last) {
-            if !self.replica.knows(slot) {
+            if !self.replica.is_chosen(slot) {
                 let (request, outcome) = (Rc::clone(request), LostRequest::Requeued);
                 out.note(Note::LostSlot { request: Rc::clone(&request), slot, outcome });
                 lost.push_back(Value::Request(request));
             }
         }
-        self.waiting.retain(|slot, _| slot <= last || self.replica.knows(slot));
+        self.waiting.retain(|slot, _| slot <= last || self.replica.is_chosen(slot));
         lost
     }
 
@@ -193,8 +193,8 @@ impl Server {
         }
     }
 
-    /// Stops leading if it does, and lets the members time out first, because it is no longer one of
-    /// them (§3). If no member can take over, it may lead again.
+    /// Stops leading if it does, and lets the members time out first, because it is no longer one
+    /// of them (§3). If no member can take over, it may lead again.
     pub(crate) fn resign(&mut self, out: &mut impl Effects<Node>) {
         if let Role::Leading(leading) = &self.role {
             let ballot = leading.promises.ballot();

@@ -44,7 +44,7 @@ impl Server {
             return;
         }
         if let Role::Leading(leading) = &mut self.role {
-            leading.in_flight.retain(|slot, _| !self.replica.knows(slot));
+            leading.in_flight.retain(|slot, _| !self.replica.is_chosen(slot));
         }
         // The old members may be switched off from now on. Without a checkpoint, a server that
         // restarts would need them to learn the members again.

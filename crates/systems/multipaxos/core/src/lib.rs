@@ -1,12 +1,12 @@
 //! Multi-Paxos: a sequence of slots, each an instance of Basic Paxos, for the key-value store and
-//! the clients of [`kv_store`], after "Paxos Made Simple", Lamport 2001, section 3. Sections without
-//! another source are of that paper. "Paxos Made Moderately Complex", van Renesse 2011, is here
-//! "PMMC".
+//! the clients of [`kv_store`], after "Paxos Made Simple", Lamport 2001, section 3. Sections
+//! without another source are of that paper. "Paxos Made Moderately Complex", van Renesse 2011, is
+//! here "PMMC".
 //!
 //! A [`Server`] is an [`Acceptor`], a [`Replica`] that executes what is chosen, and at times the
 //! leader: see [`Role`]. One prepare request covers all slots. A new leader proposes again what
-//! acceptors report, and fills gaps with no-ops. From then on it needs phase 2 only, for a window of
-//! slots at a time.
+//! acceptors report, and fills gaps with no-ops. From then on it needs phase 2 only, for a window
+//! of slots at a time.
 //!
 //! Invariant: no message reveals a ballot, a promise or an acceptance before it is durable on its
 //! server. That holds for the other roles of the same server too.

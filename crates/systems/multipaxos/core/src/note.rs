@@ -15,8 +15,8 @@ pub enum Note {
     /// A server started with this state on its disk (§2.5).
     Started { round: u32, promised: Option<Ballot>, accepted: u64, checkpoint: Slot },
 
-    /// A server started a ballot and asks for promises for all slots from this one on (§3; §2.2, phase
-    /// 1a).
+    /// A server started a ballot and asks for promises for all slots from this one on (§3; §2.2,
+    /// phase 1a).
     Prepared { ballot: Ballot, from: Slot, reason: BallotReason },
     /// A server counted a promise. The acceptor reported this many proposals, and has compacted
     /// those up to this slot (§2.2, phase 1b; PMMC §4.2).

@@ -29,7 +29,7 @@ impl Server {
         let last = self.window_end();
         let Role::Leading(leading) = &mut self.role else { return None };
         leading.next = leading.next.max(self.replica.executed().next());
-        while self.replica.knows(leading.next) {
+        while self.replica.is_chosen(leading.next) {
             leading.next = leading.next.next();
         }
         let (slot, state) = (leading.next, self.replica.state());

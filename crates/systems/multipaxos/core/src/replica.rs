@@ -50,7 +50,7 @@ impl Replica {
     }
 
     /// Whether the chosen value of this slot is known.
-    pub fn knows(&self, slot: Slot) -> bool {
+    pub fn is_chosen(&self, slot: Slot) -> bool {
         slot <= self.executed() || self.chosen.get(slot).is_some()
     }
 

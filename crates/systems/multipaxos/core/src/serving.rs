@@ -71,8 +71,8 @@ impl Server {
         queued || self.waiting.values().any(|waiting| waiting == request)
     }
 
-    /// Reads from its own state if the client wants that or a lease allows it (PMMC §4.4). Otherwise
-    /// the read takes a slot.
+    /// Reads from its own state if the client wants that or a lease allows it (PMMC §4.4).
+    /// Otherwise the read takes a slot.
     fn read(&mut self, now: Now, command: Command, mode: How, out: &mut impl Effects<Node>) {
         let may_read = match mode {
             How::Local => true,

@@ -14,7 +14,7 @@ pub struct State {
     executed: Slot,
     machine: Machine,
     /// The last request of each client, and its cached result. A client has one request at a time.
-    answers: SortedMap<NodeId, (Serial, Answer)>,
+    results: SortedMap<NodeId, (Serial, Answer)>,
     /// The membership changes that affect unexecuted slots, by their first slot. The initial
     /// members are not included.
     members: SortedMap<Slot, NodeSet>,
@@ -32,8 +32,8 @@ impl State {
     }
 
     /// The last result for each client.
-    pub const fn answers(&self) -> &SortedMap<NodeId, (Serial, Answer)> {
-        &self.answers
+    pub const fn results(&self) -> &SortedMap<NodeId, (Serial, Answer)> {
+        &self.results
     }
 
     /// The membership changes, by the first slot in which each applies.
@@ -60,7 +60,7 @@ impl State {
 
     /// The cached result of a request, if it or a later one from the same client has been executed.
     pub fn answer_to(&self, command: &Command) -> Option<Answer> {
-        let (last, answer) = *self.answers.get(command.client)?;
+        let (last, answer) = *self.results.get(command.client)?;
         if last == command.serial {
             Some(answer)
         } else {
@@ -100,8 +100,8 @@ impl State {
             }
             (_, _) => Applied::Fresh(self.machine.apply(operation)),
         };
-        if self.answers.get(client).is_none_or(|(last, _)| *last <= serial) {
-            self.answers.insert(client, (serial, applied.answer()));
+        if self.results.get(client).is_none_or(|(last, _)| *last <= serial) {
+            self.results.insert(client, (serial, applied.answer()));
         }
         applied
     }

@@ -126,7 +126,7 @@ fn replica_fields(server: &Server) -> Fields {
 /// The first slot without a learned value, if a later slot has one.
 pub(crate) fn gap(replica: &Replica) -> Option<Slot> {
     let next = replica.executed().next();
-    (!replica.knows(next) && replica.chosen().after(next).next().is_some()).then_some(next)
+    (!replica.is_chosen(next) && replica.chosen().after(next).next().is_some()).then_some(next)
 }
 
 pub(crate) fn list(slots: impl Iterator<Item = Slot>) -> String {

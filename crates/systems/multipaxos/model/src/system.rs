@@ -160,8 +160,8 @@ impl Description for MultiPaxos {
         if let Output::Client(output) = output.get() { kv_history::event(output) } else { None }
     }
 
-    /// Local reads may be stale, and disjoint quorums may choose two values. The quorums of a subset
-    /// of the servers intersect if those of all servers do.
+    /// Local reads may be stale, and disjoint quorums may choose two values. The quorums of a
+    /// subset of the servers intersect if those of all servers do.
     fn guarantees_linearizability(&self, config: &Config) -> bool {
         let config = nodes(config);
         config.workload.reads != kv_store::How::Local && config.quorums.intersect(config.servers)

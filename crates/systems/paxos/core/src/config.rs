@@ -19,8 +19,8 @@ pub struct Config {
     pub quorums: Quorums,
     /// The recipients of Accepted messages.
     pub learning: Learning,
-    /// The interval at which a learner without a chosen value requests a ballot (§2.3). With `None`,
-    /// it does so only on command.
+    /// The interval at which a learner without a chosen value requests a ballot (§2.3). With
+    /// `None`, it does so only on command.
     pub ask: Option<Span>,
     /// The time after which a proposer gives up a ballot and starts the next one.
     pub ballot_timeout: Micros,
@@ -50,8 +50,8 @@ pub enum Learning {
 }
 
 impl Config {
-    /// Settings in which every server plays all roles (§2.5): all acceptors notify all learners, and
-    /// refused proposers back off randomly.
+    /// Settings in which every server plays all roles (§2.5): all acceptors notify all learners,
+    /// and refused proposers back off randomly.
     pub fn paper(servers: impl IntoIterator<Item = NodeId>) -> Self {
         let servers = servers.into_iter().collect();
         Self {

@@ -29,8 +29,8 @@ impl Learner {
         &self.accepted
     }
 
-    /// Counts an acceptor that has accepted a proposal. Returns the value once a quorum has accepted
-    /// the same proposal: then it is chosen. A later ballot chooses it again.
+    /// Counts an acceptor that has accepted a proposal. Returns the value once a quorum has
+    /// accepted the same proposal: then it is chosen. A later ballot chooses it again.
     pub(crate) fn count(
         &mut self,
         acceptor: NodeId,

@@ -108,7 +108,8 @@ impl Description for Paxos {
         status::status(world, node)
     }
 
-    /// Progress needs a proposer too, and saved scripts count all servers in `minority` and `halves`.
+    /// Progress needs a proposer too, and saved scripts count all servers in `minority` and
+    /// `halves`.
     fn members(&self, config: &Config) -> NodeSet {
         nodes(config).servers()
     }

@@ -4,8 +4,8 @@ use lab::{Travel, Window};
 use scene::{Actor, GridPanel, Panel, Scene, Tally, Tone};
 use synod_paxos_model::ENTRY;
 
-/// In this run a1 alone accepts x in ballot 1.1. At 122 ms a1 and a2 accept it in ballot 1.2, and their
-/// disks take 1 ms.
+/// In this run a1 alone accepts x in ballot 1.1. At 122 ms a1 and a2 accept it in ballot 1.2, and
+/// their disks take 1 ms.
 fn adopted_value(command: &str, at_us: u64) -> Scene {
     let text = include_str!("../scenarios/adopted-value.toml");
     let run = run_format::file::read(text).expect("a scenario is valid");

@@ -1,5 +1,6 @@
 //! Random faults with settings that fuzz runs do not draw, such as separate roles: no invariant is
-//! violated, every note has its sentence, and once everything is repaired, the chosen value spreads.
+//! violated, every note has its sentence, and once everything is repaired, the chosen value
+//! spreads.
 
 use std::rc::Rc;
 
@@ -73,7 +74,7 @@ fn assert_learned(world: &World<Cluster>, saved: &SavedRun) {
         );
     }
     if saved.config.iter().any(|setting| setting.key == "ask" && setting.value != "off") {
-        assert!(learners(world).all(|knows| knows), "{saved:?}");
+        assert!(learners(world).all(|has_learned| has_learned), "{saved:?}");
     }
 }
 
@@ -98,7 +99,7 @@ fn clients_learn_despite_random_faults() {
                 force(&mut run, &script, now, fault);
             }
         }
-        decided += u64::from(learners(run.world()).any(|knows| knows));
+        decided += u64::from(learners(run.world()).any(|has_learned| has_learned));
         for node in
             (0..servers).map(|node| NodeId(u8::try_from(node).expect("there are few nodes")))
         {

@@ -275,8 +275,8 @@ impl<O: Payload> Raft<O> {
         }
     }
 
-    /// Becomes leader and sends heartbeats. The no-op lets it commit entries of earlier terms (§5.3,
-    /// §8).
+    /// Becomes leader and sends heartbeats. The no-op lets it commit entries of earlier terms
+    /// (§5.3, §8).
     fn become_leader(&mut self, tally: Tally, out: &mut impl Effects<Self>) {
         let (servers, _) = self.voters_and_quorum();
         let configuration = self.configuration();

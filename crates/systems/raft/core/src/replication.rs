@@ -135,11 +135,11 @@ impl<O: Payload> Raft<O> {
         let trimmed = self.without_compacted(append);
         let append = trimmed.as_ref().unwrap_or(append);
         let previous = append.previous;
-        let own = log::position(&self.log, previous.index);
-        if own == Some(previous) {
+        let local = log::position(&self.log, previous.index);
+        if local == Some(previous) {
             self.store(leader, append, out);
         } else {
-            let local_term = own.map(|position| position.term);
+            let local_term = local.map(|position| position.term);
             let reason = AppendRefusal::NoMatch { previous, local_term };
             out.note(Note::RefusedAppend { leader, term: self.term, reason });
             let hint = log::last_at_most(&self.log, previous.index, previous.term);

@@ -37,9 +37,9 @@ macro_rules! stalls {
 }
 
 stalls! {
-    NobodyCampaigns: "no election starts",
+    NoCampaigns: "no election starts",
         "its servers have no leader, and none of them starts an election", "Raft §5.2";
-    VotesSplit: "repeated split votes",
+    SplitVotes: "repeated split votes",
         "its servers keep starting elections at the same time", "Raft §5.2, §9.3";
     LogsBehind: "candidates out of date",
         "its candidates have outdated logs, and no up-to-date server starts an election",
@@ -60,10 +60,10 @@ stalls! {
         "Raft thesis §4.2.3";
     NoMajority: "quorum lost by reconfiguration",
         "a membership change that was in progress left it without a quorum", "Raft §6";
-    Overruled: "overwritten configuration",
+    OverwrittenConfig: "overwritten configuration",
         "one of its servers uses an overwritten configuration that excludes another voter, so it never asks that voter and votes for itself",
         "Raft thesis §4.1, §9.6";
-    LeftBehind: "last entry on removed servers",
+    EntryOnRemoved: "last entry on removed servers",
         "only removed servers have the last entry, from which the others would learn of the removal",
         "etcd raft, README: removing a member of two";
     LearnerAhead: "learner ahead of voters",
@@ -106,7 +106,7 @@ impl StallCause {
     pub(crate) fn expected_in(self, world: &World<Cluster>) -> Expected {
         let expected = self.expected(ClusterConfig::of(world.config()));
         let persists =
-            self == Self::Overruled && world.hosts().any(|(_, host)| host.lost.is_some());
+            self == Self::OverwrittenConfig && world.hosts().any(|(_, host)| host.lost.is_some());
         if persists && expected == Expected::WhileBroken { Expected::Always } else { expected }
     }
 
@@ -146,7 +146,7 @@ impl StallCause {
             Self::NoMajority => config.has_spare_servers(),
             // Only a configuration that is activated on append can be overwritten. With pre-vote,
             // its server fails the pre-vote, and so never votes for itself.
-            Self::Overruled => {
+            Self::OverwrittenConfig => {
                 config.has_spare_servers() && raft.effective == Effective::OnAppend && !raft.pre_vote
             }
             // Unless a leader that receives no replies steps down, its followers reject other
@@ -162,13 +162,13 @@ impl StallCause {
             // Clients that try one server after another, with backoff, may need more than half of
             // the time that remains after an election.
             Self::NoRequests => 5 * raft.election.max.0 <= client_retry_time(config).0,
-            Self::NobodyCampaigns
-            | Self::VotesSplit
+            Self::NoCampaigns
+            | Self::SplitVotes
             | Self::LogsBehind
             | Self::VotesUnanswered
             | Self::LearnerRefuses
             // A server with more entries than a candidate campaigns itself, even as a non-voter.
-            | Self::LeftBehind
+            | Self::EntryOnRemoved
             | Self::LearnerAhead
             | Self::NotCommitted => false,
         }
@@ -253,11 +253,11 @@ mod tests {
             (changing(Effective::OnAppend, true), Expected::Never),
             (changing(Effective::Applied, false), Expected::Never),
         ] {
-            assert_eq!(StallCause::Overruled.expected(&config), expected);
+            assert_eq!(StallCause::OverwrittenConfig.expected(&config), expected);
             let changes =
                 if config.has_spare_servers() { Expected::WhileBroken } else { Expected::Never };
             assert_eq!(StallCause::NoMajority.expected(&config), changes);
-            assert_eq!(StallCause::LeftBehind.expected(&config), Expected::Never);
+            assert_eq!(StallCause::EntryOnRemoved.expected(&config), Expected::Never);
             assert_eq!(StallCause::LearnerAhead.expected(&config), Expected::Never);
         }
         for (sessions, reads, expected) in [
@@ -288,12 +288,12 @@ mod tests {
         let SavedRun { network, fsync, seed, .. } = SavedRun::new("raft");
         let config = ClusterConfig::new(4, 0).with_spare(1).to_run();
         let mut world = World::<Cluster>::new(config, Setup { network, fsync, seed });
-        assert_eq!(StallCause::Overruled.expected_in(&world), Expected::WhileBroken);
+        assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), Expected::WhileBroken);
         for command in ["start s1", "wipe s1"] {
             let choice = Cluster::choice(&world, command).unwrap();
             world.apply(&Step { at: Micros(0), choice }, &mut Vec::new()).unwrap();
         }
-        assert_eq!(StallCause::Overruled.expected_in(&world), Expected::Always);
+        assert_eq!(StallCause::OverwrittenConfig.expected_in(&world), Expected::Always);
         assert_eq!(StallCause::Disrupted.expected_in(&world), Expected::WhileDisturbed);
     }
 }

@@ -69,9 +69,9 @@ fn droppable_kinds_follow_settings() {
     assert!(!server.contains(&"request".into()) && !server.contains(&"snapshot".into()));
     let all = droppable_kinds(&plain, None);
     assert!(all.len() == server.len() + 1 && all.contains(&"request".into()), "{all:?}");
-    let more = with(&[("pre-vote", "on"), ("reads", "read-index"), ("snapshot-count", "4")]);
-    assert_eq!(droppable_kinds(&more, Some(5)), ["request", "read"]);
-    let server = droppable_kinds(&more, Some(0));
+    let extended = with(&[("pre-vote", "on"), ("reads", "read-index"), ("snapshot-count", "4")]);
+    assert_eq!(droppable_kinds(&extended, Some(5)), ["request", "read"]);
+    let server = droppable_kinds(&extended, Some(0));
     for kind in ["pre-vote", "snapshot", "confirm", "read-index-reply"] {
         assert!(server.contains(&kind.into()), "{kind}");
     }
@@ -114,8 +114,8 @@ fn lasting_faults_are_listed_and_healed() {
             let listed = !sim.frame(lab::Window::default()).faults.is_empty();
             let lost = action.verb == "wipe";
             assert_eq!(sim.change(Change::HealAll).is_ok(), listed && !lost, "{}", action.words);
-            let left = sim.frame(lab::Window::default()).faults;
-            assert_eq!(left.is_empty(), !lost, "{}: {left:?} is left", action.words);
+            let remaining = sim.frame(lab::Window::default()).faults;
+            assert_eq!(remaining.is_empty(), !lost, "{}: {remaining:?} is left", action.words);
         }
     }
 }
@@ -277,12 +277,8 @@ fn arrived_message_cannot_be_held() {
     let mut sim = open(&SavedRun::new("raft"));
     let packet = |sim: &mut RunController<Cluster>, us: u64| {
         while sim.travel(Travel::To(us), 1_000_000).stop == Stop::Budget {}
-        sim.frame(lab::Window::default())
-            .scene
-            .packets
-            .into_iter()
-            .find(|it| it.to < 5)
-            .expect("a message is in flight")
+        let packets = sim.frame(lab::Window::default()).scene.packets;
+        packets.into_iter().find(|it| it.to < 5).expect("a message is in flight")
     };
     let target = packet(&mut sim, 700_000);
     sim.intervene(&format!("pause s{}", target.to + 1)).expect("the node is running");

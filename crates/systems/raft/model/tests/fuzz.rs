@@ -82,9 +82,9 @@ fn shrinking_preserves_violation() {
             let mut shorter = short.clone();
             shorter.interventions.remove(index);
             let violations = replay(&shorter).violations().to_vec();
-            let still =
+            let still_violates =
                 violations.first().is_some_and(|violation| violation.invariant.name == invariant);
-            assert!(!still, "intervention {index} is not needed");
+            assert!(!still_violates, "intervention {index} is not needed");
         }
     }
     let correct = (FUZZER.play)(0, None).run;

@@ -30,12 +30,12 @@ fn liveness_bug_is_found_and_shrunk() {
         assert!(text.len() < link::LINK_MAX, "{} characters", text.len());
         let run = link::decode(&format!("#{text}")).expect("a fuzz run's link is valid");
         assert_eq!(run, outcome.run);
-        let (short, still) = (FUZZER.shrink)(&run, PROGRESS);
-        let still = still.expect("the stall replays from the link");
+        let (short, shrunk_stall) = (FUZZER.shrink)(&run, PROGRESS);
+        let shrunk_stall = shrunk_stall.expect("the stall replays from the link");
         assert!(found.stall.is_some(), "the stall is diagnosed");
-        assert_eq!(still.stall, found.stall, "for the same reason");
+        assert_eq!(shrunk_stall.stall, found.stall, "for the same reason");
         assert!(2 * short.interventions.len() < run.interventions.len());
-        assert_eq!((FUZZER.shrink)(&short, PROGRESS), (short.clone(), Some(still)));
+        assert_eq!((FUZZER.shrink)(&short, PROGRESS), (short.clone(), Some(shrunk_stall)));
         let correct = without_bug(short);
         assert_eq!((FUZZER.shrink)(&correct, PROGRESS), (correct, None), "seed {}", outcome.seed);
     }
@@ -90,7 +90,7 @@ fn isolating_disruptive_server_restores_progress() {
         assert_eq!(stall_causes(&outcome), ["disruptive removed server"], "seed {seed}");
         let mut run = outcome.run;
         assert!(!makes_progress(&run, from_us, until_us), "seed {seed}");
-        let index = run.interventions.iter().take_while(|one| one.at_us <= from_us).count();
+        let index = run.interventions.iter().take_while(|it| it.at_us <= from_us).count();
         let command = format!("isolate {server}");
         run.interventions.insert(index, Intervention { at_us: from_us, nth: 0, words: command });
         assert!(makes_progress(&run, from_us, until_us), "seed {seed} without {server}");

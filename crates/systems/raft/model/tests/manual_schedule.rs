@@ -76,12 +76,8 @@ fn seeks_to_successive_goals() {
     let (stop, elected) = until(&mut sim, Goal::Leader);
     assert_eq!(stop, Stop::Reached);
     let leaders = |sim: &mut Box<dyn Simulation>| {
-        sim.frame(lab::Window::default())
-            .scene
-            .actors
-            .iter()
-            .filter(|actor| actor.role == "Leader")
-            .count()
+        let actors = sim.frame(lab::Window::default()).scene.actors;
+        actors.iter().filter(|actor| actor.role == "Leader").count()
     };
     assert_eq!(leaders(&mut sim), 1);
     sim.travel(Travel::Back, 1);

@@ -122,11 +122,9 @@ fn volatile_vote_elects_two_leaders() {
     let found = found.unwrap();
     assert_eq!((progress.states, progress.depth, found.invariant), (28_397, 8, invariant));
     assert_eq!(found.run.interventions.len(), 8, "{:?}", found.run.interventions);
-    let frame = {
-        let mut sim = (ENTRY.open)(&found.run).unwrap();
-        while sim.travel(Travel::To(1_000_000), 1_000).stop == Stop::Violation {}
-        sim.frame(lab::Window::default())
-    };
+    let mut sim = (ENTRY.open)(&found.run).unwrap();
+    while sim.travel(Travel::To(1_000_000), 1_000).stop == Stop::Violation {}
+    let frame = sim.frame(lab::Window::default());
     let violated =
         |invariant: &&lab::InvariantStatus| invariant.state == lab::InvariantState::Violated;
     let mut violated = frame.invariants.iter().filter(violated);

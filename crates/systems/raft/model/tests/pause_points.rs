@@ -87,12 +87,8 @@ fn pausing_does_not_change_run() {
     assert_eq!(points.iter().map(|pause_point| pause_point.0).collect::<Vec<_>>(), [0, 1, 3, 4]);
     assert_eq!(sim.position().digest, without.position().digest);
     assert_eq!(sim.position().step, without.position().step);
-    assert!(
-        sim.frame(lab::Window::default())
-            .plan
-            .iter()
-            .all(|line| matches!(line.state, PlanState::Done(_)))
-    );
+    let script = sim.frame(lab::Window::default()).plan;
+    assert!(script.iter().all(|line| matches!(line.state, PlanState::Done(_))));
     let mut seeker = open(&lesson());
     while seeker.travel(Travel::To(3_000_000), 100).stop == Stop::Budget {}
     assert_eq!(seeker.position().at_us, 3_000_000, "seeking skips pause points");
@@ -182,11 +178,11 @@ fn intervention_at_pause_point_replays() {
         for _ in 0..=number {
             assert_eq!(play(&mut sim, 3_000_000), Stop::PausePoint);
         }
-        let here = pause_point(&mut sim);
+        let point = pause_point(&mut sim);
         sim.intervene(command).expect("the command is valid");
         let frame = sim.frame(lab::Window::default());
-        assert_eq!(frame.position.at_us, here.1);
-        assert!(matches!(frame.plan[here.0].state, PlanState::Done(_)), "it is not asked twice");
+        assert_eq!(frame.position.at_us, point.1);
+        assert!(matches!(frame.plan[point.0].state, PlanState::Done(_)), "it is not asked twice");
         let rest = pause_points(&mut sim);
         let mut again = open(&sim.saved(OpensAt::Start));
         let all = pause_points(&mut again);
@@ -224,11 +220,11 @@ fn undo_returns_to_pause_point() {
     let mut sim = open(&lesson());
     play(&mut sim, 3_000_000);
     play(&mut sim, 3_000_000);
-    let (here, digest) = (pause_point(&mut sim), sim.position().digest);
+    let (point, digest) = (pause_point(&mut sim), sim.position().digest);
     sim.intervene("crash s2").expect("the node is running");
     play(&mut sim, 2_000_000);
     sim.change(lab::Change::Undo).expect("there is an intervention to undo");
-    assert_eq!((pause_point(&mut sim), sim.position().digest), (here, digest));
+    assert_eq!((pause_point(&mut sim), sim.position().digest), (point, digest));
     let rest = pause_points(&mut sim);
     assert_eq!(rest, pause_points(&mut open(&lesson()))[2..]);
 }
@@ -305,7 +301,10 @@ fn look_ahead_leaves_run_unchanged() {
         while sim.travel(Travel::NextPausePoint, 50).stop == Stop::Budget {}
         points.push((at_us, pause_point(&mut sim).1));
     }
-    assert!(points.len() == 4 && points.iter().all(|(ahead, there)| ahead == there), "{points:?}");
+    assert!(
+        points.len() == 4 && points.iter().all(|(predicted, actual)| predicted == actual),
+        "{points:?}"
+    );
     assert_eq!(sim.next_pause_point(10_000), NextPausePoint::Last);
 
     sim.travel(Travel::To(0), 10_000);

@@ -30,25 +30,17 @@ fn play_to(sim: &mut RunController<Cluster>, us: u64, steps: u32) {
 /// A random enabled action from the menu, with a random strength. It wipes a disk only if a
 /// majority of the servers keep theirs.
 fn random_command(sim: &mut RunController<Cluster>, rng: &mut Rng) -> Option<String> {
-    let actors = sim.frame(lab::Window::default()).scene.actors.len();
-    let packets: Vec<String> = sim
-        .frame(lab::Window::default())
-        .scene
-        .packets
-        .into_iter()
-        .map(|packet| packet.id)
-        .collect();
+    let frame = sim.frame(lab::Window::default());
+    let (actors, packets) = (frame.scene.actors.len(), frame.scene.packets);
     let actor = |rng: &mut Rng| u8::try_from(rng.below(actors)).expect("there are few nodes");
     let selection = match rng.below(5) {
         0 => None,
         1 | 2 => Some(Selection::Actor(actor(rng))),
         3 => Some(Selection::Link(actor(rng), actor(rng))),
         _ if packets.is_empty() => None,
-        _ => Some(Selection::Packet(packets[rng.below(packets.len())].clone())),
+        _ => Some(Selection::Packet(packets[rng.below(packets.len())].id.clone())),
     };
-    let lost_disks =
-        sim.frame(lab::Window::default()).faults.iter().filter(|line| line.heal.is_empty()).count()
-            as u64;
+    let lost_disks = frame.faults.iter().filter(|line| line.heal.is_empty()).count() as u64;
     let actions = sim.console(selection.as_ref()).into_iter().flat_map(|group| group.offers);
     let is_allowed = |action: &MenuAction| {
         let is_tolerated = match action.verb.as_str() {
@@ -77,7 +69,7 @@ fn random_actions_are_safe_and_replay() {
             now += rng.below(120_000) as u64;
             play_to(&mut sim, now, 1_000_000);
             let Some(command) = random_command(&mut sim, &mut rng) else { continue };
-            sim.intervene(&command).unwrap_or_else(|why| panic!("{seed}: {command}: {why}"));
+            sim.intervene(&command).unwrap_or_else(|error| panic!("{seed}: {command}: {error}"));
             verbs.extend(command.split(' ').next().map(str::to_owned));
         }
         let _ = sim.change(Change::HealAll);

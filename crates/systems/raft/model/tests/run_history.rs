@@ -177,17 +177,17 @@ fn evicted_events_are_replayed_once() {
     };
     let mut early = open(&first());
     digest_at(&mut early, 5 * SECOND);
-    let beginning = event_log(&mut early, usize::MAX);
+    let first_lines = event_log(&mut early, usize::MAX);
     let mut sim = open(&first());
     digest_at(&mut sim, 200 * SECOND);
     let mut all = event_log(&mut sim, usize::MAX);
-    assert!(beginning[0].0 < all[0].0, "the beginning is forgotten by now");
-    while beginning[0].0 < all[0].0 {
+    assert!(first_lines[0].0 < all[0].0, "the beginning is forgotten by now");
+    while first_lines[0].0 < all[0].0 {
         let more = event_log(&mut sim, usize::MAX);
         assert!(more.len() > all.len() && more.ends_with(&all), "older lines are prepended");
         all = more;
     }
-    assert_eq!(all[..beginning.len()], beginning);
+    assert_eq!(all[..first_lines.len()], first_lines);
 }
 
 #[test]
@@ -225,13 +225,13 @@ fn seek_to_action_stops_at_question() {
         [[action]]\nat = \"4s\"\nsay = \"Somebody does.\"\n";
     let mut sim = open(&run_format::file::read(text).unwrap());
     let end = 60 * SECOND;
-    let mut go = |number| {
+    let mut seek = |number| {
         let progress = sim.travel(Travel::Until(Goal::Planned(number), end), 100_000);
         (progress.stop, sim.position().at_us)
     };
-    let (stop, crashed) = go(0);
+    let (stop, crashed) = seek(0);
     assert!(stop == Stop::Reached && crashed < 3 * SECOND);
-    assert_eq!(go(2), (Stop::PausePoint, 3 * SECOND));
-    let (stop, reached_us) = go(2);
+    assert_eq!(seek(2), (Stop::PausePoint, 3 * SECOND));
+    let (stop, reached_us) = seek(2);
     assert!(stop == Stop::Reached && (4 * SECOND..5 * SECOND).contains(&reached_us));
 }

@@ -134,14 +134,14 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
             return ("backed_up", fields, data! { window: raft.inflight });
         }
         Note::IgnoredReply { from, reason } => {
-            let why = match reason {
+            let reason = match reason {
                 IgnoreReason::OldTerm => "old_term",
                 IgnoreReason::Stale => "stale",
                 IgnoreReason::BeyondLog => "beyond",
                 IgnoreReason::NotMember => "no_member",
                 IgnoreReason::NonVoter => "no_vote",
             };
-            ("ignored_reply", data! { from: from, why: why })
+            ("ignored_reply", data! { from: from, why: reason })
         }
         Note::OwnEntriesDurable { index } => ("own_entries_durable", data! { index: index.0 }),
         Note::Committed { at, replicas, servers } => {
@@ -180,8 +180,8 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
             return ("configuration_in_force", data! { joint: joint, voters: voters }, extra);
         }
         Note::RefusedChange { change, reason } => {
-            let (why, extra) = refused_change(reason);
-            let fields = data! { change: change_command(config, change), why: why };
+            let (reason, extra) = refused_change(reason);
+            let fields = data! { change: change_command(config, change), why: reason };
             return ("refused_change", fields, extra);
         }
         Note::LeftCluster { term } => ("left_cluster", data! { term: term.0 }),
@@ -199,13 +199,13 @@ fn parts(config: &Config, raft: &raft::Config, note: &Note) -> Parts {
         }
         Note::TransferAborted { to } => ("transfer_aborted", data! { to: to }),
         Note::RefusedTransfer { to, reason } => {
-            let why = match reason {
+            let reason = match reason {
                 TransferRefusal::NotLeader => "not_leader",
                 TransferRefusal::TargetIsLeader => "itself",
                 TransferRefusal::InProgress => "under_way",
                 TransferRefusal::NonVoter => "no_voter",
             };
-            ("refused_transfer", data! { to: to, why: why })
+            ("refused_transfer", data! { to: to, why: reason })
         }
         Note::NotLeading { leader } => ("not_leading", data! { leader: leader }),
     };
@@ -226,8 +226,8 @@ const fn campaign_reason(reason: CampaignReason) -> &'static str {
     }
 }
 
-fn refused_vote(why: VoteRefusal) -> Datum {
-    match why {
+fn refused_vote(reason: VoteRefusal) -> Datum {
+    match reason {
         VoteRefusal::OldTerm => "old_term".into(),
         VoteRefusal::Learner => "learner".into(),
         VoteRefusal::LeaderActive => "hears_leader".into(),
@@ -238,8 +238,8 @@ fn refused_vote(why: VoteRefusal) -> Datum {
     }
 }
 
-fn refused_append(why: AppendRefusal) -> Datum {
-    match why {
+fn refused_append(reason: AppendRefusal) -> Datum {
+    match reason {
         AppendRefusal::OldTerm => "old_term".into(),
         AppendRefusal::ReceiverIsLeader => "leads".into(),
         AppendRefusal::NoMatch { previous, local_term } => {
@@ -250,21 +250,21 @@ fn refused_append(why: AppendRefusal) -> Datum {
 }
 
 /// The code of a rejection, and the extra fields for its sentence.
-fn refused_change(why: ChangeRefusal) -> (&'static str, Data) {
-    let name = match why {
+fn refused_change(reason: ChangeRefusal) -> (&'static str, Data) {
+    let name = match reason {
         ChangeRefusal::NotLeader => "not_leader",
         ChangeRefusal::Transferring => "transferring",
         ChangeRefusal::Pending => "pending",
         ChangeRefusal::NoOwnCommit => "no_own_commit",
         ChangeRefusal::LearnerBehind => "learner_behind",
-        ChangeRefusal::Bad(why) => {
-            let name = match why {
+        ChangeRefusal::Bad(reason) => {
+            let name = match reason {
                 BadChange::Joint => "joint",
                 BadChange::Already => "already",
                 BadChange::NoMember => "no_member",
                 BadChange::NoVoters => "no_voters",
             };
-            return (name, data! { bad: change_error(why) });
+            return (name, data! { bad: change_error(reason) });
         }
     };
     (name, Data::new())

@@ -89,14 +89,14 @@ impl StallFacts {
             Some(false) => Cause::SendOnlyLeader,
             Some(true) => Cause::PartlyConnectedLeader,
             None if let Some(cause) = self.idle => cause,
-            None if self.campaigns == 0 => Cause::NobodyCampaigns,
+            None if self.campaigns == 0 => Cause::NoCampaigns,
             None if leader_active + already_voted + log_behind < 2 * self.overwritten_config => {
-                Cause::Overruled
+                Cause::OverwrittenConfig
             }
             None if self.learner_refusals > 0 => Cause::LearnerRefuses,
             None if leader_active > already_voted + log_behind => Cause::CandidatesIgnored,
             None if log_behind > already_voted => Cause::LogsBehind,
-            None if already_voted > 0 => Cause::VotesSplit,
+            None if already_voted > 0 => Cause::SplitVotes,
             None => Cause::VotesUnanswered,
         }
     }
@@ -145,14 +145,14 @@ mod tests {
         let stranded_entry = Some(Cause::LearnerAhead);
         let led_outside = StallFacts { led_outside: true, ..BASELINE };
         for (facts, stall) in [
-            (StallFacts { campaigns: 0, ..BASELINE }, Cause::NobodyCampaigns),
+            (StallFacts { campaigns: 0, ..BASELINE }, Cause::NoCampaigns),
             (BASELINE, Cause::VotesUnanswered),
             (StallFacts { is_quorum: false, ..disrupted(5, 9, BASELINE) }, Cause::NoMajority),
-            (refusals(3, 2, 0), Cause::VotesSplit),
+            (refusals(3, 2, 0), Cause::SplitVotes),
             (refusals(2, 3, 0), Cause::LogsBehind),
             (refusals(2, 3, 6), Cause::CandidatesIgnored),
             // A single higher term from outside only starts the first of many elections.
-            (disrupted(1, 0, split), Cause::VotesSplit),
+            (disrupted(1, 0, split), Cause::SplitVotes),
             (disrupted(2, 0, refusals(3, 0, 6)), Cause::Disrupted),
             (StallFacts { stranded_entry, ..refusals(0, 3, 0) }, Cause::LearnerAhead),
             (followed(false, split), Cause::SendOnlyLeader),
@@ -163,8 +163,8 @@ mod tests {
             (StallFacts { idle, ..disrupted(0, 3, BASELINE) }, Cause::RemovedDisrupts),
             (disrupted(2, 3, split), Cause::RemovedDisrupts),
             (disrupted(2, 2, split), Cause::Disrupted),
-            (StallFacts { overwritten_config: 6, ..refusals(9, 2, 0) }, Cause::Overruled),
-            (StallFacts { overwritten_config: 6, ..refusals(9, 3, 0) }, Cause::VotesSplit),
+            (StallFacts { overwritten_config: 6, ..refusals(9, 2, 0) }, Cause::OverwrittenConfig),
+            (StallFacts { overwritten_config: 6, ..refusals(9, 3, 0) }, Cause::SplitVotes),
             (StallFacts { learner_refusals: 1, ..refusals(3, 0, 6) }, Cause::LearnerRefuses),
             (led(Leadership::Outside { has_quorum_contact: false }), Cause::SendOnlyLeader),
             (led(Leadership::Outside { has_quorum_contact: true }), Cause::PartlyConnectedLeader),

@@ -230,7 +230,7 @@ fn stranded_entry_cause(world: &World<Cluster>, majority: NodeSet) -> Option<Sta
         return None;
     }
     Some(match activation {
-        Effective::Applied => StallCause::LeftBehind,
+        Effective::Applied => StallCause::EntryOnRemoved,
         Effective::OnAppend => StallCause::LearnerAhead,
     })
 }

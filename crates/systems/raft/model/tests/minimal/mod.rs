@@ -60,7 +60,7 @@ pub(crate) fn with_steps(run: &SavedRun, steps: &[&str]) -> SavedRun {
     let config = Cluster::read(RaftKv::WHICH, run).unwrap();
     let nodes = u32::from(<Cluster as sim::System>::nodes(&config));
     let intervention =
-        |(nth, words): (u32, &&str)| Intervention { at_us: 0, nth, words: (*words).to_owned() };
+        |(nth, command): (u32, &&str)| Intervention { at_us: 0, nth, words: (*command).to_owned() };
     let interventions = (nodes..).zip(steps).map(intervention).collect();
     SavedRun { clock: ClockMode::Stopped, interventions, ..run.clone() }
 }

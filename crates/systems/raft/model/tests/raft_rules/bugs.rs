@@ -28,19 +28,14 @@ fn vote_not_durable_sends_before_fsync() {
 
 #[test]
 fn old_term_commit_counts_replicas() {
-    let commit = both(3, &[1], Bug::OldTermCommit).map(|mut leader| {
-        leader.server = without_noop(&leader);
+    let commit = [None, Some(Bug::OldTermCommit)].map(|bug| {
+        let mut leader =
+            TestServer::with(3, 1, &[1], |config| (config.noop, config.bug) = (false, bug));
         leader.elect();
         leader.receive(1, matched(2, 1));
         leader.commit()
     });
     assert_eq!(commit, [0, 1]);
-}
-
-/// The same server, but it appends no no-op as a leader.
-fn without_noop(bench: &TestServer) -> crate::raft_rules::test_server::Server {
-    let bug = bench.server.config().bug;
-    TestServer::with(3, 1, &[1], |config| (config.noop, config.bug) = (false, bug)).server
 }
 
 #[test]

@@ -150,7 +150,8 @@ fn lease_duration_accounts_for_drift() {
     }
 }
 
-/// Thesis §6.4.1: the transfer target may campaign late, and voters with an active leader accept it.
+/// Thesis §6.4.1: the transfer target may campaign late, and voters with an active leader accept
+/// it.
 #[test]
 fn timeout_now_forfeits_lease() {
     let mut leader = leader(None, Some(100));

@@ -169,7 +169,8 @@ fn timeout_now_skips_pre_vote() {
     assert_eq!(*late.server.role(), Role::Follower, "the term is stale");
 }
 
-/// `TestDisruptiveFollower`, thesis §4.2.3: voters with an active leader ignore any other candidate.
+/// `TestDisruptiveFollower`, thesis §4.2.3: voters with an active leader ignore any other
+/// candidate.
 #[test]
 fn transfer_overrides_leader_stickiness() {
     for (transfer, term) in [(false, 2), (true, 3)] {
