@@ -1,4 +1,4 @@
-// The scenario files, each with the digest that its `.story` file recorded without a browser.
+// The scenario files, each with the digest that its event log recorded without a browser.
 
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -6,9 +6,9 @@ import { fileURLToPath } from "node:url";
 const CRATES = fileURLToPath(new URL("../../crates/systems/", import.meta.url));
 const LABS = readdirSync(CRATES).filter((name) => existsSync(folder(name)));
 
-/** Those that play by themselves. A task waits for the user, and has no `.story` file. */
+/** Those that play by themselves. A task waits for the user. */
 export const SCENARIOS = LABS.flatMap((lab) =>
-  readdirSync(folder(lab)).filter((name) => name.endsWith(".toml") && existsSync(folder(lab) + name.replace(".toml", ".story"))),
+  readdirSync(folder(lab)).filter((name) => name.endsWith(".toml") && !name.startsWith("task-")),
 );
 
 function folder(lab) {
@@ -19,7 +19,7 @@ function folder(lab) {
 export function recorded(name) {
   const place = LABS.map(folder).find((place) => existsSync(place + name));
   const text = readFileSync(place + name, "utf8");
-  const story = readFileSync(place + name.replace(".toml", ".story"), "utf8");
+  const story = readFileSync(`${place}../tests/golden/event_logs/${name.replace(".toml", ".txt")}`, "utf8");
   const [, number, unit] = text.match(/^until = "([\d.]+)(ms|s)"$/m);
   const untilUs = Number(number) * (unit === "s" ? 1e6 : 1e3);
   const expect = text.match(/^expect = "(.*)"$/m)?.[1].replace(/^breaks /, "violates ") ?? "holds";

@@ -1,4 +1,4 @@
-// Every scenario has the same digest in the page as without a browser, as recorded in its `.story` file.
+// Every scenario has the same digest in the page as without a browser, as recorded in its event log.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";

@@ -1,0 +1,105 @@
+//! Every built-in scenario produces its recorded event log, captions and digest.
+//!
+//! The recordings are in each model's `tests/golden/event_logs`, and `UPDATE_EXPECT=1` rewrites
+//! them. A recording has a line for each notable event, with its rule in brackets, and a checksum
+//! of the routine events. A line with `=` shows a change of the caption below the stage: its
+//! headline, detail and rule, where `^` abbreviates the text or the rule of the latest event.
+
+use std::fmt::{self, Write};
+
+use expect_test::expect_file;
+use lab::{PlanState, Stop, StoryLine, Travel};
+use run_format::duration::show_us;
+use run_format::{SavedRun, file};
+
+use crate::harness::{Sim, model_folder};
+
+#[test]
+fn event_logs_are_unchanged() {
+    for scenario in synod_catalog::scenarios() {
+        let run = file::read(scenario.toml).unwrap();
+        let (mut sim, mut text) = (Sim::open(&run), String::new());
+        write_events(&mut sim, run.until_us, &mut text).unwrap();
+        write_outcome(&mut sim, &run, &mut text).unwrap();
+        let name = format!("tests/golden/event_logs/{}.txt", scenario.slug);
+        expect_file![model_folder(&run.lab).join(name)].assert_eq(&text);
+    }
+}
+
+/// Plays from one notable step to the next, and writes the new events and the caption of each.
+fn write_events(sim: &mut Sim, until_us: u64, out: &mut String) -> fmt::Result {
+    let (mut step, mut routine) = (0, crc32fast::Hasher::new());
+    let (mut last_event, mut last_rule, mut last_caption) = <(String, String, String)>::default();
+    loop {
+        // Without a notable step left, this seek passes the end of the run.
+        let stop = sim.0.travel(Travel::NextMeaningful, 500).stop;
+        let is_over = stop == Stop::Quiet || until_us < sim.now();
+        if is_over {
+            sim.seek(Travel::To(until_us));
+        }
+        for event in events_after(sim, step) {
+            let sentence = format!("{} {}", event.who, event.text);
+            let line = format!("{} {sentence} [{}]\n", show_us(event.at_us), event.rule);
+            if event.meaningful {
+                out.push_str(&line);
+                (last_event, last_rule) = (sentence.trim().to_owned(), event.rule);
+            } else {
+                routine.update(line.as_bytes());
+            }
+        }
+        step = sim.steps();
+        let narration = sim.frame().narration;
+        let caption = format!(
+            "  = {} | {} [{}]\n",
+            abbreviate(&narration.headline, &last_event),
+            abbreviate(&narration.detail, &last_event),
+            abbreviate(&narration.rule, &last_rule)
+        );
+        if caption != last_caption {
+            out.push_str(&caption);
+            last_caption = caption;
+        }
+        if is_over {
+            return writeln!(out, "\nRoutine events: {:08x}", routine.finalize());
+        }
+    }
+}
+
+fn abbreviate(text: &str, prefix: &str) -> String {
+    let rest = text.strip_prefix(prefix).filter(|_| !prefix.is_empty());
+    rest.map_or_else(|| text.to_owned(), |rest| format!("^{rest}"))
+}
+
+/// The events after this step, up to the playhead.
+fn events_after(sim: &mut Sim, step: u64) -> Vec<StoryLine> {
+    let mut limit = 32;
+    loop {
+        let mut events = sim.0.story(limit).lines;
+        if events.len() < limit || events[0].step <= step {
+            events.retain(|event| step < event.step);
+            return events;
+        }
+        limit *= 4;
+    }
+}
+
+/// Writes the state of each scripted action, the violation and the digest.
+fn write_outcome(sim: &mut Sim, run: &SavedRun, out: &mut String) -> fmt::Result {
+    let frame = sim.frame();
+    let texts = frame.plan.iter().map(|action| (&action.caption, &action.ask));
+    assert!(texts.eq(run.script.iter().map(|it| (&it.caption, &it.ask))), "{}", run.title);
+    writeln!(out, "\nScript")?;
+    for action in &frame.plan {
+        let state = match &action.state {
+            PlanState::Done(us) => show_us(*us),
+            PlanState::Ahead => "pending".to_owned(),
+            PlanState::Waits(reason) | PlanState::Refused(reason) => reason.clone(),
+        };
+        writeln!(out, "{}: {} ({state})", action.trigger, action.words)?;
+    }
+    if let Some(violation) = &frame.violation {
+        writeln!(out, "\n{}: {}", violation.invariant, violation.words)?;
+        violation.broken_assumption.iter().try_for_each(|it| writeln!(out, "{it}"))?;
+    }
+    writeln!(out, "\ndigest {}", frame.position.digest)
+}
