@@ -1,4 +1,4 @@
-//! The commands. Each has its options in its own module.
+//! The subcommands. Each defines its options in its own module.
 
 use std::ffi::OsString;
 
@@ -14,7 +14,7 @@ A run is the name of a built-in scenario, a scenario file, a link, or the part o
 Use - to read it from standard input.
 Exit status: 0 on success, 1 if an invariant was violated, 2 if the arguments or input are invalid.";
 
-/// The commands that play no run, and so have no memory limit.
+/// The commands that simulate nothing, and so have no memory limit.
 const UNLIMITED: [&str; 5] = ["link", "show", "scenarios", "serve", "completions"];
 const MAX_MEMORY: &str = "max-memory";
 
@@ -36,14 +36,14 @@ pub(crate) enum Command {
         /// A link, a scenario name or a file
         run: OsString,
     },
-    Draw(draw::Drawing),
+    Draw(draw::Options),
     /// List the built-in scenarios, or print the file of one
     Scenarios {
         /// The scenario to print
         name: Option<String>,
     },
     #[command(alias = "sweep")]
-    Fuzz(fuzz::Fuzz),
+    Fuzz(fuzz::Options),
     History(play::History),
     CheckHistory(check_history::CheckHistory),
     Replay(replay::Replay),
@@ -63,7 +63,7 @@ pub(crate) enum Command {
         run: OsString,
     },
     Experiment(experiment::Options),
-    Serve(serve::Serve),
+    Serve(serve::Options),
     /// Print a completion script for a shell
     Completions {
         /// The shell

@@ -1,4 +1,4 @@
-//! Plays many runs on several threads. The results come in order, whichever thread made them.
+//! Executes many runs on a thread pool, and returns the results in order.
 
 use std::ops::{ControlFlow, Range};
 
@@ -7,8 +7,8 @@ use rayon::prelude::{IntoParallelIterator, ParallelIterator};
 
 use crate::progress::Progress;
 
-/// Runs for each thread between two reports. More keep the threads busier, and waste more work
-/// after an early end.
+/// Runs per thread between two progress reports. Larger chunks keep the threads busier, but waste
+/// more work after an early exit.
 const CHUNK: usize = 32;
 
 /// The option `--jobs`.
@@ -20,31 +20,31 @@ pub(crate) struct Jobs {
 }
 
 impl Jobs {
-    /// Passes the result for each number to `take`, until that breaks.
-    pub(crate) fn each<T: Send, B>(
+    /// Passes the result for each index to `consume`, until that breaks.
+    pub(crate) fn for_each<T: Send, B>(
         self,
-        numbers: Range<u64>,
+        indices: Range<u64>,
         play: impl Fn(u64) -> T + Sync,
-        mut take: impl FnMut(T) -> ControlFlow<B>,
+        mut consume: impl FnMut(T) -> ControlFlow<B>,
     ) -> ControlFlow<B> {
         let pool = rayon::ThreadPoolBuilder::new().num_threads(self.jobs.unwrap_or(0)).build();
         let pool = pool.expect("the system can start threads");
         let size = CHUNK * pool.current_num_threads();
-        for start in numbers.clone().step_by(size) {
-            let chunk = start..numbers.end.min(start.saturating_add(size as u64));
+        for start in indices.clone().step_by(size) {
+            let chunk = start..indices.end.min(start.saturating_add(size as u64));
             let results: Vec<T> = pool.install(|| chunk.into_par_iter().map(&play).collect());
-            results.into_iter().try_for_each(&mut take)?;
+            results.into_iter().try_for_each(&mut consume)?;
         }
         ControlFlow::Continue(())
     }
 
-    /// The outcomes of all runs of a batch, with their numbers.
+    /// The outcomes of all runs of a batch, with their indices.
     pub(crate) fn play(self, batch: &dyn Batch) -> Vec<(usize, Outcome)> {
         let runs = batch.runs() as u64;
         let (mut progress, mut outcomes) = (Progress::new(Some(runs)), Vec::new());
-        let play = |nth| batch.play(usize::try_from(nth).expect("it is below the number of runs"));
+        let play = |index| batch.play(usize::try_from(index).expect("a run index fits in usize"));
         let ControlFlow::<std::convert::Infallible>::Continue(()) =
-            self.each(0..runs, play, |outcome| {
+            self.for_each(0..runs, play, |outcome| {
                 outcomes.push((outcomes.len(), outcome));
                 progress.set(outcomes.len() as u64, format!("{} of {runs} runs", outcomes.len()));
                 ControlFlow::Continue(())

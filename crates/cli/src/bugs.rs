@@ -1,5 +1,5 @@
-//! Finds a violation for each injected bug, and writes the document of a system:
-//! `docs/results/bugs/SYSTEM.md`.
+//! `synod fuzz --bugs`: finds a violation for each injected bug, and writes the report that is kept
+//! in `docs/results/bugs/SYSTEM.md`.
 
 use std::fmt::Write as _;
 use std::io::Write;
@@ -10,103 +10,105 @@ use lab::fuzz::{Found, Fuzzer, Outcome};
 use run_format::duration::show_us;
 use serde_json::json;
 
-use crate::fuzz::{Fuzz, violation_json};
+use crate::fuzz::{Options, violation_json};
 use crate::progress::Progress;
 use crate::{Failure, output, source};
 
-/// A flaw, and the first seed whose run violates an invariant that the flaw should violate.
-struct Case {
-    flaw: &'static Flaw,
-    /// The first seed, the violation in its shrunk run, the number of interventions of that run,
-    /// and its link; none if no seed finds the flaw.
-    hit: Option<Hit>,
+/// The result of fuzzing with one injected bug.
+struct BugResult {
+    bug: &'static Flaw,
+    /// `None` if no seed exposes the bug.
+    finding: Option<Finding>,
 }
 
-struct Hit {
+/// The first seed that violates one of a bug's declared invariants, and its shrunk run.
+struct Finding {
     seed: u64,
-    found: Found,
+    violation: Found,
     interventions: usize,
     link: String,
 }
 
-/// Remark on runs whose shrinking also tried other seeds, times and settings.
-const VARIED: &str = "shrinking also tries parts of the run with other seeds, at other times and \
+/// The remark on runs whose shrinking also tried other seeds, times and settings.
+const VARIATION_REMARK: &str = "shrinking also tries parts of the run with other seeds, at other times and \
                       with other settings.\n\
                       The link may then have another seed than the table.\n";
+const INFALLIBLE: &str = "writing to a String cannot fail";
 
-/// Searches for every bug. Returns true if one was not found.
+/// Fuzzes with each bug in turn. Returns true if one was not found.
 pub(crate) fn find_all(
-    wanted: &Fuzz,
+    options: &Options,
     fuzzer: &Fuzzer,
     out: &mut dyn Write,
 ) -> Result<bool, Failure> {
     let mut progress = Progress::new(None);
-    let mut cases = Vec::new();
-    for flaw in wanted.entry.flaws {
-        let case = Case { flaw, hit: search(wanted, fuzzer, flaw, &mut progress) };
-        progress.print(&match &case.hit {
-            Some(hit) => format!("{}: seed {}, {}", flaw.name, hit.seed, hit.found.invariant),
-            None => format!("{}: not found", flaw.name),
+    let mut results = Vec::new();
+    for bug in options.system.flaws {
+        let finding = find_violation(options, fuzzer, bug, &mut progress);
+        progress.print(&match &finding {
+            Some(it) => format!("{}: seed {}, {}", bug.name, it.seed, it.violation.invariant),
+            None => format!("{}: not found", bug.name),
         });
-        cases.push(case);
+        results.push(BugResult { bug, finding });
     }
     drop(progress);
-    let document = document(wanted, fuzzer, &cases);
-    match &wanted.write {
-        Some(path) => output::write(path, &document)?,
-        None if wanted.json => {}
-        None => out.write_all(document.as_bytes())?,
+    let report = report(options, fuzzer, &results);
+    match &options.write {
+        Some(path) => output::write(path, &report)?,
+        None if options.json => {}
+        None => out.write_all(report.as_bytes())?,
     }
-    if wanted.json {
-        let found = |hit: &Hit| violation_json(hit.seed, &hit.found, Some(&hit.link));
-        let bugs = cases
-            .iter()
-            .map(|it| json!({ "name": it.flaw.name, "violation": it.hit.as_ref().map(found) }));
-        output::json(
-            &json!({ "system": wanted.entry.name, "bugs": bugs.collect::<Vec<_>>() }),
-            out,
-        )?;
+    if options.json {
+        let to_json = |it: &Finding| violation_json(it.seed, &it.violation, Some(&it.link));
+        let bug_json = |it: &BugResult| json!({ "name": it.bug.name, "violation": it.finding.as_ref().map(to_json) });
+        let bugs: Vec<_> = results.iter().map(bug_json).collect();
+        output::json(&json!({ "system": options.system.name, "bugs": bugs }), out)?;
     }
-    Ok(cases.iter().any(|case| case.hit.is_none()))
+    Ok(results.iter().any(|result| result.finding.is_none()))
 }
 
-fn search(wanted: &Fuzz, fuzzer: &Fuzzer, flaw: &Flaw, progress: &mut Progress) -> Option<Hit> {
-    let take = |outcome: Outcome| {
-        progress.set(outcome.seed, format!("{}: trying seed {}", flaw.name, outcome.seed));
-        let is_it =
-            outcome.found.as_ref().is_some_and(|found| flaw.breaks.contains(&found.invariant));
-        if is_it { ControlFlow::Break(outcome) } else { ControlFlow::Continue(()) }
+fn find_violation(
+    options: &Options,
+    fuzzer: &Fuzzer,
+    bug: &Flaw,
+    progress: &mut Progress,
+) -> Option<Finding> {
+    let consume = |outcome: Outcome| {
+        progress.set(outcome.seed, format!("{}: trying seed {}", bug.name, outcome.seed));
+        let is_match = outcome.found.as_ref().is_some_and(|it| bug.breaks.contains(&it.invariant));
+        if is_match { ControlFlow::Break(outcome) } else { ControlFlow::Continue(()) }
     };
-    let play = |seed| (fuzzer.play)(seed, Some(flaw.name));
-    let outcome = wanted.jobs.each(wanted.seeds(), play, take).break_value()?;
-    let invariant = outcome.found.as_ref().map_or("", |found| found.invariant);
-    let (mut run, found) = (fuzzer.shrink)(&outcome.run, invariant);
-    let found = found.expect("a shrunk run reproduces its violation");
-    run.title = format!("{}: seed {}", flaw.label, outcome.seed);
+    let play = |seed| (fuzzer.play)(seed, Some(bug.name));
+    let outcome = options.jobs.for_each(options.seeds(), play, consume).break_value()?;
+    let invariant = outcome.found.as_ref().map_or("", |violation| violation.invariant);
+    let (mut run, violation) = (fuzzer.shrink)(&outcome.run, invariant);
+    let violation = violation.expect("a shrunk run reproduces its violation");
+    run.title = format!("{}: seed {}", bug.label, outcome.seed);
     let interventions = run.interventions.len();
     let link = source::link(&run).expect("a fuzz run fits into a link");
-    Some(Hit { seed: outcome.seed, found, interventions, link })
+    Some(Finding { seed: outcome.seed, violation, interventions, link })
 }
 
-/// The remark [`VARIED`], for all runs or for those that violate certain invariants.
-fn varied(fuzzer: &Fuzzer, cases: &[Case]) -> String {
-    let invariants = cases.iter().filter_map(|case| Some(case.hit.as_ref()?.found.invariant));
+/// The remark [`VARIATION_REMARK`], for all runs or for those that violate certain invariants.
+fn variation_remark(fuzzer: &Fuzzer, results: &[BugResult]) -> String {
+    let invariants =
+        results.iter().filter_map(|result| Some(result.finding.as_ref()?.violation.invariant));
     let (mut varied, others): (Vec<&str>, Vec<&str>) =
         invariants.partition(|invariant| (fuzzer.varies)(invariant));
     varied.sort_unstable();
     varied.dedup();
     match (varied.as_slice(), others.as_slice()) {
         ([], _) => String::new(),
-        (_, []) => format!("For every bug, {VARIED}"),
-        (some, _) => format!("For violations of {}, {VARIED}", some.join(" or ")),
+        (_, []) => format!("For every bug, {VARIATION_REMARK}"),
+        (some, _) => format!("For violations of {}, {VARIATION_REMARK}", some.join(" or ")),
     }
 }
 
-fn document(wanted: &Fuzz, fuzzer: &Fuzzer, cases: &[Case]) -> String {
-    let (name, title) = (wanted.entry.name, wanted.entry.title);
-    let seeds = wanted.seeds();
-    let path = wanted.write.as_deref().map_or("FILE".into(), |path| path.to_string_lossy());
-    let varied = varied(fuzzer, cases);
+fn report(options: &Options, fuzzer: &Fuzzer, results: &[BugResult]) -> String {
+    let (name, title) = (options.system.name, options.system.title);
+    let seeds = options.seeds();
+    let path = options.write.as_deref().map_or("FILE".into(), |path| path.to_string_lossy());
+    let remark = variation_remark(fuzzer, results);
     let mut text = format!(
         "# Injected bugs in {title}\n\n\
          Each bug disables one rule of the protocol. Inject it on the page with “Inject a bug”, or \
@@ -114,7 +116,7 @@ fn document(wanted: &Fuzz, fuzzer: &Fuzzer, cases: &[Case]) -> String {
          For each bug, the table shows the first seed, counted from {}, whose fuzz run violates an \
          invariant that the rule protects.\n\
          The run is shrunk: interventions that the violation does not need are removed.\n\
-         {varied}\
+         {remark}\
          The fault profiles target known classes of bugs. Without a bug, the fuzzer finds no unexpected violation \
          (`docs/reference/fuzzing.md`).\n\n\
          `synod fuzz {name} --bugs --seeds {}..{} --write {path}` writes this file.\n\
@@ -123,28 +125,25 @@ fn document(wanted: &Fuzz, fuzzer: &Fuzzer, cases: &[Case]) -> String {
          | --- | --- | --- | ---: | ---: | ---: | ---: |\n",
         seeds.start, seeds.start, seeds.end
     );
-    for Case { flaw, hit } in cases {
-        let Flaw { name, source, .. } = flaw;
-        let row = hit.as_ref().map_or_else(
+    for BugResult { bug, finding } in results {
+        let Flaw { name, source, .. } = bug;
+        let row = finding.as_ref().map_or_else(
             || "not found | | | | ".to_owned(),
-            |Hit { seed, found, interventions, .. }| {
-                let (invariant, step, at) = (found.invariant, found.step, show_us(found.at.0));
+            |Finding { seed, violation, interventions, .. }| {
+                let (invariant, step, at) =
+                    (violation.invariant, violation.step, show_us(violation.at.0));
                 format!("{invariant} | {seed} | {interventions} | {step} | {at}")
             },
         );
-        line(&mut text, &format!("| `{name}` | {source} | {row} |"));
+        writeln!(text, "| `{name}` | {source} | {row} |").expect(INFALLIBLE);
     }
-    for Case { flaw, hit } in cases {
-        let Flaw { name, instead, cost, .. } = flaw;
-        line(&mut text, &format!("\n## {name}\n\n{instead}\n{cost}"));
-        if let Some(Hit { found, link, .. }) = hit {
-            let seen = &found.words;
-            line(&mut text, &format!("Violation: {seen}.\n\n```text\n{link}\n```"));
+    for BugResult { bug, finding } in results {
+        let Flaw { name, instead, cost, .. } = bug;
+        writeln!(text, "\n## {name}\n\n{instead}\n{cost}").expect(INFALLIBLE);
+        if let Some(Finding { violation, link, .. }) = finding {
+            let evidence = &violation.words;
+            writeln!(text, "Violation: {evidence}.\n\n```text\n{link}\n```").expect(INFALLIBLE);
         }
     }
     text
-}
-
-fn line(text: &mut String, line: &str) {
-    writeln!(text, "{line}").expect("a String grows");
 }

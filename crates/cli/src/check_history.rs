@@ -1,9 +1,7 @@
-//! Checks whether a history of clients is linearizable.
+//! `synod check-history`: checks whether a client history is linearizable.
 
 use std::ffi::OsString;
-use std::fmt::Display;
-use std::fs;
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::Duration;
@@ -15,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::{Failure, edn, jepsen_text, output, source, values};
 
-/// The time limit of a check whose limits nobody has set.
+/// The time limit if neither `--timeout` nor `--max-states` is given.
 const TIMEOUT: Duration = Duration::from_mins(1);
 const FORMATS: &str = "JSON objects, EDN maps, or the lines of Jepsen's history.txt or jepsen.log";
 
@@ -51,15 +49,18 @@ fn read_model(name: &str) -> Result<Model, &'static str> {
 }
 
 /// Checks a history, writes the verdict, and returns the exit status.
-pub(crate) fn check_history(asked: &CheckHistory, out: &mut dyn Write) -> Result<u8, Failure> {
-    let bad = |why: &dyn Display| Failure::Run(format!("{}: {why}", source::shown(&asked.file)));
-    let bytes = bytes(asked).map_err(|why| bad(&BadLine::Unreadable(why)))?;
-    let lines = read(asked, &source::decoded(bytes, &asked.file)?).map_err(|why| bad(&why))?;
+pub(crate) fn check_history(options: &CheckHistory, out: &mut dyn Write) -> Result<u8, Failure> {
+    let file = &options.file;
+    let bytes = source::read_bytes(file, u64::MAX);
+    let bytes = bytes.map_err(|error| source::invalid(file, BadLine::Unreadable(error)))?;
+    let lines = read(options, &source::decoded(bytes, file)?);
+    let lines = lines.map_err(|error| source::invalid(file, error))?;
     if lines.history.calls().is_empty() {
-        return Err(bad(&"No client operation was found, so there is nothing to check"));
+        let reason = "No client operation was found, so there is nothing to check";
+        return Err(source::invalid(file, reason));
     }
     let lines = Arc::new(lines);
-    let result = decide(asked, Arc::clone(&lines));
+    let result = check_with_timeout(options, Arc::clone(&lines));
     let (verdict, operation, status) = match result {
         Verdict::Linearizable => ("linearizable", None, 0),
         Verdict::NotLinearizable(id) => {
@@ -67,14 +68,15 @@ pub(crate) fn check_history(asked: &CheckHistory, out: &mut dyn Write) -> Result
         }
         Verdict::Unknown => ("unknown", None, 2),
     };
-    if asked.json {
+    if options.json {
         output::json(&json!({ "verdict": verdict, "operation": operation }), out)?;
     } else {
         writeln!(out, "{verdict}")?;
         operation.iter().try_for_each(|operation| writeln!(out, "{operation}"))?;
     }
     if let Verdict::NotLinearizable(id) = result
-        && let Some(value) = likely_initial(&lines.history, id).filter(|_| asked.initial.is_none())
+        && let Some(value) =
+            likely_initial(&lines.history, id).filter(|_| options.initial.is_none())
     {
         writeln!(
             io::stderr(),
@@ -84,10 +86,10 @@ pub(crate) fn check_history(asked: &CheckHistory, out: &mut dyn Write) -> Result
     Ok(status)
 }
 
-fn read(asked: &CheckHistory, text: &str) -> Result<Lines, BadLine> {
+fn read(options: &CheckHistory, text: &str) -> Result<Lines, BadLine> {
     let initial =
-        asked.initial.as_deref().map(|text| text.parse().unwrap_or_else(|_| Value::from(text)));
-    let mut reader = Reader::new(asked.model, initial);
+        options.initial.as_deref().map(|text| text.parse().unwrap_or_else(|_| Value::from(text)));
+    let mut reader = Reader::new(options.model, initial);
     let text = line_ends(text);
     if edn::is_edn(&text) {
         edn::read(&text, &mut reader)?;
@@ -104,12 +106,12 @@ fn read(asked: &CheckHistory, text: &str) -> Result<Lines, BadLine> {
     Ok(reader.finish())
 }
 
-/// The usual initial value that an impossible operation found, if no write to its key had completed
-/// before it began.
+/// The common initial value (0 or "") that a non-linearizable operation observed, if no write to
+/// its key had completed before it began.
 fn likely_initial(history: &History, id: CallId) -> Option<&'static str> {
     let call = history.call(id);
-    let ((Operation::CompareAndSet { from: found, .. }, _)
-    | (Operation::Read, Some((_, Ending::Ok(Some(found)))))) = (&call.operation, &call.end)
+    let ((Operation::CompareAndSet { from: observed, .. }, _)
+    | (Operation::Read, Some((_, Ending::Ok(Some(observed)))))) = (&call.operation, &call.end)
     else {
         return None;
     };
@@ -118,7 +120,7 @@ fn likely_initial(history: &History, id: CallId) -> Option<&'static str> {
             && other.operation != Operation::Read
             && matches!(other.end, Some((end, Ending::Ok(_))) if end < call.began)
     };
-    let value = match found {
+    let value = match observed {
         linear::Value::Number(number) if number == "0" => "0",
         linear::Value::Text(text) if text.is_empty() => "\"\"",
         linear::Value::Null | linear::Value::Number(_) | linear::Value::Text(_) => return None,
@@ -127,21 +129,12 @@ fn likely_initial(history: &History, id: CallId) -> Option<&'static str> {
 }
 
 /// A check that runs out of time is abandoned, and ends with the process.
-fn decide(asked: &CheckHistory, lines: Arc<Lines>) -> Verdict {
-    let bound = asked.max_states.map_or(Bound::USUAL, Bound);
-    let usual = if asked.max_states.is_some() { Duration::MAX } else { TIMEOUT };
+fn check_with_timeout(options: &CheckHistory, lines: Arc<Lines>) -> Verdict {
+    let bound = options.max_states.map_or(Bound::USUAL, Bound);
+    let default_timeout = if options.max_states.is_some() { Duration::MAX } else { TIMEOUT };
     let (sender, verdict) = mpsc::channel();
     thread::spawn(move || sender.send(check(&lines.history, bound)));
     verdict
-        .recv_timeout(asked.timeout.map_or(usual, Duration::from_micros))
+        .recv_timeout(options.timeout.map_or(default_timeout, Duration::from_micros))
         .unwrap_or(Verdict::Unknown)
-}
-
-fn bytes(asked: &CheckHistory) -> io::Result<Vec<u8>> {
-    if !source::is_dash(&asked.file) {
-        return fs::read(&asked.file);
-    }
-    let mut bytes = Vec::new();
-    io::stdin().read_to_end(&mut bytes)?;
-    Ok(bytes)
 }

@@ -2,47 +2,47 @@
 
 use std::io::{self, Write};
 
-use catalog::decks::{self, Rehearsal, Runs, Step};
+use catalog::decks::{self, DryRun, Runs, SlideStep};
 use run_format::deck::Deck;
 use run_format::duration::show_us;
 use serde_json::{Value, json};
 
 use crate::{Failure, output, source};
 
-/// The played slides of a deck. A title card has no rehearsal.
-pub(crate) struct Checked<'a> {
+/// The results of playing a deck. A title card has no dry run.
+pub(crate) struct DeckReport<'a> {
     deck: &'a Deck,
-    slides: Vec<(String, Option<Rehearsal>)>,
+    slides: Vec<(String, Option<DryRun>)>,
 }
 
-impl<'a> Checked<'a> {
+impl<'a> DeckReport<'a> {
     /// Plays every slide.
-    pub(crate) fn of(deck: &'a Deck) -> Result<Self, Failure> {
+    pub(crate) fn play(deck: &'a Deck) -> Result<Self, Failure> {
         let played = deck.slides.iter().map(|slide| {
-            let rehearse = |runs| decks::rehearse(&runs, slide.start_us);
-            let rehearsal = Runs::of(slide)?.map(rehearse).transpose()?;
-            Ok((decks::title(slide), rehearsal))
+            let play = |runs| decks::dry_run(&runs, slide.start_us);
+            let dry_run = Runs::of(slide)?.map(play).transpose()?;
+            Ok((decks::title(slide), dry_run))
         });
-        Ok(Self { deck, slides: played.collect::<Result<_, String>>().map_err(Failure::Run)? })
+        Ok(Self { deck, slides: played.collect::<Result<_, String>>().map_err(Failure::Input)? })
     }
 
-    /// The number of slides that do not go as planned.
+    /// The number of slides that deviate from their scripts.
     pub(crate) fn failed(&self) -> usize {
-        let rehearsals = self.slides.iter().filter_map(|(_, rehearsal)| rehearsal.as_ref());
-        rehearsals.filter(|it| !it.problems.is_empty()).count()
+        let dry_runs = self.slides.iter().filter_map(|(_, dry_run)| dry_run.as_ref());
+        dry_runs.filter(|it| !it.problems.is_empty()).count()
     }
 
-    /// Writes the report for people.
+    /// Writes the report as text.
     pub(crate) fn report(&self, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "{}\n", self.deck.title)?;
-        for ((title, rehearsal), number) in self.slides.iter().zip(1..) {
-            let Some(Rehearsal { steps, problems, digest }) = rehearsal else {
+        for ((title, dry_run), number) in self.slides.iter().zip(1..) {
+            let Some(DryRun { steps, problems, digest }) = dry_run else {
                 writeln!(out, "Slide {number}: {title} (title card)")?;
                 continue;
             };
             writeln!(out, "Slide {number}: {title} (digest {digest})")?;
-            for Step { text, at_us, plays_ms } in steps {
-                let seconds = f64::from(*plays_ms) / 1_000.0;
+            for SlideStep { text, at_us, playback_ms } in steps {
+                let seconds = f64::from(*playback_ms) / 1_000.0;
                 writeln!(out, "  plays {seconds:>4.1} s to {}: {text}", show_us(*at_us))?;
             }
             for problem in problems {
@@ -58,11 +58,10 @@ impl<'a> Checked<'a> {
 
     /// The report for `--json`.
     pub(crate) fn json(&self) -> Value {
-        let step =
-            |it: &Step| json!({ "text": it.text, "at_us": it.at_us, "plays_ms": it.plays_ms });
-        let slide = |(title, rehearsal): &(String, Option<Rehearsal>)| match rehearsal {
+        let step = |it: &SlideStep| json!({ "text": it.text, "at_us": it.at_us, "plays_ms": it.playback_ms });
+        let slide = |(title, dry_run): &(String, Option<DryRun>)| match dry_run {
             None => json!({ "title": title }),
-            Some(Rehearsal { steps, problems, digest }) => json!({
+            Some(DryRun { steps, problems, digest }) => json!({
                 "title": title,
                 "digest": digest,
                 "pause_points": steps.iter().map(step).collect::<Vec<_>>(),

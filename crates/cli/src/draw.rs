@@ -1,4 +1,4 @@
-//! Draws the stage of a run at one moment, or a range of it as a sequence diagram.
+//! `synod draw`: draws the cluster at one moment, or a time range as a sequence diagram.
 
 use std::ffi::{OsStr, OsString};
 use std::path::Path;
@@ -16,7 +16,7 @@ use crate::{Failure, output, play, source, values};
 ///
 /// Draws as the page does, into a self-contained file.
 #[derive(clap::Args)]
-pub(crate) struct Drawing {
+pub(crate) struct Options {
     /// A scenario name, a file or a link
     run: OsString,
     /// What to draw
@@ -67,68 +67,67 @@ fn read_format(name: &str) -> Result<Format, &'static str> {
 fn read_size(text: &str) -> Result<(u16, u16), &'static str> {
     let sides = text.split_once('x').and_then(|(width, height)| {
         let (width, height) = (width.parse().ok()?, height.parse().ok()?);
-        let fits = (240..=4_000).contains(&width) && (180..=3_000).contains(&height);
-        fits.then_some((width, height))
+        let is_valid = (240..=4_000).contains(&width) && (180..=3_000).contains(&height);
+        is_valid.then_some((width, height))
     });
     sides.ok_or("enter a size from 240x180 to 4000x3000")
 }
 
 /// Draws a run.
-pub(crate) fn draw(wanted: &Drawing) -> Result<(), Failure> {
-    let to = wanted.out.as_os_str();
-    output::check_distinct(&wanted.run, &[("--out", Some(to))])?;
-    let misfit = match wanted.view {
-        View::Cluster if wanted.format != Format::Svg => {
+pub(crate) fn draw(options: &Options) -> Result<(), Failure> {
+    let out_path = options.out.as_os_str();
+    output::check_distinct(&options.run, &[("--out", Some(out_path))])?;
+    let conflict = match options.view {
+        View::Cluster if options.format != Format::Svg => {
             Some("This --format needs --view sequence")
         }
-        View::Cluster => wanted.from_us.map(|_| "--from needs --view sequence"),
-        View::Sequence => wanted.logs.then_some("--logs needs --view cluster"),
+        View::Cluster => options.from_us.map(|_| "--from needs --view sequence"),
+        View::Sequence => options.logs.then_some("--logs needs --view cluster"),
     };
-    if let Some(why) = misfit {
-        return Err(Failure::Run(why.to_owned()));
+    if let Some(error) = conflict {
+        return Err(Failure::Input(error.to_owned()));
     }
-    let svg_file = Some(to).filter(|_| wanted.format == Format::Svg);
-    if let Some(other) = svg_file.and_then(|path| Path::new(path).extension()).filter(is_other_kind)
-    {
-        return Err(Failure::Run(format!(
+    let svg_file = Some(out_path).filter(|_| options.format == Format::Svg);
+    if let Some(other) = svg_file.and_then(|path| Path::new(path).extension()).filter(is_not_svg) {
+        return Err(Failure::Input(format!(
             "Cannot write the format {}: use a name that ends in .svg, or export a PNG from the \
              page",
             other.display()
         )));
     }
-    let saved = source::open(&wanted.run)?;
-    let picture = picture(&saved, wanted).map_err(Failure::Run)?;
-    output::write(to, &picture)
+    let saved = source::open(&options.run)?;
+    let image = render(&saved, options).map_err(Failure::Input)?;
+    output::write(out_path, &image)
 }
 
-fn is_other_kind(extension: &&OsStr) -> bool {
+fn is_not_svg(extension: &&OsStr) -> bool {
     !extension.eq_ignore_ascii_case("svg")
 }
 
-fn picture(saved: &SavedRun, wanted: &Drawing) -> Result<String, String> {
-    let entry = catalog::find(&saved.lab).expect("the run was opened once");
-    let mut lab = (entry.open)(saved).map_err(|why| why.to_string())?;
-    let (travel, end_us) = destination(saved, wanted.at_us);
-    if wanted.view == View::Sequence {
+fn render(saved: &SavedRun, options: &Options) -> Result<String, String> {
+    let system = catalog::find(&saved.lab).expect("the run was opened once");
+    let mut sim = (system.open)(saved).map_err(|error| error.to_string())?;
+    let (target, end_us) = destination(saved, options.at_us);
+    if options.view == View::Sequence {
         let export = Export {
-            range: wanted.from_us.unwrap_or(0)..=end_us,
-            format: wanted.format,
+            range: options.from_us.unwrap_or(0)..=end_us,
+            format: options.format,
             filter: Filter::default(),
-            theme: wanted.theme,
-            size: wanted.size.map(|(width, height)| (width.into(), height.into())),
+            theme: options.theme,
+            size: options.size.map(|(width, height)| (width.into(), height.into())),
         };
-        return export.play_and_write(lab.as_mut(), saved, travel);
+        return export.play_and_write(sim.as_mut(), saved, target);
     }
-    while matches!(lab.travel(travel, play::STEPS).stop, Stop::Budget | Stop::Violation) {}
-    let frame = lab.frame(lab::Window::default());
-    let usual = if wanted.theme.scale == 1 { (960, 600) } else { (640, 400) };
-    let (width, height) = wanted.size.unwrap_or(usual);
+    while matches!(sim.travel(target, play::STEPS).stop, Stop::Budget | Stop::Violation) {}
+    let frame = sim.frame(lab::Window::default());
+    let default_size = if options.theme.scale == 1 { (960, 600) } else { (640, 400) };
+    let (width, height) = options.size.unwrap_or(default_size);
     let layout = arrange(&frame.scene, f64::from(width), f64::from(height));
-    let paint = if wanted.logs { svg::paint_with_logs } else { svg::paint };
-    Ok(paint(&frame.scene, &layout, &wanted.theme))
+    let paint = if options.logs { svg::paint_with_logs } else { svg::paint };
+    Ok(paint(&frame.scene, &layout, &options.theme))
 }
 
-/// The way to the moment that is drawn, and its time.
+/// The seek target for the drawn moment, and its time.
 fn destination(saved: &SavedRun, at_us: Option<u64>) -> (Travel, u64) {
     let end_us = match (at_us, saved.moment) {
         (Some(us), _) => us,

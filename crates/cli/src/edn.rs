@@ -1,8 +1,9 @@
-//! Histories in EDN, as Jepsen and Knossos write them: a map for each entry, on their own or inside one
-//! vector or list.
+//! Histories in EDN, as Jepsen and Knossos write them: a map for each entry, at the top level or
+//! inside one vector or list.
 //!
-//! The reader takes all of EDN, and the further forms that Clojure prints. It returns JSON: tags are
-//! dropped, and keywords, symbols, characters, sets and numbers that JSON lacks become strings.
+//! The parser accepts all of EDN, and the additional forms that Clojure prints. It returns JSON:
+//! tags are dropped, and keywords, symbols, characters, sets and numbers that JSON lacks become
+//! strings.
 
 use lab::history::{BadLine, Reader};
 use serde_json::{Map, Value};
@@ -13,12 +14,12 @@ const DEPTH_MAX: usize = 256;
 /// Whether a history is EDN, judging by its first entry.
 pub(crate) fn is_edn(text: &str) -> bool {
     let mut parser = Parser { rest: text };
-    parser.skip_blanks();
+    parser.skip_whitespace();
     while parser.eat("[") || parser.eat("(") {
-        parser.skip_blanks();
+        parser.skip_whitespace();
     }
     if parser.eat("{") {
-        parser.skip_blanks();
+        parser.skip_whitespace();
         return parser.rest.starts_with([':', '#']);
     }
     match parser.rest.strip_prefix('#') {
@@ -32,15 +33,15 @@ pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), BadLine> {
     let mut parser = Parser { rest: text.trim_end() };
     let (mut counted, mut line, mut closers) = (parser.rest, 1, Vec::new());
     loop {
-        parser.skip_blanks();
+        parser.skip_whitespace();
         line += counted[..counted.len() - parser.rest.len()].matches('\n').count();
         counted = parser.rest;
-        let wrong = |why: &str| BadLine::Wrong { line, why: why.to_owned() };
-        let invalid = |why: String| wrong(&format!("invalid EDN: {why}"));
+        let syntax_error = |error: &str| BadLine::Wrong { line, why: error.to_owned() };
+        let invalid = |error: String| syntax_error(&format!("invalid EDN: {error}"));
         if parser.rest.is_empty() && closers.is_empty() {
             return Ok(());
         } else if parser.rest.is_empty() {
-            return Err(wrong("the list is not closed, so the history is incomplete"));
+            return Err(syntax_error("the list is not closed, so the history is incomplete"));
         } else if parser.eat("[") {
             closers.push("]");
         } else if parser.eat("(") {
@@ -51,7 +52,7 @@ pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), BadLine> {
             parser.value(0).map_err(invalid)?;
         } else if !parser.skip_tag() {
             let Value::Object(fields) = parser.value(0).map_err(invalid)? else {
-                return Err(wrong(
+                return Err(syntax_error(
                     "expected an EDN map, such as {:process 0, :type :invoke, :f :read}",
                 ));
             };
@@ -60,10 +61,10 @@ pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), BadLine> {
     }
 }
 
-/// The value with which a text begins, and the text after it.
+/// Parses the first value of a text, and returns it with the remaining text.
 pub(crate) fn first_value(text: &str) -> Result<(Value, &str), String> {
     let mut parser = Parser { rest: text };
-    let value = parser.value(0).map_err(|why| format!("invalid EDN: {why}"))?;
+    let value = parser.value(0).map_err(|error| format!("invalid EDN: {error}"))?;
     Ok((value, parser.rest))
 }
 
@@ -83,9 +84,9 @@ impl<'a> Parser<'a> {
     }
 
     /// Skips white space, commas, comments and the fences of Markdown.
-    fn skip_blanks(&mut self) {
+    fn skip_whitespace(&mut self) {
         loop {
-            self.rest = self.rest.trim_start_matches(is_blank);
+            self.rest = self.rest.trim_start_matches(is_whitespace);
             if !self.eat(";") && !self.eat("```") {
                 return;
             }
@@ -104,18 +105,18 @@ impl<'a> Parser<'a> {
         is_tag
     }
 
-    /// Skips blanks, and the values that `#_` discards.
+    /// Skips whitespace, and the values that `#_` discards.
     fn skip_ignored(&mut self, depth: usize) -> Result<(), String> {
-        self.skip_blanks();
+        self.skip_whitespace();
         while self.eat("#_") {
             self.value(depth + 1)?;
-            self.skip_blanks();
+            self.skip_whitespace();
         }
         Ok(())
     }
 
     fn token(&mut self) -> &'a str {
-        let end = self.rest.find(|it| is_blank(it) || "()[]{}\";\\".contains(it));
+        let end = self.rest.find(|it| is_whitespace(it) || "()[]{}\";\\".contains(it));
         let (token, rest) = self.rest.split_at(end.unwrap_or(self.rest.len()));
         self.rest = rest;
         token
@@ -179,12 +180,12 @@ impl<'a> Parser<'a> {
     }
 }
 
-fn is_blank(letter: char) -> bool {
-    letter.is_whitespace() || letter == ','
+fn is_whitespace(ch: char) -> bool {
+    ch.is_whitespace() || ch == ','
 }
 
-const fn unescape(letter: char) -> char {
-    match letter {
+const fn unescape(ch: char) -> char {
+    match ch {
         'n' => '\n',
         't' => '\t',
         'r' => '\r',

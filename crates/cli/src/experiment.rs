@@ -1,4 +1,4 @@
-//! `synod experiment`: one question, many runs on all processors, and a table with their spread.
+//! `synod experiment`: runs an experiment in parallel, and prints its percentiles as a table.
 
 use std::ffi::OsString;
 use std::io::{self, Write};
@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use crate::batch::Jobs;
 use crate::report::write_columns;
-use crate::{Failure, output, source, values};
+use crate::{Failure, output, source};
 
 /// Compare cluster sizes or timeouts over many runs
 ///
@@ -22,7 +22,7 @@ pub(crate) struct Options {
     /// crash of the leader
     name: String,
     /// A system whose leader needs a quorum and whose clients send requests continuously
-    #[arg(default_value = catalog::SYSTEMS[0].name, value_parser = values::system)]
+    #[arg(default_value = catalog::SYSTEMS[0].name, value_parser = catalog::named_system)]
     system: &'static SystemEntry,
     /// rack, zones (three) or continents (two) [default: zones]
     #[arg(long, value_name = "NAME", conflicts_with_all = ["delay", "fsync"])]
@@ -52,29 +52,29 @@ pub(crate) struct Options {
 impl Options {
     fn experiment(&self) -> Result<Experiment, String> {
         let is_custom = self.delay.is_some() || self.fsync.is_some();
-        let place = self.place.as_deref().unwrap_or(if is_custom { "own" } else { "zones" });
+        let topology = self.place.as_deref().unwrap_or(if is_custom { "own" } else { "zones" });
         let rest = [&self.delay, &self.fsync, &self.seeds, &self.pause]
             .map(|it| it.as_deref().unwrap_or(""));
         let (name, system) = (self.name.to_lowercase(), self.system.name);
-        Experiment::read(&format!("{name}\t{system}\t{place}\t{}", rest.join("\t")))
+        Experiment::read(&format!("{name}\t{system}\t{topology}\t{}", rest.join("\t")))
     }
 }
 
 /// Plays all runs and writes their table.
-pub(crate) fn experiment(wanted: &Options, out: &mut dyn Write) -> Result<(), Failure> {
-    let experiment = wanted.experiment().map_err(Failure::Run)?;
-    let csv = wanted.csv.as_deref();
+pub(crate) fn experiment(options: &Options, out: &mut dyn Write) -> Result<(), Failure> {
+    let experiment = options.experiment().map_err(Failure::Input)?;
+    let csv = options.csv.as_deref();
     output::check_distinct(
         "".as_ref(),
-        &[("--json", wanted.json.then_some("-".as_ref())), ("--csv", csv)],
+        &[("--json", options.json.then_some("-".as_ref())), ("--csv", csv)],
     )?;
     let file = csv.map(output::create).transpose()?;
-    let results = experiment.results(&wanted.jobs.play(&experiment));
+    let results = experiment.results(&options.jobs.play(&experiment));
     if let Some(mut file) = file {
         file.write_all(experiment.csv(&results.rows).as_bytes())?;
         file.flush()?;
     }
-    if wanted.json {
+    if options.json {
         output::json(&results_json(&experiment, &results), out)?;
     } else if !csv.is_some_and(source::is_dash) {
         write_results(&experiment, &results, out)?;
@@ -103,9 +103,9 @@ fn write_results(
 ) -> io::Result<()> {
     let tolerance = experiment.varies_tolerance();
     let labels = |measures: &'static [Measure]| measures.iter().map(|it| it.label.to_owned());
-    let heading =
+    let header =
         labels(experiment.factors).chain(tolerance.then(|| "Failures tolerated".to_owned()));
-    let mut lines: Vec<Vec<String>> = vec![heading.chain(labels(experiment.measures)).collect()];
+    let mut lines: Vec<Vec<String>> = vec![header.chain(labels(experiment.measures)).collect()];
     for row in &results.rows {
         let values = row.values.iter().zip(experiment.factors);
         let values = values.map(|(value, factor)| factor.unit.shown(*value));

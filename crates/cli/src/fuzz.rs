@@ -1,5 +1,5 @@
-//! Fuzz runs of many seeds, on several threads. The output does not depend on the number of
-//! threads, because the outcomes are taken in the order of their seeds.
+//! `synod fuzz`: fuzzes many seeds in parallel. The output does not depend on the number of
+//! threads, because outcomes are consumed in seed order.
 
 mod excused;
 
@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 use self::excused::ExcusedRuns;
 use crate::batch::Jobs;
 use crate::progress::Progress;
-use crate::{Failure, bugs, model_check, output, source, values};
+use crate::{Failure, bugs, model_check, output, source};
 
 const NO_LINK: &str = "The run is too long for a link.";
 
@@ -25,10 +25,10 @@ const NO_LINK: &str = "The run is too long for a link.";
 /// each violation with a link to its run, then how often each fault was injected and each coverage
 /// goal was reached, and a link to the first run with each expected violation or stall.
 #[derive(clap::Args)]
-pub(crate) struct Fuzz {
+pub(crate) struct Options {
     /// The system, such as raft
-    #[arg(value_name = "SYSTEM", value_parser = values::system)]
-    pub(crate) entry: &'static SystemEntry,
+    #[arg(value_name = "SYSTEM", value_parser = catalog::named_system)]
+    pub(crate) system: &'static SystemEntry,
     /// Seeds from A up to, but not including, B [default: 0..1000, or 0..20000 with --bugs]
     #[arg(long, value_name = "A..B", value_parser = read_seeds)]
     seeds: Option<Range<u64>>,
@@ -48,7 +48,7 @@ pub(crate) struct Fuzz {
     pub(crate) json: bool,
 }
 
-impl Fuzz {
+impl Options {
     /// The seeds to play.
     pub(crate) fn seeds(&self) -> Range<u64> {
         self.seeds.clone().unwrap_or(if self.bugs { 0..20_000 } else { 0..1_000 })
@@ -63,70 +63,67 @@ fn read_seeds(text: &str) -> Result<Range<u64>, &'static str> {
     bounds.filter(|range| !range.is_empty()).ok_or("enter a non-empty range, such as 0..1000")
 }
 
-/// Plays the seeds and writes the result. Returns true if an invariant was violated, or if a bug
-/// that was searched for was not found.
-pub(crate) fn fuzz(wanted: &Fuzz, out: &mut dyn Write) -> Result<bool, Failure> {
-    let Fuzz { entry, bug, .. } = wanted;
-    let fuzzer = entry
+/// Fuzzes the seeds and writes the result. Returns true if an invariant was violated, or if
+/// `--bugs` did not find a bug.
+pub(crate) fn fuzz(options: &Options, out: &mut dyn Write) -> Result<bool, Failure> {
+    let Options { system, bug, .. } = options;
+    let fuzzer = system
         .fuzz
-        .ok_or_else(|| Failure::Run(format!("Fuzzing is not supported for {}", entry.title)))?;
-    if wanted.bugs {
-        return bugs::find_all(wanted, &fuzzer, out);
+        .ok_or_else(|| Failure::Input(format!("Fuzzing is not supported for {}", system.title)))?;
+    if options.bugs {
+        return bugs::find_all(options, &fuzzer, out);
     }
-    let bug = bug.as_deref().map(|name| model_check::find_bug(entry, name)).transpose();
-    let bug = bug.map_err(Failure::Run)?.map(|bug| bug.name);
+    let bug = bug.as_deref().map(|name| model_check::find_bug(system, name)).transpose();
+    let bug = bug.map_err(Failure::Input)?.map(|bug| bug.name);
     let (mut report, mut violations) = (Report::new(fuzzer.goals, fuzzer.stalls), Vec::new());
     let mut excused = ExcusedRuns::default();
-    let seeds = wanted.seeds().end - wanted.seeds().start;
+    let seeds = options.seeds().end - options.seeds().start;
     let mut progress = Progress::new(Some(seeds));
-    let line = |report: &Report, progress: &Progress| {
+    let status_line = |report: &Report, progress: &Progress| {
         let (runs, failed, rate) = (report.runs, report.broken, progress.rate(report.runs));
         format!("{runs} of {seeds} seeds, {failed} failed, {rate} seeds/s")
     };
-    let take = |outcome: Outcome| {
+    let consume = |outcome: Outcome| {
         report.add(&outcome);
-        if wanted.json {
+        if options.json {
             excused.add_all(&outcome);
         } else {
             excused.add_first(&outcome);
         }
-        progress.set(report.runs, line(&report, &progress));
-        let Some(found) = &outcome.found else { return ControlFlow::Continue(()) };
-        if wanted.json {
-            violations.push(violation_json(
-                outcome.seed,
-                found,
-                source::link(&outcome.run).as_deref(),
-            ));
-        } else if let Err(error) = progress.suspend(|| say_found(&outcome, found, out)) {
+        progress.set(report.runs, status_line(&report, &progress));
+        let Some(violation) = &outcome.found else { return ControlFlow::Continue(()) };
+        if options.json {
+            let link = source::link(&outcome.run);
+            violations.push(violation_json(outcome.seed, violation, link.as_deref()));
+        } else if let Err(error) = progress.suspend(|| write_violation(&outcome, violation, out)) {
             return ControlFlow::Break(error);
         }
         ControlFlow::Continue(())
     };
     if let ControlFlow::Break(error) =
-        wanted.jobs.each(wanted.seeds(), |seed| (fuzzer.play)(seed, bug), take)
+        options.jobs.for_each(options.seeds(), |seed| (fuzzer.play)(seed, bug), consume)
     {
         return Err(error.into());
     }
-    progress.print(&line(&report, &progress));
+    progress.print(&status_line(&report, &progress));
     drop(progress);
-    if wanted.json {
-        output::json(&report_json(entry, &report, &violations, &excused), out)?;
+    if options.json {
+        output::json(&report_json(system, &report, &violations, &excused), out)?;
     } else {
-        say_report(&report, &fuzzer, out)?;
+        write_report(&report, &fuzzer, out)?;
         excused.write(out)?;
     }
     Ok(report.broken > 0)
 }
 
 /// A violation for `--json`.
-pub(crate) fn violation_json(seed: u64, found: &Found, link: Option<&str>) -> Value {
-    let Found { invariant, words, at, step, .. } = found;
-    json!({ "seed": seed, "invariant": invariant, "evidence": words, "at_us": at.0, "step": step, "link": link })
+pub(crate) fn violation_json(seed: u64, violation: &Found, link: Option<&str>) -> Value {
+    let Found { invariant, words: evidence, at, step, .. } = violation;
+    json!({ "seed": seed, "invariant": invariant, "evidence": evidence, "at_us": at.0, "step": step, "link": link })
 }
 
 fn report_json(
-    entry: &SystemEntry,
+    system: &SystemEntry,
     report: &Report,
     violations: &[Value],
     excused: &ExcusedRuns,
@@ -142,7 +139,7 @@ fn report_json(
         expected.insert((*invariant).to_owned(), json!(runs));
     }
     json!({
-        "system": entry.name,
+        "system": system.name,
         "runs": report.runs,
         "steps": report.steps,
         "simulated_us": report.lasted_us,
@@ -158,21 +155,21 @@ fn report_json(
     })
 }
 
-fn say_found(outcome: &Outcome, found: &Found, out: &mut dyn Write) -> io::Result<()> {
-    let Found { invariant, words, at, step, .. } = found;
-    let seed = outcome.seed;
-    writeln!(out, "Seed {seed} violates {invariant} at {}, step {step}: {words}", show_us(at.0))?;
+fn write_violation(outcome: &Outcome, violation: &Found, out: &mut dyn Write) -> io::Result<()> {
+    let Found { invariant, words: evidence, at, step, .. } = violation;
+    let (seed, at) = (outcome.seed, show_us(at.0));
+    writeln!(out, "Seed {seed} violates {invariant} at {at}, step {step}: {evidence}")?;
     writeln!(out, "  {}", source::link(&outcome.run).as_deref().unwrap_or(NO_LINK))
 }
 
-fn say_report(report: &Report, fuzzer: &Fuzzer, out: &mut dyn Write) -> io::Result<()> {
-    let Report { runs, steps, lasted_us, broken, .. } = report;
-    let lasted = lasted_us / 1_000_000;
-    writeln!(out, "{runs} runs, {steps} steps, {lasted} s of simulated time; {broken} failed")?;
-    say_counts("Faults injected", &report.faults, *runs, out)?;
-    say_counts("Coverage goals reached", &report.goals, *runs, out)?;
-    let kept = "Expected stalls with a healthy majority";
-    say_counts(kept, &report.stalls, *runs, out)?;
+fn write_report(report: &Report, fuzzer: &Fuzzer, out: &mut dyn Write) -> io::Result<()> {
+    let Report { runs, steps, lasted_us: simulated_us, broken: failed, .. } = report;
+    let seconds = simulated_us / 1_000_000;
+    writeln!(out, "{runs} runs, {steps} steps, {seconds} s of simulated time; {failed} failed")?;
+    write_counts("Faults injected", &report.faults, *runs, out)?;
+    write_counts("Coverage goals reached", &report.goals, *runs, out)?;
+    let title = "Expected stalls with a healthy majority";
+    write_counts(title, &report.stalls, *runs, out)?;
     if !report.expected.is_empty() {
         writeln!(
             out,
@@ -189,12 +186,12 @@ fn say_report(report: &Report, fuzzer: &Fuzzer, out: &mut dyn Write) -> io::Resu
 }
 
 /// Writes the counts as a Markdown table.
-fn say_counts(title: &str, counts: &[Count], runs: u64, out: &mut dyn Write) -> io::Result<()> {
+fn write_counts(title: &str, counts: &[Count], runs: u64, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\n| {title} | count | runs | share of runs |\n| --- | ---: | ---: | ---: |")?;
-    for Count { name, times, runs: seen } in counts {
-        let permille = (seen * 1_000).checked_div(runs).unwrap_or(0);
+    for Count { name, times, runs: hits } in counts {
+        let permille = (hits * 1_000).checked_div(runs).unwrap_or(0);
         let (percent, tenth) = (permille / 10, permille % 10);
-        writeln!(out, "| {name} | {times} | {seen} | {percent}.{tenth} % |")?;
+        writeln!(out, "| {name} | {times} | {hits} | {percent}.{tenth} % |")?;
     }
     Ok(())
 }

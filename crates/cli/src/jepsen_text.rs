@@ -19,13 +19,13 @@ struct Entry<'a> {
     rest: &'a str,
 }
 
-/// Whether a line of this text is an operation or a message of Jepsen's.
+/// Whether any line of this text is an operation or a Jepsen log message.
 pub(crate) fn is_jepsen_text(text: &str) -> bool {
     !text.trim_start_matches(|it: char| it.is_whitespace() || it == '[').starts_with('{')
-        && text.lines().any(|line| entry(line).is_some() || is_logged(line))
+        && text.lines().any(|line| entry(line).is_some() || is_log_message(line))
 }
 
-fn is_logged(line: &str) -> bool {
+fn is_log_message(line: &str) -> bool {
     line.contains("INFO") && line.contains(" jepsen.")
 }
 
@@ -33,7 +33,7 @@ fn words(line: &str) -> impl Iterator<Item = &str> {
     line.split([' ', '\t', ',', '}']).filter(|word| !word.is_empty())
 }
 
-/// Whether the columns of an operation stand anywhere in a line.
+/// Whether the columns of an operation appear anywhere in a line.
 fn has_row(line: &str) -> bool {
     let is_row =
         |row: &[&str]| row[0].parse::<i64>().is_ok() && is_type(row[1]) && row[2].starts_with(':');
@@ -43,19 +43,19 @@ fn has_row(line: &str) -> bool {
 /// Passes the operations to a reader. Other lines are messages and stack traces, and in a log
 /// also the analysis, which repeats operations as maps.
 pub(crate) fn read(text: &str, reader: &mut Reader) -> Result<(), BadLine> {
-    let is_log = text.lines().any(is_logged);
+    let is_log = text.lines().any(is_log_message);
     for (line, text) in (1..).zip(text.lines()) {
-        let wrong = |why| BadLine::Wrong { line, why };
+        let syntax_error = |error| BadLine::Wrong { line, why: error };
         if let Some(entry) = entry(text) {
-            reader.take(line, &entry.fields().map_err(wrong)?)?;
+            reader.take(line, &entry.fields().map_err(syntax_error)?)?;
         } else if has_row(text) || !is_log && words(text).any(is_type) {
-            return Err(wrong(EXPECTED.to_owned()));
+            return Err(syntax_error(EXPECTED.to_owned()));
         }
     }
     Ok(())
 }
 
-/// A number before any keyword counts, so that a damaged operation is an error and not skipped.
+/// Accepts a number before any keyword, so that a malformed operation is an error and not skipped.
 fn entry(line: &str) -> Option<Entry<'_>> {
     unprefixed(line).or_else(|| {
         let (_, message) = LOGGERS.iter().find_map(|logger| line.split_once(logger))?;

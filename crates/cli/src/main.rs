@@ -1,17 +1,15 @@
-//! `synod`: the engine of the page on the command line.
+//! `synod`: the command-line interface to the simulator.
 //!
-//! It plays runs, turns files into links and back, draws runs, writes traces, looks for violations
-//! of invariants, checks histories, and replays recordings of real servers. Exit status: 0 on
-//! success, 1 if an invariant was violated, 2 if the arguments or the run are wrong, or the command
-//! exceeds its memory limit.
-//!
-//! Left out: animated pictures.
+//! It runs scenarios, converts between files and links, draws runs, writes traces, fuzzes,
+//! model-checks, checks histories, and replays recordings of real servers. Exit status: 0 on
+//! success, 1 if an invariant was violated, 2 if the arguments or the input are invalid, or the
+//! command exceeds its memory limit.
 
 use std::io::{self, Write};
 use std::process::ExitCode;
 
 use crate::args::Command;
-use crate::source::Opened;
+use crate::source::Input;
 
 mod args;
 mod batch;
@@ -36,7 +34,7 @@ mod serve;
 mod source;
 mod values;
 
-/// The name of this build. Builds for other people set `SYNOD_BUILD`.
+/// The version string. Release builds set `SYNOD_BUILD`.
 const BUILD: &str = match option_env!("SYNOD_BUILD") {
     Some(build) => build,
     None => concat!(env!("CARGO_PKG_VERSION"), " (development build)"),
@@ -44,8 +42,8 @@ const BUILD: &str = match option_env!("SYNOD_BUILD") {
 
 /// Why a command failed.
 enum Failure {
-    /// The arguments are wrong, or the run cannot be read, opened or written.
-    Run(String),
+    /// The arguments are invalid, or the run cannot be read, opened or written.
+    Input(String),
     /// The output cannot be written. A closed pipe is not an error.
     Output(io::Error),
 }
@@ -57,17 +55,17 @@ fn main() -> ExitCode {
             matches!(command, Command::Run(_) | Command::History(_) | Command::ModelCheck(_));
         limit.enforce(if reports { memory::RESERVE_MB } else { 0 });
     }
-    match carry_out(command) {
+    match execute(command) {
         Ok(status) => ExitCode::from(status),
-        Err(failure) => explain(&failure),
+        Err(failure) => report_failure(&failure),
     }
 }
 
-fn carry_out(command: Command) -> Result<u8, Failure> {
+fn execute(command: Command) -> Result<u8, Failure> {
     let mut out = io::stdout().lock();
     match command {
-        Command::Run(wanted) => return play::run(&wanted, &mut out),
-        Command::History(wanted) => return play::run(&wanted.into(), &mut out),
+        Command::Run(options) => return play::run(&options, &mut out),
+        Command::History(options) => return play::run(&options.into(), &mut out),
         Command::Completions { shell } => {
             let mut script = Vec::new();
             clap_complete::generate(shell, &mut args::definition(), "synod", &mut script);
@@ -81,19 +79,19 @@ fn carry_out(command: Command) -> Result<u8, Failure> {
         }
         Command::Show { run } => {
             let text = match source::open_any(&run)? {
-                Opened::Runs(runs) => run_format::pair::write_optional(&runs.0, runs.1.as_ref()),
-                Opened::Deck(deck) => run_format::deck::write(&deck),
+                Input::Runs(runs) => run_format::pair::write_optional(&runs.0, runs.1.as_ref()),
+                Input::Deck(deck) => run_format::deck::write(&deck),
             };
             write!(out, "{text}")?;
         }
-        Command::Draw(wanted) => draw::draw(&wanted)?,
-        Command::ModelCheck(job) => return model_check::check(&job, &mut out),
+        Command::Draw(options) => draw::draw(&options)?,
+        Command::ModelCheck(options) => return model_check::check(&options, &mut out),
         Command::Shrink { run } => model_check::shrink(&run, &mut out)?,
-        Command::Fuzz(wanted) => return Ok(u8::from(fuzz::fuzz(&wanted, &mut out)?)),
-        Command::CheckHistory(asked) => return check_history::check_history(&asked, &mut out),
-        Command::Replay(asked) => return replay::replay(&asked, &mut out),
-        Command::Experiment(wanted) => experiment::experiment(&wanted, &mut out)?,
-        Command::Serve(asked) => serve::serve(&asked, &mut out)?,
+        Command::Fuzz(options) => return fuzz::fuzz(&options, &mut out).map(u8::from),
+        Command::CheckHistory(options) => return check_history::check_history(&options, &mut out),
+        Command::Replay(options) => return replay::replay(&options, &mut out),
+        Command::Experiment(options) => experiment::experiment(&options, &mut out)?,
+        Command::Serve(options) => serve::serve(&options, &mut out)?,
         Command::Scenarios { name: None } => report::list_scenarios(&mut out)?,
         Command::Scenarios { name: Some(name) } => {
             out.write_all(source::scenario(&name)?.as_bytes())?;
@@ -102,16 +100,16 @@ fn carry_out(command: Command) -> Result<u8, Failure> {
     Ok(0)
 }
 
-fn explain(failure: &Failure) -> ExitCode {
-    let said = match failure {
-        Failure::Run(why) => format!("{}\n", output::printable(why)),
+fn report_failure(failure: &Failure) -> ExitCode {
+    let message = match failure {
+        Failure::Input(reason) => format!("{}\n", output::printable(reason)),
         Failure::Output(error) if error.kind() == io::ErrorKind::BrokenPipe => {
             return ExitCode::SUCCESS;
         }
         Failure::Output(error) => format!("Cannot write the output: {error}\n"),
     };
-    // If standard error is closed too, only the exit status tells of the failure.
-    drop(io::stderr().lock().write_all(format!("synod: {said}").as_bytes()));
+    // If standard error is closed too, only the exit status reports the failure.
+    drop(io::stderr().lock().write_all(format!("synod: {message}").as_bytes()));
     ExitCode::from(2)
 }
 

@@ -1,7 +1,7 @@
-//! The memory limit, which every command that plays a run obeys.
+//! The memory limit of every command that simulates a run.
 //!
-//! A watchdog thread ends the process at the limit, so no command needs code for it. Work that can
-//! report its result so far takes over with a [`Watch`], and stops by itself.
+//! A watchdog thread terminates the process at the limit, so no command needs code for it. A
+//! command that can report a partial result holds a [`MemoryGuard`] instead, and stops by itself.
 
 use std::fmt;
 use std::io::{self, IsTerminal, Write};
@@ -15,34 +15,34 @@ const POLL: Duration = Duration::from_millis(20);
 pub(crate) const RESERVE_MB: usize = 32;
 
 static WATCHDOG: Mutex<Watchdog> =
-    Mutex::new(Watchdog { limit: MemoryLimit::DEFAULT, ceiling_mb: usize::MAX, watches: 0 });
+    Mutex::new(Watchdog { limit: MemoryLimit::DEFAULT, ceiling_mb: usize::MAX, guards: 0 });
 
 struct Watchdog {
     limit: MemoryLimit,
-    /// The size of the process beyond which it is ended.
+    /// The resident size beyond which the process is terminated.
     ceiling_mb: usize,
-    /// The watchdog rests while there is a [`Watch`].
-    watches: usize,
+    /// The watchdog is suspended while any [`MemoryGuard`] exists.
+    guards: usize,
 }
 
-/// The most memory by which the process may grow, in megabytes.
+/// The maximum growth of the process, in megabytes.
 #[derive(Clone, Copy)]
 pub(crate) struct MemoryLimit(usize);
 
 impl MemoryLimit {
-    /// The same as in the page.
+    /// The same limit as on the page.
     pub(crate) const DEFAULT: Self = Self(2_048);
 
-    /// Starts the watchdog. A command that will use a [`Watch`] needs a reserve, so that it reaches
-    /// that point under any limit.
+    /// Starts the watchdog. A command that will use a [`MemoryGuard`] needs a reserve, so that it
+    /// gets that far under any limit.
     pub(crate) fn enforce(self, reserve_mb: usize) {
         let ceiling_mb = self.0.saturating_add(resident_mb() + reserve_mb);
-        *watchdog() = Watchdog { limit: self, ceiling_mb, watches: 0 };
+        *watchdog() = Watchdog { limit: self, ceiling_mb, guards: 0 };
         std::thread::spawn(move || {
             loop {
                 std::thread::sleep(POLL);
                 let state = watchdog();
-                if state.watches == 0 && state.ceiling_mb < resident_mb() {
+                if state.guards == 0 && state.ceiling_mb < resident_mb() {
                     self.exit();
                 }
             }
@@ -62,31 +62,31 @@ impl MemoryLimit {
     }
 }
 
-/// Takes the place of the watchdog until it is dropped. Its owner stops when the limit is exceeded.
-pub(crate) struct Watch {
+/// Suspends the watchdog until it is dropped. Its owner must poll [`Self::exceeded`].
+pub(crate) struct MemoryGuard {
     limit: MemoryLimit,
     before_mb: usize,
 }
 
-impl Watch {
+impl MemoryGuard {
     pub(crate) fn start() -> Self {
         let mut state = watchdog();
-        state.watches += 1;
+        state.guards += 1;
         Self { limit: state.limit, before_mb: resident_mb() }
     }
 
-    /// The limit, if the process has grown by more since the start of this watch.
+    /// The limit, if the process has grown by more since this guard was created.
     pub(crate) fn exceeded(&self) -> Option<MemoryLimit> {
         (self.limit.0 < resident_mb().saturating_sub(self.before_mb)).then_some(self.limit)
     }
 }
 
 /// Leaves room for the report.
-impl Drop for Watch {
+impl Drop for MemoryGuard {
     fn drop(&mut self) {
         let mut state = watchdog();
         state.ceiling_mb = state.ceiling_mb.max(resident_mb() + RESERVE_MB);
-        state.watches -= 1;
+        state.guards -= 1;
     }
 }
 

@@ -1,5 +1,5 @@
-//! The metrics of a run as a file: CSV for spreadsheets, or the text form of Prometheus with times
-//! (`OpenMetrics`), which `promtool` imports. `docs/reference/metrics.md` documents both.
+//! Writes the metrics of a run as CSV, or as `OpenMetrics` text with timestamps, which `promtool`
+//! imports. `docs/reference/metrics.md` documents both.
 
 use std::ffi::OsStr;
 use std::io::{self, Write};
@@ -12,26 +12,26 @@ use lab::{Csv, Histogram, Series, Signal, Simulation, Unit, exact_seconds};
 pub(crate) enum MetricsFormat {
     /// A line for each time, a column for each metric.
     Csv,
-    /// The text form of Prometheus.
+    /// The `OpenMetrics` text format of Prometheus.
     Prometheus,
 }
 
-/// The upper bounds of the buckets of a histogram, in microseconds. They have two digits, as
-/// [`lab::Times`] has.
+/// The upper bounds of the histogram buckets, in microseconds. They have two significant digits,
+/// which is the precision of [`lab::Times`].
 const BUCKETS_US: [u32; 16] = [
     100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 75_000, 100_000, 250_000, 500_000,
     1_000_000, 2_500_000, 10_000_000,
 ];
 
 impl MetricsFormat {
-    /// The format that the name of a file asks for.
+    /// The format for a file name's extension.
     pub(crate) fn of(path: &OsStr) -> Result<Self, String> {
-        let ending =
+        let extension =
             Path::new(path).extension().unwrap_or_default().to_string_lossy().to_lowercase();
-        match ending.as_str() {
+        match extension.as_str() {
             "prom" | "txt" => Ok(Self::Prometheus),
             "json" | "jsonl" | "yaml" | "yml" | "xml" | "xlsx" | "parquet" => Err(format!(
-                "Metrics have no format “{ending}”. Use a name that ends in .csv or .prom, or add --json for the summary"
+                "Metrics have no format “{extension}”. Use a name that ends in .csv or .prom, or add --json for the summary"
             )),
             _ => Ok(Self::Csv),
         }
@@ -41,12 +41,13 @@ impl MetricsFormat {
     pub(crate) fn write(self, run: &dyn Simulation, out: &mut dyn Write) -> io::Result<()> {
         match self {
             Self::Csv => write!(out, "{}", Csv(&run.series())),
-            Self::Prometheus => write_text(&run.series(), &run.histograms(), out),
+            Self::Prometheus => write_openmetrics(run, out),
         }
     }
 }
 
-fn write_text(series: &Series, histograms: &[Histogram], out: &mut dyn Write) -> io::Result<()> {
+fn write_openmetrics(run: &dyn Simulation, out: &mut dyn Write) -> io::Result<()> {
+    let (series, histograms) = (&run.series(), run.histograms());
     for signal in &series.signals {
         match histograms.iter().find(|histogram| histogram.name == signal.name) {
             Some(histogram) => write_histogram(series, signal, histogram, out)?,
@@ -61,7 +62,7 @@ fn job(series: &Series) -> String {
     format!("job=\"{}\"", series.prefix)
 }
 
-/// etcd calls the total of commits a gauge, because it is an index and can fall in a restart.
+/// etcd exports the total of commits as a gauge, because it is an index and can drop at a restart.
 fn write_values(series: &Series, signal: &Signal, out: &mut dyn Write) -> io::Result<()> {
     let is_index = signal.name.ends_with("_committed_total");
     let (family, kind) = match signal.name.strip_suffix("_total") {
@@ -71,8 +72,8 @@ fn write_values(series: &Series, signal: &Signal, out: &mut dyn Write) -> io::Re
     writeln!(out, "# HELP {family} {}", signal.help.unwrap_or(signal.label))?;
     writeln!(out, "# TYPE {family} {kind}")?;
     let job = job(series);
-    for (nth, at_us) in series.sample_times() {
-        if let Some(value) = signal.values[nth] {
+    for (index, at_us) in series.sample_times() {
+        if let Some(value) = signal.values[index] {
             let value = if signal.unit == Unit::Duration {
                 exact_seconds(value)
             } else {
@@ -93,8 +94,8 @@ fn write_histogram(
     let (name, job) = (&signal.name, job(series));
     writeln!(out, "# HELP {name} {}", signal.label)?;
     writeln!(out, "# TYPE {name} histogram")?;
-    for (nth, at_us) in series.sample_times() {
-        let (times, at) = (&histogram.times[nth], exact_seconds(at_us));
+    for (index, at_us) in series.sample_times() {
+        let (times, at) = (&histogram.times[index], exact_seconds(at_us));
         for bound in BUCKETS_US {
             let (bucket, bound) = (times.at_most(bound), exact_seconds(bound.into()));
             writeln!(out, "{name}_bucket{{{job},le=\"{bound}\"}} {bucket} {at}")?;

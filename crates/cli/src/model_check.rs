@@ -11,7 +11,7 @@ use run_format::alias::{standard_invariant, standard_key, stored_key};
 use run_format::{ClockMode, SavedRun, Setting};
 use serde_json::json;
 
-use crate::memory::{MemoryLimit, Watch};
+use crate::memory::{MemoryGuard, MemoryLimit};
 use crate::{Failure, output, progress, source, values};
 
 /// Check the invariants in every reachable state, within bounds
@@ -24,14 +24,14 @@ use crate::{Failure, output, progress, source, values};
 #[derive(Clone, clap::Args)]
 pub(crate) struct Options {
     /// The system, such as raft
-    #[arg(value_parser = values::system)]
+    #[arg(value_parser = catalog::named_system)]
     system: &'static SystemEntry,
     /// Cluster size [default: depends on the system and the bug, usually 3]
     #[arg(long, value_name = "NUMBER")]
     servers: Option<String>,
     /// Inject this bug, and use its default bounds
     #[arg(long = "bug", alias = "flaw", value_name = "NAME")]
-    flaw: Option<String>,
+    bug: Option<String>,
     /// Any other setting; repeatable
     #[arg(long = "set", value_name = "KEY=VALUE", value_parser = read_setting)]
     settings: Vec<Setting>,
@@ -64,7 +64,7 @@ pub(crate) struct Options {
     disks: Option<Disks>,
     /// A client command, such as "c1 put x 1 to leader"; repeatable; - for none
     #[arg(long = "ask", value_name = "COMMAND", help_heading = "Bounds")]
-    asked: Option<Vec<String>>,
+    workload: Option<Vec<String>>,
     /// State limit [default: usually 10000000, which needs up to 400 MB]
     #[arg(long = "max-states", value_name = "NUMBER", value_parser = read_states, help_heading = "Bounds")]
     states: Option<u64>,
@@ -73,10 +73,10 @@ pub(crate) struct Options {
     depth: Option<u32>,
 }
 
-/// A search that is ready to begin.
+/// A validated model check.
 struct ModelCheck {
-    entry: &'static SystemEntry,
-    flaw: Option<&'static Flaw>,
+    system: &'static SystemEntry,
+    bug: Option<&'static Flaw>,
     checker: ModelChecker,
     run: SavedRun,
     bounds: Bounds,
@@ -84,69 +84,70 @@ struct ModelCheck {
 
 impl Options {
     fn prepare(mut self) -> Result<ModelCheck, Failure> {
-        let (entry, wrong) = (self.system, Failure::Run);
-        let unsupported = || wrong(format!("Model checking is not supported for {}", entry.title));
-        let checker = entry.search.ok_or_else(unsupported)?;
+        let (system, invalid) = (self.system, Failure::Input);
+        let unsupported =
+            || invalid(format!("Model checking is not supported for {}", system.title));
+        let checker = system.search.ok_or_else(unsupported)?;
         self.settings.extend(self.servers.as_deref().map(|size| setting("servers", size)));
-        self.asked.iter_mut().for_each(|asked| asked.retain(|words| words != "-"));
+        self.workload.iter_mut().for_each(|workload| workload.retain(|command| command != "-"));
         let start = self.from.as_deref().map(source::open).transpose()?;
-        let flaw = match &start {
-            None => self.flaw.as_deref(),
-            Some(start) => self.check_start(entry, start).map_err(wrong)?,
+        let bug = match &start {
+            None => self.bug.as_deref(),
+            Some(start) => self.check_start(system, start).map_err(invalid)?,
         };
-        let flaw = flaw.map(|name| find_bug(entry, name)).transpose().map_err(wrong)?;
-        let (usual_run, usual) = (checker.usual)(flaw.map(|flaw| flaw.name));
-        let mut run = start.unwrap_or(usual_run);
+        let bug = bug.map(|name| find_bug(system, name)).transpose().map_err(invalid)?;
+        let (default_run, defaults) = (checker.usual)(bug.map(|bug| bug.name));
+        let mut run = start.unwrap_or(default_run);
         for mut setting in self.settings {
             if setting.key == "servers" {
-                setting.key = catalog::size_key(entry);
+                setting.key = catalog::size_key(system);
             }
-            match run.config.iter_mut().find(|there| there.key == setting.key) {
-                Some(there) => *there = setting,
+            match run.config.iter_mut().find(|existing| existing.key == setting.key) {
+                Some(existing) => *existing = setting,
                 None => run.config.push(setting),
             }
         }
         let bounds = Bounds {
-            states: self.states.unwrap_or(usual.states),
-            depth: self.depth.unwrap_or(usual.depth),
-            crashes: self.crashes.unwrap_or(usual.crashes),
-            drops: self.drops.unwrap_or(usual.drops),
-            duplicates: self.duplicates.unwrap_or(usual.duplicates),
-            timeouts: self.timeouts.unwrap_or(usual.timeouts),
-            disks: self.disks.unwrap_or(usual.disks),
-            workload: self.asked.unwrap_or(usual.workload),
+            states: self.states.unwrap_or(defaults.states),
+            depth: self.depth.unwrap_or(defaults.depth),
+            crashes: self.crashes.unwrap_or(defaults.crashes),
+            drops: self.drops.unwrap_or(defaults.drops),
+            duplicates: self.duplicates.unwrap_or(defaults.duplicates),
+            timeouts: self.timeouts.unwrap_or(defaults.timeouts),
+            disks: self.disks.unwrap_or(defaults.disks),
+            workload: self.workload.unwrap_or(defaults.workload),
             invariant: self.invariant.map(|name| standard_invariant(&name).to_owned()),
         };
-        // Reports everything that is wrong with the settings before the search begins.
-        (checker.begin)(&run, &bounds).map_err(|why| wrong(why.to_string()))?;
-        Ok(ModelCheck { entry, flaw, checker, run, bounds })
+        // Reports invalid settings before the check starts.
+        (checker.begin)(&run, &bounds).map_err(|error| invalid(error.to_string()))?;
+        Ok(ModelCheck { system, bug, checker, run, bounds })
     }
 
-    /// Checks that a search of this system can begin at the end of this run. Returns the bug that
-    /// is injected in the run, if any.
+    /// Verifies that a model check of this system can start from the end of this run. Returns the
+    /// run's injected bug, if any.
     fn check_start<'a>(
         &self,
-        entry: &SystemEntry,
+        system: &SystemEntry,
         start: &'a SavedRun,
     ) -> Result<Option<&'a str>, String> {
-        if start.lab != entry.name {
-            return Err(format!("The --from run is for {}, not {}", start.lab, entry.name));
+        if start.lab != system.name {
+            return Err(format!("The --from run is for {}, not {}", start.lab, system.name));
         }
-        if !self.settings.is_empty() || self.flaw.is_some() {
+        if !self.settings.is_empty() || self.bug.is_some() {
             return Err("--from takes its settings from the run, so it cannot be combined with \
                  --servers, --set or --bug"
                 .to_owned());
         }
-        let flaw = start.config.iter().rev().find(|setting| setting.key == "flaw");
-        Ok(flaw.map(|setting| &*setting.value).filter(|name| *name != "none"))
+        let bug = start.config.iter().rev().find(|setting| setting.key == "flaw");
+        Ok(bug.map(|setting| &*setting.value).filter(|name| *name != "none"))
     }
 }
 
 /// The injected bug with this name, or an error that lists the system's bugs.
-pub(crate) fn find_bug(entry: &'static SystemEntry, name: &str) -> Result<&'static Flaw, String> {
-    let names = || entry.flaws.iter().map(|flaw| flaw.name).collect::<Vec<_>>().join(", ");
-    let known = entry.flaws.iter().find(|flaw| flaw.name.eq_ignore_ascii_case(name));
-    known.ok_or_else(|| format!("Unknown bug “{name}” (choose from {})", names()))
+pub(crate) fn find_bug(system: &'static SystemEntry, name: &str) -> Result<&'static Flaw, String> {
+    let names = || system.flaws.iter().map(|bug| bug.name).collect::<Vec<_>>().join(", ");
+    let found = system.flaws.iter().find(|bug| bug.name.eq_ignore_ascii_case(name));
+    found.ok_or_else(|| format!("Unknown bug “{name}” (choose from {})", names()))
 }
 
 fn setting(key: &str, value: &str) -> Setting {
@@ -179,67 +180,67 @@ fn read_timeouts(text: &str) -> Result<Timeouts, String> {
     if let Ok(any) = text.parse() {
         return Ok(Timeouts::Any(any));
     }
-    let one = |part: &str| {
-        let (name, most) = part.split_once('=')?;
-        Some((name.to_owned(), most.parse().ok()?))
+    let parse_entry = |part: &str| {
+        let (name, max) = part.split_once('=')?;
+        Some((name.to_owned(), max.parse().ok()?))
     };
-    let list = text.split(',').map(one).collect::<Option<Vec<_>>>();
+    let list = text.split(',').map(parse_entry).collect::<Option<Vec<_>>>();
     list.map(Timeouts::Each).ok_or_else(|| {
         "enter a number, such as 2, or a list, such as election=2,heartbeat=1".to_owned()
     })
 }
 
-/// Number of states explored between two looks at the clock and the memory.
+/// The number of states explored between two progress updates and memory checks.
 const SLICE: u64 = 20_000;
 
-/// Searches and writes the result. Returns the exit status.
+/// Runs the model check and writes the result. Returns the exit status.
 pub(crate) fn check(options: &Options, out: &mut dyn Write) -> Result<u8, Failure> {
     let job = &options.clone().prepare()?;
-    let ModelCheck { entry, flaw, checker, run, bounds } = job;
-    let begun = (checker.begin)(run, bounds);
-    let mut search = begun.map_err(|why| Failure::Run(why.to_string()))?;
-    let mut shown = progress::Progress::new(None);
-    let watch = Watch::start();
+    let ModelCheck { system, bug, checker, run, bounds } = job;
+    let started = (checker.begin)(run, bounds);
+    let mut explorer = started.map_err(|error| Failure::Input(error.to_string()))?;
+    let mut progress_bar = progress::Progress::new(None);
+    let guard = MemoryGuard::start();
     let (progress, stopped_at) = loop {
-        let progress = search.advance(SLICE);
+        let progress = explorer.advance(SLICE);
         let Progress { states, depth, frontier, .. } = progress;
         if progress.end.is_some() {
             break (progress, None);
         }
-        if let Some(limit) = watch.exceeded() {
+        if let Some(limit) = guard.exceeded() {
             break (progress, Some(limit));
         }
-        let rate = shown.rate(states);
-        shown.set(
+        let rate = progress_bar.rate(states);
+        progress_bar.set(
             states,
             format!("{states} states, depth {depth}, {frontier} queued, {rate} states/s"),
         );
     };
-    let (ms, rate) = (shown.elapsed().as_millis(), shown.rate(progress.states));
-    drop(shown);
-    let status = if stopped_at.is_some() { 2 } else { u8::from(search.found().is_some()) };
+    let (ms, rate) = (progress_bar.elapsed().as_millis(), progress_bar.rate(progress.states));
+    drop(progress_bar);
+    let status = if stopped_at.is_some() { 2 } else { u8::from(explorer.found().is_some()) };
     if options.json {
-        output::json(&result_json(job, &progress, search.found()), out)?;
+        output::json(&result_json(job, &progress, explorer.found()), out)?;
         return Ok(status);
     }
-    match search.found() {
+    match explorer.found() {
         None => {
-            writeln!(out, "{}: {}", entry.title, nothing(&progress, stopped_at))?;
-            if let Some(flaw) = flaw.filter(|flaw| !flaw.searched) {
+            writeln!(out, "{}: {}", system.title, describe_no_violation(&progress, stopped_at))?;
+            if let Some(bug) = bug.filter(|bug| !bug.searched) {
                 writeln!(
                     out,
                     "This bug needs a longer run than a model check usually reaches. Fuzzing \
                      finds it: synod fuzz {} --bug {} --seeds 0..20000",
-                    entry.name, flaw.name
+                    system.name, bug.name
                 )?;
             }
         }
-        Some(found) => say_found(entry, *flaw, found, out)?,
+        Some(found) => write_counterexample(system, *bug, found, out)?,
     }
     if !run.script.is_empty() {
         writeln!(out, "The script of this run is ignored; only its settings apply.")?;
     }
-    writeln!(out, "Bounds: {}.", said_bounds(run, bounds))?;
+    writeln!(out, "Bounds: {}.", describe_bounds(run, bounds))?;
     let Progress { states, steps, depth, .. } = progress;
     let (secs, ms) = (ms / 1_000, ms % 1_000);
     writeln!(out, "States {states}, steps {steps}, depth {depth}.")?;
@@ -252,9 +253,9 @@ fn result_json(
     progress: &Progress,
     found: Option<&Counterexample>,
 ) -> serde_json::Value {
-    let counterexample = found.map(|Counterexample { invariant, words, run }| {
+    let counterexample = found.map(|Counterexample { invariant, words: evidence, run }| {
         let steps: Vec<&str> = run.interventions.iter().map(|it| it.words.as_str()).collect();
-        json!({ "invariant": invariant, "evidence": words, "steps": steps, "link": source::link(run) })
+        json!({ "invariant": invariant, "evidence": evidence, "steps": steps, "link": source::link(run) })
     });
     let result = match progress.end {
         Some(End::Found) => "violation",
@@ -264,9 +265,9 @@ fn result_json(
         None => "memory-limit",
     };
     json!({
-        "system": job.entry.name,
+        "system": job.system.name,
         "result": result,
-        "bounds": said_bounds(&job.run, &job.bounds),
+        "bounds": describe_bounds(&job.run, &job.bounds),
         "states": progress.states,
         "steps": progress.steps,
         "depth": progress.depth,
@@ -274,8 +275,8 @@ fn result_json(
     })
 }
 
-/// The result of a search that found nothing. It claims no more than the bounds allow.
-fn nothing(progress: &Progress, stopped_at: Option<MemoryLimit>) -> String {
+/// The result of a check without a violation. It claims no more than the bounds allow.
+fn describe_no_violation(progress: &Progress, stopped_at: Option<MemoryLimit>) -> String {
     let Progress { states, depth, frontier, end, .. } = progress;
     if let Some(limit) = stopped_at {
         return format!(
@@ -304,17 +305,17 @@ fn count(number: u8, noun: &str, plural_suffix: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { plural_suffix })
 }
 
-fn said_bounds(run: &SavedRun, bounds: &Bounds) -> String {
+fn describe_bounds(run: &SavedRun, bounds: &Bounds) -> String {
     let settings =
         run.config.iter().map(|Setting { key, value }| format!("{} {value}", standard_key(key)));
     let mut parts: Vec<String> = settings.collect();
     let before = run.interventions.len();
     parts.extend((0 < before).then(|| format!("a prefix of {before} steps")));
     match &bounds.timeouts {
-        Timeouts::Any(most) => parts.push(count(*most, "timeout", "s")),
+        Timeouts::Any(max) => parts.push(count(*max, "timeout", "s")),
         Timeouts::Each(list) => {
             parts.extend(
-                list.iter().map(|(name, most)| count(*most, &format!("{name} timeout"), "s")),
+                list.iter().map(|(name, max)| count(*max, &format!("{name} timeout"), "s")),
             );
         }
     }
@@ -323,29 +324,29 @@ fn said_bounds(run: &SavedRun, bounds: &Bounds) -> String {
     parts.push(count(*drops, "drop", "s"));
     parts.push(count(*duplicates, "duplicate", "s"));
     parts.extend((bounds.disks == Disks::Fast).then(|| "fast disks".to_owned()));
-    parts.extend(workload.iter().map(|words| format!("“{words}”")));
+    parts.extend(workload.iter().map(|command| format!("“{command}”")));
     parts.extend(bounds.invariant.iter().map(|invariant| format!("only {invariant}")));
     parts.join(", ")
 }
 
-fn say_found(
-    entry: &SystemEntry,
-    flaw: Option<&Flaw>,
+fn write_counterexample(
+    system: &SystemEntry,
+    bug: Option<&Flaw>,
     found: &Counterexample,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let Counterexample { invariant, words, run } = found;
-    let broken = flaw.map_or(entry.title, |flaw| flaw.label);
-    let run = SavedRun { title: format!("{broken}: {invariant}"), ..run.clone() };
+    let Counterexample { invariant, words: evidence, run } = found;
+    let subject = bug.map_or(system.title, |bug| bug.label);
+    let run = SavedRun { title: format!("{subject}: {invariant}"), ..run.clone() };
     let count = run.interventions.len();
-    writeln!(out, "{invariant} is violated after {count} steps: {words}.")?;
-    say_steps(&run, out)
+    writeln!(out, "{invariant} is violated after {count} steps: {evidence}.")?;
+    write_steps(&run, out)
 }
 
-/// The steps of a run, numbered, and its link.
-fn say_steps(run: &SavedRun, out: &mut dyn Write) -> io::Result<()> {
-    for (nth, intervention) in (1..).zip(&run.interventions) {
-        writeln!(out, "{nth:>4}  {}", intervention.words)?;
+/// Writes the numbered steps of a run, and its link.
+fn write_steps(run: &SavedRun, out: &mut dyn Write) -> io::Result<()> {
+    for (index, intervention) in (1..).zip(&run.interventions) {
+        writeln!(out, "{index:>4}  {}", intervention.words)?;
     }
     match source::link(run) {
         Some(link) => writeln!(out, "\nLink\n  {link}\n"),
@@ -358,41 +359,41 @@ pub(crate) fn shrink(name: &OsStr, out: &mut dyn Write) -> Result<(), Failure> {
     let run = source::open(name)?;
     let checker = catalog::find(&run.lab)
         .and_then(|system| system.search)
-        .ok_or_else(|| Failure::Run(format!("Shrinking is not supported for {}", run.lab)))?;
-    let Some(short) = (checker.shrink)(&run) else { return shrink_with_fuzzer(&run, out) };
-    let (invariant, words, before) = (short.invariant, &short.words, short.steps_before);
-    let count = short.run.interventions.len();
-    match short.run.clock {
+        .ok_or_else(|| Failure::Input(format!("Shrinking is not supported for {}", run.lab)))?;
+    let Some(shrunk) = (checker.shrink)(&run) else { return shrink_with_fuzzer(&run, out) };
+    let (invariant, evidence, before) = (shrunk.invariant, &shrunk.words, shrunk.steps_before);
+    let count = shrunk.run.interventions.len();
+    match shrunk.run.clock {
         ClockMode::Stopped => writeln!(out, "{invariant}: shrunk from {before} to {count} steps.")?,
-        ClockMode::Runs => say_timed(invariant, &run, &short.run, out)?,
+        ClockMode::Runs => write_timed_summary(invariant, &run, &shrunk.run, out)?,
     }
-    writeln!(out, "Violation: {words}.")?;
-    say_steps(&short.run, out)?;
+    writeln!(out, "Violation: {evidence}.")?;
+    write_steps(&shrunk.run, out)?;
     Ok(())
 }
 
-/// Shrinks a run whose violation shows only at its end.
+/// Shrinks a run whose violation is detected only at its end.
 fn shrink_with_fuzzer(run: &SavedRun, out: &mut dyn Write) -> Result<(), Failure> {
     let fuzzer = catalog::find(&run.lab).and_then(|system| system.fuzz);
     let found = [PROGRESS, LINEARIZABILITY].iter().find_map(|invariant| {
-        let (short, found) = (fuzzer?.shrink)(run, invariant);
-        Some((short, found?))
+        let (shrunk, found) = (fuzzer?.shrink)(run, invariant);
+        Some((shrunk, found?))
     });
-    let (short, found) =
-        found.ok_or_else(|| Failure::Run("This run violates no invariant".to_owned()))?;
-    say_timed(found.invariant, run, &short, out)?;
+    let (shrunk, found) =
+        found.ok_or_else(|| Failure::Input("This run violates no invariant".to_owned()))?;
+    write_timed_summary(found.invariant, run, &shrunk, out)?;
     writeln!(out, "Violation: {}.", found.words)?;
-    say_steps(&short, out)?;
+    write_steps(&shrunk, out)?;
     Ok(())
 }
 
-fn say_timed(
+fn write_timed_summary(
     invariant: &str,
     before: &SavedRun,
-    short: &SavedRun,
+    shrunk: &SavedRun,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let [count, before] = [short, before].map(|run| run.interventions.len());
+    let [count, before] = [shrunk, before].map(|run| run.interventions.len());
     writeln!(
         out,
         "{invariant}: shrunk from {before} to {count} interventions; the violation depends on \

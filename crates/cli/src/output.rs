@@ -17,25 +17,25 @@ pub(crate) fn check_distinct(
 ) -> Result<(), Failure> {
     let outputs: Vec<_> =
         outputs.iter().filter_map(|(option, path)| Some((option, (*path)?))).collect();
-    for (nth, (option, path)) in outputs.iter().enumerate() {
-        let clash = |(other, other_path): &(&&str, &OsStr)| {
+    for (index, (option, path)) in outputs.iter().enumerate() {
+        let conflict = |(other, other_path): &(&&str, &OsStr)| {
             if is_dash(path) && is_dash(other_path) {
                 Some(format!("Only one of {other} and {option} can write to standard output"))
             } else {
-                is_same(path, other_path)
+                is_same_path(path, other_path)
                     .then(|| format!("{other} and {option} name the same file, {}", path.display()))
             }
         };
-        if let Some(why) = outputs[..nth].iter().find_map(clash) {
-            return Err(Failure::Run(why));
+        if let Some(error) = outputs[..index].iter().find_map(conflict) {
+            return Err(Failure::Input(error));
         }
         let is_input = if is_dash(input) {
             is_standard_input(path)
         } else {
-            Path::new(input).is_file() && is_same(input, path)
+            Path::new(input).is_file() && is_same_path(input, path)
         };
         if is_input {
-            return Err(Failure::Run(format!(
+            return Err(Failure::Input(format!(
                 "{option} would overwrite the input {}. Choose another file",
                 path.display()
             )));
@@ -45,12 +45,13 @@ pub(crate) fn check_distinct(
 }
 
 fn is_standard_input(path: &OsStr) -> bool {
-    let is_it = || Some(Handle::stdin().ok()? == Handle::from_path(path).ok()?);
-    Path::new(path).is_file() && is_it() == Some(true)
+    let matches_stdin = || Some(Handle::stdin().ok()? == Handle::from_path(path).ok()?);
+    Path::new(path).is_file() && matches_stdin() == Some(true)
 }
 
-/// Whether two names lead to one regular file, which need not exist yet. Devices may be shared.
-fn is_same(one: &OsStr, other: &OsStr) -> bool {
+/// Whether two paths refer to the same regular file, which need not exist yet. Devices may be
+/// shared.
+fn is_same_path(one: &OsStr, other: &OsStr) -> bool {
     let [one, other] = [one, other].map(Path::new);
     if one.exists() || other.exists() {
         one.is_file() && other.is_file() && same_file::is_same_file(one, other).unwrap_or(false)
@@ -59,7 +60,7 @@ fn is_same(one: &OsStr, other: &OsStr) -> bool {
     }
 }
 
-/// The place of a file that does not exist yet, also behind a dangling link.
+/// The absolute path of a file that does not exist yet, following a dangling symlink.
 fn resolved(path: &Path) -> Option<PathBuf> {
     let path = std::path::absolute(path).ok()?;
     let path = path.read_link().map_or_else(|_| path.clone(), |target| path.with_file_name(target));
@@ -72,7 +73,8 @@ pub(crate) fn create(path: &OsStr) -> Result<Box<dyn Write>, Failure> {
     if is_dash(path) {
         return Ok(Box::new(BufWriter::new(io::stdout())));
     }
-    let file = File::create(path).map_err(|why| unwritable(path, &why))?;
+    let file = File::create(path)
+        .map_err(|error| Failure::Input(format!("Cannot write {}: {error}", path.display())))?;
     Ok(Box::new(BufWriter::new(file)))
 }
 
@@ -83,10 +85,6 @@ pub(crate) fn write(path: &OsStr, text: &str) -> Result<(), Failure> {
     Ok(out.flush()?)
 }
 
-fn unwritable(path: &OsStr, why: &io::Error) -> Failure {
-    Failure::Run(format!("Cannot write {}: {why}", path.display()))
-}
-
 /// Writes a result for `--json`.
 pub(crate) fn json(value: &serde_json::Value, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{value:#}")
@@ -94,5 +92,5 @@ pub(crate) fn json(value: &serde_json::Value, out: &mut dyn Write) -> io::Result
 
 /// The text without control characters, which a terminal would interpret.
 pub(crate) fn printable(text: &str) -> String {
-    text.chars().filter(|letter| *letter == '\n' || !letter.is_control()).collect()
+    text.chars().filter(|ch| *ch == '\n' || !ch.is_control()).collect()
 }

@@ -6,12 +6,12 @@ use std::time::Duration;
 use indicatif::{ProgressBar, ProgressStyle};
 
 /// The time between two lines in a log.
-const SILENCE: Duration = Duration::from_secs(2);
+const LOG_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The progress of a long command. It disappears from a terminal when it is dropped.
 pub(crate) struct Progress {
     bar: ProgressBar,
-    logged: Duration,
+    last_logged: Duration,
 }
 
 impl Progress {
@@ -22,20 +22,20 @@ impl Progress {
             None => (ProgressBar::no_length(), "{spinner} {msg}"),
         };
         bar.set_style(ProgressStyle::with_template(template).expect("the templates are valid"));
-        Self { bar, logged: Duration::ZERO }
+        Self { bar, last_logged: Duration::ZERO }
     }
 
     /// Shows how much is done, with a text.
     pub(crate) fn set(&mut self, done: u64, text: String) {
-        if self.bar.is_hidden() && self.logged + SILENCE <= self.elapsed() {
-            self.logged = self.elapsed();
+        if self.bar.is_hidden() && self.last_logged + LOG_INTERVAL <= self.elapsed() {
+            self.last_logged = self.elapsed();
             self.print(&text);
         }
         self.bar.set_position(done);
         self.bar.set_message(text);
     }
 
-    /// Prints a line that stays. If standard error is closed, nobody reads it.
+    /// Prints a permanent line. A closed standard error is ignored.
     pub(crate) fn print(&self, line: &str) {
         drop(self.suspend(|| writeln!(io::stderr().lock(), "{line}")));
     }

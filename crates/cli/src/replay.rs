@@ -6,7 +6,7 @@ use std::io::Write;
 use lab::SystemEntry;
 use run_format::text::line_ends;
 
-use crate::{Failure, source, values};
+use crate::{Failure, source};
 
 /// Replay a recording of a real server and report differences
 ///
@@ -15,29 +15,29 @@ use crate::{Failure, source, values};
 #[derive(clap::Args)]
 pub(crate) struct Replay {
     /// The system, such as etcd
-    #[arg(value_parser = values::system)]
+    #[arg(value_parser = catalog::named_system)]
     system: &'static SystemEntry,
     /// The recording, as JSON Lines
     file: OsString,
 }
 
 /// Writes each difference, and returns the exit status: 1 if there is one.
-pub(crate) fn replay(asked: &Replay, out: &mut dyn Write) -> Result<u8, Failure> {
+pub(crate) fn replay(options: &Replay, out: &mut dyn Write) -> Result<u8, Failure> {
     let unsupported =
-        || Failure::Run(format!("Replay is not supported for “{}”", asked.system.name));
-    let play = asked.system.replay.ok_or_else(unsupported)?;
-    let text = source::read(&asked.file)?;
-    let bad = |why: &dyn std::fmt::Display| {
-        Failure::Run(format!("{}: {why}", source::shown(&asked.file)))
-    };
-    let replayed = play(&line_ends(&text)).map_err(|why| bad(&why))?;
+        || Failure::Input(format!("Replay is not supported for “{}”", options.system.name));
+    let play = options.system.replay.ok_or_else(unsupported)?;
+    let text = source::read(&options.file)?;
+
+    let replayed =
+        play(&line_ends(&text)).map_err(|error| source::invalid(&options.file, error))?;
     for difference in &replayed.differences {
         writeln!(out, "{difference}")?;
     }
     for (line, bug) in &replayed.upstream_bugs {
         writeln!(out, "line {line}: known bug of the recorded server: {bug}")?;
     }
-    let (steps, compared, differ) = (replayed.steps, replayed.compared, replayed.differences.len());
-    writeln!(out, "{steps} steps replayed, {compared} compared, {differ} differences")?;
+    let (steps, compared, differences) =
+        (replayed.steps, replayed.compared, replayed.differences.len());
+    writeln!(out, "{steps} steps replayed, {compared} compared, {differences} differences")?;
     Ok(u8::from(!replayed.differences.is_empty()))
 }

@@ -1,37 +1,37 @@
-//! A short report of a run.
+//! The text report of a run.
 
 use std::io::{self, Write};
 
 use lab::{Alert, ConsoleOutput, InvariantState, PlanState, Transcript};
 use run_format::duration::show_us;
 
-use crate::play::Played;
+use crate::play::RunResult;
 use crate::{output, source};
 
-/// Writes the report of a run, and that of the run that it is compared with.
+/// Writes the report of a run or a comparison.
 pub(crate) fn report_both(
-    played: &Played,
-    second: Option<&Played>,
+    result: &RunResult,
+    second: Option<&RunResult>,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    report(played, out)?;
-    second.into_iter().try_for_each(|second| report_second(played, second, out))?;
-    match source::link_both(&played.saved, second.map(|it| &it.saved)) {
+    report(result, out)?;
+    second.into_iter().try_for_each(|second| report_second(result, second, out))?;
+    match source::link_both(&result.saved, second.map(|it| &it.saved)) {
         Some(link) => writeln!(out, "\nLink\n  {link}"),
         None => writeln!(out, "\nThe run is too long for a link."),
     }
 }
 
-fn report_second(played: &Played, second: &Played, out: &mut dyn Write) -> io::Result<()> {
+fn report_second(result: &RunResult, second: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nCompared with\n")?;
     report(second, out)?;
-    let differences = catalog::differences([&played.saved, &second.saved]);
+    let differences = catalog::differences([&result.saved, &second.saved]);
     if differences.is_empty() {
         return writeln!(out, "\nBoth runs have the same common settings and the same faults.");
     }
-    let heading = ("Differences".to_owned(), ["First run", "Second run"].map(str::to_owned));
+    let header = ("Differences".to_owned(), ["First run", "Second run"].map(str::to_owned));
     let indented = differences.into_iter().map(|(label, values)| (format!("  {label}"), values));
-    let lines = [heading].into_iter().chain(indented);
+    let lines = [header].into_iter().chain(indented);
     writeln!(out)?;
     write_columns(
         &lines.map(|(label, [one, other])| vec![label, one, other]).collect::<Vec<_>>(),
@@ -53,42 +53,42 @@ pub(crate) fn write_columns(lines: &[Vec<String>], out: &mut dyn Write) -> io::R
 }
 
 /// Writes the report of a run.
-fn report(played: &Played, out: &mut dyn Write) -> io::Result<()> {
-    let position = &played.frame.position;
-    let title = if played.title.is_empty() { "Untitled run" } else { &played.title };
-    writeln!(out, "{title} ({}, seed {})", played.system, played.seed)?;
+fn report(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
+    let position = &result.frame.position;
+    let title = if result.title.is_empty() { "Untitled run" } else { &result.title };
+    writeln!(out, "{title} ({}, seed {})", result.system, result.seed)?;
     let steps = position.step;
     writeln!(out, "Ran to {} in {steps} steps.", show_us(position.at_us))?;
-    if let Some(limit) = played.stopped_at {
+    if let Some(limit) = result.stopped_at {
         writeln!(
             out,
             "The run stopped early at the {limit} memory limit; raise it with --max-memory."
         )?;
     }
-    writeln!(out, "{}", played.frame.narration.headline)?;
+    writeln!(out, "{}", result.frame.narration.headline)?;
     writeln!(out, "Digest {}", position.digest)?;
-    if let Some(flaw) = played.frame.flaw {
-        writeln!(out, "Injected bug: {}. {} ({})", flaw.label, flaw.instead, flaw.source)?;
+    if let Some(bug) = result.frame.flaw {
+        writeln!(out, "Injected bug: {}. {} ({})", bug.label, bug.instead, bug.source)?;
     }
-    if let Some(drift) = &played.frame.drift {
+    if let Some(drift) = &result.frame.drift {
         writeln!(out, "{drift}.")?;
     }
-    if played.fails_expectation() {
+    if result.fails_expectation() {
         writeln!(
             out,
             "FAILED: the run has an `expect`, but a part of its script cannot take effect. See the warnings."
         )?;
     }
-    report_invariants(played, out)?;
-    report_plan(played, out)?;
-    report_console(&played.transcript, out)?;
-    report_alerts(&played.alerts, out)?;
-    report_metrics(played, out)
+    report_invariants(result, out)?;
+    report_script(result, out)?;
+    report_console(&result.transcript, out)?;
+    report_alerts(&result.alerts, out)?;
+    report_metrics(result, out)
 }
 
-fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
+fn report_invariants(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nInvariants")?;
-    let invariants = &played.frame.invariants;
+    let invariants = &result.frame.invariants;
     let is_shared =
         |assumption: &&&str| invariants.iter().all(|it| it.assumptions.contains(assumption));
     for invariant in invariants {
@@ -104,17 +104,17 @@ fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
         for assumption in invariant.assumptions.iter().filter(|it| !is_shared(it)) {
             writeln!(out, "           Assumes: {assumption}")?;
         }
-        if let Some(broken) = &invariant.broken_assumption {
-            writeln!(out, "           Expected: {broken}")?;
+        if let Some(assumption) = &invariant.broken_assumption {
+            writeln!(out, "           Expected: {assumption}")?;
         }
     }
     for assumption in invariants.iter().take(1).flat_map(|it| &it.assumptions).filter(is_shared) {
         writeln!(out, "  All assume: {assumption}")?;
     }
-    for unchecked in &played.frame.unchecked {
+    for unchecked in &result.frame.unchecked {
         writeln!(out, "  Not checked: {unchecked}")?;
     }
-    if let Some(violation) = &played.frame.violation {
+    if let Some(violation) = &result.frame.violation {
         let at = show_us(violation.at_us);
         writeln!(
             out,
@@ -129,21 +129,21 @@ fn report_invariants(played: &Played, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn report_plan(played: &Played, out: &mut dyn Write) -> io::Result<()> {
-    let frame = &played.frame;
+fn report_script(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
+    let frame = &result.frame;
     if !frame.plan.is_empty() {
         writeln!(out, "\nPlan")?;
     }
     for action in &frame.plan {
         let state = match &action.state {
             PlanState::Ahead => "pending".to_owned(),
-            PlanState::Waits(why) => why.clone(),
+            PlanState::Waits(reason) => reason.clone(),
             PlanState::Done(us) => format!("done at {}", show_us(*us)),
-            PlanState::Refused(why) => format!("refused: {why}"),
+            PlanState::Refused(reason) => format!("refused: {reason}"),
         };
         let texts = [&action.words, &action.caption, &action.ask];
-        let what = texts.into_iter().find(|text| !text.is_empty()).map_or("", String::as_str);
-        writeln!(out, "  {}: {what} ({state})", action.trigger)?;
+        let summary = texts.into_iter().find(|text| !text.is_empty()).map_or("", String::as_str);
+        writeln!(out, "  {}: {summary} ({state})", action.trigger)?;
     }
     if !frame.skipped.is_empty() {
         writeln!(out, "\nSkipped")?;
@@ -172,15 +172,15 @@ fn report_console(transcript: &Transcript, out: &mut dyn Write) -> io::Result<()
     Ok(())
 }
 
-/// One line for each rule that held, with its first intervals.
+/// Writes one line for each alert rule that fired, with its first intervals.
 fn report_alerts(alerts: &[Alert], out: &mut dyn Write) -> io::Result<()> {
     const INTERVALS_MAX: usize = 4;
     if !alerts.is_empty() {
         writeln!(out, "\nAlerts")?;
     }
-    for (nth, first) in alerts.iter().enumerate() {
+    for (index, first) in alerts.iter().enumerate() {
         let is_same = |alert: &&Alert| alert.rule == first.rule;
-        if alerts[..nth].iter().any(|alert| is_same(&alert)) {
+        if alerts[..index].iter().any(|alert| is_same(&alert)) {
             continue;
         }
         let interval = |it: &Alert| format!("{} to {}", show_us(it.from_us), show_us(it.to_us));
@@ -194,14 +194,14 @@ fn report_alerts(alerts: &[Alert], out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn report_metrics(played: &Played, out: &mut dyn Write) -> io::Result<()> {
-    let metrics = &played.frame.metrics;
+fn report_metrics(result: &RunResult, out: &mut dyn Write) -> io::Result<()> {
+    let metrics = &result.frame.metrics;
     writeln!(out, "\nMetrics")?;
-    if let Some((seeds, _)) = played.spreads {
+    if let Some((seeds, _)) = result.spreads {
         writeln!(out, "  {:<26} {:<12} Median of {seeds} seeds (p10 to p90)", "", "This run")?;
     }
     for row in metrics.rows() {
-        let mut spreads = played.spreads.iter().flat_map(|(_, spreads)| spreads);
+        let mut spreads = result.spreads.iter().flat_map(|(_, spreads)| spreads);
         let spread = spreads.find(|it| it.label == row.label).map(|it| it.spread.shown(it.unit));
         let line = format!("{:<26} {:<12} {}", row.label, row.value, spread.unwrap_or_default());
         writeln!(out, "  {}", line.trim_end())?;

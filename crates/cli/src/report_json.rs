@@ -3,61 +3,61 @@
 use lab::{InvariantState, InvariantStatus, ViolationReport};
 use serde_json::{Value, json};
 
-use crate::play::Played;
+use crate::play::RunResult;
 use crate::source;
 
-/// The report of a run, with that of the run that it is compared with.
-pub(crate) fn report(played: &Played, second: Option<&Played>) -> Value {
-    let mut report = one(played);
-    report["link"] = json!(source::link_both(&played.saved, second.map(|it| &it.saved)));
-    report["compared_with"] = json!(second.map(one));
+/// The report of a run or a comparison.
+pub(crate) fn report(result: &RunResult, second: Option<&RunResult>) -> Value {
+    let mut report = run_json(result);
+    report["link"] = json!(source::link_both(&result.saved, second.map(|it| &it.saved)));
+    report["compared_with"] = json!(second.map(run_json));
     report
 }
 
-fn one(played: &Played) -> Value {
-    let frame = &played.frame;
-    let spreads = played.spreads.iter().flat_map(|(_, spreads)| spreads).map(|it| {
+fn run_json(result: &RunResult) -> Value {
+    let frame = &result.frame;
+    let spreads = result.spreads.iter().flat_map(|(_, spreads)| spreads).map(|it| {
         let spread = it.spread;
         json!({ "metric": it.label, "p10": spread.low, "median": spread.median, "p90": spread.high })
     });
-    let console = played.transcript.outputs.iter().map(|(at_us, it)| {
+    let console = result.transcript.outputs.iter().map(|(at_us, it)| {
         json!({ "at_us": at_us, "node": it.node, "command": it.command, "output": it.output })
     });
     json!({
-        "title": played.title,
-        "system": played.saved.lab,
-        "seed": played.seed,
+        "title": result.title,
+        "system": result.saved.lab,
+        "seed": result.seed,
         "bug": frame.flaw.map(|bug| bug.name),
         "at_us": frame.position.at_us,
         "steps": frame.position.step,
         "digest": frame.position.digest,
-        "complete": played.stopped_at.is_none(),
+        "complete": result.stopped_at.is_none(),
         "diverges": frame.drift,
         "invariants": frame.invariants.iter().map(invariant).collect::<Vec<_>>(),
         "violation": frame.violation.as_ref().map(violation),
-        "warnings": played.warnings,
+        "warnings": result.warnings,
         "console": console.collect::<Vec<_>>(),
-        "console_truncated": played.transcript.is_truncated,
-        "alerts": played.alerts,
+        "console_truncated": result.transcript.is_truncated,
+        "alerts": result.alerts,
         "metrics": frame.metrics,
         "spreads": spreads.collect::<Vec<_>>(),
     })
 }
 
-fn invariant(it: &InvariantStatus) -> Value {
-    let state = match it.state {
+fn invariant(status: &InvariantStatus) -> Value {
+    let state = match status.state {
         InvariantState::Holds => "holds",
         InvariantState::Violated => "violated",
     };
-    json!({ "name": it.name, "statement": it.words, "state": state, "assumptions": it.assumptions })
+    json!({ "name": status.name, "statement": status.words, "state": state, "assumptions": status.assumptions })
 }
 
-fn violation(it: &ViolationReport) -> Value {
+fn violation(report: &ViolationReport) -> Value {
     json!({
-        "invariant": it.invariant,
-        "evidence": it.words,
-        "at_us": it.at_us,
-        "step": it.step,
-        "broken_assumption": it.broken_assumption,
+        "invariant": report.invariant,
+        "evidence": report.words,
+        "at_us": report.at_us,
+        "step": report.step,
+        "broken_assumption": report.broken_assumption,
     })
 }

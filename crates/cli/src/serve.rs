@@ -8,7 +8,7 @@ use page_server::{PageServer, Site};
 
 use crate::{Failure, source};
 
-/// The page in one file, or nothing. `build.rs` says which builds have it.
+/// The single-file page; empty unless `build.rs` has embedded it.
 static EMBEDDED: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/synod.html"));
 
 /// Serve the page on localhost
@@ -18,7 +18,7 @@ static EMBEDDED: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/synod.html"))
 #[command(
     override_usage = "synod serve [OPTIONS] [RUN]\n       synod serve [OPTIONS] <PAGE> [RUN]"
 )]
-pub(crate) struct Serve {
+pub(crate) struct Options {
     /// The run or deck to open: a name, a file or a link. Or a page to serve instead of the
     /// built-in one: the dist/ directory that `cargo xtask build` writes, or synod.html in it
     #[arg(value_name = "RUN|PAGE")]
@@ -31,7 +31,7 @@ pub(crate) struct Serve {
     port: Option<u16>,
 }
 
-impl Serve {
+impl Options {
     /// The page and the run that the arguments name. A single argument may be either.
     fn page_and_run(&self) -> (Option<&Path>, Option<&OsStr>) {
         match (self.first.as_deref(), self.second.as_deref()) {
@@ -42,8 +42,8 @@ impl Serve {
 }
 
 /// Serves until the program is stopped.
-pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
-    let (page, run) = asked.page_and_run();
+pub(crate) fn serve(options: &Options, out: &mut dyn Write) -> Result<(), Failure> {
+    let (page, run) = options.page_and_run();
     let link = match run {
         None => String::new(),
         Some(run) => match source::open_any(run) {
@@ -56,7 +56,7 @@ pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
         None if !EMBEDDED.is_empty() => Site::Embedded(EMBEDDED),
         None => in_checkout(Path::new(env!("SYNOD_CHECKOUT")))?,
     };
-    let server = PageServer::listen(asked.port).map_err(Failure::Run)?;
+    let server = PageServer::listen(options.port).map_err(Failure::Input)?;
     writeln!(out, "Synod is at http://{}/{link} (Ctrl+C stops it).", server.address()?)?;
     out.flush()?;
     server.serve(&site);
@@ -64,11 +64,11 @@ pub(crate) fn serve(asked: &Serve, out: &mut dyn Write) -> Result<(), Failure> {
 }
 
 fn on_disk(page: &Path) -> Result<Site, Failure> {
-    if is_page(page) { Ok(Site::Disk(site(page).to_owned())) } else { Err(not_a_page(page)) }
+    if is_page(page) { Ok(Site::Disk(site_root(page).to_owned())) } else { Err(not_a_page(page)) }
 }
 
 fn not_a_page(path: &Path) -> Failure {
-    Failure::Run(format!(
+    Failure::Input(format!(
         "“{}” is not a built page. In a checkout, `cargo xtask build` writes one to dist/",
         path.display()
     ))
@@ -77,7 +77,7 @@ fn not_a_page(path: &Path) -> Failure {
 /// A program without an embedded page serves that of the checkout in which it was built.
 fn in_checkout(checkout: &Path) -> Result<Site, Failure> {
     on_disk(&checkout.join("dist")).map_err(|_| {
-        Failure::Run(format!(
+        Failure::Input(format!(
             "The page is not built yet. Run `cargo xtask build` in {}",
             checkout.display()
         ))
@@ -85,7 +85,7 @@ fn in_checkout(checkout: &Path) -> Result<Site, Failure> {
 }
 
 /// `index.html` needs the files beside it.
-fn site(page: &Path) -> &Path {
+fn site_root(page: &Path) -> &Path {
     match page.parent().filter(|_| page.ends_with("index.html")) {
         Some(folder) if folder.as_os_str().is_empty() => Path::new("."),
         Some(folder) => folder,
@@ -95,13 +95,13 @@ fn site(page: &Path) -> &Path {
 
 /// True if this is a built page, or a folder with one.
 fn is_page(page: &Path) -> bool {
-    let starts_like_one = |file: &Path| {
+    let has_doctype = |file: &Path| {
         let mut start = [0; 15];
         let read = std::fs::File::open(file)
             .and_then(|mut file| io::Read::read_exact(&mut file, &mut start));
         read.is_ok() && start.eq_ignore_ascii_case(b"<!doctype html>")
     };
-    starts_like_one(page) || starts_like_one(&page.join("index.html"))
+    has_doctype(page) || has_doctype(&page.join("index.html"))
 }
 
 #[cfg(test)]
@@ -109,17 +109,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_checkout_serves_its_dist_or_names_the_command_that_builds_it() {
+    fn serves_checkout_dist() {
         let checkout = std::env::temp_dir().join(format!("synod-checkout-{}", std::process::id()));
         let dist = checkout.join("dist");
         std::fs::create_dir_all(&dist).unwrap();
         let unbuilt = in_checkout(&checkout);
         std::fs::write(dist.join("index.html"), "<!DOCTYPE html>").unwrap();
         let built = in_checkout(&checkout);
-        let alone = Serve { first: Some(dist.clone().into()), second: None, port: None };
-        assert_eq!(alone.page_and_run(), (Some(dist.as_path()), None));
+        let page_only = Options { first: Some(dist.clone().into()), second: None, port: None };
+        assert_eq!(page_only.page_and_run(), (Some(dist.as_path()), None));
         std::fs::remove_dir_all(&checkout).unwrap();
-        assert!(matches!(unbuilt, Err(Failure::Run(why)) if why.contains("`cargo xtask build`")));
+        assert!(
+            matches!(unbuilt, Err(Failure::Input(error)) if error.contains("`cargo xtask build`"))
+        );
         assert_eq!(built.ok(), Some(Site::Disk(dist)));
     }
 }

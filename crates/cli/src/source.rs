@@ -1,6 +1,7 @@
 //! Sources of runs: files, links, standard input, and the built-in scenarios.
 
 use std::ffi::OsStr;
+use std::fmt::Display;
 use std::fs;
 use std::io::{self, Read, Write};
 use std::path::Path;
@@ -11,41 +12,36 @@ use lab::Warning;
 use run_format::deck::Deck;
 use run_format::{BadFile, SavedRun, file, is_link, link, pair, text};
 
-use crate::{Failure, output, values};
+use crate::{Failure, output};
 
-/// Reads the run that a person names. Its system opens it once, so that every error in it is
-/// reported here.
+/// Reads a run from a name, a file or a link. The run is opened once, so that all its errors are
+/// reported here. A comparison gives its first run.
 pub(crate) fn open(name: &OsStr) -> Result<SavedRun, Failure> {
-    open_both(name).map(|(saved, _)| saved)
-}
-
-/// The same, with the second run of a comparison.
-pub(crate) fn open_both(name: &OsStr) -> Result<(SavedRun, Option<SavedRun>), Failure> {
     match open_any(name)? {
-        Opened::Runs(runs) => Ok(*runs),
-        Opened::Deck(_) => Err(Failure::Run(format!(
+        Input::Runs(runs) => Ok(runs.0),
+        Input::Deck(_) => Err(Failure::Input(format!(
             "“{}” is a deck, and this command takes one run. `synod run` checks a deck",
-            shown(name)
+            display_name(name)
         ))),
     }
 }
 
-/// What a file, a link or a name holds.
-pub(crate) enum Opened {
-    /// A run, and the run that it is compared with.
+/// The content of a file, a link or a built-in name.
+pub(crate) enum Input {
+    /// A run, and the second run if it is a comparison.
     Runs(Box<(SavedRun, Option<SavedRun>)>),
     /// A deck.
     Deck(Deck),
 }
 
-impl Opened {
-    /// Its link, from `#` on.
+impl Input {
+    /// The link, from `#` on.
     pub(crate) fn link(&self) -> Result<String, Failure> {
         let (link, kind) = match self {
             Self::Runs(runs) => (link_both(&runs.0, runs.1.as_ref()), "run"),
             Self::Deck(deck) => (deck_link(deck), "deck"),
         };
-        link.ok_or_else(|| Failure::Run(format!("The {kind} is too long for a link")))
+        link.ok_or_else(|| Failure::Input(format!("The {kind} is too long for a link")))
     }
 }
 
@@ -55,59 +51,59 @@ pub(crate) fn deck_link(deck: &Deck) -> Option<String> {
 }
 
 /// Reads a run, a comparison or a deck, and writes its warnings to standard error.
-pub(crate) fn open_any(name: &OsStr) -> Result<Opened, Failure> {
+pub(crate) fn open_any(name: &OsStr) -> Result<Input, Failure> {
     open_and_compare(name).map(|(opened, _)| opened)
 }
 
-/// The same, with a sentence if this version plays the runs of a link differently from the one that
-/// made it.
-pub(crate) fn open_and_compare(name: &OsStr) -> Result<(Opened, Option<String>), Failure> {
-    let (text, place) = source(name)?;
-    let opened = parse(&text, &place)?;
+/// Like [`open_any`], and also returns a message if the digests in a link differ in this version.
+pub(crate) fn open_and_compare(name: &OsStr) -> Result<(Input, Option<String>), Failure> {
+    let (text, prefix) = load(name)?;
+    let opened = parse(&text, &prefix)?;
     let divergence = Links::default().divergence(&text);
     if let Some(sentence) = &divergence {
-        print_warning(&place, sentence);
+        print_warning(&prefix, sentence);
     }
     Ok((opened, divergence))
 }
 
-fn parse(text: &str, place: &str) -> Result<Opened, Failure> {
-    let failed = |why: &dyn std::fmt::Display| Failure::Run(format!("{place}{why}"));
+fn parse(text: &str, prefix: &str) -> Result<Input, Failure> {
+    let failure = |error: &dyn Display| Failure::Input(format!("{prefix}{error}"));
     if let Some(deck) = decks::read(text) {
-        let deck = deck.map_err(|why| failed(&why))?;
-        warn(place, &decks::warnings(&deck));
-        return Ok(Opened::Deck(deck));
+        let deck = deck.map_err(|error| failure(&error))?;
+        warn(prefix, &decks::warnings(&deck));
+        return Ok(Input::Deck(deck));
     }
     let text = match catalog::linked_scenario(text) {
         Some(runs) => {
-            let runs = runs.map_err(|why| failed(&why))?;
+            let runs = runs.map_err(|error| failure(&error))?;
             pair::write_optional(&runs.first, runs.second.as_ref())
         }
         None => text.to_owned(),
     };
-    let opens = |saved: SavedRun, place: &str| -> Result<SavedRun, Failure> {
-        let entry = values::system(&saved.lab).map_err(|why| failed(&why))?;
-        let saved = SavedRun { lab: entry.name.to_owned(), ..saved };
-        warn(place, &(entry.open)(&saved).map_err(|why| failed(&why))?.warnings());
+    let validate = |saved: SavedRun, prefix: &str| -> Result<SavedRun, Failure> {
+        let system = catalog::named_system(&saved.lab).map_err(|error| failure(&error))?;
+        let saved = SavedRun { lab: system.name.to_owned(), ..saved };
+        warn(prefix, &(system.open)(&saved).map_err(|error| failure(&error))?.warnings());
         Ok(saved)
     };
-    let saved = opens(catalog::read_run(&text).map_err(|why| failed(&why))?, place)?;
-    let second = pair::second(&text).transpose().map_err(|why| failed(&why))?;
-    let second = second.map(|saved| opens(saved, &format!("{place}Second run: "))).transpose()?;
-    Ok(Opened::Runs(Box::new((saved, second))))
+    let saved = validate(catalog::read_run(&text).map_err(|error| failure(&error))?, prefix)?;
+    let second = pair::second(&text).transpose().map_err(|error| failure(&error))?;
+    let second =
+        second.map(|saved| validate(saved, &format!("{prefix}Second run: "))).transpose()?;
+    Ok(Input::Runs(Box::new((saved, second))))
 }
 
-fn warn(place: &str, warnings: &[Warning]) {
-    warnings.iter().for_each(|warning| print_warning(place, &warning.message));
+fn warn(prefix: &str, warnings: &[Warning]) {
+    warnings.iter().for_each(|warning| print_warning(prefix, &warning.message));
 }
 
-fn print_warning(place: &str, message: &str) {
-    let line = output::printable(&format!("synod: warning: {place}{message}\n"));
+fn print_warning(prefix: &str, message: &str) {
+    let line = output::printable(&format!("synod: warning: {prefix}{message}\n"));
     // A closed standard error does not stop the run.
     drop(io::stderr().write_all(line.as_bytes()));
 }
 
-/// True if this name stands for standard input or output.
+/// True if this name means standard input or output.
 pub(crate) fn is_dash(name: &OsStr) -> bool {
     name == "-"
 }
@@ -117,19 +113,18 @@ pub(crate) fn link(saved: &SavedRun) -> Option<String> {
     link_both(saved, None)
 }
 
-/// The link to a run and the one that it is compared with, if there is one. Two runs may be twice as
-/// long.
+/// The link to a run or a comparison. A comparison may be twice as long.
 pub(crate) fn link_both(saved: &SavedRun, second: Option<&SavedRun>) -> Option<String> {
     let link = format!("#{}", pair::encode_optional(saved, second));
-    let fits = link.len() <= link::LINK_MAX * (1 + usize::from(second.is_some()));
-    fits.then(|| link + &Links::default().digest_part(saved, second))
+    let is_short = link.len() <= link::LINK_MAX * (1 + usize::from(second.is_some()));
+    is_short.then(|| link + &Links::default().digest_part(saved, second))
 }
 
 /// The file of a built-in scenario.
 pub(crate) fn scenario(name: &str) -> Result<&'static str, Failure> {
     catalog::scenario(name)
         .map(|scenario| scenario.toml)
-        .ok_or_else(|| Failure::Run(format!("Unknown scenario “{name}”. {}", suggestion(name))))
+        .ok_or_else(|| Failure::Input(format!("Unknown scenario “{name}”. {}", suggestion(name))))
 }
 
 fn suggestion(name: &str) -> String {
@@ -143,14 +138,14 @@ fn suggestion(name: &str) -> String {
 }
 
 /// The text of a run, and the prefix for error messages about it.
-fn source(name: &OsStr) -> Result<(String, String), Failure> {
+fn load(name: &OsStr) -> Result<(String, String), Failure> {
     if is_dash(name) || Path::new(name).is_file() {
-        let bytes = bytes(name, file::FILE_MAX as u64 + 1)?;
-        let place = format!("{}: ", shown(name));
+        let bytes = read_bytes(name, file::FILE_MAX as u64 + 1);
+        let bytes = bytes.map_err(|error| unreadable(name, &error))?;
         if file::FILE_MAX < bytes.len() {
-            return Err(Failure::Run(format!("{place}{}", BadFile::TooLong)));
+            return Err(invalid(name, BadFile::TooLong));
         }
-        return Ok((decoded(bytes, name)?, place));
+        return Ok((decoded(bytes, name)?, format!("{}: ", display_name(name))));
     }
     let text = name.to_string_lossy();
     if is_link(&text) {
@@ -159,7 +154,7 @@ fn source(name: &OsStr) -> Result<(String, String), Failure> {
     let built_in = catalog::scenario(&text).map(|scenario| scenario.toml);
     let file =
         built_in.or_else(|| decks::built_in(&text).map(|deck| deck.toml)).ok_or_else(|| {
-            Failure::Run(format!(
+            Failure::Input(format!(
                 "“{text}” is not a file, a link or a built-in scenario. {}",
                 suggestion(&text)
             ))
@@ -169,27 +164,35 @@ fn source(name: &OsStr) -> Result<(String, String), Failure> {
 
 /// The text of a file or of standard input.
 pub(crate) fn read(name: &OsStr) -> Result<String, Failure> {
-    decoded(bytes(name, u64::MAX)?, name)
+    decoded(read_bytes(name, u64::MAX).map_err(|error| unreadable(name, &error))?, name)
 }
 
-/// The first bytes of a file or of standard input, at most so many.
-fn bytes(name: &OsStr, bytes_max: u64) -> Result<Vec<u8>, Failure> {
+/// Reads at most `bytes_max` bytes from a file or standard input.
+pub(crate) fn read_bytes(name: &OsStr, bytes_max: u64) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    let read = if is_dash(name) {
-        io::stdin().lock().take(bytes_max).read_to_end(&mut bytes)
+    if is_dash(name) {
+        io::stdin().lock().take(bytes_max).read_to_end(&mut bytes)?;
     } else {
-        fs::File::open(name).and_then(|file| file.take(bytes_max).read_to_end(&mut bytes))
-    };
-    read.map_err(|why| Failure::Run(format!("Cannot read {}: {why}", shown(name))))?;
+        fs::File::open(name)?.take(bytes_max).read_to_end(&mut bytes)?;
+    }
     Ok(bytes)
 }
 
-/// The bytes of this source as text.
+fn unreadable(name: &OsStr, error: &io::Error) -> Failure {
+    Failure::Input(format!("Cannot read {}: {error}", display_name(name)))
+}
+
+/// An error in the content of a source.
+pub(crate) fn invalid(name: &OsStr, error: impl Display) -> Failure {
+    Failure::Input(format!("{}: {error}", display_name(name)))
+}
+
+/// Decodes the bytes of a source as text.
 pub(crate) fn decoded(bytes: Vec<u8>, name: &OsStr) -> Result<String, Failure> {
-    text::decode(bytes).map_err(|why| Failure::Run(format!("{}: {why}", shown(name))))
+    text::decode(bytes).map_err(|error| invalid(name, error))
 }
 
 /// The name of a source in messages.
-pub(crate) fn shown(name: &OsStr) -> String {
+fn display_name(name: &OsStr) -> String {
     if is_dash(name) { "Standard input".to_owned() } else { name.display().to_string() }
 }

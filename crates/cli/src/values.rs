@@ -1,21 +1,12 @@
 //! Parsers for the values of options that several commands share.
 
-use lab::SystemEntry;
 use run_format::check::TIME_US_MAX;
 use run_format::duration::parse_us;
 
 /// A time or a duration, in microseconds.
 pub(crate) fn time(text: &str) -> Result<u64, String> {
-    let us = parse_us(text).map_err(|why| why.to_string())?;
+    let us = parse_us(text).map_err(|error| error.to_string())?;
     if us <= TIME_US_MAX { Ok(us) } else { Err("enter a time of at most 24 hours".to_owned()) }
-}
-
-/// A system, by its name or its title.
-pub(crate) fn system(name: &str) -> Result<&'static SystemEntry, String> {
-    catalog::find(name).ok_or_else(|| {
-        let names: Vec<&str> = catalog::SYSTEMS.iter().map(|system| system.name).collect();
-        format!("Unknown system “{name}” (choose from {})", names.join(", "))
-    })
 }
 
 /// A positive whole number.

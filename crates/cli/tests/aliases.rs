@@ -1,4 +1,4 @@
-//! A standard term gives the same run, digest and link as the stored word that it stands for.
+//! A standard term gives the same run, digest and link as the stored word that it is an alias of.
 
 use crate::common::synod;
 
@@ -50,45 +50,43 @@ const ALIASES: [(&str, &str); 9] = [
 ];
 
 /// The output of a command that must succeed, without the line that has its wall-clock time.
-fn output(arguments: &[&str], input: &str) -> String {
-    let said = synod(arguments, input);
-    assert_eq!(said.status, 0, "{arguments:?}: {}", said.err);
-    said.out.lines().filter(|line| !line.starts_with("Time ")).collect::<Vec<_>>().join("\n")
+fn stdout_of(arguments: &[&str], input: &str) -> String {
+    let stdout = synod(arguments, input).assert_status(0).stdout;
+    stdout.lines().filter(|line| !line.starts_with("Time ")).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
-fn a_file_with_aliases_has_the_digest_and_the_link_of_the_stored_words() {
+fn aliases_keep_digest_and_link() {
     let stored = ALIASES.iter().fold(STANDARD.to_owned(), |file, (standard, stored)| {
         assert!(file.contains(standard), "{standard}");
         file.replace(standard, stored)
     });
-    let report = output(&["run", "-"], STANDARD);
+    let report = stdout_of(&["run", "-"], STANDARD);
     assert!(report.contains("\nDigest ") && !report.contains("refused"), "{report}");
-    assert_eq!(report, output(&["run", "-"], &stored));
-    assert_eq!(output(&["link", "-"], STANDARD), output(&["link", "-"], &stored));
+    assert_eq!(report, stdout_of(&["run", "-"], &stored));
+    assert_eq!(stdout_of(&["link", "-"], STANDARD), stdout_of(&["link", "-"], &stored));
 }
 
 #[test]
-fn written_files_keep_the_stored_words() {
-    let file = output(&["show", "-"], STANDARD);
+fn written_files_use_stored_words() {
+    let file = stdout_of(&["show", "-"], STANDARD);
     for (standard, stored) in ALIASES {
         assert!(file.contains(stored) && !file.contains(standard), "{stored}: {file}");
     }
 }
 
 #[test]
-fn an_alias_and_its_stored_word_cannot_both_be_set() {
-    for (both, error) in [
+fn rejects_alias_with_stored_word() {
+    for (fields, error) in [
         ("[config]\nbug = \"none\"\nflaw = \"none\"", "appears twice"),
         ("[[action]]\nat = \"1s\"\nsay = \"x\"\npause = true\nbeat = false", "duplicate field"),
     ] {
-        let said = synod(&["run", "-"], &format!("lab = \"raft\"\n{both}"));
-        assert!(said.status == 2 && said.err.contains(error), "{}", said.err);
+        synod(&["run", "-"], &format!("lab = \"raft\"\n{fields}")).assert_error(error);
     }
 }
 
 #[test]
-fn commands_and_options_have_both_names() {
+fn commands_and_options_have_aliases() {
     let bug = catalog::find("paxos").unwrap().flaws[0].name;
     for (standard, stored) in [
         ("help fuzz", "help sweep"),
@@ -104,12 +102,11 @@ fn commands_and_options_have_both_names() {
         ),
     ] {
         let [standard, stored] = [standard, stored]
-            .map(|line| output(&line.replace("BUG", bug).split(' ').collect::<Vec<_>>(), ""));
+            .map(|line| stdout_of(&line.replace("BUG", bug).split(' ').collect::<Vec<_>>(), ""));
         assert_eq!(standard, stored);
     }
-    for all in ["--bugs", "--flaws"] {
-        let said = synod(&["fuzz", "paxos", all, "--bug", bug], "");
-        assert!(said.err.contains("cannot be used with"), "{}", said.err);
+    for flag in ["--bugs", "--flaws"] {
+        synod(&["fuzz", "paxos", flag, "--bug", bug], "").assert_error("cannot be used with");
     }
 }
 
@@ -123,27 +120,28 @@ fn renamed_invariants() -> Vec<[&'static str; 3]> {
 }
 
 #[test]
-fn an_invariant_is_shown_by_its_standard_name_and_saved_by_its_stored_one() {
+fn invariant_aliases_round_trip() {
     assert_eq!(renamed_invariants().len(), 19);
     for [system, standard, stored] in renamed_invariants() {
         let [new, old] = [standard, stored].map(|name| {
             format!("lab = \"{system}\"\nuntil = \"1ms\"\nexpect = \"violates {name}\"")
         });
-        let link = output(&["link", "-"], &new);
-        assert_eq!(link, output(&["link", "-"], &old));
-        assert!(output(&["show", "-"], &new).contains(&format!("\"breaks {stored}\"")), "{stored}");
+        let link = stdout_of(&["link", "-"], &new);
+        assert_eq!(link, stdout_of(&["link", "-"], &old));
+        synod(&["show", "-"], &new).assert_prints(&format!("\"breaks {stored}\""));
         for source in [new, old, link] {
-            let report = output(&["run", "-"], &source);
+            let report = stdout_of(&["run", "-"], &source);
             assert!(report.contains(&format!(" {standard}: ")), "{standard}: {report}");
         }
     }
 }
 
 #[test]
-fn traces_and_options_keep_the_stored_name_of_an_invariant() {
-    let trace = synod(&["run", "first-reply", "--trace", "-"], "").out;
+fn traces_keep_stored_invariant_names() {
+    let trace = synod(&["run", "first-reply", "--trace", "-"], "").stdout;
     assert!(trace.contains(r#""promise":"True answers""#), "{trace}");
-    let [standard, stored] = ["Learner safety", "True learning"]
-        .map(|name| output(&["model-check", "paxos", "--max-depth", "2", "--invariant", name], ""));
+    let [standard, stored] = ["Learner safety", "True learning"].map(|name| {
+        stdout_of(&["model-check", "paxos", "--max-depth", "2", "--invariant", name], "")
+    });
     assert_eq!(standard, stored);
 }

@@ -1,6 +1,6 @@
 //! `build.rs` embeds the page in installed programs, and builds nothing in an ordinary checkout.
 //!
-//! The script is compiled and run as cargo does it, with shell scripts in place of cargo and rustc.
+//! The script is compiled and run as cargo would, with mocks in place of cargo and rustc.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
@@ -27,7 +27,7 @@ static SCRIPT: LazyLock<PathBuf> = LazyLock::new(|| {
 });
 
 /// Runs the script in a source tree with these files, each of which contains its own name. The
-/// WebAssembly target is installed if one is in `wasm/`. Gives the embedded page, or the output.
+/// WebAssembly target counts as installed if a file is in `wasm/`. Returns the page or the error.
 fn embedded(case: &str, files: &[&str], variables: &[(&str, &str)]) -> Result<String, String> {
     let folder = SCRIPT.parent().unwrap();
     let root = folder.join(case);
@@ -53,12 +53,12 @@ fn embedded(case: &str, files: &[&str], variables: &[(&str, &str)]) -> Result<St
 }
 
 #[test]
-fn a_checkout_builds_no_page_and_needs_no_webassembly_target() {
+fn checkout_builds_no_page() {
     assert_eq!(embedded("checkout", &[], &[]).unwrap(), "");
 }
 
 #[test]
-fn a_git_installation_embeds_the_page_that_xtask_builds() {
+fn git_install_embeds_page() {
     let page = embedded("git", &[".cargo-ok", "wasm/std"], &[]).unwrap();
     assert!(page.ends_with("--package synod-xtask -- page\n"), "{page}");
     let error = embedded("git-broken", &[".cargo-ok", "wasm/std", "broken"], &[]).unwrap_err();
@@ -66,13 +66,13 @@ fn a_git_installation_embeds_the_page_that_xtask_builds() {
 }
 
 #[test]
-fn a_missing_target_is_reported_with_the_command_that_installs_it() {
+fn missing_wasm_target_is_reported() {
     let error = embedded("no-target", &[".cargo-ok"], &[]).unwrap_err();
     assert!(error.contains("rustup target add wasm32-unknown-unknown"), "{error}");
 }
 
 #[test]
-fn a_page_that_is_already_built_is_embedded_as_it_is() {
+fn embeds_prebuilt_page() {
     let named = [("SYNOD_PAGE", "built.html")];
     assert_eq!(embedded("named", &[".cargo-ok", "built.html"], &named).unwrap(), "built.html");
     let error = embedded("misnamed", &[], &named).unwrap_err();

@@ -6,10 +6,10 @@ const RUN: &str = "lab = \"raft\"\ntitle = \"A short one\"\nuntil = \"400ms\"\n\
                    [config]\nclients = 0\n[[action]]\nwhen = \"leader elected\"\ndo = \"crash leader\"\n";
 
 #[test]
-fn a_run_says_what_it_came_to() {
-    let said = synod(&["run", "-"], RUN);
-    assert_eq!((said.status, said.err.as_str()), (0, ""));
-    for part in [
+fn run_prints_report() {
+    let output = synod(&["run", "-"], RUN).assert_status(0);
+    assert_eq!(output.stderr, "");
+    for message in [
         "A short one (Raft, seed 1)",
         "Ran to 400ms in ",
         "Digest ",
@@ -17,35 +17,35 @@ fn a_run_says_what_it_came_to() {
         "when a leader is elected: crash leader (done at ",
         "#s=1.",
     ] {
-        assert!(said.out.contains(part), "“{part}” is missing:\n{}", said.out);
+        output.assert_prints(message);
     }
 }
 
 #[test]
-fn a_run_that_differs_from_its_recording_says_so() {
-    let played = synod(&["run", "-"], RUN).out;
-    let link = played.split_whitespace().find(|word| word.starts_with("#s=")).unwrap();
-    let recorded = synod(&["show", link], "").out;
+fn reports_divergence_from_recording() {
+    let report = synod(&["run", "-"], RUN).stdout;
+    let link = report.split_whitespace().find(|word| word.starts_with("#s=")).unwrap();
+    let recorded = synod(&["show", link], "").stdout;
     let differs =
-        |file: &str| synod(&["run", "-"], file).out.contains("diverges from the recorded run");
+        |file: &str| synod(&["run", "-"], file).stdout.contains("diverges from the recorded run");
     assert!(recorded.contains("until = ") && recorded.contains("seed = 1"), "{recorded}");
     assert!(!differs(&recorded));
     assert!(differs(&recorded.replace("seed = 1", "seed = 2")));
 }
 
 #[test]
-fn a_run_goes_through_files_links_and_back() {
-    let link = synod(&["link", "-"], RUN).out;
+fn files_and_links_round_trip() {
+    let link = synod(&["link", "-"], RUN).stdout;
     assert!(link.starts_with("#s=1.") && link.lines().count() == 1, "{link}");
-    let whole = synod(&["link", "-", "--base", "https://example.org/synod/#old"], RUN).out;
-    assert_eq!(whole, format!("https://example.org/synod/{link}"));
-    let toml = synod(&["show", whole.trim()], "").out;
-    assert_eq!(synod(&["show", "-"], RUN).out, toml, "of the file itself");
-    assert_eq!(synod(&["show", "-"], &toml).out, toml, "of what it shows");
-    assert_eq!(synod(&["show", "-"], &whole).out, toml, "of a link in a file");
-    let summary = synod(&["run", "-"], RUN).out;
-    for run in [link.trim(), whole.trim(), link.trim().trim_start_matches('#')] {
-        assert_eq!(synod(&["run", run], "").out, summary, "{run}");
+    let url = synod(&["link", "-", "--base", "https://example.org/synod/#old"], RUN).stdout;
+    assert_eq!(url, format!("https://example.org/synod/{link}"));
+    let toml = synod(&["show", url.trim()], "").stdout;
+    assert_eq!(synod(&["show", "-"], RUN).stdout, toml, "from the file");
+    assert_eq!(synod(&["show", "-"], &toml).stdout, toml, "from its own output");
+    assert_eq!(synod(&["show", "-"], &url).stdout, toml, "from a link on standard input");
+    let summary = synod(&["run", "-"], RUN).stdout;
+    for run in [link.trim(), url.trim(), link.trim().trim_start_matches('#')] {
+        assert_eq!(synod(&["run", run], "").stdout, summary, "{run}");
     }
     let file =
         concat!(env!("CARGO_MANIFEST_DIR"), "/../systems/raft/model/scenarios/first-election.toml");
@@ -53,99 +53,94 @@ fn a_run_goes_through_files_links_and_back() {
 }
 
 #[test]
-fn options_change_what_is_played() {
+fn options_override_scenario() {
     let summary = |arguments: &[&str]| {
-        let said = synod(&[&["run", "-"], arguments].concat(), RUN);
-        assert_eq!(said.status, 0, "{}", said.err);
-        said.out
+        synod(&[&["run", "-"], arguments].concat(), RUN).assert_status(0).stdout
     };
     assert!(summary(&["--until", "1.5s"]).contains("Ran to 1.5s"));
     assert!(summary(&["--until=2min", "--seed=9"]).contains("seed 9)\nRan to 2min"));
     assert_eq!(summary(&["--seed", "1"]), summary(&[]));
     let unbounded = RUN.replace("until = \"400ms\"\n", "");
-    assert!(synod(&["run", "-"], &unbounded).out.contains("Ran to 10s"));
+    assert!(synod(&["run", "-"], &unbounded).stdout.contains("Ran to 10s"));
     let trace = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("short.jsonl");
     let with_trace = summary(&["--trace", trace.to_str().unwrap()]);
     assert_eq!(with_trace, summary(&[]), "a trace changes nothing");
     let lines = std::fs::read_to_string(trace).unwrap();
     let piped = synod(&["run", "-", "--trace", "-"], RUN);
-    assert_eq!(piped.out, lines, "a trace on standard output is the same");
-    assert_eq!(piped.err, with_trace, "and the summary goes elsewhere");
+    assert_eq!(piped.stdout, lines, "a trace on standard output is the same");
+    assert_eq!(piped.stderr, with_trace, "the summary goes to standard error");
 }
 
 #[test]
-fn help_is_where_it_is_looked_for() {
-    let all = synod(&["help"], "");
-    assert_eq!(all.status, 0);
-    assert_eq!(synod(&["--help"], "").out, all.out);
+fn every_command_has_help() {
+    let overview = synod(&["help"], "");
+    assert_eq!(overview.status, 0);
+    assert_eq!(synod(&["--help"], "").stdout, overview.stdout);
     for command in
         ["run", "link", "show", "draw", "scenarios", "fuzz", "history", "check-history", "replay"]
     {
-        assert!(all.out.contains(&format!("  {command} ")), "{command}");
+        assert!(overview.stdout.contains(&format!("  {command} ")), "{command}");
         let help = synod(&[command, "--help"], "");
-        assert!(help.status == 0 && help.out.starts_with(&format!("Usage: synod {command}")));
-        assert_eq!(synod(&["help", command], "").out, help.out);
+        assert!(help.status == 0 && help.stdout.starts_with(&format!("Usage: synod {command}")));
+        assert_eq!(synod(&["help", command], "").stdout, help.stdout);
     }
-    assert!(synod(&["--version"], "").out.starts_with("synod "));
+    assert!(synod(&["--version"], "").stdout.starts_with("synod "));
 }
 
 #[test]
-fn built_in_scenarios_are_listed_and_written() {
-    let list = synod(&["scenarios"], "").out;
+fn lists_and_prints_scenarios() {
+    let list = synod(&["scenarios"], "").stdout;
     assert!(list.contains("first-election") && list.contains("First election"), "{list}");
     let names = list.lines().filter_map(|line| line.split_whitespace().next());
     for name in names {
-        let toml = synod(&["scenarios", name], "").out;
-        let breaks =
+        let toml = synod(&["scenarios", name], "").stdout;
+        let violates =
             ["breaks", "violates"].iter().any(|it| toml.contains(&format!("expect = \"{it} ")));
-        assert_eq!(synod(&["run", "-"], &toml).status, i32::from(breaks), "{name}");
+        assert_eq!(synod(&["run", "-"], &toml).status, i32::from(violates), "{name}");
     }
-    let unknown = synod(&["scenarios", "nonesuch"], "");
-    assert!(unknown.status == 2 && unknown.err.contains("nonesuch"));
+    synod(&["scenarios", "nonesuch"], "").assert_error("nonesuch");
 }
 
 #[test]
-fn the_stage_is_drawn_as_a_picture_that_needs_nothing_else() {
+fn draws_self_contained_svg() {
     let file =
-        concat!(env!("CARGO_MANIFEST_DIR"), "/../systems/raft/model/scenarios/leader-crash.toml")
-            .to_owned();
-    let at = ["draw", &file, "--at", "583ms", "--size", "480x300"];
-    let picture = synod(&at, "").out;
+        concat!(env!("CARGO_MANIFEST_DIR"), "/../systems/raft/model/scenarios/leader-crash.toml");
+    let draw_args = ["draw", file, "--at", "583ms", "--size", "480x300"];
+    let picture = synod(&draw_args, "").stdout;
     assert_eq!(picture, include_str!("leader-crash.svg"));
-    for foreign in ["style=", "<script", "<style", "href", "url("] {
-        assert!(!picture.contains(foreign), "{foreign}");
+    for forbidden in ["style=", "<script", "<style", "href", "url("] {
+        assert!(!picture.contains(forbidden), "{forbidden}");
     }
     let path = std::env::temp_dir().join(format!("synod-draw-{}.svg", std::process::id()));
-    let to_file = [&at[..], &["-o", path.to_str().unwrap()]].concat();
-    let quiet = synod(&to_file, "");
-    assert_eq!((quiet.status, &*quiet.out), (0, ""));
+    let to_file = [&draw_args[..], &["-o", path.to_str().unwrap()]].concat();
+    let written = synod(&to_file, "");
+    assert_eq!((written.status, &*written.stdout), (0, ""));
     assert_eq!(std::fs::read_to_string(&path).unwrap(), picture);
     std::fs::remove_file(path).unwrap();
 
-    let link = synod(&["link", &file], "").out;
-    let of_link = ["draw", link.trim(), "--at", "583ms", "--size", "480x300"];
-    assert_eq!(synod(&of_link, "").out, picture, "a link draws the same");
-    let dark = synod(&[&at[..], &["--theme", "dark"]].concat(), "").out;
+    let link = synod(&["link", file], "").stdout;
+    let link_args = ["draw", link.trim(), "--at", "583ms", "--size", "480x300"];
+    assert_eq!(synod(&link_args, "").stdout, picture, "a link draws the same");
+    let dark = synod(&[&draw_args[..], &["--theme", "dark"]].concat(), "").stdout;
     assert!(dark != picture && dark.contains("#101319"));
-    let large = synod(&["draw", &file, "--theme", "projector", "--logs"], "").out;
+    let large = synod(&["draw", file, "--theme", "projector", "--logs"], "").stdout;
     assert!(large.starts_with("<svg") && large.contains("width=\"1920\""));
-    let end = synod(&["draw", &file, "--at", "3s"], "").out;
-    assert_eq!(synod(&["draw", &file], "").out, end, "without a moment it is the end");
-    for (words, part) in [
+    let end = synod(&["draw", file, "--at", "3s"], "").stdout;
+    assert_eq!(synod(&["draw", file], "").stdout, end, "the default is the end of the run");
+    for (args, message) in [
         (&["draw"][..], "<RUN>"),
         (&["draw", "x.toml", "--theme", "pink"], "choose from light, dark, projector"),
         (&["draw", "x.toml", "--size", "9x9"], "enter a size from 240x180 to 4000x3000"),
-        (&["draw", &file, "-o", "/nowhere/x.svg"], "Cannot write"),
-        (&["draw", &file, "-o", "x.png"], "a name that ends in .svg"),
+        (&["draw", file, "-o", "/nowhere/x.svg"], "Cannot write"),
+        (&["draw", file, "-o", "x.png"], "a name that ends in .svg"),
     ] {
-        let said = synod(words, "");
-        assert!(said.status == 2 && said.err.contains(part), "{words:?}: {}", said.err);
+        synod(args, "").assert_error(message);
     }
 }
 
 #[test]
-fn wrong_arguments_are_explained() {
-    for (words, part) in [
+fn rejects_invalid_arguments() {
+    for (args, message) in [
         (&[][..], "Commands:"),
         (&["fly"], "fly"),
         (&["run"], "<RUN>"),
@@ -160,18 +155,16 @@ fn wrong_arguments_are_explained() {
         (&["show", "-", "--seed", "1"], "--seed"),
         (&["help", "fly"], "fly"),
     ] {
-        let said = synod(words, RUN);
-        assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
-        assert!(said.err.contains(part), "{}", said.err);
+        synod(args, RUN).assert_error(message);
     }
 }
 
 #[test]
-fn a_run_that_does_not_open_is_explained() {
-    let link = synod(&["link", "-"], RUN).out.trim().to_owned();
+fn rejects_invalid_runs() {
+    let link = synod(&["link", "-"], RUN).stdout.trim().to_owned();
     let cut = &link[..link.find('&').unwrap() - 9];
     let damaged = link.replacen("1.A", "1.B", 1);
-    for (run, input, part) in [
+    for (run, input, message) in [
         ("nonesuch.toml", "", "not a file, a link or a built-in scenario"),
         (cut, "", "truncated"),
         (&damaged, "", "corrupted"),
@@ -185,147 +178,132 @@ fn a_run_that_does_not_open_is_explained() {
         ("-", "lab = \"raft\"\n[[action]]\nwhen = \"it rains\"\ndo = \"crash s1\"\n", "it rains"),
     ] {
         for command in ["run", "show", "link"] {
-            let said = synod(&[command, run], input);
-            assert_eq!((said.status, said.out.as_str()), (2, ""), "{command} {run}");
-            assert!(said.err.contains(part), "{command} {run}: {}", said.err);
+            synod(&[command, run], input).assert_error(message);
         }
     }
-    let nowhere = synod(&["run", "-", "--trace", "no/such/folder/out.jsonl"], RUN);
-    assert!(nowhere.status == 2 && nowhere.err.contains("Cannot write"), "{}", nowhere.err);
+    synod(&["run", "-", "--trace", "no/such/folder/out.jsonl"], RUN).assert_error("Cannot write");
 }
 
 #[test]
-fn words_that_nothing_can_come_of_are_refused_and_absent_nodes_passed_over() {
-    let run = |words: &str| {
+fn invalid_actions_fail_but_unknown_nodes_run() {
+    let run = |command: &str| {
         format!(
-            "lab = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n[[action]]\nat = \"2s\"\ndo = \"{words}\"\n"
+            "lab = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n[[action]]\nat = \"2s\"\ndo = \"{command}\"\n"
         )
     };
-    for (words, why) in [
+    for (command, message) in [
         ("explode s1", "Action 2: Unknown action “explode”"),
         ("slow s1 fast", "Action 2: Invalid number “fast”"),
         ("timeout s1 tea", "Action 2: Unknown timer “tea” (choose from election,"),
         ("explode leader", "Action 2: Unknown action “explode”"),
         ("slow leader fast", "Action 2: Invalid number “fast”"),
     ] {
-        let said = synod(&["run", "-"], &run(words));
-        assert_eq!(said.status, 2, "{words}: {}", said.out);
-        assert!(said.err.contains(why), "{words}: {}", said.err);
+        synod(&["run", "-"], &run(command)).assert_error(message);
     }
-    // A run with more servers has these nodes: the same script can be played with other settings.
-    for words in ["crash s9", "c7 put x 1", "drop s1>s9#2"] {
-        let said = synod(&["run", "-"], &run(words));
-        assert_eq!(said.status, 0, "{words}: {}", said.err);
-        assert!(said.out.contains(&format!("{words} (refused: ")), "{words}: {}", said.out);
+    // A larger cluster has these nodes, so the script stays usable with other settings.
+    for command in ["crash s9", "c7 put x 1", "drop s1>s9#2"] {
+        let output = synod(&["run", "-"], &run(command)).assert_status(0);
+        output.assert_prints(&format!("{command} (refused: "));
     }
 }
 
 #[test]
-fn metrics_go_to_a_spreadsheet_or_to_prometheus() {
+fn exports_csv_and_openmetrics() {
     let csv = synod(&["run", "-", "--metrics", "-"], RUN);
-    assert!(csv.err.contains("Digest "), "the summary goes to standard error");
-    let lines: Vec<&str> = csv.out.lines().collect();
+    assert!(csv.stderr.contains("Digest "), "the summary goes to standard error");
+    let lines: Vec<&str> = csv.stdout.lines().collect();
     assert!(lines[0].starts_with("time_seconds,etcd_server_has_leader,"), "{}", lines[0]);
     let times: Vec<&str> = lines[1..].iter().filter_map(|line| line.split(',').next()).collect();
     assert_eq!(times, ["0.0", "0.1", "0.2", "0.3", "0.4"]);
     let columns = |line: &&str| line.split(',').count();
-    assert!(lines.iter().all(|line| columns(line) == columns(&lines[0])), "{}", csv.out);
+    assert!(lines.iter().all(|line| columns(line) == columns(&lines[0])), "{}", csv.stdout);
 
     let path = concat!(env!("CARGO_TARGET_TMPDIR"), "/metrics.prom");
     assert_eq!(synod(&["run", "-", "--metrics", path], RUN).status, 0);
     let text = std::fs::read_to_string(path).unwrap();
-    for part in [
+    for message in [
         "# TYPE etcd_server_leader_changes_seen counter\n",
         "etcd_server_leader_changes_seen_total{job=\"etcd\"} 0 0.4\n",
         "etcd_disk_wal_fsync_duration_seconds_bucket{job=\"etcd\",le=\"0.01\"} ",
         "# EOF\n",
     ] {
-        assert!(text.contains(part), "“{part}” is missing");
+        assert!(text.contains(message), "“{message}” is missing");
     }
 }
 
 #[test]
-fn a_comparison_is_played_and_converted_as_a_whole() {
-    let toml = synod(&["scenarios", "leader-dies-twice"], "").out;
-    let said = synod(&["run", "-"], &toml);
-    assert_eq!((said.status, said.out.matches("\nMetrics\n").count()), (0, 2), "{}", said.out);
-    assert!(said.out.contains("\nCompared with\n\nMulti-Paxos (Multi-Paxos, seed 5)\n"));
-    let link = synod(&["link", "-"], &toml).out;
+fn comparison_runs_and_round_trips() {
+    let toml = synod(&["scenarios", "leader-dies-twice"], "").stdout;
+    let output = synod(&["run", "-"], &toml).assert_status(0);
+    assert_eq!(output.stdout.matches("\nMetrics\n").count(), 2, "{}", output.stdout);
+    assert!(output.stdout.contains("\nCompared with\n\nMulti-Paxos (Multi-Paxos, seed 5)\n"));
+    let link = synod(&["link", "-"], &toml).stdout;
     assert!(link.contains("&with="), "{link}");
-    assert_eq!(synod(&["run", "-"], &synod(&["show", "-"], &link).out).out, said.out);
-    let broken = synod(&["scenarios", "one-fault-more"], "").out;
-    assert_eq!(synod(&["run", "-"], &broken).status, 1, "the second run violates an invariant");
+    assert_eq!(synod(&["run", "-"], &synod(&["show", "-"], &link).stdout).stdout, output.stdout);
+    let violating = synod(&["scenarios", "one-fault-more"], "").stdout;
+    assert_eq!(synod(&["run", "-"], &violating).status, 1, "the second run violates an invariant");
 }
 
 #[test]
-fn a_report_has_alerts_the_spread_over_seeds_and_the_differences_of_a_comparison() {
+fn report_has_alerts_percentiles_and_differences() {
     let toml = "lab = 'raft'\nuntil = '35s'\naction = [{ at = '1s', do = 'loss 1000' }]\n\
                 [with]\nlab = 'multipaxos'\nuntil = '1s'";
-    let said = synod(&["run", "-", "--seeds", "3"], toml).out;
-    for part in [
+    let output = synod(&["run", "-", "--seeds", "3"], toml);
+    for message in [
         "\n  No leader for more than 30 s: 31.1s to 35s\n",
         "This run     Median of 3 seeds (p10 to p90)\n",
         "\n  Leader downtime            34 s         34 s\n",
         "\n  Servers    5          3\n  loss 1000  at 1 s     –\n",
     ] {
-        assert!(said.contains(part), "“{part}” is missing in {said}");
+        output.assert_prints(message);
     }
-    let refused = synod(&["run", "-", "--seeds", "0"], toml);
-    assert!(refused.status == 2 && refused.err.contains("from 1 to 10000"), "{}", refused.err);
+    synod(&["run", "-", "--seeds", "0"], toml).assert_error("from 1 to 10000");
 }
 
 #[test]
-fn the_option_servers_sets_the_replicas_of_pbft() {
-    let said = synod(&["search", "pbft", "--servers", "5", "--max-states", "10"], "");
-    assert!(said.status == 0 && said.out.contains("replicas"), "{}{}", said.out, said.err);
+fn servers_option_sets_pbft_replicas() {
+    let output = synod(&["model-check", "pbft", "--servers", "5", "--max-states", "10"], "");
+    output.assert_status(0).assert_prints("replicas");
 }
 
 #[test]
-fn an_experiment_gives_the_same_table_on_any_number_of_threads() {
-    let servers =
-        |more: &[&str]| synod(&[&["experiment", "servers", "--seeds", "2"], more].concat(), "");
+fn experiment_ignores_thread_count() {
+    let servers = |extra_args: &[&str]| {
+        synod(&[&["experiment", "servers", "--seeds", "2"], extra_args].concat(), "")
+    };
     let table = servers(&["--jobs", "1"]);
-    assert_eq!((table.status, table.err.as_str()), (0, ""));
-    assert_eq!(table.out, servers(&["--jobs", "3"]).out);
-    assert!(
-        table.out.starts_with("Servers  Failures tolerated  Time with a leader"),
-        "{}",
-        table.out
-    );
-    assert!(
-        table.out.contains("\nAssumptions\n") && table.out.contains("\nConclusion\n  5 servers")
-    );
-    let csv = servers(&["--csv", "-", "--delay", "constant 5ms"]).out;
+    assert_eq!((table.status, table.stderr.as_str()), (0, ""));
+    assert_eq!(table.stdout, servers(&["--jobs", "3"]).stdout);
+    table.assert_starts_with("Servers  Failures tolerated  Time with a leader");
+    table.assert_prints("\nAssumptions\n").assert_prints("\nConclusion\n  5 servers");
+    let csv = servers(&["--csv", "-", "--delay", "constant 5ms"]).stdout;
     assert!(csv.starts_with("servers,runs,with_leader_percent_p10,"), "{csv}");
     assert_eq!(csv.lines().count(), 6);
-    for (words, why) in [
+    for (args, message) in [
         (&["experiment"][..], "<NAME>"),
         (&["experiment", "servers", "paxos"], "which Paxos does not have"),
         (&["experiment", "servers", "--place", "rack", "--delay", "1ms"], "cannot be used with"),
         (&["experiment", "timeouts", "--seeds", "many"], "Enter a number of seeds"),
     ] {
-        let said = synod(words, "");
-        assert!(said.status == 2 && said.err.contains(why), "{words:?}: {}", said.err);
+        synod(args, "").assert_error(message);
     }
 }
 
 #[test]
-fn a_picture_of_paxos_has_its_ballots_in_place_of_logs() {
+fn paxos_drawing_shows_ballots() {
     let file =
         concat!(env!("CARGO_MANIFEST_DIR"), "/../systems/paxos/model/scenarios/adopted-value.toml");
     let (with, without) = (synod(&["draw", file, "--logs"], ""), synod(&["draw", file], ""));
-    for words in [">1.2 by p2<", ">Ballots: x is"] {
-        assert!(with.out.contains(words) && !without.out.contains(words), "{words}");
+    for text in [">1.2 by p2<", ">Ballots: x is"] {
+        assert!(with.stdout.contains(text) && !without.stdout.contains(text), "{text}");
     }
 }
 
 #[test]
-fn a_run_stops_at_its_memory_limit_with_the_result_so_far() {
+fn memory_limit_keeps_partial_result() {
     let day = "lab = 'raft'\nuntil = '1440min'";
-    let said = synod(&["run", "-", "--max-memory", "1", "--history", "-"], day);
-    assert_eq!(said.status, 2, "{}", said.err);
-    assert!(said.err.contains("stopped early at the 1 MB memory limit"), "{}", said.err);
-    assert!(said.err.contains("holds    Election Safety") && said.out.contains(r#""type":"ok""#));
-    let refused = synod(&["run", "-", "--max-memory", "1GB"], day);
-    assert!(refused.status == 2 && refused.err.contains("a whole number of megabytes"));
+    let output = synod(&["run", "-", "--max-memory", "1", "--history", "-"], day).assert_status(2);
+    output.assert_stderr("stopped early at the 1 MB memory limit");
+    output.assert_stderr("holds    Election Safety").assert_prints(r#""type":"ok""#);
+    synod(&["run", "-", "--max-memory", "1GB"], day).assert_error("a whole number of megabytes");
 }

@@ -41,14 +41,15 @@ fn expected(fixture: &Value) -> Value {
 /// The exit status and the digests of a run or a comparison.
 fn play(source: &str) -> Value {
     let run = synod(&["run", "-"], source);
-    let digests: Vec<_> = run.out.lines().filter_map(|line| line.strip_prefix("Digest ")).collect();
+    let digests: Vec<_> =
+        run.stdout.lines().filter_map(|line| line.strip_prefix("Digest ")).collect();
     json!([run.status, digests])
 }
 
 /// The exit status of a deck, and the digest of each slide.
 fn play_deck(source: &str) -> Value {
     let run = synod(&["run", "-", "--json"], source);
-    let report: Value = serde_json::from_str(&run.out).expect(&run.err);
+    let report = run.json();
     let digests: Vec<_> =
         report["slides"].as_array().unwrap().iter().map(|slide| &slide["digest"]).collect();
     json!([run.status, digests])
@@ -79,13 +80,13 @@ fn released_files_keep_their_digests() {
 }
 
 #[test]
-fn built_in_scenarios_keep_their_names_and_digests() {
+fn scenarios_keep_names_and_digests() {
     assert_equal_results(scenarios(), |fixture| {
         let name = text(fixture, "name");
         let rewritten = REWRITTEN.iter().find(|it| it.name == name);
         let expected =
             rewritten.map_or(expected(fixture), |it| json!([fixture["status"], it.digests]));
-        [expected, play(&synod(&["scenarios", name], "").out)]
+        [expected, play(&synod(&["scenarios", name], "").stdout)]
     });
 }
 
@@ -97,21 +98,18 @@ fn released_decks_keep_their_digests() {
 }
 
 #[test]
-fn released_deck_links_and_files_hold_the_same_deck() {
+fn released_deck_links_match_files() {
     assert_equal_results(fixtures(C90AD958_DECKS), |fixture| {
-        ["link", "file"].map(|field| {
-            let shown = synod(&["show", "-"], text(fixture, field));
-            assert_eq!(shown.status, 0, "{}", shown.err);
-            json!(shown.out)
-        })
+        ["link", "file"]
+            .map(|field| json!(synod(&["show", "-"], text(fixture, field)).assert_status(0).stdout))
     });
 }
 
 #[test]
-fn every_correction_names_a_released_run() {
+fn corrections_name_released_runs() {
     let is_released = |digest: &str| {
         [C6335CA, C90AD958, C90AD958_DECKS].iter().any(|file| file.contains(digest))
-            || crate::golden::links::all().any(|golden| golden.digest == digest)
+            || crate::golden::links::all().iter().any(|golden| golden.digest == digest)
     };
     for correction in CORRECTIONS {
         for (released, current) in correction.digests {
@@ -127,7 +125,7 @@ fn every_correction_names_a_released_run() {
 
 /// Guards against a search and replace that changes the code and the fixtures alike.
 #[test]
-fn the_fixtures_are_unmodified() {
+fn fixtures_are_unmodified() {
     let summary = |file: &str| {
         let lines: Vec<&str> = file.lines().collect();
         (lines.len(), crc32fast::hash(lines.concat().as_bytes()))
@@ -139,27 +137,26 @@ fn the_fixtures_are_unmodified() {
 }
 
 #[test]
-fn a_changed_link_is_reported() {
+fn reports_changed_link() {
     let deck = text(&fixtures(C90AD958_DECKS).next().unwrap(), "file").to_owned();
     for (source, changed) in [("lab = 'etcd'".to_owned(), "this run"), (deck, "slide 3")] {
-        let link = synod(&["link", "-"], &source).out;
+        let link = synod(&["link", "-"], &source).stdout;
         let (body, digests) = link.split_once("&digest=").unwrap();
         let other_digit = u8::from(digests.starts_with('0'));
         let outdated = format!("{body}&digest={other_digit}{}", &digests[1..]);
         let sentence = format!("A correction since the link was made has changed {changed}");
         for (link, expected) in [(&link, None), (&outdated, Some(&sentence))] {
             let run = synod(&["run", link.trim(), "--json"], "");
-            let report: Value = serde_json::from_str(&run.out).unwrap();
-            assert_eq!((run.status, &report["diverges"]), (0, &json!(expected)));
-            assert_eq!(run.err.contains(&sentence), expected.is_some(), "{}", run.err);
+            assert_eq!((run.status, &run.json()["diverges"]), (0, &json!(expected)));
+            assert_eq!(run.stderr.contains(&sentence), expected.is_some(), "{}", run.stderr);
         }
     }
 }
 
 #[test]
-fn released_csv_columns_keep_their_places() {
+fn csv_keeps_released_column_order() {
     for fixture in fixtures(include_str!("compatibility/c90ad958-columns.jsonl")) {
-        let csv = synod(&["run", "-", "--metrics", "-"], text(&fixture, "file")).out;
+        let csv = synod(&["run", "-", "--metrics", "-"], text(&fixture, "file")).stdout;
         assert!(csv.starts_with(text(&fixture, "header")), "{fixture}: {:?}", csv.lines().next());
     }
 }

@@ -1,4 +1,4 @@
-//! Decks on the command line: files as people save them, links, limits and errors.
+//! Decks on the command line: file variants, links, limits and errors.
 
 use crate::common::synod;
 
@@ -29,15 +29,14 @@ lab = "multipaxos"
 until = "1s"
 "#;
 
-/// `DECK` as a link of deck format 1, which opens for ever.
+/// `DECK` as a link of deck format 1, which must always open.
 const LINK: &str = "#d=1.BZsCtVCxTgMxDN3zFVFYUdVD6ogQQkJsDCAxlBvSi6uL6rOr2MfRvyfJSZRDLAzNZOc9-73nAN3B3trGaFSEXLl7qx4PzpjtVjAGaNsz9gSI7MyRI6nkj62x-blnAnc9l68T57I1xAqF4R5jErUYCVbv9AIdU5i7hYJ0QD5FLhNhBHTmI8JUuh1rv6SqT1qQZr0epEAVWaWRWrPnNHitgdDvCiv5vbpzAmcEIFRCh1yzuzyZ94ykEeve3OzlRF1pRoplp20GsTe_5FYEOnE6tCYA-tOCnq3ZZlMGkKUcYv2doY76TiNTjlPdus2cxUs19NazRfBB7rLelX3g4ehTdj1F7a32UWxe8dNIAf4KP4yo8eg_WS51gqL8zzt8AcHqbZ0";
 
 #[test]
-fn every_slide_is_played_and_checked() {
-    let printed = synod(&["run", "-"], DECK);
-    assert_eq!(printed.status, 0, "{}", printed.err);
+fn run_checks_every_slide() {
+    let output = synod(&["run", "-"], DECK).assert_status(0);
     for line in ["Slide 1: Hello (title card)", "to 500ms: Who leads?", "Failed: 0"] {
-        assert!(printed.out.contains(line), "{line}: {}", printed.out);
+        output.assert_prints(line);
     }
     for (old, new, problem) in [
         ("at = \"500ms\"", "when = \"committed 900\"", "does not happen before the run ends"),
@@ -48,20 +47,19 @@ fn every_slide_is_played_and_checked() {
             "Second run: Expected",
         ),
     ] {
-        let printed = synod(&["run", "-", "--json"], &DECK.replace(old, new));
-        let report: serde_json::Value = serde_json::from_str(&printed.out).unwrap();
-        assert_eq!(printed.status, 1);
+        let report =
+            synod(&["run", "-", "--json"], &DECK.replace(old, new)).assert_status(1).json();
         assert!(report["slides"][2]["problems"][0].as_str().unwrap().contains(problem), "{report}");
     }
 }
 
 #[test]
-fn links_and_files_as_people_save_them_hold_the_same_deck() {
-    let clean = synod(&["show", "-"], DECK).out;
-    assert!(clean.contains("[slide.run.with]"), "{clean}");
-    let link = synod(&["link", "-", "--base", "https://example.org/"], DECK).out;
+fn link_and_file_variants_are_equivalent() {
+    let canonical = synod(&["show", "-"], DECK).stdout;
+    assert!(canonical.contains("[slide.run.with]"), "{canonical}");
+    let link = synod(&["link", "-", "--base", "https://example.org/"], DECK).stdout;
     for link in [link.trim(), &format!("{}&slide=2.", link.trim()), LINK] {
-        assert_eq!(synod(&["show", link], "").out, clean, "{link}");
+        assert_eq!(synod(&["show", link], "").stdout, canonical, "{link}");
     }
     for file in [
         format!("\u{feff}{}", DECK.replace('\n', "\r\n")),
@@ -71,28 +69,27 @@ fn links_and_files_as_people_save_them_hold_the_same_deck() {
         ),
         DECK.replace("\"both\"", "\"Both\"").replace("\"raft\"", "\"Raft\""),
     ] {
-        assert_eq!(synod(&["show", "-"], &file).out, clean, "{file}");
+        assert_eq!(synod(&["show", "-"], &file).stdout, canonical, "{file}");
     }
-    let cut = synod(&["show", &LINK[..LINK.len() - 20]], "");
-    assert!(cut.status == 2 && cut.err.contains("truncated"), "{}", cut.err);
+    synod(&["show", &LINK[..LINK.len() - 20]], "").assert_error("truncated");
 }
 
 #[test]
-fn a_slide_can_replace_the_title_of_a_scenario() {
+fn slide_overrides_scenario_title() {
     let deck = DECK.replace("view =", "title = \"Who wins?\"\nsubtitle = \"Guess.\"\nview =");
-    let written = synod(&["show", "-"], &deck).out;
+    let written = synod(&["show", "-"], &deck).stdout;
     assert!(written.contains("subtitle = \"Guess.\""), "{written}");
-    assert!(synod(&["run", "-"], &written).out.contains("Slide 2: Who wins? (digest"));
+    assert!(synod(&["run", "-"], &written).stdout.contains("Slide 2: Who wins? (digest"));
 }
 
 #[test]
-fn built_in_scenarios_and_decks_open_by_name() {
-    assert_eq!(synod(&["show", "#scenario=duel"], "").out, synod(&["show", "duel"], "").out);
-    assert_eq!(synod(&["link", "Multi-Paxos"], "").out, "#deck=multipaxos\n");
+fn built_ins_open_by_name() {
+    assert_eq!(synod(&["show", "#scenario=duel"], "").stdout, synod(&["show", "duel"], "").stdout);
+    assert_eq!(synod(&["link", "Multi-Paxos"], "").stdout, "#deck=multipaxos\n");
 }
 
 #[test]
-fn a_damaged_deck_is_refused_with_its_slide() {
+fn errors_name_the_slide() {
     let (long, many) = ("x".repeat(2_001), "[[slide]]\ntitle = \"x\"\n".repeat(98));
     for (old, new, error) in [
         ("view =", "veiw =", "Line 13: unknown field `veiw`; did you mean `view`? (slide 2)"),
@@ -107,9 +104,7 @@ fn a_damaged_deck_is_refused_with_its_slide() {
         ("deck = 1", "deck = 2", "unsupported format 2"),
         ("deck = 1", "", "missing field `deck`"),
     ] {
-        let printed = synod(&["run", "-"], &DECK.replacen(old, new, 1));
-        assert!(printed.status == 2 && printed.err.contains(error), "{error}: {}", printed.err);
+        synod(&["run", "-"], &DECK.replacen(old, new, 1)).assert_error(error);
     }
-    let printed = synod(&["run", "-", "--seed", "2"], DECK);
-    assert!(printed.status == 2 && printed.err.contains("only --json"), "{}", printed.err);
+    synod(&["run", "-", "--seed", "2"], DECK).assert_error("only --json");
 }

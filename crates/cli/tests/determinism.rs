@@ -5,7 +5,7 @@ use lab::{Simulation, Stop, Travel};
 use run_format::{SavedRun, file, link};
 use serde_json::Value;
 
-use crate::common::synod;
+use crate::common::{open, synod};
 
 fn runs() -> Vec<SavedRun> {
     let mut runs: Vec<SavedRun> =
@@ -13,12 +13,12 @@ fn runs() -> Vec<SavedRun> {
     let mut first = raft_model::first();
     first.until_us = 4_000_000;
     runs.push(first);
-    runs.push(file::read(&handled()).unwrap());
+    runs.push(file::read(&with_interventions()).unwrap());
     runs
 }
 
-/// A run with interventions by a person, some of them between two steps of the same moment.
-fn handled() -> String {
+/// A run with manual interventions, some of them between two steps of the same instant.
+fn with_interventions() -> String {
     let head = "lab = \"raft\"\ntitle = \"Handled\"\nseed = 18446744073709551615\nuntil = \"5s\"\n\
                 fsync = \"exponential 1ms 3ms\"\n[network]\ndelay = \"exponential 2ms 9ms\"\n\
                 loss = 20\n[config]\nservers = 4\nthink = \"30ms\"\n\
@@ -34,83 +34,80 @@ fn handled() -> String {
         ("3s", 0, "heal partition"),
         ("3.1s", 0, "drop s1>s2#9"),
     ];
-    let tables = interventions.iter().map(|(at, nth, words)| {
-        format!("[[intervention]]\nat = \"{at}\"\nnth = {nth}\ndo = \"{words}\"\n")
+    let tables = interventions.iter().map(|(at, index, command)| {
+        format!("[[intervention]]\nat = \"{at}\"\nnth = {index}\ndo = \"{command}\"\n")
     });
     head.to_owned() + &tables.collect::<String>()
 }
 
-fn open(run: &SavedRun) -> Box<dyn Simulation> {
-    (catalog::find(&run.lab).unwrap().open)(run).unwrap()
-}
-
-fn play(lab: &mut dyn Simulation, until_us: u64, steps: u32) -> String {
+fn play(sim: &mut dyn Simulation, until_us: u64, steps: u32) -> String {
     while matches!(
-        lab.advance(until_us, steps).stop,
+        sim.advance(until_us, steps).stop,
         Stop::Budget | Stop::Violation | Stop::PausePoint
     ) {}
-    lab.position().digest
+    sim.position().digest
 }
 
-fn traced(run: &SavedRun, arguments: &[&str]) -> Value {
-    let said = synod(&[&["run", "-", "--trace", "-"], arguments].concat(), &file::write(run));
-    let last: Value = serde_json::from_str(said.out.lines().last().unwrap()).unwrap();
+fn trace_summary(run: &SavedRun, arguments: &[&str]) -> Value {
+    let output = synod(&[&["run", "-", "--trace", "-"], arguments].concat(), &file::write(run));
+    let last: Value = serde_json::from_str(output.stdout.lines().last().unwrap()).unwrap();
     let violations = last["summary"]["breaches"].as_array().unwrap().len();
-    assert_eq!(said.status, i32::from(violations > 0), "{}", said.err);
+    assert_eq!(output.status, i32::from(violations > 0), "{}", output.stderr);
     last["summary"].clone()
 }
 
 #[test]
-fn a_run_has_one_digest_however_it_is_played() {
+fn digest_is_independent_of_playback() {
     for run in runs() {
         let title = &run.title;
         let end = run.until_us;
-        let summary = traced(&run, &[]);
+        let summary = trace_summary(&run, &[]);
         let digest = summary["digest"].as_str().unwrap();
-        let mut lab = open(&run);
-        assert_eq!(play(lab.as_mut(), end, u32::MAX), digest, "{title}, forward");
-        assert_eq!(summary["steps"], lab.position().step, "{title}");
+        let mut sim = open(&run);
+        assert_eq!(play(sim.as_mut(), end, u32::MAX), digest, "{title}, forward");
+        assert_eq!(summary["steps"], sim.position().step, "{title}");
         for back in [end / 2, 0, end - 1] {
-            lab.travel(Travel::To(back), u32::MAX);
-            assert_eq!(play(lab.as_mut(), end, 7), digest, "{title}, after going back to {back}");
+            sim.travel(Travel::To(back), u32::MAX);
+            assert_eq!(play(sim.as_mut(), end, 7), digest, "{title}, after going back to {back}");
         }
-        let linked = link::decode(&link::encode(&run)).unwrap();
-        assert_eq!(play(open(&linked).as_mut(), end, 1), digest, "{title}, through a link");
-        let filed = file::read(&file::write(&run)).unwrap();
-        assert_eq!(play(open(&filed).as_mut(), end, 100), digest, "{title}, through a file");
-        assert_eq!(traced(&linked, &[]), summary, "{title}, traced again");
+        let from_link = link::decode(&link::encode(&run)).unwrap();
+        assert_eq!(play(open(&from_link).as_mut(), end, 1), digest, "{title}, through a link");
+        let from_file = file::read(&file::write(&run)).unwrap();
+        assert_eq!(play(open(&from_file).as_mut(), end, 100), digest, "{title}, through a file");
+        assert_eq!(trace_summary(&from_link, &[]), summary, "{title}, traced again");
     }
 }
 
 #[test]
-fn the_link_of_a_summary_leads_to_the_same_moment() {
+fn summary_link_opens_same_moment() {
     for run in runs() {
         for until in ["1.5s", "777ms"] {
-            let summary = traced(&run, &["--until", until]);
-            let again = link::decode(summary["link"].as_str().unwrap()).unwrap();
-            assert!(again.moment.is_some());
-            assert_eq!(traced(&again, &[]), summary, "{}", run.title);
-            let to_moment = SavedRun { until_us: 0, ..again };
-            let again = traced(&to_moment, &[]);
-            assert_eq!(again["digest"], summary["digest"], "{}, to its moment", run.title);
+            let summary = trace_summary(&run, &["--until", until]);
+            let replay = link::decode(summary["link"].as_str().unwrap()).unwrap();
+            assert!(replay.moment.is_some());
+            assert_eq!(trace_summary(&replay, &[]), summary, "{}", run.title);
+            let to_moment = SavedRun { until_us: 0, ..replay };
+            let replay = trace_summary(&to_moment, &[]);
+            assert_eq!(replay["digest"], summary["digest"], "{}, to its moment", run.title);
         }
     }
 }
 
 #[test]
-fn another_seed_is_another_run_with_nothing_left_of_the_old_one() {
-    let run = file::read(&handled()).unwrap();
-    let old = traced(&run, &[]);
-    let new = traced(&link::decode(old["link"].as_str().unwrap()).unwrap(), &["--seed", "5"]);
+fn seed_override_discards_recorded_digests() {
+    let run = file::read(&with_interventions()).unwrap();
+    let old = trace_summary(&run, &[]);
+    let new =
+        trace_summary(&link::decode(old["link"].as_str().unwrap()).unwrap(), &["--seed", "5"]);
     assert_ne!(old["digest"], new["digest"]);
     let other = SavedRun { seed: 5, ..run };
-    assert_eq!(traced(&other, &[])["digest"], new["digest"]);
+    assert_eq!(trace_summary(&other, &[])["digest"], new["digest"]);
 }
 
 #[test]
-fn the_digest_of_the_first_scenario_is_printed_as_its_trace_says() {
+fn report_and_trace_digests_agree() {
     let toml = raft_model::SCENARIOS[0].toml;
-    let summary = traced(&file::read(toml).unwrap(), &[]);
-    let said = synod(&["run", "-"], toml);
-    assert!(said.out.contains(&format!("Digest {}", summary["digest"].as_str().unwrap())));
+    let summary = trace_summary(&file::read(toml).unwrap(), &[]);
+    let digest = summary["digest"].as_str().unwrap();
+    synod(&["run", "-"], toml).assert_prints(&format!("Digest {digest}"));
 }

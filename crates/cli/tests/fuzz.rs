@@ -1,4 +1,5 @@
-//! `synod sweep`: the correct system passes, a flawed one fails, and the exit status tells which.
+//! `synod fuzz`: a correct system passes, one with an injected bug fails, and the exit status says
+//! which.
 
 use std::ops::Range;
 
@@ -6,9 +7,9 @@ use test_tier::{is_long, pick};
 
 use crate::common::synod;
 
-/// The violations in the output of a sweep: the sentence, and the link below it.
-fn broken(out: &str) -> Vec<(&str, &str)> {
-    let lines: Vec<&str> = out.lines().collect();
+/// The violations in the output: each message, and the link below it.
+fn violations(stdout: &str) -> Vec<(&str, &str)> {
+    let lines: Vec<&str> = stdout.lines().collect();
     let pairs = lines.windows(2).filter(|pair| pair[0].starts_with("Seed "));
     pairs.map(|pair| (pair[0], pair[1].trim())).collect()
 }
@@ -16,16 +17,16 @@ fn broken(out: &str) -> Vec<(&str, &str)> {
 /// Fuzzes a correct system, asserts that no invariant is violated, and returns the report.
 fn fuzz_without_violations(system: &str, seeds: Range<u64>) -> String {
     let count = seeds.end - seeds.start;
-    let said = synod(&["sweep", system, "--seeds", &format!("{seeds:?}")], "");
-    assert_eq!((said.status, broken(&said.out)), (0, vec![]));
-    assert!(said.out.starts_with(&format!("{count} runs, ")), "{}", said.out);
-    assert!(said.err.contains(&format!("{count} of {count} seeds, 0 failed")), "{}", said.err);
-    said.out
+    let output = synod(&["fuzz", system, "--seeds", &format!("{seeds:?}")], "");
+    assert_eq!((output.status, violations(&output.stdout)), (0, vec![]));
+    output.assert_starts_with(&format!("{count} runs, "));
+    output.assert_stderr(&format!("{count} of {count} seeds, 0 failed"));
+    output.stdout
 }
 
 /// `docs/results/fuzzing.md` has the command for a hundred thousand seeds.
 #[test]
-fn fuzzing_raft_violates_no_invariant_and_covers_everything() {
+fn raft_is_safe_and_covered() {
     let seeds = pick(500, 5_000);
     let report = fuzz_without_violations("raft", 0..seeds);
     for (name, runs) in counts(&report, "Faults injected") {
@@ -36,9 +37,9 @@ fn fuzzing_raft_violates_no_invariant_and_covers_everything() {
         return;
     }
     for (name, runs) in counts(&report, "Coverage goals reached") {
-        assert!(1 <= runs || RARE.contains(&name), "{name} in no run");
+        assert!(1 <= runs || RARE_IN_RAFT.contains(&name), "{name} in no run");
     }
-    // Faults outside of a healthy majority can stop it, but seldom do.
+    // Faults outside a healthy majority can stall it, but seldom do.
     let stalls = counts(&report, "Expected stalls with a healthy majority");
     let excused: u64 = stalls.iter().map(|(_, runs)| runs).sum();
     assert!((50..200).contains(&excused), "{excused} of 5000 runs: {stalls:?}");
@@ -48,7 +49,7 @@ fn fuzzing_raft_violates_no_invariant_and_covers_everything() {
 }
 
 #[test]
-fn fuzzing_zookeeper_violates_no_invariant_and_covers_everything() {
+fn zookeeper_is_safe_and_covered() {
     for seeds in pick([0..100, 100..200], [0..1_500, 1_500..3_000]) {
         let report = fuzz_without_violations("zookeeper", seeds);
         if is_long() {
@@ -59,33 +60,33 @@ fn fuzzing_zookeeper_violates_no_invariant_and_covers_everything() {
 
 fn assert_zookeeper_coverage(report: &str) {
     for (name, runs) in counts(report, "Faults injected") {
-        assert_eq!(runs < 15, NO_ORDERS.contains(&name), "{name} in {runs} of 1500 runs");
+        assert_eq!(runs < 15, ADMIN_FAULTS.contains(&name), "{name} in {runs} of 1500 runs");
     }
     for (name, runs) in counts(report, "Coverage goals reached") {
-        assert!(1 <= runs || RARE_OF_ZOOKEEPER.contains(&name), "{name} in no run");
+        assert!(1 <= runs || RARE_IN_ZOOKEEPER.contains(&name), "{name} in no run");
     }
     let missed = report.lines().find_map(|line| line.strip_prefix("Not covered: ")).unwrap_or("");
     for missed in missed.split("; ").filter(|missed| !missed.is_empty()) {
-        assert!(RARE_OF_ZOOKEEPER.contains(&missed), "{missed}: nobody can do that here");
+        assert!(RARE_IN_ZOOKEEPER.contains(&missed), "{missed} is not covered");
     }
     let stalls = counts(report, "Expected stalls with a healthy majority");
     let excused: u64 = stalls.iter().map(|(_, runs)| runs).sum();
     assert!((1..30).contains(&excused), "{excused} of 1500 runs: {stalls:?}");
 }
 
-/// ZooKeeper servers get no orders, because their membership does not change.
-const NO_ORDERS: [&str; 2] =
+/// ZooKeeper servers get no administrative commands, because their membership does not change.
+const ADMIN_FAULTS: [&str; 2] =
     ["administrative command to a leader", "conflicting commands to two successive leaders"];
 
 /// Coverage goals that 1,500 seeds may miss; 20,000 reach them.
-const RARE_OF_ZOOKEEPER: [&str; 1] = ["back to election: stale leader epoch"];
+const RARE_IN_ZOOKEEPER: [&str; 1] = ["back to election: stale leader epoch"];
 
 /// Coverage goals that 5,000 seeds may miss; 20,000 reach them (`docs/results/fuzzing.md`).
-const RARE: [&str; 2] = ["client rejected by every server", "session expired"];
+const RARE_IN_RAFT: [&str; 2] = ["client rejected by every server", "session expired"];
 
 /// The rows of a table, each with the number of runs in which it happened.
-fn counts<'a>(out: &'a str, title: &str) -> Vec<(&'a str, u64)> {
-    let table = out.split(&format!("| {title} |")).nth(1).unwrap();
+fn counts<'a>(stdout: &'a str, title: &str) -> Vec<(&'a str, u64)> {
+    let table = stdout.split(&format!("| {title} |")).nth(1).unwrap();
     let rows = table.lines().skip(2).take_while(|line| line.starts_with('|'));
     let cells = rows.map(|row| row.split('|').map(str::trim).collect::<Vec<_>>());
     let counts: Vec<_> = cells.map(|cells| (cells[1], cells[3].parse().unwrap())).collect();
@@ -94,18 +95,16 @@ fn counts<'a>(out: &'a str, title: &str) -> Vec<(&'a str, u64)> {
 }
 
 #[test]
-fn a_violation_comes_with_a_link_that_reproduces_it() {
-    let said = synod(&["sweep", "raft", "--flaw", "half-quorum", "--seeds", "0..8"], "");
-    assert_eq!(said.status, 1, "{}", said.err);
-    let broken = broken(&said.out);
-    assert!(broken.len() > 2, "{}", said.out);
-    for (sentence, link) in broken {
+fn violation_links_reproduce() {
+    let output =
+        synod(&["fuzz", "raft", "--bug", "half-quorum", "--seeds", "0..8"], "").assert_status(1);
+    let found = violations(&output.stdout);
+    assert!(found.len() > 2, "{}", output.stdout);
+    for (sentence, link) in found {
         let invariant = sentence.split_once(" violates ").unwrap().1.split_once(" at ").unwrap().0;
-        let again = synod(&["run", link], "");
-        assert_eq!(again.status, 1, "{sentence}\n{}", again.err);
-        assert!(again.out.contains(&format!("\n{invariant} at ")), "{sentence}\n{}", again.out);
-        let words = sentence.rsplit_once(": ").unwrap().1;
-        assert!(again.out.contains(words), "{sentence}\n{}", again.out);
+        let evidence = sentence.rsplit_once(": ").unwrap().1;
+        let replay = synod(&["run", link], "").assert_status(1);
+        replay.assert_prints(&format!("\n{invariant} at ")).assert_prints(evidence);
     }
 }
 
@@ -113,43 +112,41 @@ fn a_violation_comes_with_a_link_that_reproduces_it() {
 fn excused_runs_have_links() {
     let fuzz =
         |flags: &[&str]| synod(&[&["fuzz", "redis", "--seeds", "0..40"], flags].concat(), "");
-    let (text, json) = (fuzz(&[]).out, fuzz(&["--json"]).out);
-    let json: serde_json::Value = serde_json::from_str(&json).unwrap();
+    let (text, json) = (fuzz(&[]).stdout, fuzz(&["--json"]).json());
     let runs = json["excused_runs"].as_array().unwrap();
     assert!(5 < runs.len() && json["excused"].as_u64() <= Some(runs.len() as u64), "{json}");
     assert!(text.contains(runs[0]["link"].as_str().unwrap()), "{text}");
     for run in runs.iter().filter(|run| run["stall"].is_null()) {
         let replay = synod(&["run", run["link"].as_str().unwrap()], "");
-        assert!(replay.out.contains(run["reason"].as_str().unwrap()), "{run}\n{}", replay.out);
+        replay.assert_prints(run["reason"].as_str().unwrap());
     }
 }
 
 #[test]
-fn more_threads_change_nothing() {
-    let sweep = |jobs| {
-        let flawed = ["sweep", "raft", "--flaw", "truncate-always", "--seeds", "5..45"];
-        synod(&[&flawed[..], &["--jobs", jobs]].concat(), "")
+fn output_ignores_thread_count() {
+    let fuzz = |jobs| {
+        let args = ["fuzz", "raft", "--bug", "truncate-always", "--seeds", "5..45"];
+        synod(&[&args[..], &["--jobs", jobs]].concat(), "")
     };
-    let one = sweep("1");
+    let one = fuzz("1");
     assert_eq!(one.status, 1);
     for jobs in ["2", "7"] {
-        assert_eq!(sweep(jobs).out, one.out, "{jobs} threads");
+        assert_eq!(fuzz(jobs).stdout, one.stdout, "{jobs} threads");
     }
 }
 
 #[test]
-fn all_flaws_are_looked_for_or_it_is_no_success() {
-    let said = synod(&["sweep", "raft", "--flaws", "--seeds", "0..20"], "");
-    assert_eq!(said.status, 1, "twenty seeds do not find all");
-    assert!(said.out.starts_with("# Injected bugs in Raft\n"), "{}", said.out);
-    assert!(said.out.contains("| `half-quorum` | Raft "), "{}", said.out);
-    assert!(said.out.contains("| not found |"), "{}", said.out);
-    assert!(said.err.contains(": not found\n"), "{}", said.err);
+fn missed_bug_fails_report() {
+    // Twenty seeds do not find all bugs.
+    let output = synod(&["fuzz", "raft", "--bugs", "--seeds", "0..20"], "").assert_status(1);
+    output.assert_starts_with("# Injected bugs in Raft\n");
+    output.assert_prints("| `half-quorum` | Raft ").assert_prints("| not found |");
+    assert!(output.stderr.contains(": not found\n"), "{}", output.stderr);
 }
 
 #[test]
-fn wrong_arguments_are_explained() {
-    for (words, part) in [
+fn rejects_invalid_arguments() {
+    for (args, message) in [
         (&[][..], "<SYSTEM>"),
         (&["viewstamps"], "Unknown system “viewstamps”"),
         (&["raft", "--seeds", "9"], "a non-empty range"),
@@ -157,13 +154,11 @@ fn wrong_arguments_are_explained() {
         (&["raft", "--seeds", "9..3"], "a non-empty range"),
         (&["raft", "--seeds", "a..b"], "a non-empty range"),
         (&["raft", "--jobs", "0"], "from 1 to 256"),
-        (&["raft", "--flaw", "sloth"], "Unknown bug “sloth” (choose from vote-not-durable, "),
-        (&["raft", "--flaw", "half-quorum", "--flaws"], "cannot be used with"),
+        (&["raft", "--bug", "sloth"], "Unknown bug “sloth” (choose from vote-not-durable, "),
+        (&["raft", "--bug", "half-quorum", "--bugs"], "cannot be used with"),
         (&["raft", "--write", "x.md"], "--bugs"),
         (&["raft", "--until", "1s"], "--until"),
     ] {
-        let said = synod(&[&["sweep"], words].concat(), "");
-        assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
-        assert!(said.err.contains(part), "{}", said.err);
+        synod(&[&["fuzz"], args].concat(), "").assert_error(message);
     }
 }

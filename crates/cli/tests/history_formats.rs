@@ -1,13 +1,13 @@
-//! `check-history` gives one verdict for a history in any format, and passes none that it did not
-//! check.
+//! `check-history` gives the same verdict for a history in any format, and never passes one that it
+//! could not check.
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::{Value, json};
 
-use crate::common::{Printed, synod};
+use crate::common::{Output, synod};
 
-fn check(history: &str) -> Printed {
+fn check(history: &str) -> Output {
     synod(&["check-history", "-", "--model", "register"], history)
 }
 
@@ -80,7 +80,7 @@ proptest! {
         let expected = i32::from(rounds.iter().any(|(.., is_wrong)| *is_wrong));
         for text in formats(&entries) {
             let output = check(&text);
-            prop_assert_eq!((output.status, &*output.err), (expected, ""), "{}", text);
+            prop_assert_eq!((output.status, &*output.stderr), (expected, ""), "{}", text);
         }
     }
 }
@@ -95,14 +95,12 @@ fn rejects_history_without_operations() {
         "// nothing\n",
     ];
     for text in formats(&[]).iter().map(String::as_str).chain(faults) {
-        let output = check(text);
-        assert_eq!((output.status, &*output.out), (2, ""), "{text}");
-        assert!(output.err.contains("No client operation was found"), "{text}: {}", output.err);
+        check(text).assert_error("No client operation was found");
     }
 }
 
 #[test]
-fn rejects_what_it_cannot_check() {
+fn rejects_malformed_histories() {
     let invoke = r#"{"process":0,"type":"invoke","f":"read"}"#;
     for (text, reason) in [
         (&*format!("[{invoke},"), "Line 1: the array is not closed"),
@@ -128,9 +126,7 @@ fn rejects_what_it_cannot_check() {
         ("0,invoke,read,", "Line 1: unknown format"),
         ("0 :invoke :write [1 2]\n0 :ok :write [1 2]\n0 :invoke :read nil", "Line 3: either all"),
     ] {
-        let output = check(text);
-        assert_eq!((output.status, &*output.out), (2, ""), "{text}");
-        assert!(output.err.contains(reason), "{text}: {}", output.err);
+        check(text).assert_error(reason);
     }
 }
 
@@ -152,8 +148,8 @@ fn reads_all_edn_in_ignored_fields() {
             "{{:process 0 :type :invoke :f :read}}\n{{:process 0 :error {value} :type :ok :f :read :value READ}}\n"
         );
         let history = round.repeat(300);
-        assert_eq!(check(&history.replace("READ", "nil")).out, "linearizable\n", "{value}");
-        assert!(check(&history.replace("READ", "2")).out.contains("\nline 2: "), "{value}");
+        assert_eq!(check(&history.replace("READ", "nil")).stdout, "linearizable\n", "{value}");
+        assert!(check(&history.replace("READ", "2")).stdout.contains("\nline 2: "), "{value}");
     }
 }
 
@@ -180,10 +176,10 @@ fn suggests_initial_zero() {
     let read = "0 :invoke :read nil\n0 :ok :read 0\n";
     for history in [read, "0 :invoke :cas [0 1]\n0 :ok :cas [0 1]\n"] {
         let hint = "Keys start as null. If they start as 0, add --initial 0\n";
-        assert_eq!(check(history).err, hint);
+        assert_eq!(check(history).stderr, hint);
         let arguments = ["check-history", "-", "--model", "register", "--initial", "0"];
         assert_eq!(synod(&arguments, history).status, 0);
     }
     let stale = check(&format!("0 :invoke :write 1\n0 :ok :write 1\n{read}"));
-    assert_eq!((stale.status, &*stale.err), (1, ""));
+    assert_eq!((stale.status, &*stale.stderr), (1, ""));
 }

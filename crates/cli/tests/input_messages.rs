@@ -1,4 +1,4 @@
-//! What the command line says about its input: warnings, console output, and errors with a hint.
+//! Diagnostics of the command line: warnings, console output, and errors with a hint.
 
 use serde_json::{Value, json};
 
@@ -9,7 +9,7 @@ const UNKNOWN_WARNING: &str =
     "Action 1: Unknown node “node1”. The nodes of this run are s1, s2, s3, s4, s5, c1 and c2";
 
 fn report(input: &str) -> Value {
-    serde_json::from_str(&synod(&["run", "-", "--json"], input).out).unwrap()
+    synod(&["run", "-", "--json"], input).json()
 }
 
 fn deck(run: &str) -> String {
@@ -19,13 +19,9 @@ fn deck(run: &str) -> String {
 #[test]
 fn every_command_warns() {
     for command in ["run", "link", "show", "draw", "history"] {
-        let output = synod(&[command, "-"], UNKNOWN);
+        let output = synod(&[command, "-"], UNKNOWN).assert_status(0);
         let warning = format!("synod: warning: Standard input: {UNKNOWN_WARNING}\n");
-        assert!(
-            output.status == 0 && output.err.starts_with(&warning),
-            "{command}: {}",
-            output.err
-        );
+        assert!(output.stderr.starts_with(&warning), "{command}: {}", output.stderr);
     }
     let expected = json!([{ "kind": "unknown-node", "message": UNKNOWN_WARNING }]);
     assert_eq!(report(UNKNOWN)["warnings"], expected);
@@ -35,10 +31,10 @@ fn every_command_warns() {
 #[test]
 fn decks_and_second_runs_warn() {
     let message = format!("Slide 1: {UNKNOWN_WARNING}");
-    assert!(synod(&["link", "-"], &deck(UNKNOWN)).err.contains(&message));
+    assert!(synod(&["link", "-"], &deck(UNKNOWN)).stderr.contains(&message));
     assert_eq!(report(&deck(UNKNOWN))["warnings"][0]["message"], message);
     let pair = format!("lab = 'raft'\nuntil = '1s'\n[with]\n{UNKNOWN}");
-    assert!(synod(&["run", "-"], &pair).err.contains(&format!("Second run: {UNKNOWN_WARNING}")));
+    assert!(synod(&["run", "-"], &pair).stderr.contains(&format!("Second run: {UNKNOWN_WARNING}")));
     assert_eq!(report(&pair)["compared_with"]["warnings"][0]["message"], UNKNOWN_WARNING);
 }
 
@@ -53,8 +49,7 @@ fn unknown_node_fails_expect() {
         assert_eq!(synod(&["run", "-"], &run).status, 0, "{steps}");
         let expecting = format!("{run}expect = 'holds'\n");
         for input in [deck(&expecting), expecting] {
-            let output = synod(&["run", "-"], &input);
-            assert!(output.status == 1 && output.out.contains("FAILED"), "{input}");
+            synod(&["run", "-"], &input).assert_status(1).assert_prints("FAILED");
         }
     }
 }
@@ -62,9 +57,9 @@ fn unknown_node_fails_expect() {
 #[test]
 fn refused_paste_warns_and_fails_expect() {
     let run = "lab = 'etcd'\nexpect = 'holds'\naction = [{ at = '3s', do = 'c1 put a “b' }]";
-    let output = synod(&["run", "-"], run);
-    assert!(output.status == 1 && output.err.contains("Action 1 is refused: "), "{}", output.err);
-    assert!(!output.err.contains("The nodes of this run"), "{}", output.err);
+    let output = synod(&["run", "-"], run).assert_status(1);
+    output.assert_stderr("Action 1 is refused: ");
+    assert!(!output.stderr.contains("The nodes of this run"), "{}", output.stderr);
     assert_eq!(report(run)["warnings"][0]["kind"], "refused-action");
 }
 
@@ -74,34 +69,32 @@ fn unused_setting_warns_and_passes() {
     let output = synod(&["run", "-"], run);
     let warning = "synod: warning: Standard input: Setting “wait-replicas” has no effect with \
         deployment = \"single\". It needs deployment = \"sentinel\"\n";
-    assert_eq!((output.status, &*output.err), (0, warning));
+    assert_eq!((output.status, &*output.stderr), (0, warning));
     assert_eq!(report(run)["warnings"][0]["kind"], "unused-setting");
-    assert_eq!(synod(&["run", "-"], &format!("{run}deployment = 'sentinel'")).err, "");
+    assert_eq!(synod(&["run", "-"], &format!("{run}deployment = 'sentinel'")).stderr, "");
 }
 
 #[test]
 fn reports_console_output() {
     let run = "lab = 'etcd'\nuntil = '5s'\n\
         action = [{ at = '3s', do = 'c1 put a 1' }, { at = '4s', do = 'c2 get a' }]";
-    let text = synod(&["run", "-"], run).out;
-    assert!(
-        text.contains("\nConsole\n  at 3.") && text.contains(": c2 get a\n    a\n    1\n"),
-        "{text}"
-    );
+    let output = synod(&["run", "-"], run);
+    output.assert_prints("\nConsole\n  at 3.").assert_prints(": c2 get a\n    a\n    1\n");
     let last = &report(run)["console"][1];
     assert_eq!(
         json!([last["node"], last["command"], last["output"]]),
         json!(["c2", "get a", "a\n1"])
     );
-    let trace = synod(&["run", "-", "--trace", "-"], run).out;
+    let trace = synod(&["run", "-", "--trace", "-"], run).stdout;
     assert!(trace.contains(r#""console":[{"node":"c2","command":"get a","output":"a\n1"}]"#));
 }
 
 #[test]
 fn errors_name_the_cause() {
-    let config = |lab: &str, line: &str| format!("lab = '{lab}'\n[config]\n{line}\n");
-    let fault = |words: &str| format!("lab = 'raft'\naction = [{{ at = '1s', do = '{words}' }}]");
-    for (input, part) in [
+    let config = |system: &str, line: &str| format!("lab = '{system}'\n[config]\n{line}\n");
+    let fault =
+        |command: &str| format!("lab = 'raft'\naction = [{{ at = '1s', do = '{command}' }}]");
+    for (input, message) in [
         (
             config("etcd", "election-timeout = 5000"),
             "the unit is missing; enter a duration from 5 ms to 50 s, such as \"5000ms\"",
@@ -120,8 +113,7 @@ fn errors_name_the_cause() {
             "settings:\n\nlab = \"zookeeper\"\n\n[config]\nservers = 1\ntick = \"2000ms\"\n",
         ),
     ] {
-        let output = synod(&["run", "-"], &input);
-        assert!(output.status == 2 && output.err.contains(part), "{part}: {}", output.err);
+        synod(&["run", "-"], &input).assert_error(message);
     }
 }
 
@@ -131,14 +123,13 @@ fn services_may_be_a_list() {
         synod(&["link", "-"], &format!("lab = 'registry'\nconfig.services = {services}"))
     };
     let list = link("['orders', 'Billing']");
-    assert_eq!((list.status, list.out), (0, link("'orders, Billing'").out));
+    assert_eq!((list.status, list.stdout), (0, link("'orders, Billing'").stdout));
 }
 
 #[test]
-fn late_action_in_a_deck_suggests_until() {
+fn late_deck_action_suggests_until() {
     let run = "lab = 'redis'\naction = [{ at = '20s', do = 'crash s1' }]\n";
-    let output = synod(&["run", "-"], &deck(run));
     let hint = "comes after the end of the run at 10s. Set `until` to a later time";
-    assert!(output.status == 1 && output.out.contains(hint), "{}", output.out);
+    synod(&["run", "-"], &deck(run)).assert_status(1).assert_prints(hint);
     assert_eq!(synod(&["run", "-"], &deck(&format!("{run}until = '21s'"))).status, 0);
 }

@@ -50,28 +50,28 @@ fn folder(name: &str) -> PathBuf {
 }
 
 fn json(line: &str, input: &str) -> Value {
-    let words: Vec<&str> = line.split(' ').chain(["--json"]).collect();
-    let said = synod(&words, input);
-    serde_json::from_str(&said.out).unwrap_or_else(|why| panic!("{line}: {why}: {}", said.err))
+    let args: Vec<&str> = line.split(' ').chain(["--json"]).collect();
+    synod(&args, input).json()
 }
 
 #[test]
-fn released_commands_keep_their_options_and_exit_codes() {
+fn released_options_keep_exit_codes() {
     let out = folder("released").join("out");
     for (line, status) in RELEASED {
-        let words: Vec<String> =
+        let args: Vec<String> =
             line.split(' ').map(|it| it.replace("OUT", out.to_str().unwrap())).collect();
-        let said = synod(&words.iter().map(String::as_str).collect::<Vec<_>>(), RUN);
-        assert_eq!(said.status, *status, "{line}: {}", said.err);
-        assert_eq!(said.err.starts_with("error:"), *line == "fly", "{line}: {}", said.err);
+        let output = synod(&args.iter().map(String::as_str).collect::<Vec<_>>(), RUN);
+        let is_usage_error = output.stderr.starts_with("error:");
+        let expected = (*status, *line == "fly");
+        assert_eq!((output.status, is_usage_error), expected, "{line}: {}", output.stderr);
     }
 }
 
 #[test]
-fn systems_and_scenarios_are_accepted_as_synod_prints_them() {
-    let duel = synod(&["run", "-"], &synod(&["scenarios", "Duel"], "").out).out;
+fn accepts_names_as_printed() {
+    let duel = synod(&["run", "-"], &synod(&["scenarios", "Duel"], "").stdout).stdout;
     for name in ["duel", "DUEL", duel.split(" (").next().unwrap()] {
-        assert_eq!(synod(&["run", name], "").out, duel, "{name}");
+        assert_eq!(synod(&["run", name], "").stdout, duel, "{name}");
     }
     let titles = catalog::SYSTEMS.iter().map(|system| (system.title, system.name));
     for (title, name) in titles.chain([("Basic Paxos", "paxos"), ("multi-paxos", "multipaxos")]) {
@@ -79,14 +79,14 @@ fn systems_and_scenarios_are_accepted_as_synod_prints_them() {
     }
     assert_eq!(json("fuzz Multi-Paxos --seeds 0..1", "")["runs"], 1);
     assert_eq!(json("run two-phases --until 1h", "")["at_us"], 3_600_000_000_u64);
-    assert!(synod(&["run", "leader-crsah"], "").err.contains("Did you mean “leader-crash”?"));
-    assert!(synod(&["model-chek"], "").err.contains("'model-check'"));
-    assert!(synod(&["completions", "bash"], "").out.contains("--max-states"));
+    assert!(synod(&["run", "leader-crsah"], "").stderr.contains("Did you mean “leader-crash”?"));
+    assert!(synod(&["model-chek"], "").stderr.contains("'model-check'"));
+    assert!(synod(&["completions", "bash"], "").stdout.contains("--max-states"));
 }
 
 #[test]
-fn json_agrees_with_the_report() {
-    let (run, text) = (json("run empty-promise", ""), synod(&["run", "empty-promise"], "").out);
+fn json_agrees_with_report() {
+    let (run, text) = (json("run empty-promise", ""), synod(&["run", "empty-promise"], "").stdout);
     for value in [&run["digest"], &run["link"], &run["violation"]["evidence"]] {
         assert!(text.contains(value.as_str().unwrap()), "{value}");
     }
@@ -97,47 +97,44 @@ fn json_agrees_with_the_report() {
     assert_eq!(json("model-check paxos --max-depth 2", "")["result"], "depth-limit");
     let found = json("model-check paxos --bug reports-ignored", "");
     assert_eq!(synod(&["run", found["counterexample"]["link"].as_str().unwrap()], "").status, 1);
-    assert_eq!(
-        json("check-history - --model kv", &synod(&["history", "-"], RUN).out)["verdict"],
-        "linearizable"
-    );
+    let history = synod(&["history", "-"], RUN).stdout;
+    assert_eq!(json("check-history - --model kv", &history)["verdict"], "linearizable");
     assert_eq!(json("experiment servers --seeds 1", "")["rows"][0]["servers"], 3);
 }
 
 #[test]
-fn no_output_overwrites_the_input_or_another_output() {
+fn outputs_never_overwrite_input_or_each_other() {
     let folder = folder("overwrite");
-    let [input, linked, out, again] =
+    let [input, linked, out, same_out] =
         ["a.toml", "b.svg", "out", "./out"].map(|it| folder.join(it).display().to_string());
     fs::write(&input, RUN).unwrap();
     fs::hard_link(&input, &linked).unwrap();
-    for (words, why) in [
+    for (args, message) in [
         (&["run", &input, "--metrics", &input][..], "would overwrite the input"),
         (&["history", &input, "-o", &linked], "would overwrite the input"),
         (&["draw", &input, "-o", &linked], "would overwrite the input"),
-        (&["run", &input, "--trace", &out, "--history", &again], "name the same file"),
+        (&["run", &input, "--trace", &out, "--history", &same_out], "name the same file"),
         (&["run", &input, "--json", "--trace", "-"], "can write to standard output"),
         (&["run", &input, "--trace", &out, "--metrics", "m.JSON"], "no format “json”"),
     ] {
-        let said = synod(words, "");
-        assert!(said.status == 2 && said.err.contains(why), "{words:?}: {}", said.err);
+        synod(args, "").assert_error(message);
         assert_eq!(fs::read_to_string(&input).unwrap(), RUN);
-        assert_eq!(fs::read_dir(&folder).unwrap().count(), 2, "{words:?}");
+        assert_eq!(fs::read_dir(&folder).unwrap().count(), 2, "{args:?}");
     }
     synod(&["run", &input, "--metrics", &format!("{out}.PROM")], "");
     assert!(fs::read_to_string(format!("{out}.PROM")).unwrap().ends_with("# EOF\n"));
 }
 
 #[test]
-fn a_comparison_has_one_link_that_opens_both_runs() {
-    let report = synod(&["run", catalog::COMPARISONS[0].slug], "").out;
+fn comparison_has_one_link() {
+    let report = synod(&["run", catalog::COMPARISONS[0].slug], "").stdout;
     let links: Vec<&str> = report.split_whitespace().filter(|it| it.starts_with("#s=")).collect();
     assert_eq!(links.len(), 1);
-    assert!(synod(&["run", links[0]], "").out.contains("Compared with"));
+    assert!(synod(&["run", links[0]], "").stdout.contains("Compared with"));
 }
 
 #[test]
-fn a_jepsen_history_is_read_as_edn() {
+fn reads_jepsen_edn_history() {
     let history = "; register\n[{:process 0, :type :invoke, :f :write, :value [7 3], :time 1}\n\
         {:process :nemesis, :type :info, :f :start, :value [:isolated {\"n1\" #{\"n2\"}}]}\n\
         #jepsen.history.Op{:process 0, :type :ok, :f :write, :value [7 3]}\n\
@@ -146,31 +143,31 @@ fn a_jepsen_history_is_read_as_edn() {
         {:process 2, :type :invoke, :f :read, :value [7 nil]}\n\
         {:process 2,\n :type :ok, :f :read, :value [7 READ]}]";
     let check = |text: &str| synod(&["check-history", "-", "--model", "register"], text);
-    assert_eq!(check(&history.replace("READ", "4")).out, "linearizable\n");
-    assert!(check(&history.replace("READ", "5")).out.starts_with("not linearizable\nline 8: "));
-    for (text, why) in [
+    assert_eq!(check(&history.replace("READ", "4")).stdout, "linearizable\n");
+    assert!(check(&history.replace("READ", "5")).stdout.starts_with("not linearizable\nline 8: "));
+    for (text, message) in [
         (history[..200].to_owned(), "Line 4: invalid EDN"),
         (format!("{{:value {}", "[".repeat(100_000)), "levels deep"),
         ("{:process 0, :type :invoke, :f \"\u{1b}[31m\"}".to_owned(), "unknown operation “[31m”"),
     ] {
-        let said = check(&text);
-        assert!(said.status == 2 && said.err.contains(why), "{why}: {}", said.err);
+        check(&text).assert_error(message);
     }
 }
 
 #[test]
-fn keys_can_start_with_another_value() {
+fn accepts_initial_value() {
     let history = r#"{"process":0,"type":"invoke","f":"get","key":"k"}
         {"process":0,"type":"ok","f":"get","key":"k","value":""}"#;
-    let check =
-        |more: &[&str]| synod(&[&["check-history", "-", "--model", "kv"], more].concat(), history);
-    assert!(check(&[]).status == 1 && check(&[]).err.contains("add --initial"));
+    let check = |extra_args: &[&str]| {
+        synod(&[&["check-history", "-", "--model", "kv"], extra_args].concat(), history)
+    };
+    assert!(check(&[]).status == 1 && check(&[]).stderr.contains("add --initial"));
     assert_eq!(check(&["--initial", ""]).status, 0);
-    assert!(check(&["--initial", "0"]).out.starts_with("not linearizable\nline 2: "));
+    assert!(check(&["--initial", "0"]).stdout.starts_with("not linearizable\nline 2: "));
 }
 
 #[test]
-fn a_check_that_runs_out_of_time_is_unknown() {
+fn timeout_gives_unknown() {
     let line = |process: u32, kind, f, value: u32| {
         format!("{{:process {process} :type :{kind} :f :{f} :value {value}}}\n")
     };
@@ -178,16 +175,7 @@ fn a_check_that_runs_out_of_time_is_unknown() {
     history.extend((0..40).map(|it| line(it, "ok", "write", it)));
     history
         .extend((0..40).flat_map(|it| [line(it, "invoke", "read", 0), line(it, "ok", "read", it)]));
-    let words = [
-        "check-history",
-        "-",
-        "--model",
-        "register",
-        "--max-states",
-        "99999999999",
-        "--timeout",
-        "1ms",
-    ];
-    let said = synod(&words, &history);
-    assert_eq!((said.status, said.out.as_str()), (2, "unknown\n"));
+    let line = "check-history - --model register --max-states 99999999999 --timeout 1ms";
+    let output = synod(&line.split(' ').collect::<Vec<_>>(), &history);
+    assert_eq!((output.status, output.stdout.as_str()), (2, "unknown\n"));
 }

@@ -1,5 +1,5 @@
-//! The manual as a whole: the commands in the guide run and print what it shows, and every link
-//! and path leads somewhere.
+//! The manual as a whole: the commands in the guide run and print the documented output, and every
+//! link and path exists.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -52,8 +52,8 @@ impl Page {
                 (language, text) = (info.to_string(), String::new());
             } else if let Event::Start(Tag::Heading { .. }) = event {
                 text.clear();
-            } else if let Event::Text(part) = &event {
-                text.push_str(part);
+            } else if let Event::Text(message) = &event {
+                text.push_str(message);
             } else if let Event::Code(span) = &event {
                 text.push_str(span);
                 page.spans.push(span.to_string());
@@ -68,12 +68,12 @@ impl Page {
 }
 
 fn anchor(heading: &str) -> String {
-    let kept = |letter: &char| letter.is_alphanumeric() || matches!(letter, '-' | '_');
-    heading.to_lowercase().replace(' ', "-").chars().filter(kept).collect()
+    let is_kept = |ch: &char| ch.is_alphanumeric() || matches!(ch, '-' | '_');
+    heading.to_lowercase().replace(' ', "-").chars().filter(is_kept).collect()
 }
 
 #[test]
-fn every_link_and_every_path_exists() {
+fn links_and_paths_exist() {
     let mut broken = Vec::new();
     for path in [pages_in("."), pages_below("docs")].concat() {
         let page = Page::read(&path);
@@ -102,7 +102,7 @@ fn every_link_and_every_path_exists() {
 /// they are written.
 #[cfg(unix)]
 #[test]
-fn the_commands_in_the_guide_run_as_shown() {
+fn guide_commands_run() {
     let mut commands = 0;
     for path in pages_in("docs/guide") {
         let name = path.file_stem().unwrap();
@@ -111,7 +111,7 @@ fn the_commands_in_the_guide_run_as_shown() {
             fs::remove_dir_all(&folder).unwrap();
         }
         fs::create_dir_all(&folder).unwrap();
-        let mut printed = String::new();
+        let mut stdout = String::new();
         for (language, text) in Page::read(&path).blocks {
             match language.as_str() {
                 "toml" => {
@@ -122,12 +122,12 @@ fn the_commands_in_the_guide_run_as_shown() {
                 }
                 "output" => {
                     for line in text.lines() {
-                        assert!(printed.contains(line), "“{line}” is not in:\n{printed}");
+                        assert!(stdout.contains(line), "“{line}” is not in:\n{stdout}");
                     }
                 }
                 _ => {
                     for line in text.lines().filter(|line| line.starts_with("synod ")) {
-                        printed = run(line, &folder);
+                        stdout = run(line, &folder);
                         commands += 1;
                     }
                 }

@@ -1,226 +1,198 @@
-//! `synod search` and `synod shrink`: a violation that they find can be replayed, and a search that
-//! finds nothing reports its bounds.
-
-use std::path::Path;
+//! `synod model-check` and `synod shrink`: a counterexample can be replayed, and a check without a
+//! violation reports its bounds.
 
 use run_format::{ClockMode, Intervention, SavedRun, link};
 
-use crate::common::synod;
+use crate::common::{Output, read_file, synod};
+
+fn model_check(system: &str, args: &[&str]) -> Output {
+    synod(&[&["model-check", system], args].concat(), "")
+}
 
 /// The link in the output.
-fn link_in(out: &str) -> &str {
-    out.lines().map(str::trim).find(|line| line.starts_with("#s=")).unwrap()
+fn link_in(stdout: &str) -> &str {
+    stdout.lines().map(str::trim).find(|line| line.starts_with("#s=")).unwrap()
 }
 
 #[test]
-fn an_honest_search_says_what_it_looked_at_and_no_more() {
-    let said = synod(&["search", "raft", "--servers", "3"], "");
-    assert_eq!((said.status, said.err.as_str()), (0, ""), "{}", said.out);
-    let all = "Raft: no violation in 8329 states, which are all reachable states within the bounds; the maximum depth is 24 steps.\n";
-    assert!(said.out.starts_with(all), "{}", said.out);
-    assert!(said.out.contains("\nStates 8329, steps 26550, depth 24.\n"), "{}", said.out);
-    assert!(said.out.contains("servers 3, clients 1, think off, 1 election timeout"));
-
-    let some = synod(&["search", "raft", "--max-states", "500", "--crashes", "1"], "");
-    assert_eq!(some.status, 0);
-    assert!(some.out.contains("in 500 states, up to the state limit; "), "{}", some.out);
-    let near = synod(&["search", "raft", "--max-depth", "4", "--drops", "1"], "");
-    assert_eq!(near.status, 0);
-    assert!(near.out.contains("up to the depth limit of 4 steps; "), "{}", near.out);
+fn reports_explored_states_and_bounds() {
+    let output = model_check("raft", &["--servers", "3"]).assert_status(0);
+    assert_eq!(output.stderr, "");
+    output.assert_starts_with("Raft: no violation in 8329 states, which are all reachable states within the bounds; the maximum depth is 24 steps.\n");
+    output.assert_prints("\nStates 8329, steps 26550, depth 24.\n");
+    output.assert_prints("servers 3, clients 1, think off, 1 election timeout");
+    for (args, message) in [
+        (["--max-states", "500", "--crashes", "1"], "in 500 states, up to the state limit; "),
+        (["--max-depth", "4", "--drops", "1"], "up to the depth limit of 4 steps; "),
+    ] {
+        model_check("raft", &args).assert_status(0).assert_prints(message);
+    }
 }
 
 #[test]
-fn what_a_search_finds_plays_again_from_its_link() {
-    let asked = ["search", "raft", "--flaw", "vote-not-durable"];
-    let said = synod(&asked, "");
-    assert_eq!(said.status, 1, "{}", said.err);
+fn counterexample_link_replays() {
+    let check =
+        |args: &[&str]| model_check("raft", &[&["--bug", "vote-not-durable"], args].concat());
+    let output = check(&[]).assert_status(1);
     let first =
         "One vote per term is violated after 5 steps: s2 voted for both s1 and s2 in term 1.\n";
-    assert!(said.out.starts_with(first), "{}", said.out);
-    assert!(said.out.contains("\n   3  power s2\n"), "{}", said.out);
-    let again = synod(&["run", link_in(&said.out)], "");
-    assert_eq!(again.status, 1, "{}", again.err);
-    assert!(again.out.contains("\nOne vote per term at 0s, step 9: s2 voted for both"));
-    assert!(!again.out.contains("Skipped"), "{}", again.out);
+    output.assert_starts_with(first).assert_prints("\n   3  power s2\n");
+    let replay = synod(&["run", link_in(&output.stdout)], "").assert_status(1);
+    replay.assert_prints("\nOne vote per term at 0s, step 9: s2 voted for both");
+    assert!(!replay.stdout.contains("Skipped"), "{}", replay.stdout);
 
-    let leaders = synod(&[&asked[..], &["--promise", "Election Safety"]].concat(), "");
-    assert!(leaders.out.starts_with("Election Safety is violated after 8 steps: "));
-    let once = ["--timeouts", "1", "--ask", "-", "--set", "noop=off"];
-    let mild = synod(&[&asked[..], &once[..]].concat(), "");
-    assert_eq!(mild.status, 0, "there is no second candidate: {}", mild.out);
-    assert!(mild.out.contains("1 timeout, 1 crash,"), "{}", mild.out);
-    assert!(mild.out.contains("all reachable states"), "{}", mild.out);
+    let two_leaders = check(&["--invariant", "Election Safety"]);
+    two_leaders.assert_starts_with("Election Safety is violated after 8 steps: ");
+    // With one timeout there is no second candidate.
+    let safe = check(&["--timeouts", "1", "--ask", "-", "--set", "noop=off"]).assert_status(0);
+    safe.assert_prints("1 timeout, 1 crash,").assert_prints("all reachable states");
 }
 
-/// Runs of the fuzzer: flaw, invariant and link.
+/// Fuzz runs: bug, invariant and link.
 const LONG_RUNS: &str = include_str!("long_runs.tsv");
 
 /// Shrinks a run. The result must violate the same invariant, also when it is replayed from its
 /// link. Returns the output and the run.
-fn shrunk(flaw: &str, invariant: &str, run: &str) -> (String, SavedRun) {
-    let said = synod(&["shrink", run], "");
-    assert_eq!(said.status, 0, "{flaw}: {}", said.err);
-    assert!(said.out.starts_with(&format!("{invariant}: ")), "{flaw}: {}", said.out);
-    let short = link::decode(link_in(&said.out)).unwrap();
-    let again = synod(&["run", link_in(&said.out)], "");
-    assert!(again.out.contains(&format!("\n{invariant} at ")), "{flaw}: {}", again.out);
-    assert!(!again.out.contains("Skipped"), "{flaw}: {}", again.out);
-    (said.out, short)
+fn shrink(bug: &str, invariant: &str, run: &str) -> (String, SavedRun) {
+    let output = synod(&["shrink", run], "").assert_status(0);
+    output.assert_starts_with(&format!("{invariant}: "));
+    let shrunk_run = link::decode(link_in(&output.stdout)).unwrap();
+    let replay = synod(&["run", link_in(&output.stdout)], "");
+    replay.assert_prints(&format!("\n{invariant} at "));
+    assert!(!replay.stdout.contains("Skipped"), "{bug}: {}", replay.stdout);
+    (output.stdout, shrunk_run)
 }
 
-/// The other runs take longer; `crates/systems/raft/model/tests/minimal` compares them with scripts.
+/// The other runs take longer; the tests of the Raft model compare them with scripts.
 #[test]
-fn a_long_run_is_shrunk_to_few_steps_of_the_same_invariant() {
-    for (flaw, most) in [("vote-not-durable", 5), ("half-quorum", 3)] {
-        let line = LONG_RUNS.lines().find(|line| line.split('\t').next() == Some(flaw)).unwrap();
+fn shrinks_long_runs() {
+    for (bug, limit) in [("vote-not-durable", 5), ("half-quorum", 3)] {
+        let line = LONG_RUNS.lines().find(|line| line.split('\t').next() == Some(bug)).unwrap();
         let [_, invariant, run] = line.split('\t').collect::<Vec<_>>().try_into().unwrap();
-        let (said, short) = shrunk(flaw, invariant, run);
-        assert_eq!(short.clock, ClockMode::Stopped, "{flaw}");
-        assert!(short.interventions.len() <= most, "{flaw}: {said}");
+        let (output, shrunk_run) = shrink(bug, invariant, run);
+        assert_eq!(shrunk_run.clock, ClockMode::Stopped, "{bug}");
+        assert!(shrunk_run.interventions.len() <= limit, "{bug}: {output}");
     }
 }
 
-/// The link of a flaw in `docs/results/bugs/raft.md`.
-fn documented(flaw: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../docs/results/bugs/raft.md");
-    let document = std::fs::read_to_string(path).unwrap();
-    let (_, part) = document.split_once(&format!("\n## {flaw}\n")).unwrap();
-    link_in(part).to_owned()
+/// The link of a bug in `docs/results/bugs/raft.md`.
+fn documented(bug: &str) -> String {
+    let document = read_file("docs/results/bugs/raft.md", "`synod fuzz raft --bugs` writes it");
+    let (_, section) = document.split_once(&format!("\n## {bug}\n")).unwrap();
+    link_in(section).to_owned()
 }
 
-/// A lease needs the clock, so shrinking the run of `docs/results/bugs/raft.md` must not stop the
-/// clock.
+/// A lease needs the clock, so shrinking must not stop it.
 #[test]
-fn a_run_that_needs_its_clock_keeps_it() {
-    let (said, short) =
-        shrunk("lease-without-drift", "Fresh reads", &documented("lease-without-drift"));
-    assert_eq!(short.clock, ClockMode::Runs);
-    assert!(short.interventions.len() <= 3, "{said}");
+fn shrinking_keeps_required_clock() {
+    let (output, shrunk_run) =
+        shrink("lease-without-drift", "Fresh reads", &documented("lease-without-drift"));
+    assert_eq!(shrunk_run.clock, ClockMode::Runs);
+    assert!(shrunk_run.interventions.len() <= 3, "{output}");
 }
 
-/// No monitor checks progress; the shrunk run shows the stall at its end, as before.
+/// No monitor checks progress, so the shrunk run must still stall at its end.
 #[test]
-fn a_run_that_stalls_is_shrunk_to_what_keeps_it_from_getting_anything_done() {
+fn shrinks_stalled_run() {
     let mut stalled = link::decode(&documented("no-check-quorum")).unwrap();
     let needed = stalled.interventions.clone();
-    let vain = Intervention { words: "skew s1 1s".to_owned(), ..needed[0].clone() };
-    stalled.interventions.insert(0, vain);
-    let said = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "");
-    assert_eq!(said.status, 0, "{}", said.err);
+    let irrelevant = Intervention { words: "skew s1 1s".to_owned(), ..needed[0].clone() };
+    stalled.interventions.insert(0, irrelevant);
+    let output = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "").assert_status(0);
     let first =
         "Progress: shrunk from 3 to 2 interventions; the violation depends on timing.\nViolation: ";
-    assert!(said.out.starts_with(first), "{}", said.out);
-    assert!(said.out.contains("but the cluster makes no progress: "), "{}", said.out);
-    let short = link::decode(link_in(&said.out)).unwrap();
-    assert_eq!((short.clock, &short.interventions), (ClockMode::Runs, &needed));
-    let again = synod(&["shrink", link_in(&said.out)], "");
-    assert!(again.out.starts_with("Progress: shrunk from 2 to 2 interventions; "), "{}", again.out);
-    // With the rule kept, the same run makes progress.
+    output.assert_starts_with(first).assert_prints("but the cluster makes no progress: ");
+    let shrunk_run = link::decode(link_in(&output.stdout)).unwrap();
+    assert_eq!((shrunk_run.clock, &shrunk_run.interventions), (ClockMode::Runs, &needed));
+    let replay = synod(&["shrink", link_in(&output.stdout)], "");
+    replay.assert_starts_with("Progress: shrunk from 2 to 2 interventions; ");
+    // Without the bug, the same run makes progress.
     stalled.config.retain(|setting| setting.key != "flaw");
-    let honest = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "");
-    assert_eq!(honest.status, 2, "{}", honest.out);
-    assert!(honest.err.contains("This run violates no invariant"), "{}", honest.err);
+    let correct = synod(&["shrink", &format!("#{}", link::encode(&stalled))], "");
+    correct.assert_error("This run violates no invariant");
 }
 
 #[test]
-fn where_a_search_says_little_it_says_so() {
+fn reports_limitations() {
     let remark = "Fuzzing finds it: synod fuzz raft --bug";
-    let said = synod(&["search", "raft", "--flaw", "fixed-timeout"], "");
-    assert!(said.status == 0 && said.out.contains(remark), "{}", said.out);
-    let honest = synod(&["search", "raft", "--max-states", "100"], "");
-    assert!(!honest.out.contains(remark), "{}", honest.out);
+    model_check("raft", &["--bug", "fixed-timeout"]).assert_status(0).assert_prints(remark);
+    let correct = model_check("raft", &["--max-states", "100"]);
+    assert!(!correct.stdout.contains(remark), "{}", correct.stdout);
     let scripted = "lab = \"raft\"\n[[action]]\nat = \"1s\"\ndo = \"crash s1\"\n";
-    let from = synod(&["search", "raft", "--from", "-", "--max-states", "100"], scripted);
-    assert!(from.out.contains("is ignored") && !honest.out.contains("is ignored"));
-    let lease = synod(&["search", "raft", "--flaw", "lease-without-drift"], "");
-    assert!(
-        lease.status == 2 && lease.err.contains("leases need a running clock"),
-        "{}",
-        lease.err
-    );
+    let from = synod(&["model-check", "raft", "--from", "-", "--max-states", "100"], scripted);
+    assert!(from.stdout.contains("is ignored") && !correct.stdout.contains("is ignored"));
+    let lease = model_check("raft", &["--bug", "lease-without-drift"]);
+    lease.assert_error("leases need a running clock");
 }
 
 #[test]
-fn fast_disks_are_named_in_the_bounds_and_other_words_are_refused() {
-    let search = |disks| synod(&["search", "paxos", "--max-states", "100", "--disks", disks], "");
-    assert!(search("Fast").out.contains("0 duplicates, fast disks, “c1"));
-    assert!(search("any").out.contains("0 duplicates, “c1"));
-    let wrong = search("slow");
-    assert!(wrong.status == 2 && wrong.err.contains("choose from any, fast"), "{}", wrong.err);
+fn parses_disk_mode() {
+    let check = |disks| model_check("paxos", &["--max-states", "100", "--disks", disks]);
+    check("Fast").assert_prints("0 duplicates, fast disks, “c1");
+    check("any").assert_prints("0 duplicates, “c1");
+    check("slow").assert_error("choose from any, fast");
 }
 
-/// A run file with a stopped clock and these steps, as a person would write it.
-fn start(settings: &str, steps: &[&str]) -> String {
-    let step =
-        |(nth, words)| format!("[[intervention]]\nat = \"0s\"\nnth = {nth}\ndo = \"{words}\"\n");
+/// A scenario file with a stopped clock and these steps.
+fn prefix_run(settings: &str, steps: &[&str]) -> String {
+    let step = |(index, command)| {
+        format!("[[intervention]]\nat = \"0s\"\nnth = {index}\ndo = \"{command}\"\n")
+    };
     let steps: String = (4..).zip(steps).map(step).collect();
     format!("lab = \"raft\"\nclock = \"stopped\"\n{settings}{steps}")
 }
 
 #[test]
-fn a_search_begins_where_a_run_has_come_to() {
+fn starts_from_end_of_run() {
     let settings = "[config]\nservers = 3\nclients = 1\nthink = \"off\"\nnoop = true\n";
-    let flawed = format!("{settings}flaw = \"vote-not-durable\"\n");
+    let buggy = format!("{settings}flaw = \"vote-not-durable\"\n");
     let steps = ["timeout s1 election", "deliver s1>s2#1", "power s2"];
-    let from = ["search", "raft", "--from", "-", "--timeouts", "1", "--crashes", "0"];
-    let found = synod(&from, &start(&flawed, &steps));
-    assert_eq!(found.status, 1, "{}{}", found.out, found.err);
-    assert!(
-        found.out.starts_with("One vote per term is violated after 5 steps: "),
-        "{}",
-        found.out
-    );
-    assert!(found.out.contains("\n   3  power s2\n   4  restart s2\n"), "{}", found.out);
-    assert!(found.out.contains(", a prefix of 3 steps, "), "{}", found.out);
-    let again = synod(&["run", link_in(&found.out)], "");
-    assert!(again.status == 1 && !again.out.contains("Skipped"), "{}", again.out);
-    // With the rule kept, a server asks for votes only after its own vote is on disk.
+    let from = ["model-check", "raft", "--from", "-", "--timeouts", "1", "--crashes", "0"];
+    let found = synod(&from, &prefix_run(&buggy, &steps)).assert_status(1);
+    found.assert_starts_with("One vote per term is violated after 5 steps: ");
+    found.assert_prints("\n   3  power s2\n   4  restart s2\n");
+    found.assert_prints(", a prefix of 3 steps, ");
+    let replay = synod(&["run", link_in(&found.stdout)], "");
+    assert!(replay.status == 1 && !replay.stdout.contains("Skipped"), "{}", replay.stdout);
+    // Without the bug, a server requests votes only after its own vote is on disk.
     let steps = ["timeout s1 election", "sync s1", "deliver s1>s2#1", "power s2"];
-    let honest = synod(&from, &start(settings, &steps));
-    assert_eq!(honest.status, 0, "{}{}", honest.out, honest.err);
+    synod(&from, &prefix_run(settings, &steps)).assert_status(0);
 
-    for (more, file, part) in [
-        (&["--servers", "5"][..], start(settings, &steps), "takes its settings from the run"),
-        (&["--set", "noop=off"], start(settings, &steps), "takes its settings from the run"),
-        (&["--flaw", "half-quorum"], start(settings, &steps), "takes its settings from the run"),
+    let (valid, conflict) = (prefix_run(settings, &steps), "takes its settings from the run");
+    for (extra_args, file, message) in [
+        (&["--servers", "5"][..], valid.clone(), conflict),
+        (&["--set", "noop=off"], valid.clone(), conflict),
+        (&["--bug", "half-quorum"], valid.clone(), conflict),
         (&[], "lab = \"zookeeper\"\n".to_owned(), "is for zookeeper, not raft"),
-        (&[], start(settings, &steps).replace("stopped", "runs"), "must have a stopped clock"),
-        (&[], start(settings, &["restart s2"]), "fails at “restart s2”"),
+        (&[], valid.replace("stopped", "runs"), "must have a stopped clock"),
+        (&[], prefix_run(settings, &["restart s2"]), "fails at “restart s2”"),
         (
             &[],
-            start(&flawed, &[&steps[..], &["restart s2", "timeout s2 election"]].concat()),
+            prefix_run(&buggy, &[&steps[..], &["restart s2", "timeout s2 election"]].concat()),
             "“timeout s2 election”: One vote per term is already violated there",
         ),
     ] {
-        let said = synod(&[&from[..], more].concat(), &file);
-        assert_eq!((said.status, said.out.as_str()), (2, ""), "{more:?} {file}");
-        assert!(said.err.contains(part), "{part}: {}", said.err);
+        synod(&[&from[..], extra_args].concat(), &file).assert_error(message);
     }
 }
 
 #[test]
-fn wrong_words_are_explained() {
-    for (words, part) in [
-        (&["search"][..], "<SYSTEM>"),
-        (&["search", "tides"], "Unknown system “tides”"),
-        (&["search", "raft", "--flaw", "none"], "choose from vote-not-durable"),
-        (&["search", "raft", "--promise", "Peace"], "Unknown invariant “Peace”"),
-        (&["search", "raft", "--timeouts", "soon"], "election=2,heartbeat=1"),
-        (
-            &["search", "raft", "--timeouts", "elections=2"],
-            "Unknown timer “elections” (choose from election",
-        ),
-        (&["search", "raft", "--servers", "12"], "from 1 to 9"),
-        (&["search", "raft", "--ask", "c1 sing"], "put x 7"),
-        (&["search", "raft", "--max-states", "0"], "whole number from 1"),
-        (&["search", "raft", "--seeds", "1..2"], "--seeds"),
-        (&["shrink"], "<RUN>"),
+fn rejects_invalid_arguments() {
+    for (args, message) in [
+        (&["--bug", "none"][..], "choose from vote-not-durable"),
+        (&["--invariant", "Peace"], "Unknown invariant “Peace”"),
+        (&["--timeouts", "soon"], "election=2,heartbeat=1"),
+        (&["--timeouts", "elections=2"], "Unknown timer “elections” (choose from election"),
+        (&["--servers", "12"], "from 1 to 9"),
+        (&["--ask", "c1 sing"], "put x 7"),
+        (&["--max-states", "0"], "whole number from 1"),
+        (&["--seeds", "1..2"], "--seeds"),
     ] {
-        let said = synod(words, "");
-        assert_eq!((said.status, said.out.as_str()), (2, ""), "{words:?}");
-        assert!(said.err.contains(part), "{words:?}: {}", said.err);
+        model_check("raft", args).assert_error(message);
     }
-    let said = synod(&["shrink", "-"], "lab = \"raft\"\nuntil = \"2s\"\n");
-    assert_eq!(said.status, 2);
-    assert!(said.err.contains("This run violates no invariant"), "{}", said.err);
+    synod(&["model-check"], "").assert_error("<SYSTEM>");
+    model_check("tides", &[]).assert_error("Unknown system “tides”");
+    synod(&["shrink"], "").assert_error("<RUN>");
+    let correct = synod(&["shrink", "-"], "lab = \"raft\"\nuntil = \"2s\"\n");
+    correct.assert_error("This run violates no invariant");
 }

@@ -1,8 +1,7 @@
-//! Whatever comes in a file, the answer is a run, a result or a sentence, and it comes soon.
-//!
-//! The files are real ones in which some places were changed.
+//! Fuzzes the parsers with mutated real files. Each must return a result or an error message,
+//! within a time limit.
 
-#![expect(clippy::disallowed_types, reason = "an answer must come soon")]
+#![expect(clippy::disallowed_types, reason = "these tests measure real time")]
 
 use std::time::{Duration, Instant};
 
@@ -22,62 +21,34 @@ const RECORDINGS: &[&str] = &[
     include_str!("../../systems/zookeeper/core/tests/recordings/watches.jsonl"),
 ];
 
-/// What stands in a place that was changed.
-const PIECES: &[&str] = &[
-    "",
-    "\"",
-    "'",
-    "”",
-    "[",
-    "]]",
-    "{",
-    "}",
-    "=",
-    ",",
-    "\n",
-    "\r",
-    "\t",
-    "\0",
-    "\u{feff}",
-    "0",
-    "-1",
-    "1e99",
-    "18446744073709551616",
-    "99999999999h",
-    "null",
-    "true",
-    "é",
-    "🎉",
-    "s9",
-    "c1",
-    "all",
-    "#",
-    "//",
-];
+/// The tokens that a mutation may insert, separated by spaces. The first one is empty.
+const TOKENS: &str = " \" ' ” [ ]] { } = , \n \r \t \0 \u{feff} 0 -1 1e99 18446744073709551616 \
+    99999999999h null true é 🎉 s9 c1 all # //";
 
-/// A text in which one to six places were changed: each is cut out, doubled, or has something else.
-fn changed(samples: &'static [&'static str]) -> impl Strategy<Value = String> {
-    let edit = (any::<prop::sample::Index>(), 0..12_usize, prop::sample::select(PIECES), 0..3_u8);
+/// A sample with one to six mutations. Each deletes, duplicates or replaces a short range.
+fn mutated(samples: &'static [&'static str]) -> impl Strategy<Value = String> {
+    let token = prop::sample::select(TOKENS.split(' ').collect::<Vec<_>>());
+    let edit = (any::<prop::sample::Index>(), 0..12_usize, token, 0..3_u8);
     let edits = prop::collection::vec(edit, 1..7);
     (prop::sample::select(samples), edits).prop_map(|(sample, edits)| {
-        let mut letters: Vec<char> = sample.chars().collect();
-        for (place, length, piece, kind) in edits {
-            let from = place.index(letters.len() + 1);
-            let to = (from + length).min(letters.len());
-            let old: Vec<char> = letters[from..to].to_vec();
+        let mut chars: Vec<char> = sample.chars().collect();
+        for (position, length, token, kind) in edits {
+            let from = position.index(chars.len() + 1);
+            let to = (from + length).min(chars.len());
+            let old: Vec<char> = chars[from..to].to_vec();
             let new = match kind {
                 0 => Vec::new(),
                 1 => [old.clone(), old].concat(),
-                _ => piece.chars().collect(),
+                _ => token.chars().collect(),
             };
-            letters.splice(from..to, new);
+            chars.splice(from..to, new);
         }
-        letters.into_iter().collect()
+        chars.into_iter().collect()
     })
 }
 
-/// The most time for one file.
-const SOON: Duration = Duration::from_secs(10);
+/// The time limit for one file.
+const TIME_LIMIT: Duration = Duration::from_secs(10);
 
 proptest! {
     #![proptest_config(ProptestConfig {
@@ -87,41 +58,41 @@ proptest! {
     })]
 
     #[test]
-    fn a_scenario_opens_or_says_why_not(text in changed(SCENARIOS)) {
-        let began = Instant::now();
+    fn mutated_scenario_opens_or_fails(text in mutated(SCENARIOS)) {
+        let start = Instant::now();
         match run_format::read(&text) {
-            Err(why) => prop_assert!(!why.is_empty()),
+            Err(reason) => prop_assert!(!reason.is_empty()),
             Ok(run) => {
-                let again = run_format::read(&run_format::file::write(&run));
-                prop_assert_eq!(again.as_ref(), Ok(&run), "what is written is read again");
+                let reread = run_format::read(&run_format::file::write(&run));
+                prop_assert_eq!(reread.as_ref(), Ok(&run), "a run round-trips");
                 let system = catalog::find(&run.lab);
-                if let Some(Err(why)) = system.map(|system| (system.open)(&run)) {
-                    prop_assert!(!why.to_string().is_empty());
+                if let Some(Err(reason)) = system.map(|system| (system.open)(&run)) {
+                    prop_assert!(!reason.to_string().is_empty());
                 }
             }
         }
-        prop_assert!(began.elapsed() < SOON);
+        prop_assert!(start.elapsed() < TIME_LIMIT);
     }
 
     #[test]
-    fn a_recording_is_played_or_the_line_is_named(text in changed(RECORDINGS)) {
-        let began = Instant::now();
+    fn mutated_recording_replays_or_fails(text in mutated(RECORDINGS)) {
+        let start = Instant::now();
         let replay = catalog::find("zookeeper").and_then(|system| system.replay);
-        if let Err(bad) = replay.expect("ZooKeeper plays recordings")(&text) {
-            prop_assert!(0 < bad.line && !bad.why.is_empty());
+        if let Err(error) = replay.expect("ZooKeeper plays recordings")(&text) {
+            prop_assert!(0 < error.line && !error.why.is_empty());
         }
-        prop_assert!(began.elapsed() < SOON);
+        prop_assert!(start.elapsed() < TIME_LIMIT);
     }
 
     #[test]
-    fn a_history_is_judged_or_the_line_is_named(text in changed(&[HISTORY])) {
-        let began = Instant::now();
+    fn mutated_history_parses_or_fails(text in mutated(&[HISTORY])) {
+        let start = Instant::now();
         match history::read(&mut text.as_bytes(), Model::Kv) {
             Ok(_) => {}
-            Err(BadLine::Wrong { line, why }) => prop_assert!(0 < line && !why.is_empty()),
-            Err(BadLine::Unreadable(why)) => panic!("{why}"),
+            Err(BadLine::Wrong { line, why: reason }) => prop_assert!(0 < line && !reason.is_empty()),
+            Err(BadLine::Unreadable(reason)) => panic!("{reason}"),
         }
-        prop_assert!(began.elapsed() < SOON);
+        prop_assert!(start.elapsed() < TIME_LIMIT);
     }
 }
 

@@ -1,5 +1,4 @@
-//! Recordings of real servers: the output of `replay` for recordings that agree, for one that does
-//! not, and for wrong files.
+//! `synod replay`: recordings of real servers that match, that differ, and that are invalid.
 
 use crate::common::synod;
 
@@ -8,45 +7,38 @@ const ERRORS: &str = include_str!("../../systems/zookeeper/core/tests/recordings
 const WATCHES: &str = include_str!("../../systems/zookeeper/core/tests/recordings/watches.jsonl");
 
 #[test]
-fn every_recording_of_a_real_zookeeper_agrees() {
-    let mut all = 0;
+fn zookeeper_recordings_match() {
+    let mut total = 0;
     for text in [SEQUENCE, ERRORS, WATCHES] {
-        let said = synod(&["replay", "zookeeper", "-"], text);
-        assert_eq!(said.status, 0, "{}{}", said.out, said.err);
+        let output = synod(&["replay", "zookeeper", "-"], text).assert_status(0);
         let steps = text.lines().count() - 1;
         let compared = text.lines().filter(|line| line.contains("\"recorded\"")).count();
         let numbers: Vec<usize> =
-            said.out.split(' ').filter_map(|word| word.parse().ok()).collect();
-        assert_eq!((numbers[0], numbers[2]), (steps, 0), "{}", said.out);
-        assert!(compared <= numbers[1], "whatever was recorded is compared: {}", said.out);
-        all += compared;
+            output.stdout.split(' ').filter_map(|word| word.parse().ok()).collect();
+        assert_eq!((numbers[0], numbers[2]), (steps, 0), "{}", output.stdout);
+        assert!(compared <= numbers[1], "every recorded result is compared: {}", output.stdout);
+        total += compared;
     }
-    assert_eq!(all, 30);
+    assert_eq!(total, 30);
 }
 
 #[test]
-fn each_difference_is_a_line_and_the_exit_status() {
-    let wrong = SEQUENCE.replace("/p/a-0000000003", "/p/a-0000000002");
-    let said = synod(&["replay", "zookeeper", "-"], &wrong);
-    assert_eq!(said.status, 1, "{}", said.err);
-    let lines: Vec<&str> = said.out.lines().collect();
-    assert_eq!(lines.len(), 2, "{}", said.out);
-    assert!(
-        lines[0]
-            .ends_with("create -s /p/a-: result \"/p/a-0000000003\", recorded \"/p/a-0000000002\""),
-        "{}",
-        said.out
-    );
-    let silent = WATCHES.replace("[[\"child\", \"CHILD\", \"/w\"]]", "[]");
-    let said = synod(&["replay", "zookeeper", "-"], &silent);
-    assert_eq!((said.status, said.out.lines().count()), (1, 3), "{}", said.out);
+fn reports_each_difference() {
+    let altered = SEQUENCE.replace("/p/a-0000000003", "/p/a-0000000002");
+    let output = synod(&["replay", "zookeeper", "-"], &altered).assert_status(1);
+    let lines: Vec<&str> = output.stdout.lines().collect();
+    let difference = r#"create -s /p/a-: result "/p/a-0000000003", recorded "/p/a-0000000002""#;
+    assert!(lines.len() == 2 && lines[0].ends_with(difference), "{}", output.stdout);
+    let without_event = WATCHES.replace("[[\"child\", \"CHILD\", \"/w\"]]", "[]");
+    let output = synod(&["replay", "zookeeper", "-"], &without_event);
+    assert_eq!((output.status, output.stdout.lines().count()), (1, 3), "{}", output.stdout);
 }
 
 #[test]
-fn a_bad_recording_is_explained() {
+fn rejects_invalid_recordings() {
     let first = "{\"ensemble\": {\"servers\": 1, \"tick_ms\": 200}}\n";
     let step = |fields: &str| format!("{first}{{{fields}}}\n");
-    for (text, why) in [
+    for (text, message) in [
         (String::new(), "line 1: the file is empty"),
         ("{".to_owned(), "line 1: invalid JSON"),
         ("{}".to_owned(), "line 1: ensemble.servers must be a number from 1 to 9"),
@@ -55,45 +47,40 @@ fn a_bad_recording_is_explained() {
         (step("\"session\": \"a\", \"command\": \"elect /e\""), "not a zkCli command"),
         (step("\"session\": \"a\", \"command\": \"get /\", \"x\": 1"), "unknown field “x”"),
     ] {
-        let said = synod(&["replay", "zookeeper", "-"], &text);
-        assert!(said.status == 2 && said.out.is_empty(), "{text}: {}", said.out);
-        assert!(said.err.contains(why), "{text}: {}", said.err);
+        synod(&["replay", "zookeeper", "-"], &text).assert_error(message);
     }
-    for (words, why) in [
+    for (args, message) in [
         (&["replay"][..], "<SYSTEM>"),
         (&["replay", "zookeeper"], "<FILE>"),
         (&["replay", "raft", "x"], "Replay is not supported for “raft”"),
         (&["replay", "zookeeper", "x", "y"], "unexpected argument 'y'"),
         (&["replay", "zookeeper", "no/such.jsonl"], "no/such.jsonl"),
     ] {
-        let said = synod(words, "");
-        assert!(said.status == 2 && said.err.contains(why), "{words:?}: {}", said.err);
+        synod(args, "").assert_error(message);
     }
 }
 
 #[test]
-fn an_ensemble_of_three_comes_to_the_same() {
+fn three_servers_match_recording() {
     let three = WATCHES.replace("\"servers\": 1", "\"servers\": 3");
-    let said = synod(&["replay", "zookeeper", "-"], &three);
-    assert_eq!(said.status, 0, "{}{}", said.out, said.err);
+    synod(&["replay", "zookeeper", "-"], &three).assert_status(0);
 }
 
 #[test]
-fn a_recording_of_redis_matches_and_a_difference_exits_with_1() {
+fn redis_recording_matches() {
     let recording =
         include_str!("../../systems/redis/model/tests/recordings/redis-cli-8.8.0.jsonl");
-    let said = synod(&["replay", "redis", "-"], recording);
-    assert_eq!((said.status, &*said.out), (0, "411 steps replayed, 385 compared, 0 differences\n"));
-    let said = synod(&["replay", "redis", "-"], &recording.replacen("(nil)", "OK", 1));
-    assert_eq!(said.status, 1);
-    assert!(said.out.starts_with("line 2: SET lock B NX PX 600000: output (nil), recorded OK\n"));
+    let output = synod(&["replay", "redis", "-"], recording).assert_status(0);
+    assert_eq!(output.stdout, "411 steps replayed, 385 compared, 0 differences\n");
+    let output = synod(&["replay", "redis", "-"], &recording.replacen("(nil)", "OK", 1));
+    let difference = "line 2: SET lock B NX PX 600000: output (nil), recorded OK\n";
+    output.assert_status(1).assert_starts_with(difference);
 }
 
 #[test]
-fn a_recording_of_etcd_matches_and_names_the_bug_of_the_real_server() {
+fn etcd_recording_matches_except_upstream_bug() {
     let recording = include_str!("../../systems/etcd/model/tests/recordings/etcdctl-3.4.23.jsonl");
-    let said = synod(&["replay", "etcd", "-"], recording);
-    assert_eq!(said.status, 0);
-    assert!(said.out.starts_with("line 122: known bug of the recorded server: a watch from"));
-    assert!(said.out.ends_with("\n395 steps replayed, 392 compared, 0 differences\n"));
+    let output = synod(&["replay", "etcd", "-"], recording).assert_status(0);
+    output.assert_starts_with("line 122: known bug of the recorded server: a watch from");
+    assert!(output.stdout.ends_with("\n395 steps replayed, 392 compared, 0 differences\n"));
 }

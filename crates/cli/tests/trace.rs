@@ -1,5 +1,5 @@
-//! Traces are enough for an outsider: a checker that knows only `docs/reference/trace.md` finds no
-//! error in a correct run, and finds lines that were tampered with.
+//! A Raft trace is self-contained: an independent checker accepts correct runs, and rejects mutated
+//! traces.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -7,13 +7,13 @@ use std::fmt::Write;
 use serde_json::{Value, json};
 
 use crate::common::synod;
-use crate::outsider::check;
+use crate::trace_checker::check;
 
 /// A run with crashes, power losses, pauses, cuts, loss, duplicates, slow disks, and clients that
 /// get several commands at once.
-fn rough(servers: u32) -> String {
+fn faulty_run(servers: u32) -> String {
     let mut toml = format!(
-        "lab = \"raft\"\ntitle = \"Rough weather\"\nuntil = \"22s\"\n\
+        "lab = \"raft\"\ntitle = \"Many faults\"\nuntil = \"22s\"\n\
          [network]\ndelay = \"exponential 1ms 8ms\"\nloss = 30\n\
          [config]\nservers = {servers}\nclients = 3\nthink = \"20ms\"\ntimeout = \"300ms\"\nbatch = 3\n"
     );
@@ -53,21 +53,23 @@ fn rough(servers: u32) -> String {
         "heal all",
         "loss 30",
     ];
-    let all = (4..=servers).flat_map(|nth| [format!("resume s{nth}"), format!("restart s{nth}")]);
-    let round: Vec<String> = round.iter().map(|words| (*words).to_owned()).chain(all).collect();
-    for (nth, words) in (1..).zip(round.iter().cycle().take(200)) {
-        let at = 100 * nth;
-        write!(toml, "[[action]]\nat = \"{at}ms\"\ndo = \"{words}\"\n").unwrap();
+    let recoveries =
+        (4..=servers).flat_map(|index| [format!("resume s{index}"), format!("restart s{index}")]);
+    let round: Vec<String> =
+        round.iter().map(|command| (*command).to_owned()).chain(recoveries).collect();
+    for (position, command) in (1..).zip(round.iter().cycle().take(200)) {
+        let at_ms = 100 * position;
+        write!(toml, "[[action]]\nat = \"{at_ms}ms\"\ndo = \"{command}\"\n").unwrap();
     }
     toml
 }
 
 /// A run whose servers cannot elect a leader and refuse a client, with faults on single messages.
-fn turned_away() -> String {
-    let mut toml = "lab = \"raft\"\ntitle = \"Turned away\"\nuntil = \"12s\"\n\
+fn leaderless_run() -> String {
+    let mut toml = "lab = \"raft\"\ntitle = \"No leader\"\nuntil = \"12s\"\n\
                     [config]\nservers = 3\nthink = \"off\"\n"
         .to_owned();
-    for (at, words) in [
+    for (time, command) in [
         ("100ms", "c1 put a 1 to s1"),
         ("100ms", "duplicate c1>s1#1"),
         ("600ms", "c2 get a to s2"),
@@ -88,27 +90,25 @@ fn turned_away() -> String {
         ("10s", "heal all"),
         ("11s", "c1 put b 3"),
     ] {
-        write!(toml, "[[action]]\nat = \"{at}\"\ndo = \"{words}\"\n").unwrap();
+        write!(toml, "[[action]]\nat = \"{time}\"\ndo = \"{command}\"\n").unwrap();
     }
     toml
 }
 
 fn trace(run: &str, arguments: &[&str]) -> Vec<Value> {
-    let said = synod(&[&["run", "-", "--trace", "-"], arguments].concat(), run);
-    assert_eq!(said.status, 0, "{}", said.err);
-    said.out.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+    synod(&[&["run", "-", "--trace", "-"], arguments].concat(), run).assert_status(0).json_lines()
 }
 
-/// Positions of the lines that match.
-fn find(lines: &[Value], is: impl Fn(&Value) -> bool) -> Vec<usize> {
-    (1..lines.len() - 1).filter(|at| is(&lines[*at])).collect()
+/// The indices of the lines that match.
+fn find(lines: &[Value], predicate: impl Fn(&Value) -> bool) -> Vec<usize> {
+    (1..lines.len() - 1).filter(|index| predicate(&lines[*index])).collect()
 }
 
 fn has_note(line: &Value, code: &str) -> bool {
     line["notes"].as_array().is_some_and(|notes| notes.iter().any(|note| note["code"] == code))
 }
 
-/// Renumbers the steps, so that a missing line is not found by its number.
+/// Renumbers the steps, so that a gap in the numbers does not reveal a missing line.
 fn renumber(lines: &mut [Value]) {
     let mut n = 0;
     for line in &mut *lines {
@@ -120,162 +120,164 @@ fn renumber(lines: &mut [Value]) {
 }
 
 /// Everything that a trace covers: kinds, phases, causes of loss, codes of notes.
-fn goals(lines: &[Value]) -> BTreeSet<String> {
-    let words =
+fn coverage(lines: &[Value]) -> BTreeSet<String> {
+    let labels =
         lines.iter().flat_map(|line| [&line["kind"], &line["client"]["phase"], &line["lost"]]);
     let notes = lines.iter().filter_map(|line| line["notes"].as_array()).flatten();
-    let words = words.chain(notes.map(|note| &note["code"]));
-    words.filter_map(|word| word.as_str().map(str::to_owned)).collect()
+    let labels = labels.chain(notes.map(|note| &note["code"]));
+    labels.filter_map(|word| word.as_str().map(str::to_owned)).collect()
 }
 
 #[test]
-fn an_outsider_finds_nothing_wrong_with_rough_runs() {
-    let mut seen = BTreeSet::new();
+fn checker_accepts_faulty_runs() {
+    let mut covered = BTreeSet::new();
     let mut checked = |run: &str, seed: u64| {
         let lines = trace(run, &["--seed", &seed.to_string()]);
         assert_eq!(check(&lines), [""; 0], "seed {seed} of {run}");
-        seen.extend(goals(&lines));
+        covered.extend(coverage(&lines));
     };
     for (servers, seeds) in [(1, 1..=1), (2, 1..=1), (3, 1..=3), (5, 1..=4)] {
-        seeds.for_each(|seed| checked(&rough(servers), seed));
+        seeds.for_each(|seed| checked(&faulty_run(servers), seed));
     }
-    checked(&turned_away(), 1);
-    let wanted = "start deliver timer sync command fault invoke ok fail unknown chance cut down \
+    checked(&leaderless_run(), 1);
+    let required = "start deliver timer sync command fault invoke ok fail unknown chance cut down \
                   dropped refused_vote backed_up refused_append stepped_down gave_up redirected \
                   had_all ended_failed sent_on";
-    for wanted in wanted.split_whitespace() {
-        assert!(seen.contains(wanted), "no run shows {wanted}: {seen:?}");
+    for required in required.split_whitespace() {
+        assert!(covered.contains(required), "no run shows {required}: {covered:?}");
     }
 }
 
 /// The next line of the same node that has a state.
-fn next_of_node(lines: &[Value], at: usize) -> &Value {
-    let rest = lines[at + 1..].iter();
-    let mut own = rest.filter(|line| line["node"] == lines[at]["node"] && !line["state"].is_null());
-    own.next().unwrap_or(&Value::Null)
+fn next_of_node(lines: &[Value], index: usize) -> &Value {
+    let rest = lines[index + 1..].iter();
+    let mut same_node =
+        rest.filter(|line| line["node"] == lines[index]["node"] && !line["state"].is_null());
+    same_node.next().unwrap_or(&Value::Null)
 }
 
 #[test]
-fn a_step_that_ends_one_operation_and_begins_the_next_has_two_lines() {
-    let lines = trace(&rough(3), &["--seed", "2"]);
-    let further = find(&lines, |line| line["kind"] == "command" && line.get("words").is_none());
-    assert!(!further.is_empty());
-    for at in further {
-        assert_eq!(lines[at]["n"], lines[at - 1]["n"]);
-        assert_eq!(lines[at]["client"]["phase"], "invoke");
-        assert_ne!(lines[at - 1]["client"]["phase"], "invoke");
+fn back_to_back_operations_use_two_lines() {
+    let lines = trace(&faulty_run(3), &["--seed", "2"]);
+    let continuations =
+        find(&lines, |line| line["kind"] == "command" && line.get("words").is_none());
+    assert!(!continuations.is_empty());
+    for index in continuations {
+        assert_eq!(lines[index]["n"], lines[index - 1]["n"]);
+        assert_eq!(lines[index]["client"]["phase"], "invoke");
+        assert_ne!(lines[index - 1]["client"]["phase"], "invoke");
     }
 }
 
 #[test]
-fn a_missing_vote_is_missed() {
-    let lines = trace(&rough(3), &["--until", "8s"]);
+fn detects_missing_vote() {
+    let lines = trace(&faulty_run(3), &["--until", "8s"]);
     let mut votes = find(&lines, |line| has_note(line, "granted_vote"));
-    votes.retain(|at| next_of_node(&lines, *at)["kind"] == "sync");
+    votes.retain(|index| next_of_node(&lines, *index)["kind"] == "sync");
     assert!(votes.len() > 5, "{}", votes.len());
-    for at in votes.iter().step_by(votes.len().div_ceil(12)) {
-        let mut without = lines.clone();
-        let gone = without.remove(*at);
-        renumber(&mut without);
-        assert_ne!(check(&without), [""; 0], "nobody misses {gone}");
+    for index in votes.iter().step_by(votes.len().div_ceil(12)) {
+        let mut incomplete = lines.clone();
+        let removed = incomplete.remove(*index);
+        renumber(&mut incomplete);
+        assert_ne!(check(&incomplete), [""; 0], "the checker accepts a trace without {removed}");
     }
 }
 
-/// A way to tamper with certain lines.
-struct Tampering {
-    what: &'static str,
-    fits: fn(&Value) -> bool,
-    tamper: fn(&mut Value),
+/// A corruption of the lines that it applies to.
+struct Mutation {
+    name: &'static str,
+    applies: fn(&Value) -> bool,
+    mutate: fn(&mut Value),
 }
 
-const TAMPERINGS: [Tampering; 12] = [
-    Tampering {
-        what: "a later term",
-        fits: |line| line["state"]["role"] == "candidate",
-        tamper: |line| {
+const MUTATIONS: [Mutation; 12] = [
+    Mutation {
+        name: "a later term",
+        applies: |line| line["state"]["role"] == "candidate",
+        mutate: |line| {
             line["state"]["term"] = json!(line["state"]["term"].as_u64().unwrap() + 1);
         },
     },
-    Tampering {
-        what: "a leader of an old term",
-        fits: |line| line["state"]["role"] == "leader",
-        tamper: |line| line["state"]["term"] = json!(1),
+    Mutation {
+        name: "a leader of an old term",
+        applies: |line| line["state"]["role"] == "leader",
+        mutate: |line| line["state"]["term"] = json!(1),
     },
-    Tampering {
-        what: "another operation at an index",
-        fits: is_durable_operation,
-        tamper: |line| {
+    Mutation {
+        name: "another operation at an index",
+        applies: is_durable_operation,
+        mutate: |line| {
             line["state"]["durable"]["log"]["append"][0]["op"]["value"] = json!("tampered");
         },
     },
-    Tampering {
-        what: "another term at an index",
-        fits: is_durable_operation,
-        tamper: |line| line["state"]["durable"]["log"]["append"][0]["term"] = json!(0),
+    Mutation {
+        name: "another term at an index",
+        applies: is_durable_operation,
+        mutate: |line| line["state"]["durable"]["log"]["append"][0]["term"] = json!(0),
     },
-    Tampering {
-        what: "a write that never happened",
-        fits: is_durable_operation,
-        tamper: |line| {
+    Mutation {
+        name: "a write that never happened",
+        applies: is_durable_operation,
+        mutate: |line| {
             line["state"]["durable"].as_object_mut().unwrap().remove("log");
         },
     },
-    Tampering {
-        what: "a vote that was never written",
-        fits: |line| !line["state"]["durable"]["term"].is_null(),
-        tamper: |line| {
+    Mutation {
+        name: "a vote that was never written",
+        applies: |line| !line["state"]["durable"]["term"].is_null(),
+        mutate: |line| {
             line["state"].as_object_mut().unwrap().remove("durable");
         },
     },
-    Tampering {
-        what: "a vote for another",
-        fits: |line| has_note(line, "granted_vote"),
-        tamper: |line| line["state"]["voted_for"] = json!("s9"),
+    Mutation {
+        name: "a vote for another candidate",
+        applies: |line| has_note(line, "granted_vote"),
+        mutate: |line| line["state"]["voted_for"] = json!("s9"),
     },
-    Tampering {
-        what: "a log that keeps too much",
-        fits: |line| !line["state"]["log"].is_null(),
-        tamper: |line| line["state"]["log"]["keep"] = json!(100_000),
+    Mutation {
+        name: "a log that keeps too much",
+        applies: |line| !line["state"]["log"].is_null(),
+        mutate: |line| line["state"]["log"]["keep"] = json!(100_000),
     },
-    Tampering {
-        what: "an early commit",
-        fits: |line| has_note(line, "accepted"),
-        tamper: |line| {
+    Mutation {
+        name: "an early commit",
+        applies: |line| has_note(line, "accepted"),
+        mutate: |line| {
             let mut notes = line["notes"].as_array().unwrap().iter();
             let accepted = notes.find(|note| note["code"] == "accepted").unwrap();
             line["state"]["commit"] = accepted["fields"]["index"].clone();
         },
     },
-    Tampering {
-        what: "a message that changed",
-        fits: |line| line["message"]["type"] == "AppendEntries",
-        tamper: |line| line["message"]["leaderCommit"] = json!(100_000),
+    Mutation {
+        name: "a message that changed",
+        applies: |line| line["message"]["type"] == "AppendEntries",
+        mutate: |line| line["message"]["leaderCommit"] = json!(100_000),
     },
-    Tampering {
-        what: "an answer taken back",
-        fits: |line| line["client"]["phase"] == "ok",
-        tamper: |line| line["client"]["phase"] = json!("fail"),
+    Mutation {
+        name: "a success reported as a failure",
+        applies: |line| line["client"]["phase"] == "ok",
+        mutate: |line| line["client"]["phase"] = json!("fail"),
     },
-    Tampering {
-        what: "another value read",
-        fits: |line| line["client"]["phase"] == "ok" && line["client"]["f"] == "get",
-        tamper: |line| line["client"]["value"] = json!("tampered"),
+    Mutation {
+        name: "another value read",
+        applies: |line| line["client"]["phase"] == "ok" && line["client"]["f"] == "get",
+        mutate: |line| line["client"]["value"] = json!("tampered"),
     },
 ];
 
 #[test]
-fn what_was_tampered_with_is_found() {
-    let lines = trace(&rough(5), &["--until", "6s"]);
+fn detects_mutations() {
+    let lines = trace(&faulty_run(5), &["--until", "6s"]);
     assert_eq!(check(&lines), [""; 0]);
-    for Tampering { what, fits, tamper } in TAMPERINGS {
-        let mut places = find(&lines, fits);
-        // A change that a node forgets before anyone hears of it cannot be found.
-        places.retain(|at| next_of_node(&lines, *at)["kind"] != "fault");
-        assert!(!places.is_empty(), "{what}: no such line");
-        for at in places.iter().step_by(places.len().div_ceil(4)) {
-            let mut tampered = lines.clone();
-            tamper(&mut tampered[*at]);
-            assert_ne!(check(&tampered), [""; 0], "{what}: {}", tampered[*at]);
+    for Mutation { name, applies, mutate } in MUTATIONS {
+        let mut indices = find(&lines, applies);
+        // A change that a node loses in a crash before it sends anything is undetectable.
+        indices.retain(|index| next_of_node(&lines, *index)["kind"] != "fault");
+        assert!(!indices.is_empty(), "{name}: no such line");
+        for index in indices.iter().step_by(indices.len().div_ceil(4)) {
+            let mut mutated = lines.clone();
+            mutate(&mut mutated[*index]);
+            assert_ne!(check(&mutated), [""; 0], "{name}: {}", mutated[*index]);
         }
     }
 }
@@ -285,8 +287,8 @@ fn is_durable_operation(line: &Value) -> bool {
 }
 
 #[test]
-fn a_message_that_arrives_twice_and_a_trace_that_was_cut_are_found() {
-    let lines = trace(&rough(3), &["--until", "2s"]);
+fn detects_duplicate_delivery_and_truncation() {
+    let lines = trace(&faulty_run(3), &["--until", "2s"]);
     let arrivals = find(&lines, |line| line["kind"] == "deliver");
     let mut twice = lines.clone();
     twice.insert(arrivals[20] + 1, lines[arrivals[20]].clone());

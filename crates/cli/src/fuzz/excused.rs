@@ -1,4 +1,4 @@
-//! The fuzz runs with an expected violation or stall, so that a reader can check each excuse.
+//! The fuzz runs with an expected violation or stall, listed so that the user can check each one.
 
 use std::io::{self, Write};
 
@@ -30,12 +30,12 @@ impl ExcusedRun {
 }
 
 impl ExcusedRuns {
-    /// Adds all excuses of a run.
+    /// Adds every expected violation and stall of a run.
     pub(super) fn add_all(&mut self, outcome: &Outcome) {
         self.0.extend(outcome.expected.iter().map(|excuse| ExcusedRun::new(outcome, excuse)));
     }
 
-    /// Adds those that are the first for their invariant or cause of a stall.
+    /// Adds only the first occurrence of each invariant or stall cause.
     pub(super) fn add_first(&mut self, outcome: &Outcome) {
         for excuse in &outcome.expected {
             if self.0.iter().all(|known| name(&known.excuse) != name(excuse)) {

@@ -1,31 +1,94 @@
-//! Runs the program as a person does.
+//! Helpers that run the `synod` binary and check its output.
 
 use std::io::Write;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// Output and exit status of the program.
-pub(crate) struct Printed {
+use lab::Simulation;
+use run_format::SavedRun;
+use serde_json::Value;
+
+/// The exit status and output of one invocation.
+pub(crate) struct Output {
     pub(crate) status: i32,
-    pub(crate) out: String,
-    pub(crate) err: String,
+    pub(crate) stdout: String,
+    pub(crate) stderr: String,
 }
 
-/// Runs the program with this on standard input.
-pub(crate) fn synod(arguments: &[&str], input: &str) -> Printed {
+impl Output {
+    #[track_caller]
+    pub(crate) fn assert_status(self, status: i32) -> Self {
+        assert_eq!(self.status, status, "{}{}", self.stdout, self.stderr);
+        self
+    }
+
+    #[track_caller]
+    pub(crate) fn assert_prints(&self, text: &str) -> &Self {
+        assert!(self.stdout.contains(text), "“{text}” is missing in:\n{}", self.stdout);
+        self
+    }
+
+    #[track_caller]
+    pub(crate) fn assert_starts_with(&self, text: &str) -> &Self {
+        assert!(self.stdout.starts_with(text), "expected “{text}” first:\n{}", self.stdout);
+        self
+    }
+
+    #[track_caller]
+    pub(crate) fn assert_stderr(&self, text: &str) -> &Self {
+        assert!(self.stderr.contains(text), "“{text}” is missing in:\n{}", self.stderr);
+        self
+    }
+
+    /// Asserts exit status 2, this message on standard error, and nothing on standard output.
+    #[track_caller]
+    pub(crate) fn assert_error(&self, message: &str) {
+        assert_eq!((self.status, self.stdout.as_str()), (2, ""), "expected the error “{message}”");
+        self.assert_stderr(message);
+    }
+
+    #[track_caller]
+    pub(crate) fn json(&self) -> Value {
+        serde_json::from_str(&self.stdout).expect(&self.stderr)
+    }
+
+    pub(crate) fn json_lines(&self) -> Vec<Value> {
+        self.stdout.lines().map(|line| serde_json::from_str(line).unwrap()).collect()
+    }
+}
+
+/// Opens a run in this process.
+pub(crate) fn open(run: &SavedRun) -> Box<dyn Simulation> {
+    (catalog::find(&run.lab).unwrap().open)(run).unwrap()
+}
+
+/// Resolves a path from the root of the repository.
+pub(crate) fn repo_path(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
+}
+
+/// Reads a file of the repository. The hint says how to create it.
+pub(crate) fn read_file(path: &str, hint: &str) -> String {
+    std::fs::read_to_string(repo_path(path))
+        .unwrap_or_else(|error| panic!("{path}: {error}; {hint}"))
+}
+
+/// Runs `synod` with this text on standard input.
+pub(crate) fn synod(arguments: &[&str], input: &str) -> Output {
     let mut program = Command::new(env!("CARGO_BIN_EXE_synod"));
     program.args(arguments).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = program.spawn().unwrap();
     let mut stdin = child.stdin.take().unwrap();
     let input = input.to_owned();
-    let feeder = std::thread::spawn(move || {
-        // A program that does not read its input has closed it; that is no failure.
+    let writer = std::thread::spawn(move || {
+        // A command that does not read its input may have closed the pipe.
         let _ = stdin.write_all(input.as_bytes());
     });
     let output = child.wait_with_output().unwrap();
-    feeder.join().unwrap();
-    Printed {
+    writer.join().unwrap();
+    Output {
         status: output.status.code().unwrap(),
-        out: String::from_utf8(output.stdout).unwrap(),
-        err: String::from_utf8(output.stderr).unwrap(),
+        stdout: String::from_utf8(output.stdout).unwrap(),
+        stderr: String::from_utf8(output.stderr).unwrap(),
     }
 }

@@ -1,10 +1,10 @@
-//! The released runs that play differently today, because a release had a wrong result.
+//! The released runs whose digests have changed, because a release had a bug.
 
 /// A correction of behaviour, and the runs that it changes.
 pub(super) struct Correction {
     /// The correct behaviour.
     pub(super) reason: &'static str,
-    /// The released digest of each run, and its digest today.
+    /// The released and the current digest of each run.
     pub(super) digests: &'static [(&'static str, &'static str)],
 }
 
@@ -12,11 +12,11 @@ pub(super) struct Correction {
 pub(super) struct Rewritten {
     pub(super) name: &'static str,
     pub(super) reason: &'static str,
-    /// The digests of today's file.
+    /// The digests of the current file.
     pub(super) digests: &'static [&'static str],
 }
 
-/// The digest that a released run must have today.
+/// The expected digest of a released run in this version.
 pub(crate) fn current_digest(released: &str) -> &str {
     let mut corrected = CORRECTIONS.iter().flat_map(|correction| correction.digests);
     corrected.find(|(digest, _)| *digest == released).map_or(released, |(_, current)| current)

@@ -1,85 +1,72 @@
-//! Links of earlier builds open, and play to the digest that was recorded.
+//! Links of earlier builds still open, and reach their recorded digests.
 //!
-//! `tests/golden/links.txt` of a system has a line for each run: a name, the digest at its end, the
-//! link. No line is ever changed or removed. Newer builds add lines, from the output of
-//! `synod link` and `synod run`. For Raft and ZooKeeper they cover every fault, every setting and
-//! every choice of a setting.
+//! A model's `tests/golden/links.txt` has a line for each run: a name, the final digest, and the
+//! link. Lines are only ever added, from the output of `synod link` and `synod run`. For Raft and
+//! ZooKeeper they cover every fault, every setting and every choice of a setting.
 
 use std::collections::BTreeSet;
 
 use lab::{SettingForm, SettingKind};
 use run_format::{SavedRun, link};
 
-use super::open;
-use crate::common::synod;
+use crate::common::{open, read_file, synod};
 use crate::compatibility::corrections::current_digest;
 
-/// The recorded links of each system.
-const LINKS: [(&str, &str); 8] = [
-    ("raft", include_str!("../../../systems/raft/model/tests/golden/links.txt")),
-    ("zookeeper", include_str!("../../../systems/zookeeper/model/tests/golden/links.txt")),
-    ("etcd", include_str!("../../../systems/etcd/model/tests/golden/links.txt")),
-    ("paxos", include_str!("../../../systems/paxos/model/tests/golden/links.txt")),
-    ("multipaxos", include_str!("../../../systems/multipaxos/model/tests/golden/links.txt")),
-    ("pbft", include_str!("../../../systems/pbft/model/tests/golden/links.txt")),
-    ("redis", include_str!("../../../systems/redis/model/tests/golden/links.txt")),
-    ("registry", include_str!("../../../systems/registry/model/tests/golden/links.txt")),
-];
-
-/// A run as it was recorded.
+/// A recorded run.
 pub(crate) struct Golden {
-    pub(crate) name: &'static str,
-    pub(crate) digest: &'static str,
-    pub(crate) link: &'static str,
+    pub(crate) name: String,
+    pub(crate) digest: String,
+    pub(crate) link: String,
 }
 
 /// The recorded runs of a system.
-pub(crate) fn golden(system: &str) -> impl Iterator<Item = Golden> + use<> {
-    let (_, text) = LINKS.into_iter().find(|(name, _)| *name == system).expect(system);
-    text.lines().map(|line| {
+pub(crate) fn golden(system: &str) -> Vec<Golden> {
+    let path = format!("crates/systems/{system}/model/tests/golden/links.txt");
+    let text = read_file(&path, "add a line “NAME DIGEST LINK” from the output of `synod run`");
+    let parse = |line: &str| {
         let mut parts = line.split(' ');
-        let mut next = || parts.next().expect("a name, a digest and a link");
+        let mut next = || parts.next().expect("a name, a digest and a link").to_owned();
         Golden { name: next(), digest: next(), link: next() }
-    })
+    };
+    text.lines().map(parse).collect()
 }
 
 /// The recorded runs of all systems.
-pub(crate) fn all() -> impl Iterator<Item = Golden> {
-    catalog::SYSTEMS.iter().flat_map(|system| golden(system.name))
+pub(crate) fn all() -> Vec<Golden> {
+    catalog::SYSTEMS.iter().flat_map(|system| golden(system.name)).collect()
 }
 
 /// The digest at the end of a run. A violated invariant does not stop the run.
 fn digest_at_end(link: &str) -> String {
     let output = synod(&["run", link], "");
-    assert!(output.status < 2, "a golden link opens: {}", output.err);
-    output.out.lines().find_map(|line| line.strip_prefix("Digest ")).unwrap().to_owned()
+    assert!(output.status < 2, "a golden link opens: {}", output.stderr);
+    output.stdout.lines().find_map(|line| line.strip_prefix("Digest ")).unwrap().to_owned()
 }
 
 #[test]
 fn links_keep_their_digests() {
     let difference = |Golden { name, digest, link }| {
-        let (expected, actual) = (current_digest(digest), digest_at_end(link));
+        let (expected, actual) = (current_digest(&digest), digest_at_end(&link));
         (expected != actual).then(|| format!("{name}: expected {expected}, got {actual}"))
     };
-    let differences: Vec<String> = all().filter_map(difference).collect();
+    let differences: Vec<String> = all().into_iter().filter_map(difference).collect();
     assert!(differences.is_empty(), "\n{}\n", differences.join("\n"));
 }
 
 #[test]
 fn names_are_unique() {
-    let names: BTreeSet<&str> = all().map(|golden| golden.name).collect();
-    assert_eq!(names.len(), all().count());
+    let names: BTreeSet<String> = all().into_iter().map(|golden| golden.name).collect();
+    assert_eq!(names.len(), all().len());
 }
 
-/// The first words of actions and interventions, except for commands to clients, which are in
-/// [`OWN`].
+/// The verbs of the faults that all systems share.
 const FAULTS: &str = "crash power wipe return restart pause resume timeout sync \
     partition isolate bridge ring cut flap clog unclog heal \
     slow normal delay loss lose duplicate fsync cpu skew jump drift \
     drop replay swap hold release deliver";
 
-/// Commands to the clients of each system, and other words that only that system has.
-const OWN: [(&str, &str); 2] = [
+/// The client commands and other verbs that only one system has.
+const SYSTEM_VERBS: [(&str, &str); 2] = [
     ("raft", "put get delete cas append member transfer force-new-cluster"),
     (
         "zookeeper",
@@ -89,36 +76,38 @@ const OWN: [(&str, &str); 2] = [
 ];
 
 #[test]
-fn every_fault_setting_and_flaw_stands_in_a_link() {
-    for (system, own) in OWN {
+fn links_cover_faults_and_settings() {
+    for (system, system_verbs) in SYSTEM_VERBS {
         let runs: Vec<SavedRun> =
-            golden(system).map(|golden| link::decode(golden.link).unwrap()).collect();
-        let acts = runs.iter().flat_map(|run| {
+            golden(system).iter().map(|golden| link::decode(&golden.link).unwrap()).collect();
+        let commands = runs.iter().flat_map(|run| {
             let script = run.script.iter().map(|action| &action.words);
-            script.chain(run.interventions.iter().map(|act| &act.words))
+            script.chain(run.interventions.iter().map(|intervention| &intervention.words))
         });
-        let verbs: BTreeSet<&str> = acts.filter_map(|words| verb(words)).collect();
-        for word in FAULTS.split_whitespace().chain(own.split_whitespace()) {
+        let verbs: BTreeSet<&str> = commands.filter_map(|command| verb(command)).collect();
+        for word in FAULTS.split_whitespace().chain(system_verbs.split_whitespace()) {
             assert!(verbs.contains(word), "{system}: no golden link has “{word}”");
         }
-        let set: Vec<SettingForm> = runs.iter().flat_map(|run| open(run).settings()).collect();
+        let recorded_settings: Vec<SettingForm> =
+            runs.iter().flat_map(|run| open(run).settings()).collect();
         for setting in open(&SavedRun::new(system)).settings() {
-            let mut values = set.iter().filter(|it| it.key == setting.key).map(|it| &it.value);
+            let mut values =
+                recorded_settings.iter().filter(|it| it.key == setting.key).map(|it| &it.value);
             if let SettingKind::Choice(choices) = &setting.kind {
                 for (value, _) in choices {
-                    let is_there = values.clone().any(|it| it == value);
-                    assert!(is_there, "{system}: no golden link has {} = “{value}”", setting.key);
+                    let is_covered = values.clone().any(|it| it == value);
+                    assert!(is_covered, "{system}: no golden link has {} = “{value}”", setting.key);
                 }
             }
             let differs = values.any(|value| *value != setting.value);
-            assert!(differs, "{system}: every golden link has the usual {}", setting.key);
+            assert!(differs, "{system}: every golden link has the default {}", setting.key);
         }
     }
 }
 
 /// The verb of an action: the first word, or the second in a command to a client.
-fn verb(words: &str) -> Option<&str> {
-    let (first, rest) = words.split_once(' ').unwrap_or((words, ""));
+fn verb(command: &str) -> Option<&str> {
+    let (first, rest) = command.split_once(' ').unwrap_or((command, ""));
     let is_client = first.len() == 2 && first.starts_with('c');
     if is_client { rest.split(' ').next() } else { Some(first) }
 }

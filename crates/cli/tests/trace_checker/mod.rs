@@ -1,6 +1,15 @@
-//! A checker that an outsider could have written: it knows only `docs/reference/trace.md`.
+//! An independent checker of Raft traces, based only on `docs/reference/trace.md`.
 //!
-//! It follows the state of every server, line by line, and [`rules`] checks it.
+//! It tracks the state of every server line by line, and [`rules`] checks that state.
+
+/// Records an error, with the current step, unless a condition holds.
+macro_rules! check {
+    ($errors:expr, $condition:expr, $($message:tt)+) => {
+        if !$condition {
+            $errors.add(&format!($($message)+));
+        }
+    };
+}
 
 mod clients;
 mod rules;
@@ -12,35 +21,35 @@ use serde_json::Value;
 use clients::Clients;
 use rules::Rules;
 
-/// All errors in a trace; none for a correct one.
+/// All errors in a trace; `None` for a correct one.
 pub(crate) fn check(lines: &[Value]) -> Vec<String> {
-    let mut reader = Reader::new(&lines[0]);
+    let mut checker = Checker::new(&lines[0]);
     let Some((summary, steps)) = lines[1..].split_last() else {
         return vec!["the trace is empty".to_owned()];
     };
     for line in steps {
-        reader.read(line);
+        checker.read(line);
     }
-    reader.end(summary);
-    reader.complaints.0
+    checker.end(summary);
+    checker.errors.messages
 }
 
 /// The errors found.
 #[derive(Default)]
-pub(crate) struct Complaints(Vec<String>);
+pub(crate) struct Errors {
+    step: u64,
+    messages: Vec<String>,
+}
 
-impl Complaints {
-    #[expect(clippy::fn_params_excessive_bools, reason = "a rule holds or it does not")]
-    pub(crate) fn unless(&mut self, good: bool, what: impl FnOnce() -> String) {
-        if !good {
-            self.0.push(what());
-        }
+impl Errors {
+    fn add(&mut self, message: &str) {
+        self.messages.push(format!("step {}: {message}", self.step));
     }
 }
 
 /// State of a server, in memory or on disk.
 #[derive(Clone, Default)]
-pub(crate) struct Kept {
+pub(crate) struct RaftState {
     pub(crate) term: u64,
     pub(crate) voted_for: Option<String>,
     pub(crate) log: Vec<Value>,
@@ -50,23 +59,22 @@ pub(crate) struct Kept {
 #[derive(Clone)]
 pub(crate) struct Server {
     pub(crate) role: String,
-    pub(crate) memory: Kept,
+    pub(crate) memory: RaftState,
     pub(crate) commit: usize,
     pub(crate) applied: usize,
-    pub(crate) durable: Kept,
+    pub(crate) durable: RaftState,
 }
 
 /// All servers, by name.
 pub(crate) type Servers = BTreeMap<String, Server>;
 
-struct Reader {
+struct Checker {
     servers: Servers,
-    under_way: BTreeMap<String, Value>,
-    n: u64,
+    in_flight: BTreeMap<String, Value>,
     at_us: u64,
     rules: Rules,
     clients: Clients,
-    complaints: Complaints,
+    errors: Errors,
 }
 
 pub(crate) fn text(value: &Value) -> &str {
@@ -86,16 +94,16 @@ pub(crate) fn count(value: &Value) -> usize {
     usize::try_from(number(value)).unwrap_or(usize::MAX)
 }
 
-impl Kept {
+impl RaftState {
     /// Applies a change. Returns how many entries were kept, if the log changed.
-    fn change(&mut self, change: &Value) -> Result<Option<usize>, String> {
-        if let Some(term) = change.get("term") {
+    fn apply(&mut self, apply: &Value) -> Result<Option<usize>, String> {
+        if let Some(term) = apply.get("term") {
             self.term = number(term);
         }
-        if let Some(vote) = change.get("voted_for") {
+        if let Some(vote) = apply.get("voted_for") {
             self.voted_for = vote.as_str().map(str::to_owned);
         }
-        let Some(log) = change.get("log") else { return Ok(None) };
+        let Some(log) = apply.get("log") else { return Ok(None) };
         let keep = count(&log["keep"]);
         if self.log.len() < keep {
             return Err(format!("keeps {keep} of {} entries", self.log.len()));
@@ -115,46 +123,44 @@ impl Kept {
     }
 }
 
-impl Reader {
-    fn new(first: &Value) -> Self {
-        let mut complaints = Complaints::default();
-        complaints.unless(first["format"] == 1, || "the format is not 1".to_owned());
+impl Checker {
+    fn new(header: &Value) -> Self {
+        let mut errors = Errors::default();
+        check!(errors, header["format"] == 1, "the format is not 1");
         let down = Server {
             role: "down".to_owned(),
-            memory: Kept::default(),
+            memory: RaftState::default(),
             commit: 0,
             applied: 0,
-            durable: Kept::default(),
+            durable: RaftState::default(),
         };
-        let names = list(&first["servers"]).iter().map(|name| text(name).to_owned());
+        let names = list(&header["servers"]).iter().map(|name| text(name).to_owned());
         let servers: Servers = names.map(|name| (name, down.clone())).collect();
-        let clients = Clients::new(list(&first["clients"]));
+        let clients = Clients::new(list(&header["clients"]));
         Self {
             servers,
-            under_way: BTreeMap::new(),
-            n: 0,
+            in_flight: BTreeMap::new(),
             at_us: 0,
             rules: Rules::default(),
             clients,
-            complaints,
+            errors,
         }
     }
 
     fn read(&mut self, line: &Value) {
-        let further = line["kind"] == "command" && line.get("words").is_none();
-        let n = number(&line["n"]);
-        let follows = if further { n == self.n } else { n == self.n + 1 };
-        self.complaints.unless(follows, || format!("step {n} follows step {}", self.n));
-        self.n = n;
+        let is_continuation = line["kind"] == "command" && line.get("words").is_none();
+        let previous = std::mem::replace(&mut self.errors.step, number(&line["n"]));
+        let expected = previous + u64::from(!is_continuation);
+        check!(self.errors, self.errors.step == expected, "the previous step is {previous}");
         let at_us = number(&line["at_us"]);
-        self.complaints.unless(self.at_us <= at_us, || format!("step {n} goes back in time"));
+        check!(self.errors, self.at_us <= at_us, "time goes backwards");
         self.at_us = at_us;
         if line["kind"] == "deliver" || line["lost"] == "dropped" {
             self.take_packet(line);
         }
         if line.get("lost").is_some() {
             let silent = line.get("state").is_none() && line.get("sent").is_none();
-            self.complaints.unless(silent, || format!("step {n}: a lost message does something"));
+            check!(self.errors, silent, "a lost message has effects");
         }
         let node = text(&line["node"]).to_owned();
         if self.servers.contains_key(&node) {
@@ -162,34 +168,30 @@ impl Reader {
         }
         for sent in list(&line["sent"]) {
             let packet = text(&sent["packet"]).to_owned();
-            let old = self.under_way.insert(packet.clone(), sent["message"].clone());
-            self.complaints.unless(old.is_none(), || format!("{packet} is sent twice"));
-            self.rules.sending(n, &packet, sent, &self.servers, &mut self.complaints);
+            let old = self.in_flight.insert(packet.clone(), sent["message"].clone());
+            check!(self.errors, old.is_none(), "{packet} is sent twice");
+            self.rules.check_send(&packet, sent, &self.servers, &mut self.errors);
         }
-        self.clients.read(line, &mut self.complaints);
+        self.clients.read(line, &mut self.errors);
     }
 
     /// Checks that a message arrives or is lost at most once, and unchanged.
     fn take_packet(&mut self, line: &Value) {
-        let n = self.n;
         let packet = text(&line["packet"]);
-        let sent = self.under_way.remove(packet);
+        let sent = self.in_flight.remove(packet);
         let Some(sent) = sent else {
-            self.complaints.unless(false, || format!("step {n}: {packet} is not under way"));
-            return;
+            return self.errors.add(&format!("{packet} is not in flight"));
         };
         if line["kind"] == "deliver" {
-            let same = sent == line["message"];
-            self.complaints.unless(same, || format!("step {n}: {packet} has changed on its way"));
+            let is_same = sent == line["message"];
+            check!(self.errors, is_same, "{packet} changed in flight");
             let link = format!("{}>{}#", text(&line["from"]), text(&line["node"]));
-            self.complaints.unless(packet.starts_with(&link), || {
-                format!("step {n}: {packet} arrives on the link {link}")
-            });
+            check!(self.errors, packet.starts_with(&link), "{packet} arrives on the link {link}");
         }
     }
 
     fn change_server(&mut self, node: &str, line: &Value) {
-        let (n, state) = (self.n, &line["state"]);
+        let state = &line["state"];
         let before = self.servers[node].clone();
         let server = self.servers.get_mut(node).unwrap();
         if let Some(role) = state.get("role") {
@@ -201,31 +203,30 @@ impl Reader {
         if let Some(applied) = state.get("applied") {
             server.applied = count(applied);
         }
-        let kept = server.memory.change(state);
-        let durable = server.durable.change(&state["durable"]);
-        for (place, kept) in [("memory", &kept), ("disk", &durable)] {
-            if let Err(why) = kept {
-                self.complaints.unless(false, || format!("step {n}: {node}, {place}: {why}"));
+        let retained = server.memory.apply(state);
+        let durable = server.durable.apply(&state["durable"]);
+        for (location, retained) in [("memory", &retained), ("disk", &durable)] {
+            if let Err(reason) = retained {
+                self.errors.add(&format!("{node}, {location}: {reason}"));
             }
         }
-        let kept = kept.ok().flatten();
-        let on_disk = durable.ok().flatten();
-        let change = rules::Change { n, node, line, before: &before, kept, on_disk };
-        self.rules.changed(&change, &self.servers, &mut self.complaints);
+        let retained = retained.ok().flatten();
+        let retained_on_disk = durable.ok().flatten();
+        let step = rules::ServerStep { node, line, before: &before, retained, retained_on_disk };
+        self.rules.check_step(&step, &self.servers, &mut self.errors);
     }
 
     fn end(&mut self, last: &Value) {
         let Some(summary) = last.get("summary") else {
-            self.complaints.unless(false, || "the trace was cut off".to_owned());
-            return;
+            return self.errors.add("the trace is truncated");
         };
-        let same = number(&summary["steps"]) == self.n;
-        self.complaints.unless(same, || "the summary counts other steps".to_owned());
+        let is_same = number(&summary["steps"]) == self.errors.step;
+        check!(self.errors, is_same, "the summary has the wrong step count");
         let digest = text(&summary["digest"]);
         let hex = digest.len() == 16 && digest.chars().all(|digit| digit.is_ascii_hexdigit());
-        self.complaints.unless(hex, || format!("{digest} is no digest"));
+        check!(self.errors, hex, "{digest} is not a digest");
         let no_violation = list(&summary["breaches"]).is_empty();
-        self.complaints.unless(no_violation, || "the summary reports a violation".to_owned());
-        self.clients.end(&self.rules, &mut self.complaints);
+        check!(self.errors, no_violation, "the summary reports a violation");
+        self.clients.end(&self.rules, &mut self.errors);
     }
 }

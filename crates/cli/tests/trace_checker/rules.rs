@@ -1,10 +1,10 @@
-//! Rules for servers (Raft figures 2 and 3), checked on a trace.
+//! Checks the servers of a trace against the Raft paper, Figures 2 and 3.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use super::{Complaints, Kept, Server, Servers, count, number, text};
+use super::{Errors, RaftState, Server, Servers, count, number, text};
 
 /// Facts from the trace so far.
 #[derive(Default)]
@@ -20,14 +20,13 @@ pub(crate) struct Rules {
 }
 
 /// A step of a server.
-pub(crate) struct Change<'a> {
-    pub(crate) n: u64,
+pub(crate) struct ServerStep<'a> {
     pub(crate) node: &'a str,
     pub(crate) line: &'a Value,
     pub(crate) before: &'a Server,
     /// Number of entries that were kept, if the log changed: in memory, and then on disk.
-    pub(crate) kept: Option<usize>,
-    pub(crate) on_disk: Option<usize>,
+    pub(crate) retained: Option<usize>,
+    pub(crate) retained_on_disk: Option<usize>,
 }
 
 impl Rules {
@@ -42,106 +41,95 @@ impl Rules {
     }
 
     /// Checks the rules after a step of a server.
-    pub(crate) fn changed(&mut self, change: &Change<'_>, servers: &Servers, say: &mut Complaints) {
-        let (n, node) = (change.n, change.node);
-        let (before, now) = (change.before, &servers[node]);
-        let same_life = before.role != "down" && now.role != "down";
-        if same_life {
-            say.unless(before.memory.term <= now.memory.term, || {
-                format!("step {n}: the term of {node} falls")
-            });
-            say.unless(before.commit <= now.commit && before.applied <= now.applied, || {
-                format!("step {n}: the commit index of {node} falls")
-            });
-            say.unless(change.kept.is_none_or(|kept| before.commit <= kept), || {
-                format!("step {n}: {node} drops a committed entry")
-            });
-            let leads_on = before.role == "leader" && now.role == "leader";
-            let kept_all = change.kept.is_none_or(|kept| kept == before.memory.log.len());
-            say.unless(!leads_on || kept_all, || format!("step {n}: {node} rewrites its own log"));
+    pub(crate) fn check_step(
+        &mut self,
+        step: &ServerStep<'_>,
+        servers: &Servers,
+        errors: &mut Errors,
+    ) {
+        let node = step.node;
+        let (before, now) = (step.before, &servers[node]);
+        let stays_up = before.role != "down" && now.role != "down";
+        if stays_up {
+            check!(errors, before.memory.term <= now.memory.term, "the term of {node} decreases");
+            let is_monotonic = before.commit <= now.commit && before.applied <= now.applied;
+            check!(errors, is_monotonic, "the commit index of {node} decreases");
+            let keeps_committed = step.retained.is_none_or(|retained| before.commit <= retained);
+            check!(errors, keeps_committed, "{node} drops a committed entry");
+            let stays_leader = before.role == "leader" && now.role == "leader";
+            let kept_all = step.retained.is_none_or(|retained| retained == before.memory.log.len());
+            check!(errors, !stays_leader || kept_all, "{node} rewrites its own log");
         }
         if before.role == "down" && now.role != "down" {
-            self.began_again(change, now, say);
+            self.check_restart(step, now, errors);
         } else if before.memory.term < now.memory.term {
-            let heard = number(&change.line["message"]["term"]) == now.memory.term;
-            let asks = now.role == "candidate"
+            let received_term = number(&step.line["message"]["term"]) == now.memory.term;
+            let campaigns = now.role == "candidate"
                 && now.memory.term == before.memory.term + 1
                 && now.memory.voted_for.as_deref() == Some(node);
-            say.unless(heard || asks, || {
-                format!("step {n}: {node} has term {} from nowhere", now.memory.term)
-            });
+            check!(errors, received_term || campaigns, "{node} has a new term without a cause");
         }
         if now.role != "down" {
             let (memory, disk) = (&now.memory, &now.durable);
-            let fits = disk.voted_for.is_none() || disk.voted_for == memory.voted_for;
-            say.unless(disk.term < memory.term || (disk.term == memory.term && fits), || {
-                format!("step {n}: the disk of {node} holds a vote that it never gave")
-            });
+            let same_vote = disk.voted_for.is_none() || disk.voted_for == memory.voted_for;
+            let is_cast = disk.term < memory.term || (disk.term == memory.term && same_vote);
+            check!(errors, is_cast, "the disk of {node} holds a vote that it never cast");
         }
-        say.unless(before.durable.term <= now.durable.term, || {
-            format!("step {n}: the durable term of {node} falls")
-        });
-        say.unless(now.applied <= now.commit && now.commit <= now.memory.log.len(), || {
-            format!("step {n}: {node} applies what it does not know to be committed")
-        });
-        for kept in [&now.memory, &now.durable] {
-            self.vote(n, node, kept, say);
+        check!(errors, before.durable.term <= now.durable.term, "{node} persists an older term");
+        let is_ordered = now.applied <= now.commit && now.commit <= now.memory.log.len();
+        check!(errors, is_ordered, "{node} applies an uncommitted entry");
+        for state in [&now.memory, &now.durable] {
+            self.check_vote(node, state, errors);
         }
-        self.store(n, &now.memory, change.kept, say);
-        self.store(n, &now.durable, change.on_disk, say);
-        self.lead(change, now, say);
+        self.check_log_matching(&now.memory, step.retained, errors);
+        self.check_log_matching(&now.durable, step.retained_on_disk, errors);
+        self.check_leader(step, now, errors);
         if now.role != "down" {
-            self.commit(change, servers, say);
+            self.check_commit(step, servers, errors);
         }
-        if let Some(kept) = change.on_disk.filter(|kept| *kept < before.durable.log.len()) {
-            for index in kept + 1..=self.committed.len() {
-                self.stands_on_majority(n, index, servers, say);
+        if let Some(retained) = step.retained_on_disk.filter(|it| *it < before.durable.log.len()) {
+            for index in retained + 1..=self.committed.len() {
+                self.check_majority(index, servers, errors);
             }
         }
     }
 
-    /// Checks that a server restarts with the state of its disk, and knows of no committed entry. A
-    /// vote that did not reach the disk was never given.
-    fn began_again(&mut self, change: &Change<'_>, now: &Server, say: &mut Complaints) {
-        let (n, node) = (change.n, change.node);
+    /// Checks that a server restarts from its durable state, with a commit index of 0. A vote that
+    /// was not persisted is forgotten.
+    fn check_restart(&mut self, step: &ServerStep<'_>, now: &Server, errors: &mut Errors) {
+        let node = step.node;
         let disk = &now.durable;
-        self.votes.retain(|(voter, term), vote| {
-            let kept =
-                *term < disk.term || (*term == disk.term && disk.voted_for.as_ref() == Some(vote));
-            voter != node || kept
+        self.votes.retain(|(voter, term), candidate| {
+            let is_durable = *term < disk.term
+                || (*term == disk.term && disk.voted_for.as_ref() == Some(candidate));
+            voter != node || is_durable
         });
         let same = now.memory.term == now.durable.term
             && now.memory.voted_for == now.durable.voted_for
             && now.memory.log == now.durable.log;
-        say.unless(same, || format!("step {n}: {node} begins with another state than its disk's"));
-        say.unless(now.commit == 0 && now.applied == 0 && now.role == "follower", || {
-            format!("step {n}: {node} begins as more than a follower that knows nothing")
-        });
+        check!(errors, same, "{node} does not restart from its disk");
+        let is_reset = now.commit == 0 && now.applied == 0 && now.role == "follower";
+        check!(errors, is_reset, "{node} does not restart as a follower at commit index 0");
     }
 
-    fn vote(&mut self, n: u64, node: &str, kept: &Kept, say: &mut Complaints) {
-        let Some(vote) = &kept.voted_for else { return };
-        let first = self.votes.entry((node.to_owned(), kept.term)).or_insert_with(|| vote.clone());
-        say.unless(first == vote, || {
-            format!("step {n}: {node} votes for {first} and {vote} in term {}", kept.term)
-        });
+    fn check_vote(&mut self, node: &str, state: &RaftState, errors: &mut Errors) {
+        let Some(candidate) = &state.voted_for else { return };
+        let first =
+            self.votes.entry((node.to_owned(), state.term)).or_insert_with(|| candidate.clone());
+        check!(errors, first == candidate, "{node} votes for {first} and {candidate} in one term");
     }
 
     /// Checks log matching by induction: each index and term has one entry, and one term before it.
-    fn store(&mut self, n: u64, kept: &Kept, from: Option<usize>, say: &mut Complaints) {
+    fn check_log_matching(&mut self, state: &RaftState, from: Option<usize>, errors: &mut Errors) {
         let Some(from) = from else { return };
-        for index in from + 1..=kept.log.len() {
-            let entry = &kept.log[index - 1];
+        for index in from + 1..=state.log.len() {
+            let entry = &state.log[index - 1];
             let term = number(&entry["term"]);
-            let before = kept.term_at(index - 1).unwrap_or_default();
-            say.unless(before <= term && term <= kept.term, || {
-                format!("step {n}: entry {index} of term {term} is out of order")
-            });
+            let before = state.term_at(index - 1).unwrap_or_default();
+            check!(errors, (before..=state.term).contains(&term), "entry {index} is out of order");
             let fact = (entry.clone(), before);
             let first = self.entries.entry((index, term)).or_insert_with(|| fact.clone());
-            say.unless(*first == fact, || {
-                format!("step {n}: there are two entries {index} of term {term}")
-            });
+            check!(errors, *first == fact, "there are two entries {index} of term {term}");
             if let Some(op) = entry["op"].as_object() {
                 self.appended.insert((text(&op["id"]).to_owned(), number(&op["op"])));
             }
@@ -150,106 +138,94 @@ impl Rules {
 
     /// Checks that a term has one leader, and that a new one has all entries committed in earlier
     /// terms.
-    fn lead(&mut self, change: &Change<'_>, now: &Server, say: &mut Complaints) {
+    fn check_leader(&mut self, step: &ServerStep<'_>, now: &Server, errors: &mut Errors) {
         if now.role != "leader" {
             return;
         }
-        let (n, node, term) = (change.n, change.node, now.memory.term);
+        let (node, term) = (step.node, now.memory.term);
         let first = self.leaders.entry(term).or_insert_with(|| node.to_owned());
-        say.unless(first == node, || format!("step {n}: {first} and {node} lead term {term}"));
-        if change.before.role == "leader" {
+        check!(errors, first == node, "{first} and {node} lead term {term}");
+        if step.before.role == "leader" {
             return;
         }
-        say.unless(change.before.role == "candidate", || {
-            format!("step {n}: {node} leads without having asked")
-        });
-        for (at, (entry, committed_in)) in self.committed.iter().enumerate() {
-            let has = now.memory.log.get(at) == Some(entry);
-            say.unless(has || term <= *committed_in, || {
-                format!("step {n}: the new leader {node} lacks the committed entry {}", at + 1)
-            });
+        check!(errors, step.before.role == "candidate", "{node} leads without an election");
+        for (index, (entry, committed_in)) in (1..).zip(&self.committed) {
+            let is_complete = now.memory.log.get(index - 1) == Some(entry) || term <= *committed_in;
+            check!(errors, is_complete, "the new leader {node} lacks the committed entry {index}");
         }
     }
 
-    fn commit(&mut self, change: &Change<'_>, servers: &Servers, say: &mut Complaints) {
-        let (n, node, now) = (change.n, change.node, &servers[change.node]);
-        let begins = change.before.role == "down";
-        let from = if begins { 0 } else { change.before.commit };
-        let already = self.committed.len();
+    fn check_commit(&mut self, step: &ServerStep<'_>, servers: &Servers, errors: &mut Errors) {
+        let (node, now) = (step.node, &servers[step.node]);
+        let restarts = step.before.role == "down";
+        let from = if restarts { 0 } else { step.before.commit };
+        let committed_before = self.committed.len();
         for index in from + 1..=now.commit.min(now.memory.log.len()) {
             let entry = &now.memory.log[index - 1];
-            match self.committed.get(index - 1) {
-                Some((known, _)) => say.unless(known == entry, || {
-                    format!("step {n}: {node} commits another entry {index}")
-                }),
-                None => self.committed.push((entry.clone(), now.memory.term)),
+            if let Some((known, _)) = self.committed.get(index - 1) {
+                check!(errors, known == entry, "{node} commits another entry {index}");
+            } else {
+                self.committed.push((entry.clone(), now.memory.term));
             }
         }
-        if already == self.committed.len() {
+        if committed_before == self.committed.len() {
             return;
         }
         let own_term = now.memory.term_at(now.commit) == Some(now.memory.term);
-        say.unless(now.role == "leader" && own_term, || {
-            format!("step {n}: {node} commits entry {} of another's term first", now.commit)
-        });
-        for index in already + 1..=self.committed.len() {
-            self.stands_on_majority(n, index, servers, say);
+        check!(errors, now.role == "leader" && own_term, "{node} breaks the commit rule (§5.4.2)");
+        for index in committed_before + 1..=self.committed.len() {
+            self.check_majority(index, servers, errors);
         }
         for (other, server) in servers.iter().filter(|(_, server)| server.role == "leader") {
             let later = server.memory.term > now.memory.term;
-            let has = server.memory.log.get(..now.commit) == now.memory.log.get(..now.commit);
-            say.unless(!later || has, || {
-                format!("step {n}: the later leader {other} lacks what {node} commits")
-            });
+            let has_entry = server.memory.log.get(..now.commit) == now.memory.log.get(..now.commit);
+            check!(errors, !later || has_entry, "the later leader {other} lacks a committed entry");
         }
     }
 
-    fn stands_on_majority(&self, n: u64, index: usize, servers: &Servers, say: &mut Complaints) {
+    fn check_majority(&self, index: usize, servers: &Servers, errors: &mut Errors) {
         let entry = &self.committed[index - 1].0;
-        let has = |server: &&Server| server.durable.log.get(index - 1) == Some(entry);
-        let copies = servers.values().filter(has).count();
-        say.unless(servers.len() < 2 * copies, || {
-            format!("step {n}: the committed entry {index} is on {copies} disks only")
-        });
+        let has_entry = |server: &&Server| server.durable.log.get(index - 1) == Some(entry);
+        let copies = servers.values().filter(has_entry).count();
+        check!(errors, servers.len() < 2 * copies, "committed entry {index} is on {copies} disks");
     }
 
-    /// Checks that everything a message promises is on disk when it leaves.
-    pub(crate) fn sending(
+    /// Checks that everything a message promises is durable when it is sent.
+    pub(crate) fn check_send(
         &mut self,
-        n: u64,
         packet: &str,
         sent: &Value,
         servers: &Servers,
-        say: &mut Complaints,
+        errors: &mut Errors,
     ) {
         let message = &sent["message"];
         let from = packet.split('>').next().unwrap_or_default();
         let Some(server) = servers.get(from) else { return };
         let (term, disk) = (number(&message["term"]), &server.durable);
-        let voted = |whom: &str| {
-            let vote = self.votes.get(&(from.to_owned(), term));
-            let current = disk.term == term && disk.voted_for.as_deref() == Some(whom);
-            vote.map(String::as_str) == Some(whom) && (current || term < disk.term)
+        let voted = |candidate: &str| {
+            let recorded_vote = self.votes.get(&(from.to_owned(), term));
+            let current = disk.term == term && disk.voted_for.as_deref() == Some(candidate);
+            recorded_vote.map(String::as_str) == Some(candidate) && (current || term < disk.term)
         };
-        let kept = match text(&message["type"]) {
+        let is_allowed = match text(&message["type"]) {
             "RequestVote" => text(&message["candidateId"]) == from && voted(from),
             "RequestVoteReply" => message["voteGranted"] != true || voted(text(&sent["to"])),
             "AppendEntries" => {
                 let leads = self.leaders.get(&term).map(String::as_str) == Some(from);
-                leads && text(&message["leaderId"]) == from && self.knows(message)
+                leads && text(&message["leaderId"]) == from && self.has_known_entries(message)
             }
             "AppendEntriesReply" => {
                 let holds = count(&message["matchIndex"]) <= disk.log.len();
                 message["success"] != true || term < disk.term || (term == disk.term && holds)
             }
-            "ClientReply" => answers(server, text(&sent["to"]), message),
+            "ClientReply" => may_reply(server, text(&sent["to"]), message),
             _ => false,
         };
-        say.unless(kept, || format!("step {n}: {from} may not send {packet} yet: {message}"));
+        check!(errors, is_allowed, "{from} may not send {packet} yet: {message}");
     }
 
     /// True if all these entries were in a log before.
-    fn knows(&self, message: &Value) -> bool {
+    fn has_known_entries(&self, message: &Value) -> bool {
         let previous = count(&message["prevLogIndex"]);
         let mut term = number(&message["prevLogTerm"]);
         let mut entries = (previous + 1..).zip(super::list(&message["entries"]));
@@ -260,11 +236,12 @@ impl Rules {
     }
 }
 
-/// True if a client may get this answer: its operation is applied on this server, or nothing is
-/// claimed.
-fn answers(server: &Server, client: &str, message: &Value) -> bool {
+/// True if the server may send this reply: it has applied the operation, or the reply claims no
+/// result.
+fn may_reply(server: &Server, client: &str, message: &Value) -> bool {
     let mut applied = server.memory.log.iter().take(server.applied);
     let outcome = text(&message["outcome"]);
-    let is_it = |entry: &Value| entry["op"]["id"] == client && entry["op"]["op"] == message["op"];
-    matches!(outcome, "not_leader" | "unknown") || applied.any(is_it)
+    let is_operation =
+        |entry: &Value| entry["op"]["id"] == client && entry["op"]["op"] == message["op"];
+    matches!(outcome, "not_leader" | "unknown") || applied.any(is_operation)
 }

@@ -8,8 +8,8 @@ use run_format::{SavedRun, Setting};
 
 use crate::SYSTEMS;
 
-/// Reads a run like [`run_format::read`]. For a configuration file of a real server, the error says what
-/// the file is, and continues after an empty line with a scenario that has its settings.
+/// Reads a run like [`run_format::read`]. If the text is a configuration file of a real server, the
+/// error names its format and, after an empty line, suggests a scenario with the same settings.
 pub fn read_run(text: &str) -> Result<SavedRun, String> {
     run_format::read(text).map_err(|error| explain(text).unwrap_or(error))
 }
@@ -40,41 +40,42 @@ fn explain(text: &str) -> Option<String> {
     ))
 }
 
-/// A scenario file with these settings. Each one that the system refuses becomes a comment.
+/// A scenario file with these settings. Rejected settings become comments.
 fn scenario(system: &SystemEntry, settings: &[Setting]) -> String {
-    let refusals = refusals(system, settings);
+    let rejections = rejections(system, settings);
     let mut text = format!("lab = \"{}\"", system.name);
     if !settings.is_empty() {
         text.push_str("\n\n[config]");
     }
-    for (Setting { key, value }, refusal) in settings.iter().zip(refusals) {
+    for (Setting { key, value }, rejection) in settings.iter().zip(rejections) {
         let quote = if value.parse::<u64>().is_ok() { "" } else { "\"" };
         let line = format!("{key} = {quote}{value}{quote}");
-        let written = match refusal {
+        let written = match rejection {
             None => write!(text, "\n{line}"),
             Some(reason) => {
                 write!(text, "\n# {} is left out. {reason}", line.replace(char::is_control, ""))
             }
         };
-        written.expect("a string can be written to");
+        written.expect("writing to a String cannot fail");
     }
     text
 }
 
-/// For each setting, why the system refuses it together with those that it accepts.
-fn refusals(system: &SystemEntry, settings: &[Setting]) -> Vec<Option<String>> {
+/// For each setting, the reason why the system rejects it, given the accepted settings.
+fn rejections(system: &SystemEntry, settings: &[Setting]) -> Vec<Option<String>> {
     let mut run = SavedRun::new(system.name);
-    let mut refusals = vec![Some(String::new()); settings.len()];
+    let mut rejections = vec![Some(String::new()); settings.len()];
     // A value may be valid only after a later one, as a heartbeat interval after a timeout.
     for _ in 0..2 {
-        for (setting, refusal) in settings.iter().zip(&mut refusals).filter(|(_, it)| it.is_some())
+        for (setting, rejection) in
+            settings.iter().zip(&mut rejections).filter(|(_, it)| it.is_some())
         {
             run.config.push(setting.clone());
-            *refusal = (system.open)(&run).err().map(|error| error.words);
-            if refusal.is_some() {
+            *rejection = (system.open)(&run).err().map(|error| error.words);
+            if rejection.is_some() {
                 run.config.pop();
             }
         }
     }
-    refusals
+    rejections
 }

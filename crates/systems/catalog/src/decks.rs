@@ -1,26 +1,26 @@
-//! The built-in decks, and the runs that the slides of any deck stand for.
+//! The built-in slide decks, and the runs behind the slides of any deck.
 
-mod rehearsal;
+mod dry_run;
 
 use lab::{Scenario, Shows, Simulation, Warning};
 use run_format::deck::{self, Content, Deck, Slide, Table};
 use run_format::{SavedRun, file, pair};
 
-pub use self::rehearsal::{
-    Rehearsal, Step, pause_points_reached, rehearse, seek_pause_point, seek_time,
+pub use self::dry_run::{
+    DryRun, SlideStep, dry_run, pause_points_reached, seek_pause_point, seek_time,
 };
 
 /// A deck of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BuiltIn {
-    /// Its name in links. A deck about one system has the name of that system.
+    /// The name in links. A deck about one system has the name of that system.
     pub name: &'static str,
-    /// Its file.
+    /// The TOML source.
     pub toml: &'static str,
 }
 
 impl BuiltIn {
-    /// Reads its file.
+    /// Parses the deck.
     pub fn deck(&self) -> Deck {
         deck::read(self.toml).expect("every built-in deck is a valid file")
     }
@@ -51,11 +51,11 @@ pub fn built_in(name: &str) -> Option<&'static BuiltIn> {
     COURSE.iter().find(|it| it.name.eq_ignore_ascii_case(name))
 }
 
-/// The deck in a file or a link, if the text holds one. Each of its runs is opened once, so that
-/// every error is reported here. The error is a message for a person.
+/// Parses a deck from a file or a link, if the text contains one. Opens each run once, so that all
+/// errors are reported here. The error is a message for the user.
 pub fn read(text: &str) -> Option<Result<Deck, String>> {
     let deck = if deck::is_deck(text) && text.contains(['\n', '\r']) {
-        deck::read(text).map_err(|why| why.to_string())
+        deck::read(text).map_err(|error| error.to_string())
     } else if text.trim().contains(['\n', '\r']) {
         return None;
     } else if let Some(name) = deck::link::part(text, "deck") {
@@ -68,10 +68,10 @@ pub fn read(text: &str) -> Option<Result<Deck, String>> {
     Some(deck.and_then(|deck| check(&deck).map(|()| deck)))
 }
 
-/// The name of a deck that equals a built-in one.
+/// The name of the built-in deck that equals this one.
 pub fn name(deck: &Deck) -> Option<&'static str> {
-    let mut titled = COURSE.iter().filter(|it| it.toml.contains(&deck.title));
-    titled.find(|it| it.deck() == *deck).map(|it| it.name)
+    let mut candidates = COURSE.iter().filter(|it| it.toml.contains(&deck.title));
+    candidates.find(|it| it.deck() == *deck).map(|it| it.name)
 }
 
 /// Checks that a deck has slides, and that each of them opens.
@@ -81,7 +81,7 @@ pub fn check(deck: &Deck) -> Result<(), String> {
     }
     deck.slides.iter().zip(1..).try_for_each(|(slide, number)| {
         let opens = Runs::of(slide).and_then(|runs| runs.map_or(Ok(()), |it| it.open().map(drop)));
-        opens.map_err(|why| format!("Slide {number}: {why}"))
+        opens.map_err(|error| format!("Slide {number}: {error}"))
     })
 }
 
@@ -102,22 +102,22 @@ pub fn warnings(deck: &Deck) -> Vec<Warning> {
 /// The run of a slide, or its two compared runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Runs {
-    /// The run.
+    /// The main run.
     pub first: SavedRun,
-    /// The run that it is compared with.
+    /// The second run of a comparison.
     pub second: Option<SavedRun>,
-    /// The key table that its captions refer to.
+    /// The view that the captions refer to.
     pub shows: Shows,
 }
 
-type Opened = (Box<dyn Simulation>, Option<Box<dyn Simulation>>);
+type Simulations = (Box<dyn Simulation>, Option<Box<dyn Simulation>>);
 
 impl Runs {
-    /// The runs of a slide; none for a title card.
+    /// The runs of a slide; `None` for a title card.
     pub fn of(slide: &Slide) -> Result<Option<Self>, String> {
         let mut runs = match &slide.content {
             Content::Card(_) => return Ok(None),
-            Content::Scenario(named) => Self::of_scenario(crate::named_scenario(&named.name)?),
+            Content::Scenario(named) => Self::of_scenario(crate::require_scenario(&named.name)?),
             Content::Run(runs) => {
                 Self { first: runs.0.clone(), second: runs.1.clone(), shows: Shows::Tree }
             }
@@ -138,11 +138,11 @@ impl Runs {
     }
 
     /// Opens both runs at their start.
-    pub fn open(&self) -> Result<Opened, String> {
+    pub fn open(&self) -> Result<Simulations, String> {
         let open = |run: &SavedRun| {
             let system = crate::named_system(&run.lab)?;
             let run = SavedRun { lab: system.name.to_owned(), ..run.clone() };
-            (system.open)(&run).map_err(|why| why.to_string())
+            (system.open)(&run).map_err(|error| error.to_string())
         };
         Ok((open(&self.first)?, self.second.as_ref().map(open).transpose()?))
     }
@@ -165,9 +165,12 @@ fn heading(slide: &Slide) -> (String, String) {
         Content::Run(runs) => (runs.0.title.clone(), runs.0.about.clone()),
         Content::Scenario(named) => {
             let run = crate::scenario(&named.name).and_then(|it| file::read(it.toml).ok());
-            let own = run.map_or((named.name.clone(), String::new()), |it| (it.title, it.about));
-            let or = |given: &str, own| if given.is_empty() { own } else { given.to_owned() };
-            (or(&named.title, own.0), or(&named.subtitle, own.1))
+            let original =
+                run.map_or((named.name.clone(), String::new()), |it| (it.title, it.about));
+            let or_else = |custom: &str, original| {
+                if custom.is_empty() { original } else { custom.to_owned() }
+            };
+            (or_else(&named.title, original.0), or_else(&named.subtitle, original.1))
         }
     }
 }

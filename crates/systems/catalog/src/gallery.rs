@@ -11,17 +11,17 @@ use crate::decks::Runs;
 pub struct Card {
     /// The title of its system; in a comparison, that of the first run.
     pub system: &'static str,
-    /// The title of its section.
+    /// The title of its gallery section.
     pub section: &'static str,
-    /// Its title.
+    /// The title of the scenario.
     pub title: String,
-    /// Its description, which says what to watch.
+    /// The description, which says what to watch.
     pub about: String,
     /// The invariant that it is expected to violate.
     pub violates: Option<String>,
     /// The injected bug.
     pub bug: Option<&'static Flaw>,
-    /// Its run.
+    /// The main run.
     pub run: SavedRun,
     /// The second run of a comparison.
     pub with: Option<SavedRun>,
@@ -59,9 +59,9 @@ pub struct Thumbnail {
     pub tree: Option<TreeView>,
 }
 
-/// The most steps in one call of `travel`.
+/// The step budget of one seek.
 const STEPS: u32 = 10_000;
-/// The latest moment in the thumbnail of a deck's own run, so that it is quick to draw.
+/// The latest time in the thumbnail of a custom slide, so that it is quick to draw.
 const THUMBNAIL_US_MAX: u64 = 1_000_000;
 
 /// The comparisons: two runs side by side.
@@ -88,7 +88,7 @@ pub fn gallery(system: &SystemEntry) -> Vec<Card> {
     system.scenarios.iter().map(card).collect()
 }
 
-/// The card of a slide that has a run. That of a deck's own run shows its first timed pause point.
+/// The card of a slide that has a run. A custom run is shown at its first timed pause point.
 pub fn slide_card(slide: &Slide) -> Option<Card> {
     if let Content::Scenario(named) = &slide.content {
         return crate::scenario(&named.name).map(card);
@@ -100,14 +100,15 @@ pub fn slide_card(slide: &Slide) -> Option<Card> {
         Trigger::When(_) => None,
     });
     let at_us = times.next().unwrap_or(THUMBNAIL_US_MAX).min(THUMBNAIL_US_MAX);
-    Some(card_of(runs, "", at_us))
+    Some(card_from_runs(runs, "", at_us))
 }
 
 fn card(scenario: &Scenario) -> Card {
-    card_of(Runs::of_scenario(scenario), scenario.section, scenario.at_us)
+    card_from_runs(Runs::of_scenario(scenario), scenario.section, scenario.at_us)
 }
 
-fn card_of(Runs { first: run, second, shows }: Runs, section: &'static str, at_us: u64) -> Card {
+fn card_from_runs(runs: Runs, section: &'static str, at_us: u64) -> Card {
+    let Runs { first: run, second, shows } = runs;
     let system = crate::find(&run.lab).expect("every scenario names a system of the catalog");
     let violates = match &run.expect {
         Some(Expect::Breaks(invariant)) => Some(invariant.clone()),
@@ -120,7 +121,7 @@ fn card_of(Runs { first: run, second, shows }: Runs, section: &'static str, at_u
         title: run.title.clone(),
         about: run.about.clone(),
         violates,
-        bug: bug.and_then(|bug| system.flaws.iter().find(|flaw| flaw.name == bug.value)),
+        bug: bug.and_then(|bug| system.flaws.iter().find(|known| known.name == bug.value)),
         with: second,
         run,
         thumbnail_us: at_us,
@@ -142,12 +143,12 @@ pub fn search<'a>(cards: impl IntoIterator<Item = &'a Card>, query: &str) -> Vec
 }
 
 /// Runs a scenario to the moment of its thumbnail, for a panel of this size.
-pub fn thumbnail(card: &Card, room: (f64, f64)) -> Thumbnail {
+pub fn thumbnail(card: &Card, size: (f64, f64)) -> Thumbnail {
     let opened = crate::find(&card.run.lab).and_then(|system| (system.open)(&card.run).ok());
-    let Some(mut lab) = opened else { unreachable!("every scenario of the catalog opens") };
+    let Some(mut sim) = opened else { unreachable!("every scenario of the catalog opens") };
     let target = Travel::To(card.thumbnail_us);
-    while matches!(lab.travel(target, STEPS).stop, Stop::Budget | Stop::Violation) {}
-    let look = TreeLook { room, ..TreeLook::default() };
-    let tree = if card.shows == Shows::Tree { lab.tree(&look) } else { None };
-    Thumbnail { frame: lab.frame(Window::default()), tree }
+    while matches!(sim.travel(target, STEPS).stop, Stop::Budget | Stop::Violation) {}
+    let look = TreeLook { room: size, ..TreeLook::default() };
+    let tree = if card.shows == Shows::Tree { sim.tree(&look) } else { None };
+    Thumbnail { frame: sim.frame(Window::default()), tree }
 }

@@ -8,27 +8,27 @@ use std::sync::LazyLock;
 pub struct Word {
     /// The headword.
     pub term: &'static str,
-    /// Its definition, in one sentence.
+    /// The definition, in one sentence.
     pub sentence: &'static str,
-    /// Its source.
+    /// The source of the definition.
     pub source: &'static str,
 }
 
 /// One entry per line: headword, definition and source, separated by tabs.
-const WORDS: &str = include_str!("glossary.txt");
+const ENTRIES: &str = include_str!("glossary.txt");
 
 /// All entries, in alphabetical order.
 pub fn words() -> Vec<Word> {
-    let word = |line: &'static str| {
+    let entry = |line: &'static str| {
         let mut parts = line.split('\t');
         let mut part = || parts.next().unwrap_or_default();
         Word { term: part(), sentence: part(), source: part() }
     };
-    WORDS.lines().map(word).collect()
+    ENTRIES.lines().map(entry).collect()
 }
 
 /// Words that begin labels in the picture but are not headwords, and the entries that explain them.
-const FORMS: &[(&str, &str)] = &[
+const ALIASES: &[(&str, &str)] = &[
     ("byzantine", "Byzantine fault"),
     ("commit", "Commit index"),
     ("equivocates", "Equivocation"),
@@ -45,28 +45,28 @@ const FORMS: &[(&str, &str)] = &[
 pub fn explain(label: &str) -> Option<Word> {
     // The page looks up every label in every frame.
     static INDEX: LazyLock<BTreeMap<String, Word>> = LazyLock::new(|| {
-        let form = |word: Word| {
-            let forms = FORMS.iter().filter(move |(_, term)| *term == word.term);
-            forms.map(move |(form, _)| ((*form).to_owned(), word))
+        let alias = |entry: Word| {
+            let aliases = ALIASES.iter().filter(move |(_, term)| *term == entry.term);
+            aliases.map(move |(alias, _)| ((*alias).to_owned(), entry))
         };
-        let headwords = words().into_iter().map(|word| (word.term.to_lowercase(), word));
-        headwords.chain(words().into_iter().flat_map(form)).collect()
+        let headwords = words().into_iter().map(|entry| (entry.term.to_lowercase(), entry));
+        headwords.chain(words().into_iter().flat_map(alias)).collect()
     });
     let label = label.to_lowercase();
-    let is_break = |letter: char| !letter.is_alphanumeric() && letter != '-';
-    let breaks = label.rmatch_indices(is_break).map(|(at, _)| at);
+    let is_break = |ch: char| !ch.is_alphanumeric() && ch != '-';
+    let breaks = label.rmatch_indices(is_break).map(|(index, _)| index);
     std::iter::once(label.len()).chain(breaks).find_map(|end| INDEX.get(&label[..end]).copied())
 }
 
 /// The paper that a citation such as `Raft §5.4.2` refers to.
 pub fn paper(source: &str) -> Option<Word> {
     static PAPERS: LazyLock<Vec<(String, Word)>> = LazyLock::new(|| {
-        let named = |word: Word| Some((word.term.strip_prefix(PAPER)?.to_lowercase(), word));
+        let named = |entry: Word| Some((entry.term.strip_prefix(PAPER)?.to_lowercase(), entry));
         words().into_iter().filter_map(named).collect()
     });
     let source = source.to_lowercase();
     let cited = PAPERS.iter().filter(|(name, _)| source.starts_with(name));
-    cited.max_by_key(|(name, _)| name.len()).map(|(_, word)| *word)
+    cited.max_by_key(|(name, _)| name.len()).map(|(_, entry)| *entry)
 }
 
 /// The prefix of headwords that name papers.

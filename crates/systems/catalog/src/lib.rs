@@ -1,8 +1,8 @@
-//! The list of all systems, with functions that work for each of them: gallery, glossary, model
-//! check, comparisons, experiments.
+//! The list of all systems, and the features that work for any of them: gallery, glossary, model
+//! checks, comparisons and experiments.
 //!
-//! Invariant: a system is named only in [`SYSTEMS`], in its own crates and by its deck. The page,
-//! the command line and the tests go through this list.
+//! To register a system, add its entry to [`SYSTEMS`]. The page, the command line, the fuzzer and
+//! the shared tests find it there. A deck ([`decks::COURSE`]) is optional.
 
 pub mod batch;
 mod config_file;
@@ -33,19 +33,19 @@ pub use settings::size_key;
 
 /// Every system, in the order of the page. The page opens with the first one.
 pub static SYSTEMS: &[SystemEntry] = &[
-    listed(&raft_model::ENTRY),
-    listed(&zookeeper_model::ENTRY),
-    listed(&etcd_model::ENTRY),
-    listed(&paxos_model::ENTRY),
-    listed(&multipaxos_model::ENTRY),
-    listed(&pbft_model::ENTRY),
-    listed(&redis_model::ENTRY),
-    listed(&registry_model::ENTRY),
+    strip_tools(&raft_model::ENTRY),
+    strip_tools(&zookeeper_model::ENTRY),
+    strip_tools(&etcd_model::ENTRY),
+    strip_tools(&paxos_model::ENTRY),
+    strip_tools(&multipaxos_model::ENTRY),
+    strip_tools(&pbft_model::ENTRY),
+    strip_tools(&redis_model::ENTRY),
+    strip_tools(&registry_model::ENTRY),
 ];
 
 /// Removes the functions that only the command line uses, unless the feature `tools` is on. This
 /// keeps the page small.
-const fn listed(system: &SystemEntry) -> SystemEntry {
+const fn strip_tools(system: &SystemEntry) -> SystemEntry {
     if cfg!(feature = "tools") {
         *system
     } else {
@@ -55,11 +55,12 @@ const fn listed(system: &SystemEntry) -> SystemEntry {
 
 /// The system with this name or title, however it is spelled: `multipaxos`, `Multi-Paxos`.
 pub fn find(name: &str) -> Option<&'static SystemEntry> {
-    let singular =
-        |text: &str| letters(text).trim_start_matches("basic").trim_end_matches('s').to_owned();
-    let is_spelled =
+    let singular = |text: &str| {
+        normalize_name(text).trim_start_matches("basic").trim_end_matches('s').to_owned()
+    };
+    let matches =
         |system: &&SystemEntry| [system.name, system.title].map(singular).contains(&singular(name));
-    SYSTEMS.iter().find(|system| system.name == name).or_else(|| SYSTEMS.iter().find(is_spelled))
+    SYSTEMS.iter().find(|system| system.name == name).or_else(|| SYSTEMS.iter().find(matches))
 }
 
 /// All built-in scenarios and comparisons.
@@ -69,14 +70,14 @@ pub fn scenarios() -> impl Iterator<Item = &'static Scenario> {
 
 /// The scenario or comparison with this name or title, in any letter case.
 pub fn scenario(name: &str) -> Option<&'static Scenario> {
-    let name = letters(name);
+    let name = normalize_name(name);
     let has_title = |it: &&Scenario| {
-        run_format::file::read(it.toml).is_ok_and(|run| letters(&run.title) == name)
+        run_format::file::read(it.toml).is_ok_and(|run| normalize_name(&run.title) == name)
     };
-    scenarios().find(|it| letters(it.slug) == name).or_else(|| scenarios().find(has_title))
+    scenarios().find(|it| normalize_name(it.slug) == name).or_else(|| scenarios().find(has_title))
 }
 
-/// The same as [`find`], with a message for a person.
+/// Like [`find`], with an error message for the user.
 pub fn named_system(name: &str) -> Result<&'static SystemEntry, String> {
     find(name).ok_or_else(|| {
         let known: Vec<&str> = SYSTEMS.iter().map(|system| system.name).collect();
@@ -84,20 +85,20 @@ pub fn named_system(name: &str) -> Result<&'static SystemEntry, String> {
     })
 }
 
-/// The same as [`scenario`], with a message for a person.
-pub fn named_scenario(name: &str) -> Result<&'static Scenario, String> {
+/// Like [`scenario`], with an error message for the user.
+pub fn require_scenario(name: &str) -> Result<&'static Scenario, String> {
     scenario(name).ok_or_else(|| {
         let nearest = run_format::nearest(name, scenarios().map(|it| it.slug)).unwrap_or_default();
         format!("Unknown scenario “{name}”. Did you mean “{nearest}”?")
     })
 }
 
-/// The runs of a link that names a built-in scenario: `#scenario=duel`. A part `&then=` holds a run
-/// whose interventions and moment apply to them.
+/// The runs of a link that names a built-in scenario: `#scenario=duel`. An optional `&then=`
+/// parameter adds interventions and a shared moment.
 pub fn linked_scenario(text: &str) -> Option<Result<decks::Runs, String>> {
     let is_one_line = !text.trim().contains(['\n', '\r']);
     let name = run_format::deck::link::part(text, "scenario").filter(|_| is_one_line)?;
-    Some(named_scenario(name).and_then(|scenario| {
+    Some(require_scenario(name).and_then(|scenario| {
         let mut runs = decks::Runs::of_scenario(scenario);
         if let Some(then) = run_format::deck::link::part(text, "then") {
             let SavedRun { interventions, digests, moment, .. } =
@@ -118,19 +119,19 @@ pub fn scenario_of(first: &SavedRun, second: Option<&SavedRun>) -> Option<&'stat
         let link = |run: &SavedRun| run_format::link::encode(&run_format::normalize::run(run));
         link(&runs.first) == link(first) && runs.second.as_ref().map(link) == second.map(link)
     };
-    // The text search spares parsing every file.
-    let titled = format!("title = \"{}\"", first.title);
-    scenarios().filter(|it| it.toml.contains(&titled)).find(is_same)
+    // The text search avoids parsing every file.
+    let title_line = format!("title = \"{}\"", first.title);
+    scenarios().filter(|it| it.toml.contains(&title_line)).find(is_same)
 }
 
-fn letters(text: &str) -> String {
+fn normalize_name(text: &str) -> String {
     text.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()
 }
 
 /// Opens a run that is known to be valid.
-fn opened(run: &SavedRun) -> Box<dyn Simulation> {
+fn open_valid(run: &SavedRun) -> Box<dyn Simulation> {
     let system = find(&run.lab).expect("a valid run names a system");
-    (system.open)(run).expect("these settings have opened before")
+    (system.open)(run).expect("the run has been validated")
 }
 
 /// Plays a run to this time, through any violation, and returns its metrics.

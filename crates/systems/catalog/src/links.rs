@@ -1,9 +1,9 @@
-//! Links that record how their runs went, so that a later version can tell if a correction changed
-//! one.
+//! Links that carry the digests of their runs, so that a later version can detect that a run has
+//! changed.
 //!
-//! A link to a moment has the digest at that moment in its body. For the rest of a run, a link has a
-//! further part, such as `&digest=1a2b`: four hexadecimal digits for each of its runs, which are the
-//! end of that run's final digest. Versions that do not know the part ignore it.
+//! A link to a moment has the digest at that moment in its body. A further parameter, such as
+//! `&digest=1a2b`, covers the rest: the last four hexadecimal digits of each run's final digest.
+//! Versions that do not know the parameter ignore it.
 //!
 //! Invariant: `end_us` and `STEPS_MAX` never change, because stored links depend on them.
 
@@ -20,7 +20,7 @@ const KEY: &str = "digest";
 const DIGITS: usize = 4;
 /// The digest covers at most this many steps, so that making or opening a link is quick.
 const STEPS_MAX: u32 = 20_000;
-/// How long a run without an end of its own is played after its last action.
+/// How long a run without an end time is played after its last action.
 const TAIL_US: u64 = 10_000_000;
 /// The most digests that are cached: two for each slide of the largest deck.
 const CACHED_MAX: usize = 2 * run_format::deck::SLIDES_MAX;
@@ -38,24 +38,24 @@ impl Links {
         pair::encode_optional(first, second) + &self.digest_part(first, second)
     }
 
-    /// The part that records these runs. It is empty if their moments record them already.
+    /// The `&digest=` parameter for these runs. Empty if their shared moments cover them already.
     pub fn digest_part(&self, first: &SavedRun, second: Option<&SavedRun>) -> String {
         let runs = || std::iter::once(first).chain(second);
-        if runs().all(ends_at_moment) { String::new() } else { self.record(runs()) }
+        if runs().all(ends_at_moment) { String::new() } else { self.digest_parameter(runs()) }
     }
 
-    /// The fragment of a link to a deck, without its `#`; none if the deck is too long for a link.
-    /// A built-in deck is linked by name, which always stands for its current edition.
+    /// The fragment of a link to a deck, without its `#`; `None` if the deck is too long for a link.
+    /// A built-in deck is linked by name, which always opens its current version.
     pub fn to_deck(&self, deck: &Deck) -> Option<String> {
         if let Some(name) = decks::name(deck) {
             return Some(format!("deck={name}"));
         }
         let link = run_format::deck::link::encode(deck)?;
-        Some(link + &self.record(runs_of_slides(deck).iter().map(|(_, run)| run)))
+        Some(link + &self.digest_parameter(runs_of_slides(deck).iter().map(|(_, run)| run)))
     }
 
-    /// A sentence that says which runs of a link this version plays differently, if there are any.
-    /// A link without digests, or with truncated ones, gives no evidence.
+    /// A message that names the runs of a link whose digests differ in this version, if any do.
+    /// Missing or truncated digests are ignored.
     pub fn divergence(&self, text: &str) -> Option<String> {
         let recorded = recorded_digits(text)?;
         let runs = labelled_runs(text).filter(|runs| runs.len() * DIGITS <= recorded.len())?;
@@ -70,13 +70,13 @@ impl Links {
         })
     }
 
-    fn record<'a>(&self, runs: impl Iterator<Item = &'a SavedRun>) -> String {
+    fn digest_parameter<'a>(&self, runs: impl Iterator<Item = &'a SavedRun>) -> String {
         let digests: Option<String> = runs.map(|run| self.digest(run)).collect();
         let digests = digests.filter(|digests| !digests.is_empty());
         digests.map(|digests| format!("&{KEY}={digests}")).unwrap_or_default()
     }
 
-    /// The end of the final digest of a run; none if it does not open.
+    /// The last digits of a run's final digest; `None` if the run does not open.
     fn digest(&self, run: &SavedRun) -> Option<String> {
         let (title, about, digests) = Default::default();
         let run = SavedRun { title, about, digests, moment: None, ..normalize::run(run) };
@@ -93,7 +93,7 @@ impl Links {
     }
 }
 
-/// The hexadecimal digits after the key in the first link of a text; none for a file.
+/// The hexadecimal digits after the key in the first link of a text; `None` for a file.
 fn recorded_digits(text: &str) -> Option<String> {
     if run_format::names_lab(text) || run_format::deck::is_deck(text) && text.contains(['\n', '\r'])
     {
@@ -123,11 +123,11 @@ fn final_digest(run: &SavedRun) -> Option<String> {
 
 /// The time of the last action or intervention that has a time.
 fn last_action_us(run: &SavedRun) -> u64 {
-    let planned = run.script.iter().filter_map(|action| match action.trigger {
+    let scripted = run.script.iter().filter_map(|action| match action.trigger {
         Trigger::At(at_us) => Some(at_us),
         Trigger::When(_) => None,
     });
-    planned.chain(run.interventions.iter().map(|it| it.at_us)).max().unwrap_or(0)
+    scripted.chain(run.interventions.iter().map(|it| it.at_us)).max().unwrap_or(0)
 }
 
 /// The time at which the final digest is taken.
@@ -136,15 +136,16 @@ fn end_us(run: &SavedRun) -> u64 {
     if run.until_us != 0 && last_us <= run.until_us { run.until_us } else { last_us + TAIL_US }
 }
 
-/// Is nothing planned after the moment of this run?
+/// Whether the script ends before the shared moment of the run.
 fn ends_at_moment(run: &SavedRun) -> bool {
-    let may_wait =
+    let has_open_condition =
         run.until_us == 0 && run.script.iter().any(|it| matches!(it.trigger, Trigger::When(_)));
-    let planned_us = if may_wait { end_us(run) } else { last_action_us(run).max(run.until_us) };
-    run.moment.is_some_and(|moment| 0 < moment.at_us && planned_us <= moment.at_us)
+    let script_end_us =
+        if has_open_condition { end_us(run) } else { last_action_us(run).max(run.until_us) };
+    run.moment.is_some_and(|moment| 0 < moment.at_us && script_end_us <= moment.at_us)
 }
 
-/// The runs of a link, each with the words that name it in a message.
+/// The runs of a link, each with its label for messages.
 fn labelled_runs(text: &str) -> Option<Vec<(String, SavedRun)>> {
     if let Some(deck) = decks::read(text) {
         let labelled = |(number, run)| (format!("slide {number}"), run);

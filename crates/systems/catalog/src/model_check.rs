@@ -1,40 +1,37 @@
-//! A model check in slices, for the page: it runs in a worker, so that the page stays responsive.
+//! An incremental model check, which the page runs in a worker so that it stays responsive.
 //!
-//! `web/shell/search.js` is that worker: it asks for one slice after the other and reports the
-//! progress. Requests and answers are text with tabs between the parts, so neither side needs a
-//! parser for a richer format.
-//!
-//! Left out: the run as a story with captions. The page that opens it does that.
+//! The worker, `web/shell/search.js`, requests one slice at a time and reports the progress.
+//! Requests and responses are tab-separated text, so neither side needs a parser.
 
 use lab::search::{Bounds, Disks, End, ModelChecker, Progress, Searching, Timeouts};
 use run_format::SavedRun;
 
 use crate::settings::{set, size_key};
 
-/// A search in progress.
-#[expect(missing_debug_implementations, reason = "what searches is behind a trait")]
+/// A model check in progress.
+#[expect(missing_debug_implementations, reason = "it holds a trait object")]
 pub struct ModelCheck(Box<dyn Searching>);
 
 impl ModelCheck {
-    /// Begins a search. The parts of the request are separated by tabs: the system, the flaw, the
-    /// property to check, the number of servers, and the most crashes, lost messages and states. An
-    /// empty part stands for the default of that flaw, an empty property for all properties. The
+    /// Starts a model check. The request has tab-separated fields: the system, the injected bug,
+    /// the invariant, the number of servers, and the maximum numbers of crashes, lost messages and
+    /// states. An empty field takes the default for that bug; an empty invariant means all. The
     /// error is a message for the user.
     pub fn new(request: &str) -> Result<Self, String> {
         let (checker, run, bounds) = read(request)?;
-        (checker.begin)(&run, &bounds).map(Self).map_err(|bad| bad.to_string())
+        (checker.begin)(&run, &bounds).map(Self).map_err(|error| error.to_string())
     }
 
-    /// The bounds of the search for this request, in sentences.
+    /// Describes the bounds of this request in sentences.
     pub fn bounds(request: &str) -> Result<String, String> {
         read(request).map(|(_, _, bounds)| sentences(&bounds))
     }
 
-    /// Visits about this many more states and returns the progress, with tabs between the parts:
-    /// the known states, the tried steps, the depth, the states that are not expanded yet, and
-    /// `complete`, `bounded` or `found` if the search is over. After `found` come the property, the
-    /// violation, and the run, whose clock is stopped: a line for each setting (key and value),
-    /// and a line for each step (the time in microseconds, the place within it, the command).
+    /// Visits about this many more states and returns the progress as tab-separated fields: the
+    /// visited states, the steps, the depth, the frontier size, and `complete`, `bounded` or
+    /// `found` at the end. After `found` come the invariant, the violation, and the counterexample:
+    /// a line for each setting (key and value), and a line for each step (the time in microseconds,
+    /// the index within that instant, the command).
     pub fn advance(&mut self, states: u32) -> String {
         let progress = self.0.advance(u64::from(states));
         progress_line(progress, self.0.as_ref())
@@ -44,12 +41,12 @@ impl ModelCheck {
 fn read(request: &str) -> Result<(ModelChecker, SavedRun, Bounds), String> {
     let mut parts = request.split('\t');
     let mut part = || parts.next().unwrap_or_default();
-    let (system, flaw, invariant) = (part(), part(), part());
+    let (system, bug, invariant) = (part(), part(), part());
     let (servers, crashes, drops, states) = (part(), part(), part(), part());
     let known = crate::find(system).and_then(|entry| Some((entry, entry.search?)));
     let (entry, checker) =
         known.ok_or_else(|| format!("Model checking is not supported for “{system}”"))?;
-    let (mut run, mut bounds) = (checker.usual)((!flaw.is_empty()).then_some(flaw));
+    let (mut run, mut bounds) = (checker.usual)((!bug.is_empty()).then_some(bug));
     if !servers.is_empty() {
         set(&mut run, &size_key(entry), servers);
     }
@@ -64,9 +61,9 @@ fn read(request: &str) -> Result<(ModelChecker, SavedRun, Bounds), String> {
 
 fn sentences(bounds: &Bounds) -> String {
     let mut counted = match &bounds.timeouts {
-        Timeouts::Any(most) => vec![(*most, "timeout".to_owned(), "s")],
+        Timeouts::Any(max) => vec![(*max, "timeout".to_owned(), "s")],
         Timeouts::Each(all) => {
-            all.iter().map(|(timer, most)| (*most, format!("{timer} timeout"), "s")).collect()
+            all.iter().map(|(timer, max)| (*max, format!("{timer} timeout"), "s")).collect()
         }
     };
     counted.extend([
@@ -74,9 +71,10 @@ fn sentences(bounds: &Bounds) -> String {
         (bounds.drops, "lost message".to_owned(), "s"),
         (bounds.duplicates, "duplicate".to_owned(), "s"),
     ]);
-    let allowed = counted.into_iter().filter(|(most, ..)| 0 < *most).map(|(most, what, plural)| {
-        format!("{most} {what}{}", if most == 1 { "" } else { plural })
-    });
+    let allowed = counted
+        .into_iter()
+        .filter(|(max, ..)| 0 < *max)
+        .map(|(max, noun, plural)| format!("{max} {noun}{}", if max == 1 { "" } else { plural }));
     let mut all = vec![match &*allowed.collect::<Vec<_>>().join(", ") {
         "" => "Bounds: no timeouts and no faults.".to_owned(),
         allowed => format!("Bounds: at most {allowed}."),
@@ -90,16 +88,16 @@ fn sentences(bounds: &Bounds) -> String {
     all.join(" ")
 }
 
-fn number<N: std::str::FromStr>(text: &str, usual: N) -> Result<N, String> {
+fn number<N: std::str::FromStr>(text: &str, default: N) -> Result<N, String> {
     if text.is_empty() {
-        return Ok(usual);
+        return Ok(default);
     }
     text.parse().map_err(|_| {
         format!("Invalid bound “{text}”; enter a whole number within the allowed range")
     })
 }
 
-fn progress_line(progress: Progress, search: &dyn Searching) -> String {
+fn progress_line(progress: Progress, checker: &dyn Searching) -> String {
     let Progress { states, steps, depth, frontier, end } = progress;
     let end = match end {
         None => "",
@@ -108,7 +106,7 @@ fn progress_line(progress: Progress, search: &dyn Searching) -> String {
         Some(End::Found) => "found",
     };
     let mut line = format!("{states}\t{steps}\t{depth}\t{frontier}\t{end}");
-    if let Some(found) = search.found() {
+    if let Some(found) = checker.found() {
         let settings = found.run.config.iter();
         let settings = settings.map(|setting| format!("{} {}", setting.key, setting.value));
         let steps = found.run.interventions.iter();

@@ -1,10 +1,10 @@
-//! A run or a comparison with many seeds: how typical its metrics are.
+//! Repeats a run or a comparison with many seeds, to show how typical its metrics are.
 
 use lab::{MetricRow, Window};
 use run_format::{SavedRun, file, pair};
 
 use crate::batch::{Batch, Outcome, Spread, Unit, column_and_seed, read_seeds};
-use crate::{metrics_at, opened};
+use crate::{metrics_at, open_valid};
 
 /// One or two runs, each played to its `until_us` with the seeds from 1 on.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,21 +18,21 @@ pub struct Seeds {
 pub struct MetricSpread {
     /// The label of its [`MetricRow`].
     pub label: String,
-    /// Its unit.
+    /// The unit of the metric.
     pub unit: Unit,
-    /// Its values.
+    /// The percentiles of the metric.
     pub spread: Spread,
 }
 
 impl Seeds {
-    /// These runs, which must open, with this many seeds.
+    /// Repeats these runs, which must be valid, with this many seeds.
     pub fn new(first: &SavedRun, second: Option<&SavedRun>, seeds: usize) -> Self {
-        let unmarked =
+        let without_digests =
             |run: &SavedRun| SavedRun { digests: Vec::new(), moment: None, ..run.clone() };
-        Self { runs: [first].into_iter().chain(second).map(unmarked).collect(), seeds }
+        Self { runs: [first].into_iter().chain(second).map(without_digests).collect(), seeds }
     }
 
-    /// The request with which a worker plays them: the number of seeds, a tab, and a scenario file.
+    /// The request for a worker: the number of seeds, a tab, and a scenario file.
     pub fn request(&self) -> String {
         let file = match &self.runs[..] {
             [first, second] => pair::write(first, second),
@@ -50,20 +50,21 @@ impl Seeds {
 
     /// The metrics of each run over the finished seeds, without those that no seed measured.
     pub fn spreads(&self, outcomes: &[(usize, Outcome)]) -> Vec<Vec<MetricSpread>> {
-        let of_run = |(place, run): (usize, &SavedRun)| {
-            let own = outcomes.iter().filter(|(nth, _)| nth % self.runs.len() == place);
+        let run_spreads = |(index, run): (usize, &SavedRun)| {
+            let run_outcomes =
+                outcomes.iter().filter(|(run_index, _)| run_index % self.runs.len() == index);
             let metric = |(measure, row): (usize, MetricRow)| {
                 let unit = if row.unit == lab::Unit::Time { Unit::Time } else { Unit::Number };
                 Some(MetricSpread {
                     label: row.label,
                     unit,
-                    spread: Spread::of(own.clone(), measure)?,
+                    spread: Spread::of(run_outcomes.clone(), measure)?,
                 })
             };
-            let rows = opened(run).frame(Window::default()).metrics.rows();
+            let rows = open_valid(run).frame(Window::default()).metrics.rows();
             rows.into_iter().enumerate().filter_map(metric).collect()
         };
-        self.runs.iter().enumerate().map(of_run).collect()
+        self.runs.iter().enumerate().map(run_spreads).collect()
     }
 }
 
@@ -72,10 +73,10 @@ impl Batch for Seeds {
         self.runs.len() * self.seeds
     }
 
-    fn play(&self, nth: usize) -> Outcome {
-        let (place, seed) = column_and_seed(nth, self.runs.len());
-        let run = SavedRun { seed, ..self.runs[place].clone() };
-        let metrics = metrics_at(opened(&run).as_mut(), run.until_us);
+    fn play(&self, index: usize) -> Outcome {
+        let (column, seed) = column_and_seed(index, self.runs.len());
+        let run = SavedRun { seed, ..self.runs[column].clone() };
+        let metrics = metrics_at(open_valid(&run).as_mut(), run.until_us);
         metrics.rows().into_iter().map(|row| row.number).collect()
     }
 }

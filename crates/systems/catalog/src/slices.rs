@@ -1,5 +1,5 @@
-//! A batch of runs in slices, for the worker of the page, which `web/shell/search.js` drives like a model
-//! check. What it answers is text with tabs between the parts.
+//! Runs a batch incrementally in the page's worker, `web/shell/search.js`. Responses are
+//! tab-separated text, as for a model check.
 
 use crate::batch::{Batch, Outcome};
 use crate::experiment::Experiment;
@@ -12,7 +12,7 @@ pub struct Slices {
     next: usize,
 }
 
-/// The effort of a run, as the worker counts it: it begins with slices of 500.
+/// The cost of one run in the worker's units. Its first slice has this size.
 const EFFORT: u32 = 500;
 
 impl Slices {
@@ -26,16 +26,16 @@ impl Slices {
         Ok(Self { batch: Box::new(Seeds::read(request)?), next: 0 })
     }
 
-    /// Plays one run, or several if the effort is large. The answer has the parts of a model check:
-    /// how many runs are over, how many there are, two empty ones, `complete` at the end, and the new
-    /// outcomes, which [`outcomes`] reads.
+    /// Plays one run, or several if the effort is large. The response has the fields of a model
+    /// check: the finished runs, the total, two empty fields, `complete` at the end, and the new
+    /// outcomes, which [`outcomes`] parses.
     pub fn advance(&mut self, effort: u32) -> String {
         let runs = usize::try_from(effort / EFFORT).unwrap_or(1).max(1);
         let last = (self.next + runs).min(self.batch.runs());
-        let line = |nth| {
-            let values = self.batch.play(nth).into_iter();
+        let line = |index| {
+            let values = self.batch.play(index).into_iter();
             let values = values.map(|value| value.map_or("-".to_owned(), |it| it.to_string()));
-            format!("{nth} {}", values.collect::<Vec<_>>().join(" "))
+            format!("{index} {}", values.collect::<Vec<_>>().join(" "))
         };
         let lines: Vec<String> = (self.next..last).map(line).collect();
         self.next = last;
@@ -45,11 +45,11 @@ impl Slices {
     }
 }
 
-/// Reads the outcomes in an answer of [`Slices::advance`], with the numbers of their runs.
+/// Parses the outcomes in a response of [`Slices::advance`], with the indices of their runs.
 pub fn outcomes(lines: &str) -> Vec<(usize, Outcome)> {
     let outcome = |line: &str| {
-        let (nth, values) = line.split_once(' ')?;
-        Some((nth.parse().ok()?, values.split(' ').map(|value| value.parse().ok()).collect()))
+        let (index, values) = line.split_once(' ')?;
+        Some((index.parse().ok()?, values.split(' ').map(|value| value.parse().ok()).collect()))
     };
     lines.lines().filter_map(outcome).collect()
 }

@@ -1,41 +1,36 @@
-//! Alerts hold while their rules do, and healthy runs have none.
+//! Alerts fire while their conditions hold, and never in a healthy run.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
+use lab::Alert;
+use synod_catalog::SYSTEMS;
 
-use lab::{Alert, Travel};
-use run_format::{Action, SavedRun, Trigger, file};
-use synod_catalog::{SYSTEMS, find};
-
-const SECOND: u64 = 1_000_000;
+use crate::harness::{SECOND, Sim, scripted};
 
 /// The alerts of a run with these commands and this end, in seconds.
 fn alerts(fields: &str, commands: &[(u64, &str)], until: u64) -> Vec<Alert> {
-    let action = |(at, words): &(u64, &str)| Action::new(Trigger::At(at * SECOND), words, "");
-    let script = commands.iter().map(action).collect();
-    let saved = SavedRun { script, ..file::read(fields).unwrap() };
-    let mut run = (find(&saved.lab).unwrap().open)(&saved).unwrap();
-    run.travel(Travel::To(until * SECOND), u32::MAX);
-    run.series().alerts
+    let commands: Vec<_> = commands.iter().map(|(at, command)| (at * 1_000, *command)).collect();
+    let mut sim = Sim::open(&scripted(fields, &commands));
+    sim.run_for(until * SECOND);
+    sim.0.series().alerts
 }
 
 /// The intervals of one rule, in whole seconds.
 fn intervals(alerts: &[Alert], rule: &str) -> Vec<(u64, u64)> {
-    let own = alerts.iter().filter(|alert| alert.rule == rule);
-    own.map(|alert| (alert.from_us / SECOND, alert.to_us / SECOND)).collect()
+    let matching = alerts.iter().filter(|alert| alert.rule == rule);
+    matching.map(|alert| (alert.from_us / SECOND, alert.to_us / SECOND)).collect()
 }
 
 const NO_LEADER: &str = "No leader for more than 30 s";
 const RAFT: &str = "lab = 'raft'\nconfig = { servers = 3 }";
 
 #[test]
-fn a_healthy_run_has_no_alert() {
+fn healthy_run_has_no_alerts() {
     for system in SYSTEMS {
         assert_eq!(alerts(&format!("lab = '{}'", system.name), &[], 10), [], "{}", system.name);
     }
 }
 
 #[test]
-fn an_outage_is_an_alert_after_30_seconds_and_failures_while_they_last() {
+fn outage_alerts_after_30_seconds() {
     let outage = |end| alerts(RAFT, &[(1, "loss 1000"), (end, "loss 0")], 55);
     assert_eq!(intervals(&outage(29), NO_LEADER), []);
     let long = outage(40);
@@ -45,14 +40,14 @@ fn an_outage_is_an_alert_after_30_seconds_and_failures_while_they_last() {
 }
 
 #[test]
-fn an_outage_between_two_samples_is_found() {
+fn detects_outage_between_samples() {
     let idle = "lab = 'pbft'\nconfig = { think = 'off', status = '60s' }";
     let found = alerts(idle, &[(100, "pause s1"), (131, "resume s1")], 20_000);
     assert_eq!(intervals(&found, NO_LEADER), [(153, 153)]);
 }
 
 #[test]
-fn the_fourth_leader_change_is_an_alert_for_the_rest_of_the_hour() {
+fn fourth_leader_change_alerts() {
     let idle = "lab = 'raft'\nconfig = { servers = 3, clients = 0, election-timeout = '20s', \
                 heartbeat-interval = '10s' }";
     let changes = [100, 200, 300, 400].map(|at| (at, "timeout follower election"));
@@ -63,14 +58,14 @@ fn the_fourth_leader_change_is_an_alert_for_the_rest_of_the_hour() {
 }
 
 #[test]
-fn a_request_is_an_alert_once_it_has_been_pending_for_a_minute() {
+fn pending_request_alerts_after_one_minute() {
     let commands = [(1, "isolate c1"), (2, "c1 put x 1"), (70, "heal all")];
     let found = alerts("lab = 'pbft'\nconfig = { think = 'off' }", &commands, 80);
     assert_eq!(intervals(&found, "A request pending for more than 1 min"), [(62, 70)]);
 }
 
 #[test]
-fn write_stall_alerts_after_a_second() {
+fn write_stall_alerts_after_one_second() {
     let rule = "No write succeeded for more than 1 s";
     let outage = |until| {
         alerts(

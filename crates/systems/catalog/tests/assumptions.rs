@@ -1,8 +1,10 @@
-//! A violation outside the assumptions of its invariant is expected; one due to a bug is not.
+//! A violation is expected if an assumption of its invariant is broken, but not if a bug caused it.
 
-use lab::{Stop, Travel, ViolationReport, Window};
+use lab::ViolationReport;
 use run_format::file;
 use synod_catalog::find;
+
+use crate::harness::Sim;
 
 const DRIFTING_LEASE: &str = r#"
 lab = "multipaxos"
@@ -26,21 +28,18 @@ action = [
 "#;
 
 fn violation(toml: &str) -> Option<ViolationReport> {
-    let run = file::read(toml).expect("it is valid");
-    let mut lab = (find(&run.lab).expect("it is listed").open)(&run).expect("it opens");
-    while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
-    lab.frame(Window::default()).violation
+    Sim::played(&file::read(toml).unwrap()).frame().violation
 }
 
 #[test]
-fn excess_drift_explains_a_stale_lease_read_even_after_it_is_healed() {
+fn healed_drift_explains_stale_read() {
     let broken = violation(DRIFTING_LEASE).unwrap().broken_assumption.unwrap();
     assert!(broken.starts_with("Clock drift exceeded its bound"), "{broken}");
     assert_eq!(violation(&DRIFTING_LEASE.replace("clock-drift = 0", "clock-drift = 223")), None);
 }
 
 #[test]
-fn raft_remembers_excess_drift_too() {
+fn raft_remembers_excess_drift() {
     let scenario = find("raft").unwrap().scenarios.iter().find(|it| it.slug == "stale-lease");
     let heal = |server| format!("[[action]]\nat = \"4075ms\"\ndo = \"drift s{server} normal\"\n");
     let healed = scenario.unwrap().toml.to_owned() + &[1, 2, 3, 4, 5].map(heal).concat();
@@ -48,7 +47,7 @@ fn raft_remembers_excess_drift_too() {
 }
 
 #[test]
-fn more_than_f_byzantine_replicas_are_expected_to_break_pbft_but_a_bug_is_not() {
+fn pbft_excuses_only_excess_byzantine_replicas() {
     let scenarios = find("pbft").unwrap().scenarios.iter();
     let expected =
         scenarios.filter_map(|it| violation(it.toml)?.broken_assumption.map(|_| it.slug));
@@ -56,15 +55,15 @@ fn more_than_f_byzantine_replicas_are_expected_to_break_pbft_but_a_bug_is_not() 
 }
 
 #[test]
-fn a_violation_in_a_raft_scenario_names_the_assumption_that_the_run_broke() {
-    for scenario in find("raft").unwrap().scenarios {
-        let broken = violation(scenario.toml).and_then(|violation| violation.broken_assumption);
-        let part = match scenario.slug {
-            "stale-lease" => Some("where leases allow 1.0%"),
-            "returned-server" => Some("s2 rejoined under its old name"),
-            _ => None,
-        };
-        assert_eq!(broken.is_some(), part.is_some(), "{}: {broken:?}", scenario.slug);
-        assert!(broken.unwrap_or_default().contains(part.unwrap_or_default()), "{}", scenario.slug);
+fn raft_violations_name_broken_assumptions() {
+    for lab::Scenario { slug, toml, .. } in find("raft").unwrap().scenarios {
+        let broken = violation(toml).and_then(|violation| violation.broken_assumption);
+        match *slug {
+            "stale-lease" => assert!(broken.unwrap().contains("where leases allow 1.0%")),
+            "returned-server" => {
+                assert!(broken.unwrap().contains("s2 rejoined under its old name"));
+            }
+            _ => assert_eq!(broken, None, "{slug}"),
+        }
     }
 }

@@ -1,7 +1,7 @@
-//! Captions and questions of built-in scenarios are short, and hold in any layout of the page.
+//! Captions and questions of built-in scenarios are short, and do not depend on the page layout.
 
 use run_format::{Action, file};
-use synod_catalog::{COMPARISONS, SYSTEMS};
+use synod_catalog::scenarios;
 
 const CAPTION_CHARS_MAX: usize = 120;
 const QUESTION_CHARS_MAX: usize = 160;
@@ -11,7 +11,7 @@ const LAYOUT_WORDS: [&str; 8] =
 /// Asserts that one text of every action follows a rule, and lists all that do not.
 fn assert_all(text_of: fn(Action) -> String, follows_rule: fn(&str) -> bool) {
     let mut texts = Vec::new();
-    for scenario in SYSTEMS.iter().flat_map(|system| system.scenarios).chain(COMPARISONS) {
+    for scenario in scenarios() {
         let script = file::read(scenario.toml).expect("a built-in scenario is valid").script;
         texts.extend(script.into_iter().map(|action| (scenario.slug, text_of(action))));
     }
@@ -28,12 +28,12 @@ fn is_one_sentence(text: &str) -> bool {
 
 fn ignores_layout(text: &str) -> bool {
     let text = text.to_lowercase();
-    let mut words = text.split(|letter: char| !letter.is_alphabetic());
-    !words.any(|word| LAYOUT_WORDS.contains(&word.trim_end_matches('s')))
+    let mut command = text.split(|ch: char| !ch.is_alphabetic());
+    !command.any(|word| LAYOUT_WORDS.contains(&word.trim_end_matches('s')))
 }
 
 #[test]
-fn a_caption_is_one_short_sentence() {
+fn captions_are_one_short_sentence() {
     assert_all(
         |action| action.caption,
         |text| is_one_sentence(text) && text.chars().count() <= CAPTION_CHARS_MAX,
@@ -41,12 +41,12 @@ fn a_caption_is_one_short_sentence() {
 }
 
 #[test]
-fn a_question_is_short() {
+fn questions_are_short() {
     assert_all(|action| action.ask, |text| text.chars().count() <= QUESTION_CHARS_MAX);
 }
 
 #[test]
-fn no_caption_or_question_refers_to_the_layout() {
+fn captions_do_not_mention_layout() {
     assert_all(|action| action.caption, ignores_layout);
     assert_all(|action| action.ask, ignores_layout);
 }

@@ -65,7 +65,7 @@ eureka.client.registry-fetch-interval-seconds=5
 
 const EUREKA_YAML: &str = "eureka:\n  server:\n    eviction-interval-timer-in-ms: 4000\n";
 
-/// A file, what it is, its system, and the settings of the suggested scenario.
+/// A file, its description, its system, and the settings of the suggested scenario.
 const FILES: &[(&str, &str, &str, &str)] = &[
     (
         ETCD,
@@ -145,11 +145,11 @@ const FILES: &[(&str, &str, &str, &str)] = &[
 
 /// The first sentence of the error, and the suggested run, which opens without a warning.
 fn suggestion(text: &str) -> (String, run_format::SavedRun) {
-    let error = read_run(text).expect_err("it is no scenario");
+    let error = read_run(text).expect_err("not a scenario");
     let (sentence, scenario) = error.split_once("\n\n").unwrap_or_else(|| panic!("{error}"));
-    let run = read_run(scenario).unwrap_or_else(|why| panic!("{why}: {scenario}"));
-    let opened = (find(&run.lab).expect("it is listed").open)(&run);
-    assert_eq!(opened.unwrap_or_else(|why| panic!("{why}: {scenario}")).warnings(), []);
+    let run = read_run(scenario).unwrap_or_else(|reason| panic!("{reason}: {scenario}"));
+    let opened = (find(&run.lab).expect("the name is in the catalog").open)(&run);
+    assert_eq!(opened.unwrap_or_else(|reason| panic!("{reason}: {scenario}")).warnings(), []);
     (sentence.to_owned(), run)
 }
 
@@ -181,8 +181,8 @@ fn suggestion_opens_with_any_numbers() {
 }
 
 #[test]
-fn refused_value_becomes_a_comment() {
-    let error = read_run("tickTime=2000\nsyncLimit=500\n").expect_err("it is no scenario");
+fn rejected_value_becomes_comment() {
+    let error = read_run("tickTime=2000\nsyncLimit=500\n").expect_err("not a scenario");
     let comment =
         "# sync-limit = 500 is left out. Setting “sync-limit”: enter a whole number from 1 to 100";
     assert!(error.ends_with(comment), "{error}");

@@ -1,26 +1,19 @@
-//! What the event log says in situations that no scenario shows.
+//! Event log entries for situations that no scenario covers.
 
-use std::fmt::Write;
+use run_format::SavedRun;
 
-use lab::Travel;
+use crate::harness::{MS, Sim, scripted};
 
 /// The event log up to the last of these commands, which have times in ms, each line with its reason.
 fn log(system: &str, config: &str, commands: &[(u64, &str)]) -> String {
-    let mut text = format!("lab = {system:?}\n[config]\n{config}\n");
-    for (ms, command) in commands {
-        writeln!(text, "[[action]]\nat = \"{ms}ms\"\ndo = {command:?}").expect("it is a string");
-    }
-    let run = run_format::file::read(&text).expect("the file is valid");
-    let mut lab =
-        (synod_catalog::find(system).expect("it is listed").open)(&run).expect("it opens");
-    let end_ms = commands.last().expect("there is a command").0;
-    lab.travel(Travel::To(end_ms * 1_000), u32::MAX);
-    let lines = lab.story(100_000).lines.into_iter();
+    let run = scripted(&format!("lab = {system:?}\n[config]\n{config}"), commands);
+    let until_us = commands.last().unwrap().0 * MS;
+    let lines = Sim::played(&SavedRun { until_us, ..run }).0.story(100_000).lines.into_iter();
     lines.map(|it| format!("{} {} {}", it.who, it.text, it.rule)).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
-fn paxos_restart_fits_role() {
+fn paxos_restart_matches_role() {
     let commands =
         [(2_000, "crash p1"), (2_000, "crash a1"), (2_100, "restart p1"), (2_100, "restart a1")];
     let log = log("paxos", "roles = \"apart\"", &commands);
@@ -54,13 +47,13 @@ fn cancelled_watch_is_not_resumed() {
 }
 
 #[test]
-fn empty_etcd_member_says_why_it_exits() {
+fn wiped_etcd_member_explains_exit() {
     for (system, config, member) in
         [("etcd", "", "s3"), ("registry", "backend = \"consistent\"", "r3")]
     {
-        let (wipe, back) = (format!("wipe {member}"), format!("return {member}"));
+        let (wipe, rejoin) = (format!("wipe {member}"), format!("return {member}"));
         let elect = format!("timeout {} election", member.replace('3', "1"));
-        let commands = [(300, &*elect), (5_000, &wipe), (6_000, &back), (9_000, "heal")];
+        let commands = [(300, &*elect), (5_000, &wipe), (6_000, &rejoin), (9_000, "heal")];
         let log = log(system, config, &commands);
         assert!(log.contains(&format!("{member} exits: it ")), "{log}");
     }

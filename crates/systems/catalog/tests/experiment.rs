@@ -1,6 +1,4 @@
-//! Experiments: their results, their advice, their slices and their errors.
-
-#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
+//! Experiments: results, recommendations, incremental execution and errors.
 
 use lab::{PlanState, Travel, Window};
 use run_format::file;
@@ -11,7 +9,7 @@ use synod_catalog::{SYSTEMS, find};
 
 fn results(request: &str) -> Results {
     let experiment = Experiment::read(request).unwrap();
-    let outcomes = (0..experiment.runs()).map(|nth| (nth, experiment.play(nth)));
+    let outcomes = (0..experiment.runs()).map(|index| (index, experiment.play(index)));
     experiment.results(&outcomes.collect::<Vec<_>>())
 }
 
@@ -20,7 +18,7 @@ fn medians(rows: &[Row], measure: usize) -> Vec<u64> {
 }
 
 #[test]
-fn a_fourth_server_is_no_gain_and_a_fifth_one_is() {
+fn fourth_server_adds_no_tolerance() {
     let Results { rows, conclusion } = results("servers\traft\tzones\t\t\t8");
     let sizes: Vec<_> = rows.iter().map(|row| (row.values[0], row.tolerated)).collect();
     assert_eq!(sizes, [(3, 1), (4, 1), (5, 2), (7, 3), (9, 4)]);
@@ -34,14 +32,14 @@ fn a_fourth_server_is_no_gain_and_a_fifth_one_is() {
 }
 
 #[test]
-fn no_cluster_on_two_continents_survives_the_loss_of_the_larger_part() {
+fn two_continents_cannot_survive_outage() {
     let Results { rows, conclusion } = results("servers\traft\tcontinents\t\t\t1");
     assert_eq!(medians(&rows, 5), [0; 5]);
     assert!(conclusion.unwrap().contains("no size survives"));
 }
 
 #[test]
-fn pbft_has_sizes_of_3f_plus_1_and_needs_more_than_a_majority() {
+fn pbft_needs_byzantine_quorum() {
     let experiment = Experiment::read("servers\tpbft\tzones\t\t\t1").unwrap();
     let rows = experiment.results(&[(1, experiment.play(1))]).rows;
     let sizes: Vec<_> = rows.iter().map(|row| (row.values[0], row.tolerated)).collect();
@@ -51,7 +49,7 @@ fn pbft_has_sizes_of_3f_plus_1_and_needs_more_than_a_majority() {
 }
 
 #[test]
-fn timeouts_trade_spurious_elections_for_failover_time_in_every_system() {
+fn timeouts_trade_stability_for_failover() {
     let timeouts = QUESTIONS.iter().find(|question| question.name == "timeouts").unwrap();
     for system in SYSTEMS.iter().filter(|system| timeouts.refusal(system).is_none()) {
         let Results { rows, conclusion } =
@@ -67,44 +65,44 @@ fn timeouts_trade_spurious_elections_for_failover_time_in_every_system() {
 }
 
 #[test]
-fn advice_follows_the_pause_length_and_keeps_the_rules_of_etcd() {
+fn recommendations_follow_etcd_rules() {
     for (request, shortest_ms) in [("rack\t\t\t1\t10ms", 50), ("continents\t\t\t1\t10ms", 1_000)] {
         let rows = results(&format!("timeouts\traft\t{request}")).rows;
-        let advised: Vec<&Row> = rows.iter().filter(|row| row.is_advised).collect();
-        assert_eq!(advised[0].values[0], shortest_ms * 1_000, "{request}");
-        assert!(advised.iter().all(|row| 5 * row.values[1] <= row.values[0]), "{request}");
+        let recommended: Vec<&Row> = rows.iter().filter(|row| row.is_advised).collect();
+        assert_eq!(recommended[0].values[0], shortest_ms * 1_000, "{request}");
+        assert!(recommended.iter().all(|row| 5 * row.values[1] <= row.values[0]), "{request}");
         let defaults = rows.iter().filter(|row| row.note == Some(Note::EtcdDefaults));
         assert_eq!(defaults.map(|row| &row.values[..]).collect::<Vec<_>>(), [[1_000_000, 100_000]]);
     }
 }
 
 #[test]
-fn nothing_is_recommended_on_a_network_that_is_too_slow_for_every_row() {
+fn slow_network_gets_no_recommendation() {
     let Results { rows, conclusion } = results("timeouts\traft\town\tconstant 100ms\t\t1");
     assert!(rows.iter().all(|row| !row.is_advised));
     assert!(conclusion.unwrap().contains("no election timeout up to 1.6 s"));
 }
 
 #[test]
-fn a_system_is_offered_exactly_the_experiments_that_it_can_run() {
+fn supported_experiments_run() {
     for question in QUESTIONS {
-        let mut offered = Vec::new();
+        let mut supported = Vec::new();
         for system in SYSTEMS {
             let read =
                 Experiment::read(&format!("{}\t{}\tzones\t\t\t1", question.name, system.name));
             assert_eq!(read.as_ref().err(), question.refusal(system).as_ref());
             let Ok(experiment) = read else { continue };
             assert!(experiment.play(0).iter().all(Option::is_some), "{}", system.name);
-            offered.push(system.name);
+            supported.push(system.name);
         }
-        assert!(["raft", "multipaxos", "pbft"].iter().all(|name| offered.contains(name)));
+        assert!(["raft", "multipaxos", "pbft"].iter().all(|name| supported.contains(name)));
     }
 }
 
 #[test]
-fn the_file_of_a_run_gives_the_value_of_its_cell_and_has_every_kind_of_fault() {
+fn saved_run_reproduces_median() {
     let experiment = Experiment::read("servers\traft\tzones\t\t\t3").unwrap();
-    let outcomes = [2, 7, 12].map(|nth| (nth, experiment.play(nth)));
+    let outcomes = [2, 7, 12].map(|index| (index, experiment.play(index)));
     let requests = experiment.results(&outcomes).rows[2].spreads[1].unwrap();
     let saved = run_format::read(&file::write(&experiment.run(requests.median_run))).unwrap();
     let mut run = (find("raft").unwrap().open)(&saved).unwrap();
@@ -119,7 +117,7 @@ fn the_file_of_a_run_gives_the_value_of_its_cell_and_has_every_kind_of_fault() {
 }
 
 #[test]
-fn csv_keeps_the_released_columns_in_their_places() {
+fn csv_keeps_released_column_order() {
     let experiment = Experiment::read("servers\traft\tzones\t\t\t1").unwrap();
     let csv = experiment.csv(&experiment.results(&[(0, experiment.play(0))]).rows);
     let lines: Vec<Vec<&str>> = csv.lines().map(|line| line.split(',').collect()).collect();
@@ -129,7 +127,7 @@ fn csv_keeps_the_released_columns_in_their_places() {
 }
 
 #[test]
-fn a_row_has_the_spread_of_its_runs() {
+fn spread_has_percentiles() {
     assert_eq!(Spread::of(&[(0, vec![None])], 0), None);
     let outcomes: Vec<_> = (1..=10).rev().map(|value| vec![Some(value)]).enumerate().collect();
     let spread = Spread { low: 1, median: 5, high: 9, median_run: 5 };
@@ -137,8 +135,8 @@ fn a_row_has_the_spread_of_its_runs() {
 }
 
 #[test]
-fn a_bad_request_is_refused_in_words() {
-    for (request, words) in [
+fn rejects_invalid_requests() {
+    for (request, message) in [
         ("peace\traft\track\t\t\t1", "Unknown experiment “peace”"),
         ("servers\traft\tmoon\t\t\t1", "Unknown network “moon”"),
         ("servers\traft\town\tsoon\t1ms\t1", "soon"),
@@ -148,24 +146,24 @@ fn a_bad_request_is_refused_in_words() {
         ("servers\tpaxos\track\t\t\t1", "leader needs a quorum, which Paxos"),
         ("timeouts\tzookeeper\track\t\t\t1", "continuously, which ZooKeeper"),
     ] {
-        let why = Experiment::read(request).map(|_| ()).unwrap_err();
-        assert!(why.contains(words), "{request}: {why}");
+        let reason = Experiment::read(request).map(|_| ()).unwrap_err();
+        assert!(reason.contains(message), "{request}: {reason}");
     }
 }
 
 #[test]
-fn slices_give_what_all_runs_give() {
+fn slices_match_whole_batch() {
     let request = "servers\traft\track\t\t\t1";
     let (mut slices, mut all) = (Slices::experiment(request).unwrap(), Vec::new());
     loop {
-        let told = slices.advance(1_700);
-        let parts: Vec<&str> = told.split('\t').collect();
+        let response = slices.advance(1_700);
+        let parts: Vec<&str> = response.split('\t').collect();
         all.extend(outcomes(parts[5]));
         if parts[4] == "complete" {
             break;
         }
     }
     let experiment = Experiment::read(request).unwrap();
-    let expected: Vec<_> = (0..5).map(|nth| (nth, experiment.play(nth))).collect();
+    let expected: Vec<_> = (0..5).map(|index| (index, experiment.play(index))).collect();
     assert_eq!(all, expected);
 }

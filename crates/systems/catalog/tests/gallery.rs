@@ -9,7 +9,7 @@ fn all_cards() -> Vec<Card> {
 }
 
 #[test]
-fn every_scenario_has_a_card_and_a_thumbnail() {
+fn scenarios_have_cards_and_thumbnails() {
     for system in SYSTEMS {
         let all = gallery(system);
         assert_eq!(all.len(), system.scenarios.len());
@@ -26,7 +26,7 @@ fn every_scenario_has_a_card_and_a_thumbnail() {
 }
 
 #[test]
-fn search_ignores_case_and_hyphens_and_needs_every_word() {
+fn search_ignores_case_and_hyphens() {
     let template = gallery(&SYSTEMS[0]).remove(0);
     let card = |title: &str, about: &str, question: &str| {
         let mut card = Card { title: title.into(), about: about.into(), ..template.clone() };
@@ -42,10 +42,10 @@ fn search_ignores_case_and_hyphens_and_needs_every_word() {
 }
 
 #[test]
-fn search_finds_a_scenario_by_its_injected_bug() {
+fn search_finds_injected_bugs() {
     let cards = all_cards();
     let bugs: Vec<_> =
-        cards.iter().enumerate().filter_map(|(at, it)| Some((at, it.bug?))).collect();
+        cards.iter().enumerate().filter_map(|(index, it)| Some((index, it.bug?))).collect();
     assert!(!bugs.is_empty());
     for (index, bug) in bugs {
         assert!(search(&cards, bug.label).contains(&index), "{}", bug.label);
@@ -53,18 +53,9 @@ fn search_finds_a_scenario_by_its_injected_bug() {
 }
 
 #[test]
-fn search_finds_the_textbook_terms() {
+fn search_finds_textbook_terms() {
     let cards = all_cards();
-    let terms = [
-        "Byzantine",
-        "equivocation",
-        "split brain",
-        "partition",
-        "livelock",
-        "backoff",
-        "quorum",
-        "fencing",
-    ];
-    let missing: Vec<_> = terms.iter().filter(|term| search(&cards, term).is_empty()).collect();
+    let terms = "Byzantine,equivocation,split brain,partition,livelock,backoff,quorum,fencing";
+    let missing: Vec<_> = terms.split(',').filter(|term| search(&cards, term).is_empty()).collect();
     assert!(missing.is_empty(), "no scenario mentions {missing:?}");
 }

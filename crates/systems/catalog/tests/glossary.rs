@@ -3,25 +3,25 @@
 use synod_catalog::SYSTEMS;
 use synod_catalog::glossary::{explain, paper, words};
 
-const WORDS: &str = include_str!("../src/glossary.txt");
+const ENTRIES: &str = include_str!("../src/glossary.txt");
 
 #[test]
-fn every_word_has_a_sentence_and_a_source() {
-    let mut before = String::new();
-    for line in WORDS.lines() {
-        let [word, sentence, source]: [&str; 3] =
+fn entries_are_sorted_and_complete() {
+    let mut previous = String::new();
+    for line in ENTRIES.lines() {
+        let [headword, definition, source]: [&str; 3] =
             line.split('\t').collect::<Vec<_>>().try_into().unwrap();
-        assert!(before < word.to_lowercase(), "{word} is listed after {before}");
-        assert!(sentence.ends_with('.') && !source.is_empty(), "{word}");
-        assert!(sentence.len() < 160, "{word}: one sentence");
-        before = word.to_lowercase();
+        assert!(previous < headword.to_lowercase(), "{headword} is listed after {previous}");
+        assert!(definition.ends_with('.') && !source.is_empty(), "{headword}");
+        assert!(definition.len() < 160, "{headword}: one sentence");
+        previous = headword.to_lowercase();
     }
 }
 
 #[test]
-fn labels_and_citations_find_their_entries() {
-    let term = |text| explain(text).map(|word| word.term);
-    for (text, word) in [
+fn labels_and_citations_find_entries() {
+    let term = |text| explain(text).map(|entry| entry.term);
+    for (text, headword) in [
         ("Follower", Some("Follower")),
         ("commit 3 · learner", Some("Commit index")),
         ("zxid 1:4", Some("zxid")),
@@ -39,9 +39,9 @@ fn labels_and_citations_find_their_entries() {
         ("idle", None),
         ("", None),
     ] {
-        assert_eq!(term(text), word, "{text}");
+        assert_eq!(term(text), headword, "{text}");
     }
-    let paper = |source| paper(source).map(|word| word.term);
+    let paper = |source| paper(source).map(|entry| entry.term);
     assert_eq!(paper("Raft §5.4.2, Figure 8"), Some("Paper: Raft"));
     assert_eq!(paper("Raft thesis §6.3"), Some("Paper: Raft thesis"));
     assert_eq!(paper("Castro and Liskov §4.2"), Some("Paper: Castro and Liskov"));
@@ -52,34 +52,25 @@ fn labels_and_citations_find_their_entries() {
 }
 
 #[test]
-fn every_invariant_that_an_injected_bug_violates_is_in_the_glossary() {
-    let terms: Vec<String> = words().iter().map(|word| word.term.to_lowercase()).collect();
+fn covers_violated_invariants() {
+    let terms: Vec<String> = words().iter().map(|entry| entry.term.to_lowercase()).collect();
     for system in SYSTEMS {
-        for property in system.flaws.iter().flat_map(|flaw| flaw.breaks) {
-            assert!(terms.contains(&property.to_lowercase()), "{property}");
+        for invariant in system.flaws.iter().flat_map(|bug| bug.breaks) {
+            let hint = "add it to src/glossary.txt";
+            assert!(terms.contains(&invariant.to_lowercase()), "{invariant} is missing: {hint}");
         }
     }
     // Other terms that the page looks up on a click.
-    for word in ["inbox", "unknown", "stale", "swap", "matchindex", "nextindex", "progress"] {
-        assert!(terms.iter().any(|term| term.starts_with(word)), "{word}");
+    for headword in ["inbox", "unknown", "stale", "swap", "matchindex", "nextindex", "progress"] {
+        assert!(terms.iter().any(|term| term.starts_with(headword)), "{headword}");
     }
 }
 
 #[test]
 fn textbook_terms_are_headwords() {
-    for term in [
-        "Backoff",
-        "Ballot",
-        "Byzantine fault",
-        "Equivocation",
-        "Fencing token",
-        "Invariant",
-        "Linearizability",
-        "Livelock",
-        "Partition",
-        "Quorum",
-        "Split brain",
-    ] {
-        assert!(words().iter().any(|word| word.term == term), "{term}");
+    let terms = "Backoff,Ballot,Byzantine fault,Equivocation,Fencing token,Invariant,\
+        Linearizability,Livelock,Partition,Quorum,Split brain";
+    for term in terms.split(',') {
+        assert!(words().iter().any(|entry| entry.term == term), "{term}");
     }
 }

@@ -1,75 +1,87 @@
-//! Runs of any system, driven through the interface that the page uses.
+//! Test harness: drives a run of any system through the interface that the page uses.
 
 use std::collections::BTreeSet;
 use std::fmt;
+use std::path::{Path, PathBuf};
 
 use lab::{
-    Asks, Frame, Goal, Selection, SettingKind, Simulation, Stop, SystemEntry, Travel, Window,
+    Asks, Frame, Goal, Leadership, Selection, SettingKind, Simulation, Stop, SystemEntry, Travel,
+    Window,
 };
 use run_format::{Action, SavedRun, Setting, Trigger, file};
 use scene::{Actor, Group};
 use synod_catalog::{SYSTEMS, find};
 
-pub(super) const MS: u64 = 1_000;
-pub(super) const SECOND: u64 = 1_000 * MS;
+pub(crate) const MS: u64 = 1_000;
+pub(crate) const SECOND: u64 = 1_000 * MS;
 
 /// A system with some settings.
 #[derive(Clone)]
-pub(super) struct Deployment {
-    pub(super) system: &'static SystemEntry,
-    pub(super) run: SavedRun,
+pub(crate) struct Deployment {
+    pub(crate) system: &'static SystemEntry,
+    pub(crate) run: SavedRun,
 }
 
 /// A run in progress.
-pub(super) struct Lab(pub(super) Box<dyn Simulation>);
+pub(crate) struct Sim(pub(super) Box<dyn Simulation>);
 
-/// Checks every system on a thread of its own, and lists all breaches of the contract.
-pub(super) fn assert_all_systems(breaches: fn(&'static SystemEntry) -> Vec<String>) {
-    let only = std::env::var("SYNOD_SYSTEM").ok();
-    let only = only.map(|name| find(&name).expect("SYNOD_SYSTEM names a system").name);
-    let systems = SYSTEMS.iter().filter(|system| only.is_none_or(|only| only == system.name));
+/// Checks a contract for every system, each on its own thread, and reports all failures.
+pub(crate) fn assert_all_systems(check: impl Fn(&'static SystemEntry) -> Vec<String> + Sync) {
+    let selected = std::env::var("SYNOD_SYSTEM").ok();
+    let selected = selected.map(|name| find(&name).expect("SYNOD_SYSTEM names a system").name);
+    let systems =
+        SYSTEMS.iter().filter(|system| selected.is_none_or(|selected| selected == system.name));
     let all: Vec<String> = std::thread::scope(|scope| {
-        let threads: Vec<_> = systems.map(|system| scope.spawn(move || breaches(system))).collect();
+        let threads: Vec<_> = systems.map(|system| scope.spawn(|| check(system))).collect();
         threads.into_iter().flat_map(|thread| thread.join().expect("no run panics")).collect()
     });
     assert!(all.is_empty(), "\n{}\n", all.join("\n"));
 }
 
+/// Checks a contract for every deployment of every system.
+pub(crate) fn assert_all_deployments(check: impl Fn(&Deployment) -> Vec<String> + Sync) {
+    assert_all_systems(|system| Deployment::all(system).iter().flat_map(&check).collect());
+}
+
 /// A run from the fields of a scenario file, with commands at times in milliseconds.
-pub(super) fn scripted(fields: &str, commands: &[(u64, &str)]) -> SavedRun {
-    let action = |(ms, words): &(u64, &str)| Action::new(Trigger::At(ms * MS), words, "");
+pub(crate) fn scripted(fields: &str, commands: &[(u64, &str)]) -> SavedRun {
+    let action = |(ms, command): &(u64, &str)| Action::new(Trigger::At(ms * MS), command, "");
     let run = file::read(fields).expect("the fields are valid");
     SavedRun { script: commands.iter().map(action).collect(), ..run }
 }
 
 /// The built-in scenario of this name.
-pub(super) fn scenario(slug: &str) -> SavedRun {
-    let mut all = SYSTEMS.iter().flat_map(|system| system.scenarios);
-    file::read(all.find(|it| it.slug == slug).expect("it is listed").toml).expect("it is valid")
+pub(crate) fn scenario(slug: &str) -> SavedRun {
+    file::read(synod_catalog::scenario(slug).expect(slug).toml).expect("the scenario is valid")
+}
+
+/// The folder of a system's model crate.
+pub(crate) fn model_folder(system: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{system}/model"))
 }
 
 /// The prefix that the names of a node group share: `s` for `s1`.
-pub(super) fn group_of(actor: &Actor) -> &str {
-    actor.name.trim_end_matches(|letter: char| letter.is_ascii_digit())
+pub(crate) fn group_of(actor: &Actor) -> &str {
+    actor.name.trim_end_matches(|ch: char| ch.is_ascii_digit())
 }
 
 impl Deployment {
-    /// The default settings, but with clients that act by themselves where they can.
-    pub(super) fn usual(system: &'static SystemEntry) -> Self {
+    /// The default settings, but with clients that send requests automatically where supported.
+    pub(crate) fn baseline(system: &'static SystemEntry) -> Self {
         let plain = Self { system, run: SavedRun::new(system.name) };
         let settings = plain.open().0.settings();
         let is_idle = settings.iter().any(|it| it.key == "think" && it.value == "off");
         if is_idle { plain.with("think", "200ms") } else { plain }
     }
 
-    /// The usual one, and one for each other value of a setting that is a choice, except bugs.
-    pub(super) fn variants(system: &'static SystemEntry) -> Vec<Self> {
-        let usual = Self::usual(system);
-        let mut all = vec![usual.clone()];
-        for setting in usual.open().0.settings().into_iter().filter(|it| it.key != "flaw") {
+    /// The baseline, and one variant for each other value of each choice setting, except bugs.
+    pub(crate) fn variants(system: &'static SystemEntry) -> Vec<Self> {
+        let baseline = Self::baseline(system);
+        let mut all = vec![baseline.clone()];
+        for setting in baseline.open().0.settings().into_iter().filter(|it| it.key != "flaw") {
             let SettingKind::Choice(choices) = setting.kind else { continue };
             let others = choices.iter().filter(|(value, _)| *value != setting.value);
-            all.extend(others.map(|(value, _)| usual.with(&setting.key, value)));
+            all.extend(others.map(|(value, _)| baseline.with(&setting.key, value)));
         }
         // Some values are valid only together with other settings.
         all.retain(|it| (system.open)(&it.run).is_ok());
@@ -77,7 +89,7 @@ impl Deployment {
     }
 
     /// The first variant for each set of node groups.
-    pub(super) fn all(system: &'static SystemEntry) -> Vec<Self> {
+    pub(crate) fn all(system: &'static SystemEntry) -> Vec<Self> {
         let mut seen = BTreeSet::new();
         let mut all = Self::variants(system);
         all.retain(|it| {
@@ -90,27 +102,27 @@ impl Deployment {
         all
     }
 
-    pub(super) fn with(&self, key: &str, value: &str) -> Self {
+    pub(crate) fn with(&self, key: &str, value: &str) -> Self {
         let mut run = self.run.clone();
         run.config.retain(|setting| setting.key != key);
         run.config.push(Setting { key: key.to_owned(), value: value.to_owned() });
         Self { run, ..*self }
     }
 
-    pub(super) fn open(&self) -> Lab {
-        Lab::open(&self.run)
+    pub(crate) fn open(&self) -> Sim {
+        Sim::open(&self.run)
     }
 
-    /// A run in which every node has started, and the first leader has led for a moment.
-    pub(super) fn warm(&self) -> Lab {
-        let mut lab = self.open();
-        lab.wait(MS);
-        if lab.frame().metrics.leader.is_some() && lab.leader().is_none() {
-            lab.go(Travel::Until(Goal::Leader, 60 * SECOND));
+    /// A run in which every node has started, and the first leader is established.
+    pub(crate) fn warm_up(&self) -> Sim {
+        let mut sim = self.open();
+        sim.run_for(MS);
+        if sim.frame().metrics.leader.is_some() && sim.leader().is_none() {
+            sim.seek(Travel::Until(Goal::Leader, 60 * SECOND));
         }
-        let moment = if lab.leader().is_some() { 500 * MS } else { MS };
-        lab.wait(moment);
-        lab
+        let settle_us = if sim.leader().is_some() { 500 * MS } else { MS };
+        sim.run_for(settle_us);
+        sim
     }
 }
 
@@ -121,63 +133,67 @@ impl fmt::Display for Deployment {
     }
 }
 
-impl Lab {
-    pub(super) fn open(run: &SavedRun) -> Self {
-        let opened = (find(&run.lab).expect("it is listed").open)(run);
-        Self(opened.unwrap_or_else(|why| panic!("{} “{}”: {why}", run.lab, run.title)))
+impl Sim {
+    pub(crate) fn open(run: &SavedRun) -> Self {
+        let opened = (find(&run.lab).expect("the name is in the catalog").open)(run);
+        Self(opened.unwrap_or_else(|reason| panic!("{} “{}”: {reason}", run.lab, run.title)))
     }
 
     /// The run at its end.
-    pub(super) fn played(run: &SavedRun) -> Self {
-        let mut lab = Self::open(run);
-        lab.go(Travel::To(run.until_us));
-        lab
+    pub(crate) fn played(run: &SavedRun) -> Self {
+        let mut sim = Self::open(run);
+        sim.seek(Travel::To(run.until_us));
+        sim
     }
 
-    pub(super) fn go(&mut self, travel: Travel) {
+    pub(crate) fn seek(&mut self, travel: Travel) {
         while self.0.travel(travel, u32::MAX).stop == Stop::Violation {}
     }
 
-    pub(super) fn wait(&mut self, us: u64) {
-        self.go(Travel::To(self.now() + us));
+    pub(crate) fn run_for(&mut self, us: u64) {
+        self.seek(Travel::To(self.now() + us));
     }
 
-    /// Plays this many steps in all, but not beyond this time.
-    pub(super) fn play(&mut self, steps: u64, until_us: u64) {
-        while let Some(left) = steps.checked_sub(self.steps()).filter(|left| 0 < *left) {
-            let left = u32::try_from(left).expect("tests are short");
-            if self.0.travel(Travel::To(until_us), left).stop != Stop::Violation {
+    /// Plays until the run has this many steps in total, but not beyond this time.
+    pub(crate) fn play(&mut self, steps: u64, until_us: u64) {
+        while self.steps() < steps {
+            let remaining = u32::try_from(steps - self.steps()).expect("tests are short");
+            if self.0.travel(Travel::To(until_us), remaining).stop != Stop::Violation {
                 return;
             }
         }
     }
 
-    pub(super) fn act(&mut self, words: &str) {
-        self.0.intervene(words).unwrap_or_else(|why| panic!("{words}: {why}"));
+    pub(crate) fn intervene(&mut self, command: &str) {
+        self.0.intervene(command).unwrap_or_else(|reason| panic!("{command}: {reason}"));
     }
 
-    pub(super) fn now(&self) -> u64 {
+    pub(crate) fn now(&self) -> u64 {
         self.0.position().at_us
     }
 
-    pub(super) fn steps(&self) -> u64 {
+    pub(crate) fn steps(&self) -> u64 {
         self.0.position().step
     }
 
-    pub(super) fn frame(&mut self) -> Frame {
+    pub(crate) fn frame(&mut self) -> Frame {
         self.0.frame(Window::default())
     }
 
-    pub(super) fn leader(&mut self) -> Option<Actor> {
+    pub(crate) fn leader(&mut self) -> Option<Actor> {
         self.frame().scene.actors.into_iter().find(|actor| actor.is_leader)
     }
 
-    pub(super) fn nodes(&mut self, group: Group) -> Vec<Actor> {
+    pub(crate) fn leadership(&mut self) -> Leadership {
+        self.frame().metrics.leader.unwrap_or_default()
+    }
+
+    pub(crate) fn nodes(&mut self, group: Group) -> Vec<Actor> {
         self.frame().scene.actors.into_iter().filter(|actor| actor.group == group).collect()
     }
 
     /// The commands that the page suggests for a client, the simplest first.
-    pub(super) fn commands(&mut self, client: &Actor) -> Vec<String> {
+    pub(crate) fn commands(&mut self, client: &Actor) -> Vec<String> {
         let texts = match self.0.inspect(&Selection::Actor(client.id)).asks {
             Some(Asks::Line(examples)) => examples.iter().map(|(text, _)| *text).collect(),
             Some(Asks::Store(_)) => vec!["put x 1", "get x"],
@@ -187,7 +203,7 @@ impl Lab {
     }
 
     /// The sentences of the event log, each with its time in milliseconds.
-    pub(super) fn story(&mut self) -> Vec<(u64, String)> {
+    pub(crate) fn event_log(&mut self) -> Vec<(u64, String)> {
         let lines = self.0.story(10_000).lines.into_iter();
         lines
             .map(|it| (it.at_us / MS, format!("{} {}", it.who, it.text).trim().to_owned()))
@@ -195,7 +211,7 @@ impl Lab {
     }
 
     /// The sentences of the event log that contain this text.
-    pub(super) fn said(&mut self, text: &str) -> Vec<(u64, String)> {
-        self.story().into_iter().filter(|(_, line)| line.contains(text)).collect()
+    pub(crate) fn grep_log(&mut self, text: &str) -> Vec<(u64, String)> {
+        self.event_log().into_iter().filter(|(_, line)| line.contains(text)).collect()
     }
 }

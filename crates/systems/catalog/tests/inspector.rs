@@ -1,20 +1,20 @@
-//! The inspector shows standard terms where the trace format has its own wording.
+//! The inspector shows standard terms where the trace format keeps older labels.
 
 use lab::{Selection, Travel, Window};
 
 /// The facts of all nodes at the end of a system's first run, as `label: value`.
 fn facts(system: &str) -> Vec<String> {
     let system = synod_catalog::find(system).expect("the system is listed");
-    let mut lab = (system.open)(&(system.first)()).expect("the run opens");
-    lab.travel(Travel::To(2_000_000), u32::MAX);
-    let actors = lab.frame(Window::default()).scene.actors;
-    let groups = actors.iter().flat_map(|actor| lab.inspect(&Selection::Actor(actor.id)).groups);
+    let mut sim = (system.open)(&(system.first)()).expect("the run opens");
+    sim.travel(Travel::To(2_000_000), u32::MAX);
+    let actors = sim.frame(Window::default()).scene.actors;
+    let groups = actors.iter().flat_map(|actor| sim.inspect(&Selection::Actor(actor.id)).groups);
     let facts = groups.flat_map(|group| group.facts);
     facts.map(|fact| format!("{}: {}", fact.label, fact.value)).collect()
 }
 
 #[test]
-fn paxos_and_multi_paxos_reword_their_traced_facts() {
+fn paxos_fields_use_standard_labels() {
     for (system, shown) in [("paxos", "Accepted value: x"), ("multipaxos", "State: leader")] {
         let facts = facts(system);
         assert!(facts.iter().any(|fact| fact == shown), "{facts:#?}");

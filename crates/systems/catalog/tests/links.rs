@@ -1,7 +1,7 @@
-//! A link tells whether this version plays its runs as the version that made it did.
+//! A link detects whether its runs have changed since it was created.
 //!
-//! A correction is imitated by pairing the digests of one run with the body of a slightly different
-//! one.
+//! The tests simulate a change by pairing the digests of one run with the body of a slightly
+//! different one.
 
 use run_format::deck::Content;
 use run_format::{Action, Moment, SavedRun, Trigger, link};
@@ -20,20 +20,20 @@ fn with_slower_network(run: &SavedRun) -> SavedRun {
 }
 
 #[test]
-fn detects_a_changed_run_in_every_system() {
+fn detects_changed_run() {
     for system in SYSTEMS {
         let run = Runs::of_scenario(&system.scenarios[0]).first;
         let link = Links::default().to_runs(&run, None);
         assert_eq!(run_format::read(&link).unwrap().script.len(), run.script.len());
         assert_eq!(Links::default().divergence(&link), None, "{}", system.name);
         let changed = link::encode(&with_slower_network(&run)) + digest_part(&link);
-        let sentence = Links::default().divergence(&changed).expect(system.name);
-        assert!(sentence.ends_with("has changed this run"), "{sentence}");
+        let message = Links::default().divergence(&changed).expect(system.name);
+        assert!(message.ends_with("has changed this run"), "{message}");
     }
 }
 
 #[test]
-fn detects_a_change_after_the_shared_moment() {
+fn detects_change_after_shared_moment() {
     let mut run = SavedRun::new("raft");
     run.script = vec![Action::new(Trigger::At(2_000_000), "crash s1", "")];
     run.moment = Some(Moment { at_us: 1_000_000, nth: 0, digest: 0 });
@@ -46,7 +46,7 @@ fn detects_a_change_after_the_shared_moment() {
 }
 
 #[test]
-fn names_the_changed_run_of_a_comparison() {
+fn names_changed_comparison_run() {
     let Runs { first, second, .. } = Runs::of_scenario(&COMPARISONS[0]);
     let (links, second) = (Links::default(), second.unwrap());
     let link = links.to_runs(&first, Some(&second));
@@ -57,7 +57,7 @@ fn names_the_changed_run_of_a_comparison() {
 }
 
 #[test]
-fn names_the_changed_slide_of_a_deck() {
+fn names_changed_slide() {
     let (links, mut deck) = (Links::default(), decks::COURSE[0].deck());
     assert_eq!(links.to_deck(&deck).unwrap(), "deck=raft");
     let run = SavedRun::new("paxos");
@@ -70,26 +70,27 @@ fn names_the_changed_slide_of_a_deck() {
 }
 
 #[test]
-fn finds_the_digests_of_a_link_in_a_mail() {
+fn finds_digests_in_email() {
     let (links, run) = (Links::default(), SavedRun::new("raft"));
     let link = format!("#{}", links.to_runs(&run, None));
     let body = format!("#{}", link::encode(&with_slower_network(&run)));
     let changed = body.clone() + digest_part(&link);
-    let manglings: [fn(&str) -> String; 4] = [
+    let corruptions: [fn(&str) -> String; 4] = [
         |link| format!("See _{link}_\n-- A friend"),
         |link| link.replace("&dig", "&d\n> ig"),
         |link| link.replace('&', "&amp;"),
         |link| link.replace('#', "%23").replace('=', "%3D").replace('&', "%26"),
     ];
-    for mangle in manglings {
-        assert_eq!(links.divergence(&mangle(&link)), None);
-        assert!(links.divergence(&mangle(&changed)).is_some(), "{}", mangle(&changed));
+    for corrupt in corruptions {
+        assert_eq!(links.divergence(&corrupt(&link)), None);
+        assert!(links.divergence(&corrupt(&changed)).is_some(), "{}", corrupt(&changed));
     }
-    assert_eq!(links.divergence(&format!("{body} or {link}")), None, "it is the other link's");
+    // The digests belong to the second link.
+    assert_eq!(links.divergence(&format!("{body} or {link}")), None);
 }
 
 #[test]
-fn truncated_digests_are_no_evidence() {
+fn ignores_truncated_digests() {
     let links = Links::default();
     let link = links.to_runs(&SavedRun::new("raft"), None);
     for cut in 1..=digest_part(&link).len() {
@@ -104,7 +105,7 @@ fn recorded_digests_are_stable() {
 }
 
 #[test]
-fn a_long_run_is_recorded_at_step_20_000() {
+fn digest_stops_at_step_limit() {
     let mut simulation = (SYSTEMS[0].open)(&SavedRun::new("raft")).unwrap();
     simulation.travel(lab::Travel::AfterStep(20_000), u32::MAX);
     assert!(simulation.position().digest.ends_with(&recorded_digest(24 * 3_600_000_000)));

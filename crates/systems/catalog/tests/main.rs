@@ -1,5 +1,7 @@
 //! The integration tests of this crate, linked as one binary.
 
+#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
+
 mod alerts;
 mod assumptions;
 mod captions;
@@ -11,15 +13,17 @@ mod event_log;
 mod experiment;
 mod gallery;
 mod glossary;
+mod harness;
 mod inspector;
 mod links;
 mod model_check;
+mod model_checker;
+mod narration;
 mod pace;
 mod picture;
 mod recovery;
 mod roles;
 mod scenarios;
-mod search;
 mod sentences;
 mod status;
 mod tasks;

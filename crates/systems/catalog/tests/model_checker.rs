@@ -1,18 +1,19 @@
-//! Model checks of all systems. `docs/results/model-checking.md` has the counts of whole searches.
+//! Model checks of all systems. `docs/results/model-checking.md` has the complete state counts.
 
 use lab::search::{Begun, Bounds, Counterexample, Disks, End, Progress, Timeouts, Walk};
 use lab::{Stop, Travel, Window};
 use synod_catalog::{SYSTEMS, find};
 use test_tier::pick;
 
-fn finish(begun: Begun) -> (Progress, Option<Counterexample>) {
-    let mut search = begun.expect("the bounds are valid");
-    (search.advance(u64::MAX), search.found().cloned())
+fn finish(started: Begun) -> (Progress, Option<Counterexample>) {
+    let mut check = started.expect("the bounds are valid");
+    (check.advance(u64::MAX), check.found().cloned())
 }
 
-/// For each system, the number of states in a model that can be checked completely. That is the
-/// default model, unless commands are given: then these replace its own, and disks are fast.
-const COMPLETE: [(&str, &[&str], u64); 8] = [
+/// For each system with a model checker, the number of states in a model that can be checked
+/// completely. That is the default model, unless commands are given: they replace its workload, and
+/// disks are then fast.
+const COMPLETE: &[(&str, &[&str], u64)] = &[
     ("raft", &[], 8_329),
     ("zookeeper", &[], 2_075_470),
     ("paxos", &[], 12_832_583),
@@ -25,11 +26,13 @@ const COMPLETE: [(&str, &[&str], u64); 8] = [
 
 /// The default tier stops each check after 10,000 states.
 #[test]
-fn a_complete_model_check_of_every_system_finds_no_violation() {
-    for system in SYSTEMS {
-        let name = system.name;
-        let (_, commands, all) = *COMPLETE.iter().find(|it| it.0 == name).expect(name);
-        let checker = system.search.expect(name);
+fn complete_check_finds_no_violation() {
+    for system in SYSTEMS.iter().filter(|system| system.search.is_some()) {
+        let is_listed = COMPLETE.iter().any(|it| it.0 == system.name);
+        assert!(is_listed, "add the state count of {} to `COMPLETE` in {}", system.name, file!());
+    }
+    for &(name, commands, total) in COMPLETE {
+        let checker = find(name).unwrap().search.expect(name);
         let (run, mut bounds) = (checker.usual)(None);
         if !commands.is_empty() {
             bounds.workload = commands.iter().map(ToString::to_string).collect();
@@ -37,77 +40,75 @@ fn a_complete_model_check_of_every_system_finds_no_violation() {
         }
         bounds.states = pick(10_000, bounds.states);
         let (progress, found) = finish((checker.begin)(&run, &bounds));
-        let end = if all < bounds.states { End::Complete } else { End::States };
-        let expected = (all.min(bounds.states), Some(end), None);
+        let end = if total < bounds.states { End::Complete } else { End::States };
+        let expected = (total.min(bounds.states), Some(end), None);
         assert_eq!((progress.states, progress.end, found), expected, "{name}");
     }
 }
 
 /// Raft and ZooKeeper compare their findings with scripts, in their own tests.
 #[test]
-fn a_search_finds_the_flaws_that_say_so_and_its_run_violates_the_same_property() {
+fn counterexamples_replay() {
     for system in ["paxos", "multipaxos", "pbft"].map(|name| find(name).unwrap()) {
         let checker = system.search.unwrap();
-        assert!(system.name == "pbft" || system.flaws.iter().all(|flaw| flaw.searched));
-        for flaw in system.flaws.iter().filter(|flaw| flaw.searched).take(pick(2, usize::MAX)) {
-            let name = (system.name, flaw.name);
-            let (run, bounds) = (checker.usual)(Some(flaw.name));
+        assert!(system.name == "pbft" || system.flaws.iter().all(|bug| bug.searched));
+        for bug in system.flaws.iter().filter(|bug| bug.searched).take(pick(2, usize::MAX)) {
+            let name = (system.name, bug.name);
+            let (run, bounds) = (checker.usual)(Some(bug.name));
             let (_, found) = finish((checker.begin)(&run, &bounds));
-            let Counterexample { invariant, mut run, .. } = found.expect(flaw.name);
-            assert!(flaw.breaks.contains(&invariant), "{name:?}: {invariant}");
+            let Counterexample { invariant, mut run, .. } = found.expect(bug.name);
+            assert!(bug.breaks.contains(&invariant), "{name:?}: {invariant}");
 
-            let mut lab = (system.open)(&run).unwrap();
-            assert_eq!(lab.travel(Travel::To(1), u32::MAX).stop, Stop::Violation, "{name:?}");
-            assert_eq!(
-                lab.frame(Window::default()).violation.unwrap().invariant,
-                invariant,
-                "{name:?}"
-            );
+            let mut sim = (system.open)(&run).unwrap();
+            assert_eq!(sim.travel(Travel::To(1), u32::MAX).stop, Stop::Violation, "{name:?}");
+            let violation = sim.frame(Window::default()).violation.unwrap();
+            assert_eq!(violation.invariant, invariant, "{name:?}");
 
-            // One flaw of PBFT is its number of replicas.
+            // One bug of PBFT is its number of replicas.
             run.config.retain(|setting| !matches!(&*setting.key, "flaw" | "replicas"));
-            let stop = (system.open)(&run).map(|mut lab| lab.travel(Travel::To(1), u32::MAX).stop);
-            assert_ne!(stop.ok(), Some(Stop::Violation), "{name:?} with its rule");
+            let stop = (system.open)(&run).map(|mut sim| sim.travel(Travel::To(1), u32::MAX).stop);
+            assert_ne!(stop.ok(), Some(Stop::Violation), "{name:?} without the bug");
         }
     }
 }
 
 #[test]
-fn recalled_steps_give_the_same_search_as_steps_that_are_made() {
+fn step_cache_does_not_change_results() {
     for system in SYSTEMS {
         let Some(checker) = system.search else { continue };
-        let flaws = system.flaws.iter().filter(|flaw| flaw.searched).map(|flaw| Some(flaw.name));
-        for flaw in flaws.chain([None]) {
-            let (run, usual) = (checker.usual)(flaw);
-            let states = if flaw.is_some() { pick(300, 3_000) } else { pick(3_000, 20_000) };
-            let usual = Bounds { states, ..usual };
+        let bugs = system.flaws.iter().filter(|bug| bug.searched).map(|bug| Some(bug.name));
+        for bug in bugs.chain([None]) {
+            let (run, defaults) = (checker.usual)(bug);
+            let states = if bug.is_some() { pick(300, 3_000) } else { pick(3_000, 20_000) };
+            let defaults = Bounds { states, ..defaults };
             let timeouts = Timeouts::Any(2);
-            let faulty = Bounds { crashes: 1, drops: 1, duplicates: 2, timeouts, ..usual.clone() };
-            let fast = Bounds { crashes: 1, disks: Disks::Fast, ..usual.clone() };
-            for bounds in [usual, faulty, fast] {
-                let [recalled, made] = [checker.begin, checker.begin_in_worlds]
+            let faulty =
+                Bounds { crashes: 1, drops: 1, duplicates: 2, timeouts, ..defaults.clone() };
+            let fast = Bounds { crashes: 1, disks: Disks::Fast, ..defaults.clone() };
+            for bounds in [defaults, faulty, fast] {
+                let [cached, uncached] = [checker.begin, checker.begin_in_worlds]
                     .map(|begin| finish(begin(&run, &bounds)));
-                assert_eq!(recalled, made, "{} {flaw:?} {bounds:?}", system.name);
-                assert!(flaw.is_some() || made.1.is_none(), "{}: {made:?}", system.name);
+                assert_eq!(cached, uncached, "{} {bug:?} {bounds:?}", system.name);
+                assert!(bug.is_some() || uncached.1.is_none(), "{}: {uncached:?}", system.name);
             }
         }
     }
 }
 
 #[test]
-fn states_that_a_search_merges_have_the_same_successors() {
+fn merged_states_have_equal_successors() {
     let mut compared = 0;
     for system in SYSTEMS {
         let Some(checker) = system.search else { continue };
-        for flaw in system.flaws.iter().map(|flaw| Some(flaw.name)).chain([None]) {
-            let (run, usual) = (checker.usual)(flaw);
-            let walks = if flaw.is_some() { pick(20, 500) } else { pick(200, 5_000) };
+        for bug in system.flaws.iter().map(|bug| Some(bug.name)).chain([None]) {
+            let (run, defaults) = (checker.usual)(bug);
+            let walks = if bug.is_some() { pick(20, 500) } else { pick(200, 5_000) };
             let timeouts = Timeouts::Any(3);
-            let faulty = Bounds { crashes: 1, duplicates: 1, timeouts, ..usual.clone() };
-            for bounds in [usual, faulty] {
+            let faulty = Bounds { crashes: 1, duplicates: 1, timeouts, ..defaults.clone() };
+            for bounds in [defaults, faulty] {
                 let walk = Walk { seed: 1, walks, steps: 60 };
                 let merges = (checker.merges)(&run, &bounds, walk).expect("the bounds are valid");
-                assert_eq!(merges.unsound, None, "{} {flaw:?} {bounds:?}", system.name);
+                assert_eq!(merges.unsound, None, "{} {bug:?} {bounds:?}", system.name);
                 compared += merges.sound;
             }
         }
@@ -116,23 +117,23 @@ fn states_that_a_search_merges_have_the_same_successors() {
 }
 
 #[test]
-fn fast_disks_leave_out_states_but_not_a_loss_of_power_during_a_write() {
+fn fast_disks_keep_power_loss_states() {
     let checker = find("raft").unwrap().search.unwrap();
-    let search = |flaw, disks| {
-        let (run, usual) = (checker.usual)(flaw);
-        finish((checker.begin)(&run, &Bounds { disks, ..usual }))
+    let check = |bug, disks| {
+        let (run, defaults) = (checker.usual)(bug);
+        finish((checker.begin)(&run, &Bounds { disks, ..defaults }))
     };
-    let [(any, _), (fast, _)] = [Disks::Any, Disks::Fast].map(|disks| search(None, disks));
+    let [(any, _), (fast, _)] = [Disks::Any, Disks::Fast].map(|disks| check(None, disks));
     assert_eq!((any.end, fast.end), (Some(End::Complete), Some(End::Complete)));
     assert!(fast.states < any.states, "{fast:?}");
-    assert_eq!(search(Some("vote-not-durable"), Disks::Fast).0.end, Some(End::Found));
+    assert_eq!(check(Some("vote-not-durable"), Disks::Fast).0.end, Some(End::Found));
 }
 
 #[test]
-fn leases_of_multipaxos_are_refused_where_nobody_could_ever_lead() {
+fn rejects_multipaxos_leases() {
     let checker = find("multipaxos").unwrap().search.unwrap();
     let (mut run, bounds) = (checker.usual)(Some("lease-broken"));
     run.config.retain(|setting| setting.key != "flaw");
-    let why = (checker.begin)(&run, &bounds).err().unwrap().to_string();
-    assert!(why.contains("a lease runs by the clock"), "{why}");
+    let reason = (checker.begin)(&run, &bounds).err().unwrap().to_string();
+    assert!(reason.contains("a lease runs by the clock"), "{reason}");
 }

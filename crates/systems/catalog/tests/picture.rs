@@ -1,11 +1,13 @@
-//! The picture at every pause point of every scenario, on the stages of the page: no label is
-//! covered, cut or missing, and no link runs through a node.
+//! At every pause point of every scenario and for several stage sizes, no label is covered, clipped
+//! or missing, and no link crosses a node.
 
-use lab::{Stop, Travel, Window};
+use lab::Travel;
 use run_format::SavedRun;
 use scene::layout::{Body, Layout, Place, Plan, Token, Traffic};
 use scene::{Rect, Scene, StateLine};
 use synod_catalog::{SYSTEMS, comparisons, gallery};
+
+use crate::harness::Sim;
 
 const DESKTOP: (f64, f64) = (1280.0, 450.0);
 const STAGES: [(f64, f64); 7] = [
@@ -21,33 +23,31 @@ const STAGES: [(f64, f64); 7] = [
 const TOLERANCE: f64 = 0.1;
 
 fn pause_points(run: &SavedRun) -> Vec<Scene> {
-    let system = synod_catalog::find(&run.lab).expect("the system is listed");
-    let mut lab = (system.open)(run).expect("the run opens");
-    let mut scenes = vec![lab.frame(Window::default()).scene];
+    let mut sim = Sim::open(run);
+    let mut scenes = vec![sim.frame().scene];
     for _ in run.script.iter().filter(|action| action.is_pause_point()) {
-        while lab.travel(Travel::NextPausePoint, u32::MAX).stop == Stop::Violation {}
-        scenes.push(lab.frame(Window::default()).scene);
+        sim.seek(Travel::NextPausePoint);
+        scenes.push(sim.frame().scene);
     }
     scenes
 }
 
-/// Labels that overlap something, leave their room or are cut short.
+/// Labels that overlap something, leave their bounds or are truncated.
 fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut failures = Vec::new();
     let mut boxes: Vec<(&str, Rect)> = Vec::new();
     boxes.extend(layout.titles.iter().map(|title| (&*title.text, title.bounds)));
-    for place in &layout.places {
-        if let Body::Node { .. } = place.body {
-            boxes.push(("a node", place.bounds()));
+    for node in &layout.places {
+        if let Body::Node { .. } = node.body {
+            boxes.push(("a node", node.bounds()));
         }
-        boxes.extend(place.label.gauge.iter().map(|bar| ("a gauge", bar.track)));
-        boxes.extend(
-            place.label.pips.iter().map(|it| ("a pip", Rect::square(it.centre, it.radius))),
-        );
-        for line in &place.label.lines {
+        boxes.extend(node.label.gauge.iter().map(|bar| ("a gauge", bar.track)));
+        boxes
+            .extend(node.label.pips.iter().map(|it| ("a pip", Rect::square(it.centre, it.radius))));
+        for line in &node.label.lines {
             boxes.push((&line.text, line.area));
-            if line.text.ends_with('…') || !place.frame.grown(TOLERANCE).holds(&line.area) {
-                found.push(format!("{} is clipped", line.text));
+            if line.text.ends_with('…') || !node.frame.grown(TOLERANCE).holds(&line.area) {
+                failures.push(format!("{} is clipped", line.text));
             }
         }
     }
@@ -55,35 +55,34 @@ fn collisions(scene: &Scene, layout: &Layout) -> Vec<String> {
     boxes.extend(traffic.pills().iter().map(|pill| (&*pill.text, pill.area)));
     for (index, (name, area)) in boxes.iter().enumerate() {
         let area = area.grown(-TOLERANCE);
-        found.extend((!layout.stage().holds(&area)).then(|| format!("{name} leaves the stage")));
+        failures.extend((!layout.stage().holds(&area)).then(|| format!("{name} leaves the stage")));
         let covered = boxes[..index].iter().filter(|(_, other)| other.overlaps(&area));
-        found.extend(covered.map(|(other, _)| format!("{name} covers {other}")));
+        failures.extend(covered.map(|(other, _)| format!("{name} covers {other}")));
     }
-    found
+    failures
 }
 
 /// Links that run through a label or a third node.
 fn crossings(scene: &Scene, layout: &Layout) -> Vec<String> {
-    let mut found = Vec::new();
+    let mut failures = Vec::new();
     for link in scene.connections() {
-        let route = layout.route(link.from, link.to).expect("both ends have a place");
-        let is_crossed = |place: &&Place| {
-            let is_on_body = match place.body {
-                _ if place.id == link.from || place.id == link.to => false,
-                Body::Node { radius } => {
-                    route.distance(place.centre) < scene::shapes::reach(radius)
-                }
+        let route = layout.route(link.from, link.to).expect("both ends are laid out");
+        let is_crossed = |node: &&Place| {
+            let is_on_body = match node.body {
+                _ if node.id == link.from || node.id == link.to => false,
+                Body::Node { radius } => route.distance(node.centre) < scene::shapes::reach(radius),
                 Body::Card(card) => route.crosses(&card),
             };
-            is_on_body || route.crosses(&place.label.bounds)
+            is_on_body || route.crosses(&node.label.bounds)
         };
         let crossed = layout.places.iter().filter(is_crossed);
-        found.extend(crossed.map(|it| format!("link {}-{} crosses {}", link.from, link.to, it.id)));
+        failures
+            .extend(crossed.map(|it| format!("link {}-{} crosses {}", link.from, link.to, it.id)));
     }
-    found
+    failures
 }
 
-/// Broadcasts without a label, and state lines and tallies that are left out.
+/// Broadcasts without a label, and state lines and tallies that are not drawn.
 fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let traffic = Traffic::of(scene, layout);
     // A burst on one link has one label, on its first message.
@@ -93,7 +92,7 @@ fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
     let unlabelled = heads.filter(|token| !is_labelled(token));
     let mut missing: Vec<_> = unlabelled.map(|it| scene.packets[it.packet].tag.clone()).collect();
     for actor in &scene.actors {
-        let shown = &layout.place(actor.id).expect("every actor has a place").label.lines;
+        let shown = &layout.place(actor.id).expect("every actor is laid out").label.lines;
         let texts = actor.state.iter().map(|line| line.text.clone());
         let texts = texts.chain(actor.tally.map(|tally| tally.reading()));
         missing.extend(texts.filter(|text| shown.iter().all(|line| line.text != *text)));
@@ -103,37 +102,37 @@ fn omissions(scene: &Scene, layout: &Layout) -> Vec<String> {
 }
 
 #[test]
-fn the_picture_is_legible_at_every_pause_point() {
+fn pause_points_are_legible() {
     let mut runs: Vec<(SavedRun, bool)> = Vec::new();
     for cards in SYSTEMS.iter().map(gallery) {
         runs.extend(cards.iter().map(|card| (card.run.clone(), card.section == cards[0].section)));
     }
     let sides = comparisons().into_iter().flat_map(|card| card.with.into_iter().chain([card.run]));
     runs.extend(sides.map(|run| (run, false)));
-    let (mut found, mut pills) = (Vec::new(), 0);
+    let (mut failures, mut pills) = (Vec::new(), 0);
     for (run, is_lesson) in runs {
         let scenes = pause_points(&run);
         for (width, height) in STAGES {
-            let plan = Plan::new(&scenes[0], width, height);
+            let planner = Plan::new(&scenes[0], width, height);
             for (index, scene) in scenes.iter().enumerate() {
-                assert!(plan.fits(scene), "{}: the nodes move during the run", run.title);
-                let layout = plan.place(scene);
-                let mut faults = [collisions(scene, &layout), crossings(scene, &layout)].concat();
+                assert!(planner.fits(scene), "{}: the nodes move during the run", run.title);
+                let layout = planner.place(scene);
+                let mut defects = [collisions(scene, &layout), crossings(scene, &layout)].concat();
                 if is_lesson && (width, height) == DESKTOP {
-                    faults.extend(omissions(scene, &layout));
+                    defects.extend(omissions(scene, &layout));
                     pills += Traffic::of(scene, &layout).pills().len();
                 }
-                let place = format!("{}, pause point {index}, {width}x{height}", run.title);
-                found.extend(faults.into_iter().map(|fault| format!("{place}: {fault}")));
+                let context = format!("{}, pause point {index}, {width}x{height}", run.title);
+                failures.extend(defects.into_iter().map(|defect| format!("{context}: {defect}")));
             }
         }
     }
-    assert!(found.is_empty(), "{}", found.join("\n"));
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(100 < pills, "the lessons pause at {pills} labelled messages only");
 }
 
 #[test]
-fn the_checks_find_a_misplaced_node_and_a_missing_line() {
+fn detects_misplaced_node_and_missing_line() {
     let mut scene = pause_points(&gallery(&SYSTEMS[0])[0].run).remove(0);
     scene.actors[0].state = vec![StateLine::plain("w".repeat(60))];
     let mut layout = Plan::new(&scene, DESKTOP.0, DESKTOP.1).place(&scene);

@@ -1,84 +1,43 @@
-//! One script does the same to every system with a leader, because roles and the words for leaders
-//! are the same everywhere.
+//! One script works in every system with a leader, because all use the same role names and
+//! conditions.
 
-use lab::{PlanState, Stop, Travel, Window};
+use lab::PlanState;
 use run_format::file;
 
+use crate::harness::Sim;
+
 const SCRIPT: &str = r#"
-[[action]]
-when = "leader elected"
-do = "c1 put x 1 to leader"
-
-[[action]]
-when = "at once"
-do = "partition minority c1"
-
-[[action]]
-at = "2s"
-do = "heal partition"
-
-[[action]]
-at = "2100ms"
-do = "partition halves"
-
-[[action]]
-at = "2110ms"
-do = "heal partition"
-
-[[action]]
-at = "2120ms"
-do = "ring"
-
-[[action]]
-at = "2130ms"
-do = "heal ring"
-
-[[action]]
-at = "2140ms"
-do = "bridge follower"
-
-[[action]]
-at = "2150ms"
-do = "heal bridge"
-
-[[action]]
-at = "3s"
-do = "crash leader"
-
-[[action]]
-when = "leader elected"
-do = "restart crashed"
-
-[[action]]
-at = "8s"
-do = "crash follower"
+action = [
+    { when = "leader elected", do = "c1 put x 1 to leader" },
+    { when = "at once", do = "partition minority c1" },
+    { at = "2s", do = "heal partition" },
+    { at = "2100ms", do = "partition halves" },
+    { at = "2110ms", do = "heal partition" },
+    { at = "2120ms", do = "ring" },
+    { at = "2130ms", do = "heal ring" },
+    { at = "2140ms", do = "bridge follower" },
+    { at = "2150ms", do = "heal bridge" },
+    { at = "3s", do = "crash leader" },
+    { when = "leader elected", do = "restart crashed" },
+    { at = "8s", do = "crash follower" },
+]
 "#;
 
 #[test]
-fn a_script_with_roles_runs_in_every_system_with_a_leader() {
-    for (lab, servers) in [
+fn role_script_runs_in_leader_based_systems() {
+    for (name, servers) in [
         ("raft", "servers"),
         ("zookeeper", "servers"),
         ("multipaxos", "servers"),
         ("pbft", "replicas"),
     ] {
-        let put = if lab == "zookeeper" { "c1 set / 1" } else { "c1 put x 1" };
-        let script = SCRIPT.replace("c1 put x 1", put);
-        // Commands of these clients name no server.
-        let script = if matches!(lab, "zookeeper" | "pbft") {
-            script.replace(" to leader", "")
-        } else {
-            script
-        };
-        let text = format!(
-            "format = 1\nlab = \"{lab}\"\nuntil = \"10s\"\n[config]\n{servers} = 5\n{script}"
-        );
-        let run = file::read(&text).expect("the file is valid");
-        let system = synod_catalog::find(lab).expect("it is in the catalog");
-        let mut simulation = (system.open)(&run).expect("the run is valid");
-        while simulation.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
-        for action in simulation.frame(Window::default()).plan {
-            assert!(matches!(action.state, PlanState::Done(_)), "{lab}: {action:?}");
+        let put = if name == "zookeeper" { "c1 set / 1" } else { "c1 put x 1" };
+        // The clients of ZooKeeper and PBFT choose their server themselves.
+        let target = if matches!(name, "zookeeper" | "pbft") { "" } else { " to leader" };
+        let script = SCRIPT.replace("c1 put x 1 to leader", &format!("{put}{target}"));
+        let text = format!("lab = '{name}'\nuntil = '10s'{script}[config]\n{servers} = 5");
+        for action in Sim::played(&file::read(&text).unwrap()).frame().plan {
+            assert!(matches!(action.state, PlanState::Done(_)), "{name}: {action:?}");
         }
     }
 }

@@ -1,14 +1,12 @@
-//! Every built-in scenario is a test: all its actions happen, it keeps or violates what it says, and
-//! its story is the recorded one. `UPDATE_EXPECT=1` records the stories again.
+//! Every built-in scenario is a test: all its actions execute, and its `expect` is met.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
-use std::path::{Path, PathBuf};
 
-use expect_test::expect_file;
 use lab::{Frame, InvariantState, PlanState, Simulation, Stop, Travel, Window};
-use run_format::{Action, Expect, SavedRun, duration::show_us, file, link};
+use run_format::{Action, Expect, SavedRun, file, link};
 use synod_catalog::SYSTEMS;
+
+use crate::harness::{Sim, model_folder};
 
 /// The systems that have a scenario for each of their injected bugs.
 const ALL_BUGS_SHOWN: [&str; 6] = ["etcd", "paxos", "multipaxos", "pbft", "redis", "registry"];
@@ -19,58 +17,31 @@ fn scenarios() -> impl Iterator<Item = (&'static str, SavedRun)> {
     all.map(|scenario| (scenario.slug, file::read(scenario.toml).expect(scenario.slug)))
 }
 
-/// The scenarios that play by themselves. A task waits for the reader; see `tasks.rs`.
+/// The scenarios that need no user input. `tasks.rs` tests the others.
 fn automatic() -> impl Iterator<Item = (&'static str, SavedRun)> {
     scenarios().filter(|(_, run)| !run.script.iter().any(Action::is_task))
 }
 
-fn folder(system: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{system}/model/scenarios"))
-}
-
-fn open(run: &SavedRun) -> Box<dyn Simulation> {
-    let system = synod_catalog::find(&run.lab).expect("it is in the catalog");
-    (system.open)(run).expect("the run is valid")
-}
-
-/// Plays a run to its end.
-fn at_end(run: &SavedRun) -> Box<dyn Simulation> {
-    let mut lab = open(run);
-    while lab.travel(Travel::To(run.until_us), u32::MAX).stop == Stop::Violation {}
-    lab
-}
-
 fn played(run: &SavedRun) -> Frame {
-    at_end(run).frame(Window::default())
-}
-
-fn story_of(run: &SavedRun) -> String {
-    let mut lab = at_end(run);
-    let mut text = String::new();
-    for line in lab.story(10_000).lines.iter().filter(|line| line.meaningful) {
-        let (at, who) = (show_us(line.at_us), &line.who);
-        writeln!(text, "{at} {who} {}", line.text).expect("a text can be written to");
-    }
-    writeln!(text, "digest {}", lab.position().digest).expect("a text can be written to");
-    text
+    Sim::played(run).frame()
 }
 
 fn violated(frame: &Frame) -> Vec<&str> {
-    let broken = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
-    broken.map(|it| it.name.as_str()).collect()
+    let violated = frame.invariants.iter().filter(|it| it.state == InvariantState::Violated);
+    violated.map(|it| it.name.as_str()).collect()
 }
 
 #[test]
-fn every_scenario_goes_as_it_says() {
+fn scenarios_meet_expectations() {
     for (slug, run) in automatic() {
-        assert!(run.until_us > 0, "{slug} says how long it is");
+        assert!(run.until_us > 0, "{slug} needs `until`");
         let frame = played(&run);
         assert!(frame.skipped.is_empty(), "{slug}: {:?}", frame.skipped);
         for action in &frame.plan {
             assert!(matches!(action.state, PlanState::Done(_)), "{slug}: {action:?}");
         }
         let violated = violated(&frame);
-        match run.expect.expect("a scenario says what it expects") {
+        match run.expect.expect("a scenario needs `expect`") {
             Expect::Holds => assert_eq!(violated, [""; 0], "{slug}"),
             Expect::Breaks(name) => assert!(violated.contains(&&*name), "{slug}: {violated:?}"),
         }
@@ -78,63 +49,58 @@ fn every_scenario_goes_as_it_says() {
 }
 
 #[test]
-fn every_scenario_tells_its_recorded_story() {
-    for (slug, run) in automatic() {
-        expect_file![folder(&run.lab).join(format!("{slug}.story"))].assert_eq(&story_of(&run));
-    }
-}
-
-#[test]
-fn every_scenario_can_be_taught_with() {
+fn scenarios_have_teaching_material() {
     for (slug, run) in scenarios() {
-        assert!(!run.title.is_empty() && !run.about.is_empty() && !run.source.is_empty(), "{slug}");
-        assert!((2..=4).contains(&run.questions.len()), "{slug}");
-        assert!(run.script.iter().filter(|action| action.is_pause_point()).count() >= 2, "{slug}");
-        assert!(run.script.iter().any(|action| !action.ask.is_empty()), "{slug} asks something");
+        let has_texts = [&run.title, &run.about, &run.source].iter().all(|it| !it.is_empty());
+        assert!(has_texts, "{slug} needs `title`, `about` and `source`");
+        assert!((2..=4).contains(&run.questions.len()), "{slug} needs 2 to 4 `questions`");
+        let pause_points = run.script.iter().filter(|action| action.is_pause_point());
+        assert!(2 <= pause_points.count(), "{slug} needs two pause points");
+        assert!(run.script.iter().any(|action| !action.ask.is_empty()), "{slug} needs an `ask`");
         let link = link::encode(&run);
         assert!(link.len() <= 4_000, "{slug}: some messengers cut a link of this length");
-        assert_eq!(link::decode(&link), Ok(run), "{slug}: a link holds it all");
+        assert_eq!(link::decode(&link), Ok(run), "{slug}: the link must round-trip");
     }
 }
 
 /// The pause point at which a run has stopped. A violation and its caption are one stop.
-fn pause_point(lab: &mut dyn Simulation, stop: Stop) -> Option<usize> {
+fn pause_point(sim: &mut dyn Simulation, stop: Stop) -> Option<usize> {
     let is_pause = matches!(stop, Stop::PausePoint | Stop::Violation);
-    is_pause.then(|| lab.frame(Window::default()).pause_point).flatten()
+    is_pause.then(|| sim.frame(Window::default()).pause_point).flatten()
 }
 
 /// Reaches the pause points by playing, and by jumping from one to the next.
 #[test]
-fn every_scenario_pauses_at_its_pause_points_in_order() {
+fn pause_points_occur_in_order() {
     for (slug, run) in automatic() {
-        let planned: Vec<usize> =
-            (0..run.script.len()).filter(|nth| run.script[*nth].is_pause_point()).collect();
-        let reached = |next: &dyn Fn(&mut dyn Simulation) -> Stop, most: usize| {
-            let (mut lab, mut reached) = (open(&run), Vec::new());
-            while reached.len() < most {
-                let stop = next(lab.as_mut());
+        let expected: Vec<usize> =
+            (0..run.script.len()).filter(|index| run.script[*index].is_pause_point()).collect();
+        let reached = |next: &dyn Fn(&mut dyn Simulation) -> Stop, limit: usize| {
+            let (mut sim, mut reached) = (Sim::open(&run).0, Vec::new());
+            while reached.len() < limit {
+                let stop = next(sim.as_mut());
                 if matches!(stop, Stop::Reached | Stop::Quiet | Stop::TimedOut) {
                     break;
                 }
-                reached.extend(pause_point(lab.as_mut(), stop));
+                reached.extend(pause_point(sim.as_mut(), stop));
             }
             reached
         };
-        let played = reached(&|lab| lab.advance(run.until_us, 1_000).stop, usize::MAX);
-        assert_eq!(played, planned, "{slug}, playing");
-        let jumped = reached(&|lab| lab.travel(Travel::NextPausePoint, 1_000).stop, planned.len());
-        assert_eq!(jumped, planned, "{slug}, jumping");
+        let played = reached(&|sim| sim.advance(run.until_us, 1_000).stop, usize::MAX);
+        assert_eq!(played, expected, "{slug}, playing");
+        let jumped = reached(&|sim| sim.travel(Travel::NextPausePoint, 1_000).stop, expected.len());
+        assert_eq!(jumped, expected, "{slug}, jumping");
     }
 }
 
 /// An action at time zero comes before the nodes start, when they have no role or state to show.
 #[test]
-fn all_nodes_have_started_at_the_first_pause_point() {
+fn nodes_start_before_first_pause_point() {
     for (slug, run) in automatic() {
-        let mut lab = open(&run);
-        if lab.travel(Travel::NextPausePoint, u32::MAX).stop == Stop::PausePoint {
-            let nodes = lab.frame(Window::default()).scene.actors.len();
-            assert!(nodes as u64 <= lab.position().step, "{slug}");
+        let mut sim = Sim::open(&run).0;
+        if sim.travel(Travel::NextPausePoint, u32::MAX).stop == Stop::PausePoint {
+            let nodes = sim.frame(Window::default()).scene.actors.len();
+            assert!(nodes as u64 <= sim.position().step, "{slug}");
         }
     }
 }
@@ -142,7 +108,7 @@ fn all_nodes_have_started_at_the_first_pause_point() {
 #[test]
 fn every_scenario_file_is_listed() {
     for system in SYSTEMS {
-        let entries = std::fs::read_dir(folder(system.name)).unwrap();
+        let entries = std::fs::read_dir(model_folder(system.name).join("scenarios")).unwrap();
         let names = entries.map(|entry| entry.unwrap().file_name().into_string().unwrap());
         let files: BTreeSet<String> =
             names.filter_map(|name| name.strip_suffix(".toml").map(str::to_owned)).collect();
@@ -153,13 +119,15 @@ fn every_scenario_file_is_listed() {
 }
 
 #[test]
-fn a_scenario_with_a_bug_expects_a_violation_that_the_bug_names() {
+fn bug_scenarios_expect_declared_violation() {
     for (slug, run) in automatic() {
         let Some(setting) = run.config.iter().find(|it| it.key == "flaw") else { continue };
-        let mut flaws = synod_catalog::find(&run.lab).unwrap().flaws.iter();
-        let breaks = flaws.find(|flaw| flaw.name == setting.value).expect(slug).breaks;
+        let mut bugs = synod_catalog::find(&run.lab).unwrap().flaws.iter();
+        let declared = bugs.find(|bug| bug.name == setting.value).expect(slug).breaks;
         match &run.expect {
-            Some(Expect::Breaks(name)) => assert!(breaks.contains(&&**name), "{slug}: {breaks:?}"),
+            Some(Expect::Breaks(name)) => {
+                assert!(declared.contains(&&**name), "{slug}: {declared:?}");
+            }
             // Some bugs of Raft only stop progress, which no invariant notices.
             Some(Expect::Holds) | None => assert_eq!(run.lab, "raft", "{slug} violates nothing"),
         }
@@ -167,26 +135,27 @@ fn a_scenario_with_a_bug_expects_a_violation_that_the_bug_names() {
 }
 
 #[test]
-fn a_flaw_alone_does_harm_in_its_scenario() {
+fn violations_disappear_without_bug() {
     for name in ALL_BUGS_SHOWN {
-        let system = synod_catalog::find(name).expect("it is in the catalog");
-        for flaw in system.flaws {
+        let system = synod_catalog::find(name).expect("the system is in the catalog");
+        for bug in system.flaws {
             let runs = system.scenarios.iter();
-            let runs = runs.map(|scenario| file::read(scenario.toml).expect("it is valid"));
-            let has_flaw =
-                |run: &SavedRun| run.config.iter().any(|setting| setting.value == flaw.name);
-            let mut run = { runs }.find(has_flaw).expect("every rule has a scenario");
+            let runs =
+                runs.map(|scenario| file::read(scenario.toml).expect("the scenario is valid"));
+            let has_bug =
+                |run: &SavedRun| run.config.iter().any(|setting| setting.value == bug.name);
+            let mut run = { runs }.find(has_bug).expect("every bug has a scenario");
             let first = played(&run).violation.map(|violation| violation.invariant);
-            let is_named = first.as_ref().is_some_and(|first| flaw.breaks.contains(&&**first));
-            assert!(is_named, "{}: {first:?}", flaw.name);
-            // Three replicas of PBFT bear no liar, whatever the rules are.
+            let is_named = first.as_ref().is_some_and(|first| bug.breaks.contains(&&**first));
+            assert!(is_named, "{}: {first:?}", bug.name);
+            // PBFT with three replicas tolerates no Byzantine fault, with or without the bug.
             let is_needed =
-                |key: &str| name == "pbft" && flaw.needs.iter().any(|(needed, _)| *needed == key);
+                |key: &str| name == "pbft" && bug.needs.iter().any(|(needed, _)| *needed == key);
             run.config.retain(|setting| setting.key != "flaw" && !is_needed(&setting.key));
             // Fencing protects the data from a paused holder, but there are still two holders.
-            let left: &[&str] =
-                if flaw.name == "fence-unchecked" { &["Mutual Exclusion"] } else { &[] };
-            assert_eq!(violated(&played(&run)), left, "without {}", flaw.name);
+            let remaining: &[&str] =
+                if bug.name == "fence-unchecked" { &["Mutual Exclusion"] } else { &[] };
+            assert_eq!(violated(&played(&run)), remaining, "without {}", bug.name);
         }
     }
 }

@@ -1,24 +1,22 @@
 //! Scenes and metrics follow from node groups and typed status.
 
-use lab::{Frame, Stop, Travel, Window};
-use run_format::file;
+use lab::Frame;
 
-/// The frame after these commands, one a second, and one second more.
+use crate::harness::{SECOND, Sim, scripted};
+
+/// The frame after these commands, one per second, and one more second.
 fn after(system: &str, config: &str, commands: &[&str]) -> Frame {
-    let run = file::read(&format!("lab = \"{system}\"\n[config]\n{config}")).expect("it is valid");
-    let mut lab =
-        (synod_catalog::find(system).expect("it is listed").open)(&run).expect("it opens");
-    for (second, command) in (1..).zip(commands.iter().map(Some).chain([None])) {
-        while lab.travel(Travel::To(second * 1_000_000), u32::MAX).stop == Stop::Violation {}
-        if let Some(command) = command {
-            lab.intervene(command).expect(command);
-        }
+    let mut sim = Sim::open(&scripted(&format!("lab = \"{system}\"\n[config]\n{config}"), &[]));
+    for command in commands {
+        sim.run_for(SECOND);
+        sim.intervene(command);
     }
-    lab.frame(Window::default())
+    sim.run_for(SECOND);
+    sim.frame()
 }
 
 #[test]
-fn separate_paxos_roles_are_columns_and_only_their_links_are_drawn() {
+fn paxos_roles_are_drawn_as_columns() {
     let scene = after("paxos", "roles = \"apart\"", &["isolate a1"]).scene;
     let tiers: Vec<_> = scene.tiers.iter().map(|tier| (tier.title, tier.actors.len())).collect();
     assert_eq!(tiers, [("Clients", 2), ("Proposers", 2), ("Acceptors", 3), ("Learner", 1)]);
@@ -29,7 +27,7 @@ fn separate_paxos_roles_are_columns_and_only_their_links_are_drawn() {
 }
 
 #[test]
-fn a_leader_needs_a_majority_of_its_voters_only() {
+fn leader_needs_only_voter_majority() {
     for (system, others) in [("raft", "spare"), ("multipaxos", "spare"), ("zookeeper", "observers")]
     {
         let config = format!("servers = 1\n{others} = 2");
@@ -41,19 +39,19 @@ fn a_leader_needs_a_majority_of_its_voters_only() {
 }
 
 #[test]
-fn a_membership_change_can_cost_the_leader_its_majority() {
+fn membership_change_can_lose_majority() {
     let frame = after("raft", "servers = 1\nspare = 1", &["crash s2", "member add s2"]);
     assert!((1_000_000..2_000_000).contains(&frame.metrics.leader.unwrap().without_us));
 }
 
 #[test]
-fn one_zookeeper_failover_is_one_leader_change() {
+fn zookeeper_failover_counts_once() {
     let frame = after("zookeeper", "", &["crash leader", "restart crashed"]);
     assert_eq!(frame.metrics.leader.unwrap().changes, 1);
 }
 
 #[test]
-fn a_byzantine_primary_is_still_the_primary() {
+fn byzantine_primary_remains_leader() {
     let frame = after("pbft", "", &["s1 lie wrong-answer", "slow s4 2"]);
     assert!(frame.scene.actors[0].is_leader);
     assert_eq!(frame.metrics.leader.unwrap().without_us, 0);

@@ -1,15 +1,15 @@
-//! Every task of a scenario or a deck can be done, and the run notices it.
+//! Every exercise in a scenario or a deck can be solved, and the run detects the solution.
 
-#![expect(clippy::unwrap_used, reason = "a test fails by panicking")]
-
-use lab::{PlanState, Stop, Travel, Window};
+use lab::{PlanState, Travel};
 use run_format::deck::Content;
 use run_format::{Action, SavedRun, duration, file};
 use synod_catalog::SYSTEMS;
 use synod_catalog::decks::{COURSE, seek_pause_point};
 
-/// A way to do each task, by the name of its scenario or the title of its slide:
-/// how long after the task is set, and what the reader does.
+use crate::harness::Sim;
+
+/// A solution to each task, by the name of its scenario or the title of its slide: commands, each
+/// with its delay from the start of the task.
 const SOLUTIONS: &[(&str, &[(&str, &str)])] = &[
     ("task-leader-returns", &[("0us", "crash leader"), ("1s", "restart crashed")]),
     ("task-lose-a-write", &[("0us", "partition minority c1")]),
@@ -32,26 +32,22 @@ const SOLUTIONS: &[(&str, &[(&str, &str)])] = &[
 ];
 
 fn is_done(run: &SavedRun, solution: &[(&str, &str)]) -> bool {
-    let mut lab = (synod_catalog::find(&run.lab).unwrap().open)(run).unwrap();
+    let mut sim = Sim::open(run);
     let task = run.script.iter().position(Action::is_task).unwrap();
     let number = run.script[..=task].iter().filter(|it| it.is_pause_point()).count();
-    seek_pause_point(lab.as_mut(), number);
-    assert_eq!(lab.frame(Window::default()).pause_point, Some(task), "{}", run.title);
-    let begun = lab.position().at_us;
-    for (after, words) in solution {
-        let at_us = begun + duration::parse_us(after).unwrap();
-        while lab.travel(Travel::To(at_us), 10_000).stop != Stop::Reached {}
-        lab.intervene(words).unwrap();
+    seek_pause_point(sim.0.as_mut(), number);
+    assert_eq!(sim.frame().pause_point, Some(task), "{}", run.title);
+    let start_us = sim.now();
+    for (delay, command) in solution {
+        sim.seek(Travel::To(start_us + duration::parse_us(delay).unwrap()));
+        sim.intervene(command);
     }
-    while !matches!(lab.travel(Travel::To(run.until_us), 10_000).stop, Stop::Reached | Stop::Quiet)
-    {
-    }
-    let plan = lab.frame(Window::default()).plan;
-    matches!(plan.last().unwrap().state, PlanState::Done(_))
+    sim.seek(Travel::To(run.until_us));
+    matches!(sim.frame().plan.last().unwrap().state, PlanState::Done(_))
 }
 
 #[test]
-fn every_task_is_done_by_who_acts_and_by_nobody_else() {
+fn tasks_need_their_solutions() {
     let mut solved = 0;
     let scenarios = SYSTEMS.iter().flat_map(|system| system.scenarios);
     let scenarios = scenarios.map(|it| (it.slug.to_owned(), file::read(it.toml).unwrap()));
@@ -64,8 +60,9 @@ fn every_task_is_done_by_who_acts_and_by_nobody_else() {
             continue;
         }
         let solution = SOLUTIONS.iter().find(|(slug, _)| *slug == name);
-        let (_, solution) = solution.unwrap_or_else(|| panic!("{name}: no solution"));
-        assert!(!is_done(&run, &[]), "{name} is done by itself");
+        let (_, solution) =
+            solution.unwrap_or_else(|| panic!("add {name} to `SOLUTIONS` in {}", file!()));
+        assert!(!is_done(&run, &[]), "{name} is solved without any action");
         assert!(is_done(&run, solution), "{name}");
         solved += 1;
     }

@@ -8,14 +8,14 @@ use raft::Timer;
 use raft_model::ClusterConfig;
 use sim::{Choice, Event, Setup, Step, System, World};
 
-use crate::shipped::job_a;
+use crate::full_stack::job_a;
 use crate::{FIRST_REQUEST, REQUEST_EVERY};
 
-/// The nodes of the store under their own types, as the `raft` crate runs too.
+/// The key-value nodes without type erasure, for a fair comparison with the `raft` crate.
 #[derive(Clone, Debug)]
-struct Typed;
+struct KvSystem;
 
-impl System for Typed {
+impl System for KvSystem {
     type Config = kv_server::Config;
     type Node = kv_server::Node;
 
@@ -53,9 +53,9 @@ impl System for Typed {
     }
 }
 
-/// A world that does job A.
+/// A world that runs job A.
 pub struct Bare {
-    world: World<Typed>,
+    world: World<KvSystem>,
     events: Vec<Event<kv_server::Node>>,
     client: NodeId,
     request_at: Micros,
@@ -66,24 +66,25 @@ pub struct Bare {
 /// The amount of work in a run, to compare it with another.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Work {
-    /// How many messages were sent, the client's included.
+    /// The number of messages sent, including the client's.
     pub messages: u64,
     /// How many entries the leader knows to be committed.
     pub commits: u64,
-    /// The term at the end; 1 if the first leader stayed.
+    /// The final term; 1 if there was only one election.
     pub term: u64,
 }
 
 impl Bare {
-    /// Job A with this many servers, at its start: the first one asks for votes.
+    /// Job A with this many servers. The first server starts an election.
     pub fn new(servers: u8, seed: u64) -> Self {
         let saved = job_a(seed);
-        let like_it = ClusterConfig::read(&saved.config).expect("the settings of job A are good");
+        let reference =
+            ClusterConfig::read(&saved.config).expect("the settings of job A are valid");
         let config = ClusterConfig::new(servers, 1)
             .with_raft(|raft| {
-                raft.election = like_it.store.raft.election;
-                raft.heartbeat = like_it.store.raft.heartbeat;
-                raft.batch = like_it.store.raft.batch;
+                raft.election = reference.store.raft.election;
+                raft.heartbeat = reference.store.raft.heartbeat;
+                raft.batch = reference.store.raft.batch;
             })
             .with_workload(|workload| workload.think = None);
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
@@ -92,24 +93,24 @@ impl Bare {
             events: Vec::new(),
             client: NodeId(servers),
             request_at: FIRST_REQUEST,
-            key: "x".parse().expect("a word"),
+            key: "x".parse().expect("the key is valid"),
             requests: 0,
         };
         bare.play_to(Micros(0), &mut |_| {});
         let campaign = Choice::Expire(NodeId(0), kv_server::Timer::Raft(Timer::Election));
-        bare.make(&Step { at: Micros(0), choice: campaign }, &mut |_| {});
+        bare.apply(&Step { at: Micros(0), choice: campaign }, &mut |_| {});
         bare
     }
 
     /// Plays until this time.
     pub fn play(&mut self, until: Micros) {
-        self.play_seen(until, &mut |_| {});
+        self.play_observed(until, &mut |_| {});
     }
 
     /// Plays until this time and counts what happens.
     pub fn work(&mut self, until: Micros) -> Work {
         let mut messages = 0;
-        self.play_seen(until, &mut |events| {
+        self.play_observed(until, &mut |events| {
             messages +=
                 events.iter().filter(|event| matches!(event, Event::Sent(_))).count() as u64;
         });
@@ -118,40 +119,44 @@ impl Bare {
         Work { messages, commits: leader.commit().0, term: leader.term().0 }
     }
 
-    /// The digest of everything that has happened, as [`lab::Position`] shows it.
+    /// The digest of the run so far, formatted as in [`lab::Position`].
     pub fn digest(&self) -> String {
         format!("{:016x}", self.world.digest().value())
     }
 
-    fn play_seen(&mut self, until: Micros, see: &mut impl FnMut(&[Event<kv_server::Node>])) {
+    fn play_observed(
+        &mut self,
+        until: Micros,
+        observe: &mut impl FnMut(&[Event<kv_server::Node>]),
+    ) {
         while self.request_at <= until {
-            self.play_to(self.request_at, see);
+            self.play_to(self.request_at, observe);
             let value = Word::number(self.requests % 1_000);
             let operation = Operation::Put { key: self.key, value };
             let command = ClientCommand { operation, server: None };
             let choice = Choice::Command(self.client, Box::new(command.into()));
-            self.make(&Step { at: self.request_at, choice }, see);
+            self.apply(&Step { at: self.request_at, choice }, observe);
             self.requests += 1;
             self.request_at.0 += REQUEST_EVERY.0;
         }
-        self.play_to(until, see);
+        self.play_to(until, observe);
     }
 
-    fn play_to(&mut self, until: Micros, see: &mut impl FnMut(&[Event<kv_server::Node>])) {
+    fn play_to(&mut self, until: Micros, observe: &mut impl FnMut(&[Event<kv_server::Node>])) {
         while let Some(step) = self.world.next_due().filter(|step| step.at <= until) {
             self.events.clear();
             self.world.apply_due(&step, &mut self.events);
-            see(&self.events);
+            observe(&self.events);
         }
     }
 
-    fn make(
+    fn apply(
         &mut self,
         step: &Step<kv_server::Node>,
-        see: &mut impl FnMut(&[Event<kv_server::Node>]),
+        observe: &mut impl FnMut(&[Event<kv_server::Node>]),
     ) {
         self.events.clear();
-        self.world.apply(step, &mut self.events).expect("what is due can be done");
-        see(&self.events);
+        self.world.apply(step, &mut self.events).expect("the step is enabled");
+        observe(&self.events);
     }
 }

@@ -1,69 +1,52 @@
-//! Measures processor time, real time and memory.
+//! Measures CPU time, wall-clock time and memory.
+#![expect(clippy::disallowed_types, reason = "benchmarks measure wall-clock time")]
 
 use std::fs;
-#[expect(
-    clippy::disallowed_types,
-    reason = "this program measures real time; nothing is simulated by it"
-)]
 use std::time::Instant;
 
-/// The processor time of some work in seconds, or the real time if the system does not tell.
-#[expect(clippy::disallowed_types, reason = "see above")]
-pub(crate) fn processor_seconds(work: impl FnOnce()) -> f64 {
-    let (begun, begun_on_processor) = (Instant::now(), on_processor());
-    work();
-    match (begun_on_processor, on_processor()) {
-        (Some(begun), Some(ended)) => (ended - begun) / 1e9,
-        _ => begun.elapsed().as_secs_f64(),
-    }
+/// The CPU time of the main thread during some work, in seconds.
+pub(crate) fn thread_cpu_seconds(work: impl FnOnce()) -> f64 {
+    cpu_seconds(|| Some(number_in("/proc/self/schedstat", 0)? / 1e9), work)
 }
 
-/// The real time in milliseconds of work that is too short to measure in processor time.
-#[expect(clippy::disallowed_types, reason = "see above")]
-pub(crate) fn real_milliseconds(work: impl FnOnce()) -> f64 {
-    let begun = Instant::now();
-    work();
-    begun.elapsed().as_secs_f64() * 1e3
+/// The CPU time of all threads during some work, in seconds, with a resolution of 0.01 s.
+pub(crate) fn process_cpu_seconds(work: impl FnOnce()) -> f64 {
+    const TICKS_PER_SECOND: f64 = 100.0;
+    let ticks = |field| number_in("/proc/self/stat", field);
+    // These fields are the time in user mode and in kernel mode.
+    cpu_seconds(|| Some((ticks(13)? + ticks(14)?) / TICKS_PER_SECOND), work)
 }
 
-/// The memory of this process in megabytes, if the system tells.
+/// Falls back to wall-clock time if the operating system has no such clock.
+fn cpu_seconds(clock: impl Fn() -> Option<f64>, work: impl FnOnce()) -> f64 {
+    let (wall_start, cpu_start) = (Instant::now(), clock());
+    work();
+    cpu_start
+        .zip(clock())
+        .map_or_else(|| wall_start.elapsed().as_secs_f64(), |(start, end)| end - start)
+}
+
+/// The wall-clock time in milliseconds of work that is too short to measure in CPU time.
+pub(crate) fn wall_milliseconds(work: impl FnOnce()) -> f64 {
+    let start = Instant::now();
+    work();
+    start.elapsed().as_secs_f64() * 1e3
+}
+
+/// The resident memory of this process in megabytes, if the operating system reports it.
 pub(crate) fn resident_megabytes() -> Option<f64> {
     const PAGE: f64 = 4_096.0;
     Some(number_in("/proc/self/statm", 1)? * PAGE / 1e6)
 }
 
-/// The peak memory of this process in bytes, if the system tells.
+/// The peak memory of this process in bytes, if the operating system reports it.
 pub(crate) fn peak_bytes() -> Option<u64> {
     let status = fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
     Some(1_024 * line.split_whitespace().next()?.parse::<u64>().ok()?)
 }
 
-/// The processor time of some work in all threads of this process, in seconds, with a resolution of
-/// 0.01 s. The real time if the system does not tell.
-#[expect(clippy::disallowed_types, reason = "see above")]
-pub(crate) fn process_seconds(work: impl FnOnce()) -> f64 {
-    let (begun, begun_in_process) = (Instant::now(), in_process());
-    work();
-    match (begun_in_process, in_process()) {
-        (Some(begun), Some(ended)) => ended - begun,
-        _ => begun.elapsed().as_secs_f64(),
-    }
-}
-
-/// The processor time of all threads of this process in seconds, in user and in system mode.
-fn in_process() -> Option<f64> {
-    const TICKS: f64 = 100.0;
-    let (user, system) = (number_in("/proc/self/stat", 13)?, number_in("/proc/self/stat", 14)?);
-    Some((user + system) / TICKS)
-}
-
-/// The processor time of the only thread of this process, in nanoseconds.
-fn on_processor() -> Option<f64> {
-    number_in("/proc/self/schedstat", 0)
-}
-
-fn number_in(path: &str, place: usize) -> Option<f64> {
+fn number_in(path: &str, index: usize) -> Option<f64> {
     let text = fs::read_to_string(path).ok()?;
-    text.split_whitespace().nth(place)?.parse().ok()
+    text.split_whitespace().nth(index)?.parse().ok()
 }

@@ -6,10 +6,9 @@ use sim::delay::Delay;
 
 use crate::{FIRST_REQUEST, REQUEST_EVERY};
 
-/// A run of job A. Each request is an intervention, as if a person typed it, so a run ends before
-/// the thousandth.
-pub struct Shipped {
-    lab: Box<dyn Simulation>,
+/// A run of job A. Each request is an intervention, so a run must end before the limit of 1,000.
+pub struct FullStack {
+    sim: Box<dyn Simulation>,
     request_at_us: u64,
     requests: u32,
 }
@@ -25,18 +24,18 @@ pub fn job_a(seed: u64) -> SavedRun {
     run
 }
 
-impl Shipped {
+impl FullStack {
     /// The longest run, in simulated seconds.
     pub const SECONDS_MAX: u64 = 90;
 
-    /// Job A at its start: the first server asks for votes.
+    /// Job A at its start. The first server starts an election.
     pub fn new(seed: u64) -> Self {
-        let entry = catalog::find("raft").expect("Raft is in the catalog");
-        let lab = (entry.open)(&job_a(seed)).expect("job A is a good run");
-        let mut shipped = Self { lab, request_at_us: FIRST_REQUEST.0, requests: 0 };
-        shipped.play_to(0);
-        shipped.say("timeout s1 election");
-        shipped
+        let system = catalog::find("raft").expect("Raft is in the catalog");
+        let sim = (system.open)(&job_a(seed)).expect("job A is valid");
+        let mut run = Self { sim, request_at_us: FIRST_REQUEST.0, requests: 0 };
+        run.play_to(0);
+        run.intervene("timeout s1 election");
+        run
     }
 
     /// Plays until this time, in microseconds.
@@ -44,29 +43,29 @@ impl Shipped {
         while self.request_at_us <= until_us {
             self.play_to(self.request_at_us);
             let value = self.requests % 1_000;
-            self.say(&format!("c1 put x {value}"));
+            self.intervene(&format!("c1 put x {value}"));
             self.requests += 1;
             self.request_at_us += REQUEST_EVERY.0;
         }
         self.play_to(until_us);
     }
 
-    /// The digest of everything that has happened.
+    /// The digest of the run so far.
     pub fn digest(&self) -> String {
-        self.lab.position().digest
+        self.sim.position().digest
     }
 
     /// The run so far, to be saved or replayed.
     pub fn saved(&mut self) -> SavedRun {
-        self.lab.saved(OpensAt::Moment)
+        self.sim.saved(OpensAt::Moment)
     }
 
     fn play_to(&mut self, until_us: u64) {
-        let progress = self.lab.advance(until_us, u32::MAX);
+        let progress = self.sim.advance(until_us, u32::MAX);
         assert!(progress.stop != Stop::Violation, "job A violates no invariant");
     }
 
-    fn say(&mut self, words: &str) {
-        self.lab.intervene(words).expect("a client and a server can be told things");
+    fn intervene(&mut self, command: &str) {
+        self.sim.intervene(command).expect("the commands of job A are valid");
     }
 }

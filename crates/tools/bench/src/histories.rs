@@ -1,5 +1,5 @@
 //! Linearizability checks of 1,000 histories with 100 operations on 10 keys. Half of the histories
-//! have some falsified answers.
+//! have some falsified results.
 
 use verify::Rng;
 use verify::linear::{Bound, History, Model, Shape, Verdict, check, draw};
@@ -12,41 +12,41 @@ pub(crate) const KEYS: u64 = 10;
 
 /// The number of histories with each verdict.
 #[derive(Debug, Default)]
-pub(crate) struct Judged {
+pub(crate) struct VerdictCounts {
     pub(crate) linearizable: u64,
-    pub(crate) not: u64,
+    pub(crate) not_linearizable: u64,
     pub(crate) unknown: u64,
 }
 
-/// Draws the histories.
-pub(crate) fn draw_all(seed: u64) -> Vec<History> {
+/// Generates random histories.
+pub(crate) fn generate(seed: u64) -> Vec<History> {
     let mut rng = Rng::new(seed);
-    let shape = |nth: u64, rng: &mut Rng| Shape {
+    let shape = |index: u64, rng: &mut Rng| Shape {
         model: Model::Kv,
         calls: CALLS,
         keys: KEYS,
         at_once: rng.one([3, 10, 30, 100]),
         values: 5,
         info_permille: rng.one([0, 20, 100]),
-        false_permille: if nth.is_multiple_of(2) { 0 } else { 20 },
+        false_permille: if index.is_multiple_of(2) { 0 } else { 20 },
     };
     (0..COUNT)
-        .map(|nth| {
-            let shape = shape(nth, &mut rng);
+        .map(|index| {
+            let shape = shape(index, &mut rng);
             draw(&mut rng, shape)
         })
         .collect()
 }
 
 /// Checks the histories and counts the verdicts.
-pub(crate) fn judge(histories: &[History]) -> Judged {
-    let mut judged = Judged::default();
+pub(crate) fn check_all(histories: &[History]) -> VerdictCounts {
+    let mut counts = VerdictCounts::default();
     for history in histories {
         match check(history, Bound::USUAL) {
-            Verdict::Linearizable => judged.linearizable += 1,
-            Verdict::NotLinearizable(_) => judged.not += 1,
-            Verdict::Unknown => judged.unknown += 1,
+            Verdict::Linearizable => counts.linearizable += 1,
+            Verdict::NotLinearizable(_) => counts.not_linearizable += 1,
+            Verdict::Unknown => counts.unknown += 1,
         }
     }
-    judged
+    counts
 }

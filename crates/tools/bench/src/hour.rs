@@ -2,19 +2,18 @@
 
 use lab::{Simulation, Stop, Travel};
 
-use crate::shipped::job_a;
+use crate::full_stack::job_a;
 
-/// A long run, usually played for an hour.
+/// A long run, normally played for an hour.
 ///
-/// Its client sends requests by itself: it waits 26 to 52 ms after an answer, which makes about ten
-/// requests a second.
+/// Its client waits 26 to 52 ms after each reply, which makes about ten requests a second.
 pub struct Hour {
-    lab: Box<dyn Simulation>,
+    sim: Box<dyn Simulation>,
     played_us: u64,
 }
 
 impl Hour {
-    /// The usual length, in simulated seconds.
+    /// The default length, in simulated seconds.
     pub const SECONDS: u64 = 3_600;
 
     /// The run at its start.
@@ -23,43 +22,43 @@ impl Hour {
         for setting in run.config.iter_mut().filter(|setting| setting.key == "think") {
             "26ms".clone_into(&mut setting.value);
         }
-        let entry = catalog::find("raft").expect("Raft is in the catalog");
-        let lab = (entry.open)(&run).expect("job A is a good run");
-        Self { lab, played_us: 0 }
+        let system = catalog::find("raft").expect("Raft is in the catalog");
+        let sim = (system.open)(&run).expect("job A is valid");
+        Self { sim, played_us: 0 }
     }
 
     /// Plays until this second.
     pub fn play(&mut self, until_seconds: u64) {
         self.played_us = until_seconds * 1_000_000;
-        let progress = self.lab.advance(self.played_us, u32::MAX);
+        let progress = self.sim.advance(self.played_us, u32::MAX);
         assert!(progress.stop == Stop::Reached, "job A violates no invariant and never ends");
     }
 
     /// Seeks to a time that was played.
     pub fn seek(&mut self, to_us: u64) {
-        self.lab.travel(Travel::To(to_us), u32::MAX);
+        self.sim.travel(Travel::To(to_us), u32::MAX);
     }
 
-    /// Goes one step back.
-    pub fn back(&mut self) {
-        self.lab.travel(Travel::Back, u32::MAX);
+    /// Seeks to the previous step.
+    pub fn step_back(&mut self) {
+        self.sim.travel(Travel::Back, u32::MAX);
     }
 
-    /// The `nth` time to seek to. These times cover the whole run in an order without a pattern.
-    pub fn place_us(&self, nth: u64) -> u64 {
+    /// The seek target with this index. The targets cover the run evenly, in a scattered order.
+    pub fn seek_target_us(&self, index: u64) -> u64 {
         // Multiples of the golden ratio spread evenly (Knuth, volume 3, 6.4).
-        let spread = nth.wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        let spread = index.wrapping_mul(0x9e37_79b9_7f4a_7c15);
         let share = (u128::from(spread) * u128::from(self.played_us)) >> 64;
-        u64::try_from(share).expect("a share of a time is no longer than it")
+        u64::try_from(share).expect("a fraction of a u64 fits")
     }
 
     /// The number of steps in the run.
     pub fn steps(&self) -> u64 {
-        self.lab.position().tip_step
+        self.sim.position().tip_step
     }
 
     /// The digest at the current position.
     pub fn digest(&self) -> String {
-        self.lab.position().digest
+        self.sim.position().digest
     }
 }

@@ -5,27 +5,26 @@
 //! request every 100 ms from the first second on. The first server starts an election at once, so
 //! that it leads in clusters of any size and only the workload is measured.
 //!
-//! [`Bare`] is the simulator alone. [`Shipped`] is a run as on the page, with history, story,
+//! [`Bare`] is the simulator alone. [`FullStack`] is a run as on the page, with history, event log,
 //! checkpoints and all monitors. [`Hour`] is a long run for seeks, whose client sends about ten
-//! requests a second by itself. The program `synod-bench` measures them natively, and in
-//! WebAssembly with Node.
+//! requests a second. The binary `synod-bench` measures them natively, and in WebAssembly with
+//! Node.
 //!
-//! [`race`] has the models for the benchmark of searches.
-//!
-//! Left out: the page. Its frames and its loading are measured in a browser.
+//! [`race`] has the models for the model-checking benchmark. The page's frame and load times are
+//! measured separately, in a browser.
 
 mod bare;
 mod digests;
+mod full_stack;
 mod hour;
 #[cfg(target_family = "wasm")]
 pub mod node;
 pub mod race;
-mod shipped;
 
 pub use bare::{Bare, Work};
 pub use digests::digests;
+pub use full_stack::{FullStack, job_a};
 pub use hour::Hour;
-pub use shipped::{Shipped, job_a};
 
 use protocol::Micros;
 

@@ -2,7 +2,7 @@
 
 use synod_bench::Hour;
 
-use crate::clock::{processor_seconds, real_milliseconds, resident_megabytes};
+use crate::clock::{resident_megabytes, thread_cpu_seconds, wall_milliseconds};
 use crate::rows::{SEED, float};
 use crate::statistics::exponent;
 
@@ -11,74 +11,57 @@ pub(crate) const PASSES: u64 = 3;
 
 /// The hour, with its cost natively and in WebAssembly.
 pub(crate) struct LongRun {
-    hour: Hour,
-    /// Simulated seconds, with the processor seconds and the megabytes (if known) used up to then.
-    marks: Vec<(f64, f64, Option<f64>)>,
-    module_megabytes: f64,
+    pub(crate) hour: Hour,
+    /// Simulated seconds, with the CPU seconds and the megabytes (if known) used up to then.
+    samples: Vec<(f64, f64, Option<f64>)>,
+    pub(crate) wasm_megabytes: f64,
 }
 
 impl LongRun {
     /// Plays the hour.
     pub(crate) fn play() -> Self {
-        const PARTS: [u64; 5] = [225, 450, 900, 1_800, Hour::SECONDS];
+        const SAMPLE_SECONDS: [u64; 5] = [225, 450, 900, 1_800, Hour::SECONDS];
         let before = resident_megabytes();
         let mut hour = Hour::new(SEED);
-        let mut spent = 0.0;
-        let mut marks = Vec::new();
-        for until in PARTS {
-            spent += processor_seconds(|| hour.play(until));
-            let taken = resident_megabytes().zip(before).map(|(now, before)| now - before);
-            marks.push((float(until), spent, taken));
+        let mut cpu_seconds = 0.0;
+        let mut samples = Vec::new();
+        for until in SAMPLE_SECONDS {
+            cpu_seconds += thread_cpu_seconds(|| hour.play(until));
+            let megabytes = resident_megabytes().zip(before).map(|(now, before)| now - before);
+            samples.push((float(until), cpu_seconds, megabytes));
         }
-        Self { hour, marks, module_megabytes: f64::NAN }
+        Self { hour, samples, wasm_megabytes: f64::NAN }
     }
 
-    /// Records the memory of the same hour in WebAssembly.
-    pub(crate) fn in_the_module(&mut self, kibibytes: f64) {
-        self.module_megabytes = kibibytes * 1_024.0 / 1e6;
-    }
-
-    /// The times in milliseconds of seeks all over the hour, and of one step back after each.
+    /// The times in milliseconds of seeks across the hour, and of one step back after each.
     ///
-    /// Each is the best of a few passes, because only the machine makes them differ.
-    pub(crate) fn travel(&mut self, count: u64) -> (Vec<f64>, Vec<f64>) {
-        let mut best: Vec<(f64, f64)> = Vec::new();
-        for _ in 0..PASSES {
-            let pass: Vec<(f64, f64)> = (1..=count).map(|nth| self.travel_once(nth)).collect();
-            best = match best.is_empty() {
-                true => pass,
-                false => {
-                    best.iter().zip(&pass).map(|(a, b)| (a.0.min(b.0), a.1.min(b.1))).collect()
-                }
-            };
+    /// Each is the best of a few passes, to remove noise.
+    pub(crate) fn time_seeks(&mut self, count: u64) -> (Vec<f64>, Vec<f64>) {
+        let mut best: Vec<(f64, f64)> = (1..=count).map(|index| self.time_seek(index)).collect();
+        for _ in 1..PASSES {
+            for (index, best) in (1..).zip(&mut best) {
+                let (seek, back) = self.time_seek(index);
+                *best = (best.0.min(seek), best.1.min(back));
+            }
         }
         best.into_iter().unzip()
     }
 
-    fn travel_once(&mut self, nth: u64) -> (f64, f64) {
-        let (place, hour) = (self.hour.place_us(nth), &mut self.hour);
-        (real_milliseconds(|| hour.seek(place)), real_milliseconds(|| hour.back()))
+    fn time_seek(&mut self, index: u64) -> (f64, f64) {
+        let (target_us, hour) = (self.hour.seek_target_us(index), &mut self.hour);
+        (wall_milliseconds(|| hour.seek(target_us)), wall_milliseconds(|| hour.step_back()))
     }
 
     /// The exponents by which time and memory grow with the length of the run.
     pub(crate) fn growth(&self) -> (f64, Option<f64>) {
         let times: Vec<(f64, f64)> =
-            self.marks.iter().map(|(at, spent, _)| (*at, *spent)).collect();
+            self.samples.iter().map(|(at, cpu_seconds, _)| (*at, *cpu_seconds)).collect();
         let memory: Option<Vec<(f64, f64)>> =
-            self.marks.iter().map(|(at, _, taken)| Some((*at, (*taken)?))).collect();
+            self.samples.iter().map(|(at, _, megabytes)| Some((*at, (*megabytes)?))).collect();
         (exponent(&times), memory.map(|points| exponent(&points)))
     }
 
-    pub(crate) fn module_megabytes(&self) -> f64 {
-        self.module_megabytes
-    }
-
     pub(crate) fn native_megabytes(&self) -> Option<f64> {
-        self.marks.last().and_then(|(_, _, taken)| *taken)
-    }
-
-    /// The number of steps in the hour.
-    pub(crate) fn steps(&self) -> u64 {
-        self.hour.steps()
+        self.samples.last().and_then(|(_, _, megabytes)| *megabytes)
     }
 }

@@ -1,15 +1,15 @@
-//! Functions that Node and browsers call.
+//! The functions that the Wasm module exports to Node and browsers.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::{Hour, Shipped};
+use crate::{FullStack, Hour};
 
 /// Plays job A for this many seconds and returns the digest.
 #[wasm_bindgen]
 pub fn play_job_a(seed: u32, seconds: u32) -> String {
-    let mut shipped = Shipped::new(u64::from(seed));
-    shipped.play(u64::from(seconds) * 1_000_000);
-    shipped.digest()
+    let mut run = FullStack::new(u64::from(seed));
+    run.play(u64::from(seconds) * 1_000_000);
+    run.digest()
 }
 
 /// Plays job A in the simulator alone and returns the digest.
@@ -20,9 +20,9 @@ pub fn play_bare(seed: u32, seconds: u32) -> String {
     bare.digest()
 }
 
-/// Searches the Paxos with three clients and returns the number of its states.
-#[wasm_bindgen]
-pub fn search_paxos() -> u64 {
+/// Model-checks Paxos with three clients and returns the number of states.
+#[wasm_bindgen(js_name = search_paxos)]
+pub fn model_check_paxos() -> u64 {
     crate::race::search_ours(crate::race::PAXOS).states
 }
 
@@ -40,15 +40,14 @@ impl LongRun {
         Self(hour)
     }
 
-    /// Seeks to the `nth` time of [`Hour::place_us`].
-    pub fn seek(&mut self, nth: u32) {
-        let place = self.0.place_us(u64::from(nth));
-        self.0.seek(place);
+    /// Seeks to the target with this index; see [`Hour::seek_target_us`].
+    pub fn seek(&mut self, index: u32) {
+        self.0.seek(self.0.seek_target_us(u64::from(index)));
     }
 
-    /// Goes one step back.
+    /// Seeks to the previous step.
     pub fn back(&mut self) {
-        self.0.back();
+        self.0.step_back();
     }
 }
 
@@ -59,7 +58,7 @@ pub fn digests() -> String {
     lines.collect::<Vec<_>>().join(" ")
 }
 
-/// The memory that this module has taken so far, in kibibytes.
+/// The size of this module's memory, in kibibytes.
 #[wasm_bindgen]
 pub fn memory_kib() -> u32 {
     let pages = core::arch::wasm32::memory_size(0);

@@ -1,10 +1,10 @@
-//! Job A on the published `raft` crate (of `TiKV`), with as little code around it as possible: one
-//! heap of due events, messages that are moved and never encoded, the crate's own storage in
-//! memory, and a key-value store.
+//! Job A on `TiKV`'s `raft` crate (raft-rs), with minimal code around it: one heap of pending
+//! events, messages that are moved and never encoded, the crate's in-memory storage, and a
+//! key-value store.
 //!
 //! A tick is 25 ms, the longest that gives the same heartbeats and election timeouts; shorter ticks
-//! would cost the crate more. It does not broadcast commits separately, because this engine does
-//! not either.
+//! would cost the crate more. It does not broadcast commits separately, because Synod does not
+//! either.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
@@ -19,61 +19,61 @@ use synod_bench::Work;
 const TICK_US: u64 = 25_000;
 const ELECTION_TICKS: usize = 4;
 const HEARTBEAT_TICKS: usize = 2;
-/// The start of the first election: between two ticks, just before the other side's heartbeats.
+/// The start of the first election: between two ticks, just before Synod's heartbeats.
 const CAMPAIGN_US: u64 = 5_000;
 const FIRST_REQUEST_US: u64 = 1_000_000;
 const REQUEST_EVERY_US: u64 = 100_000;
 
-/// A cluster that does job A.
-pub(crate) struct Rival {
+/// A cluster that runs job A.
+pub(crate) struct RaftRsCluster {
     now_us: u64,
     queue: BinaryHeap<Reverse<(u64, u64, usize)>>,
-    pushed: u64,
-    due: Vec<Option<Due>>,
+    sequence: u64,
+    events: Vec<Option<Event>>,
     free: Vec<usize>,
     nodes: Vec<Node>,
-    random: u64,
+    rng: u64,
     requests: u64,
     messages: u64,
 }
 
-enum Due {
+enum Event {
     Tick(usize),
     Campaign,
     Deliver(Message),
-    /// The client asks.
-    Ask,
-    /// Its request arrives.
+    /// The client sends a request.
+    ClientTick,
+    /// A request arrives at the leader.
     Request(u64),
-    /// The answer arrives.
-    Answer,
+    /// A reply arrives at the client.
+    Reply,
 }
 
 struct Node {
     raft: RawNode<MemStorage>,
-    machine: BTreeMap<u64, u64>,
+    store: BTreeMap<u64, u64>,
 }
 
-impl Rival {
+impl RaftRsCluster {
     /// Job A with this many servers, at its start.
     pub(crate) fn new(servers: u64, seed: u64) -> Self {
         let logger = Logger::root(Discard, o!());
         let nodes = (1..=servers).map(|id| Node::new(id, servers, &logger)).collect();
-        let mut rival = Self {
+        let mut cluster = Self {
             now_us: 0,
             queue: BinaryHeap::new(),
-            pushed: 0,
-            due: Vec::new(),
+            sequence: 0,
+            events: Vec::new(),
             free: Vec::new(),
             nodes,
-            random: seed.wrapping_mul(2).wrapping_add(0x9e37_79b9_7f4a_7c15),
+            rng: seed.wrapping_mul(2).wrapping_add(0x9e37_79b9_7f4a_7c15),
             requests: 0,
             messages: 0,
         };
-        (0..rival.nodes.len()).for_each(|node| rival.push(TICK_US, Due::Tick(node)));
-        rival.push(CAMPAIGN_US, Due::Campaign);
-        rival.push(FIRST_REQUEST_US, Due::Ask);
-        rival
+        (0..cluster.nodes.len()).for_each(|node| cluster.push(TICK_US, Event::Tick(node)));
+        cluster.push(CAMPAIGN_US, Event::Campaign);
+        cluster.push(FIRST_REQUEST_US, Event::ClientTick);
+        cluster
     }
 
     /// Plays until this time, in microseconds.
@@ -85,8 +85,8 @@ impl Rival {
             self.queue.pop();
             self.now_us = at;
             self.free.push(slot);
-            let due = self.due[slot].take().expect("what is in the queue is in its slot");
-            self.happen(due);
+            let event = self.events[slot].take().expect("a queued slot is occupied");
+            self.handle(event);
         }
     }
 
@@ -97,39 +97,40 @@ impl Rival {
         Work { messages: self.messages, commits: leader.raft_log.committed, term: leader.term }
     }
 
-    fn happen(&mut self, due: Due) {
-        match due {
-            Due::Tick(node) => {
-                self.push(self.now_us + TICK_US, Due::Tick(node));
+    fn handle(&mut self, event: Event) {
+        match event {
+            Event::Tick(node) => {
+                self.push(self.now_us + TICK_US, Event::Tick(node));
                 self.nodes[node].raft.tick();
-                self.settle(node);
+                self.process_ready(node);
             }
-            Due::Campaign => {
+            Event::Campaign => {
                 self.nodes[0].raft.campaign().expect("a follower can campaign");
-                self.settle(0);
+                self.process_ready(0);
             }
-            Due::Deliver(message) => {
-                let node = place(message.to);
-                // The crate refuses a message of an old term with an error. Nothing else is needed.
+            Event::Deliver(message) => {
+                let node = node_index(message.to);
+                // The crate rejects a message of an old term with an error, which needs no
+                // handling.
                 let _refused = self.nodes[node].raft.step(message);
-                self.settle(node);
+                self.process_ready(node);
             }
-            Due::Ask => {
-                self.push(self.now_us + REQUEST_EVERY_US, Due::Ask);
+            Event::ClientTick => {
+                self.push(self.now_us + REQUEST_EVERY_US, Event::ClientTick);
                 self.requests += 1;
-                self.send(Due::Request(self.requests % 1_000));
+                self.send(Event::Request(self.requests % 1_000));
             }
-            Due::Request(value) => {
+            Event::Request(value) => {
                 let data = [7_u64, value].map(u64::to_le_bytes).concat();
                 self.nodes[0].raft.propose(Vec::new(), data).expect("the first server leads");
-                self.settle(0);
+                self.process_ready(0);
             }
-            Due::Answer => {}
+            Event::Reply => {}
         }
     }
 
-    /// Does what the crate requires of its user after each step.
-    fn settle(&mut self, node: usize) {
+    /// Handles the node's `Ready`, as the crate requires after each step.
+    fn process_ready(&mut self, node: usize) {
         if !self.nodes[node].raft.has_ready() {
             return;
         }
@@ -160,35 +161,35 @@ impl Rival {
                 let bytes = entry.data[at..at + 8].try_into().expect("eight bytes");
                 u64::from_le_bytes(bytes)
             };
-            self.nodes[node].machine.insert(word(0), word(8));
+            self.nodes[node].store.insert(word(0), word(8));
             if node == 0 {
-                self.send(Due::Answer);
+                self.send(Event::Reply);
             }
         }
     }
 
     fn send_all(&mut self, messages: Vec<Message>) {
-        messages.into_iter().for_each(|message| self.send(Due::Deliver(message)));
+        messages.into_iter().for_each(|message| self.send(Event::Deliver(message)));
     }
 
     /// Sends a message, with a delay of 10 to 15 ms.
-    fn send(&mut self, message: Due) {
+    fn send(&mut self, message: Event) {
         self.messages += 1;
         // Marsaglia's xorshift64.
-        self.random ^= self.random << 13;
-        self.random ^= self.random >> 7;
-        self.random ^= self.random << 17;
-        self.push(self.now_us + 10_000 + (self.random >> 32) * 5_001 / (1 << 32), message);
+        self.rng ^= self.rng << 13;
+        self.rng ^= self.rng >> 7;
+        self.rng ^= self.rng << 17;
+        self.push(self.now_us + 10_000 + (self.rng >> 32) * 5_001 / (1 << 32), message);
     }
 
-    fn push(&mut self, at: u64, due: Due) {
+    fn push(&mut self, at: u64, event: Event) {
         let slot = self.free.pop().unwrap_or_else(|| {
-            self.due.push(None);
-            self.due.len() - 1
+            self.events.push(None);
+            self.events.len() - 1
         });
-        self.due[slot] = Some(due);
-        self.pushed += 1;
-        self.queue.push(Reverse((at, self.pushed, slot)));
+        self.events[slot] = Some(event);
+        self.sequence += 1;
+        self.queue.push(Reverse((at, self.sequence, slot)));
     }
 }
 
@@ -205,11 +206,11 @@ impl Node {
             skip_bcast_commit: true,
             ..Config::default()
         };
-        let raft = RawNode::new(&config, storage, logger).expect("the settings are good");
-        Self { raft, machine: BTreeMap::new() }
+        let raft = RawNode::new(&config, storage, logger).expect("the settings are valid");
+        Self { raft, store: BTreeMap::new() }
     }
 }
 
-fn place(id: u64) -> usize {
-    usize::try_from(id - 1).expect("servers are few")
+fn node_index(id: u64) -> usize {
+    usize::try_from(id - 1).expect("a server id fits in usize")
 }

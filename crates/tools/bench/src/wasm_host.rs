@@ -1,23 +1,23 @@
-//! The same engine in WebAssembly, in a Node process that answers commands line by line.
+//! Runs the engine as WebAssembly in a Node process, which reads one command per line.
 //!
-//! It is built as the page is, for browsers; Node loads the same module.
+//! The module is built for browsers, as the page is.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 
-/// Node with the engine loaded.
-pub(crate) struct Module {
+/// A Node process with the engine loaded.
+pub(crate) struct WasmHost {
     node: Child,
-    to: ChildStdin,
-    from: BufReader<ChildStdout>,
+    stdin: ChildStdin,
+    stdout: BufReader<ChildStdout>,
 }
 
-/// An answer of Node, split into words.
-pub(crate) type Words = Vec<String>;
+/// A response from Node, split at whitespace.
+pub(crate) type Fields = Vec<String>;
 
-impl Module {
+impl WasmHost {
     /// Builds the module and starts Node with it.
     pub(crate) fn start() -> Result<Self, String> {
         let built = build()?.join("synod_bench.js");
@@ -25,44 +25,45 @@ impl Module {
         let mut node = Command::new("node");
         node.arg(script).arg(built).stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut node = node.spawn().map_err(|error| format!("Cannot start Node: {error}"))?;
-        let to = node.stdin.take().expect("its input is piped");
-        let from = BufReader::new(node.stdout.take().expect("its output is piped"));
-        Ok(Self { node, to, from })
+        let stdin = node.stdin.take().expect("stdin is piped");
+        let stdout = BufReader::new(node.stdout.take().expect("stdout is piped"));
+        Ok(Self { node, stdin, stdout })
     }
 
-    /// Sends a command and waits for its answer.
-    pub(crate) fn ask(&mut self, command: &str) -> Result<Words, String> {
-        let lost = |error: std::io::Error| format!("Lost the connection to Node: {error}");
-        writeln!(self.to, "{command}").map_err(lost)?;
+    /// Sends a command and waits for its response.
+    pub(crate) fn request(&mut self, command: &str) -> Result<Fields, String> {
+        let disconnected = |error: std::io::Error| format!("Lost the connection to Node: {error}");
+        writeln!(self.stdin, "{command}").map_err(disconnected)?;
         let mut line = String::new();
-        self.from.read_line(&mut line).map_err(lost)?;
+        self.stdout.read_line(&mut line).map_err(disconnected)?;
         if line.is_empty() {
             return Err(format!("Node stopped at `{command}`"));
         }
         Ok(line.split_whitespace().map(str::to_owned).collect())
     }
 
-    /// Sends a command whose answer begins with its duration in microseconds. Returns the seconds.
+    /// Sends a command whose response begins with its duration in microseconds. Returns the
+    /// seconds.
     pub(crate) fn seconds(&mut self, command: &str) -> Result<f64, String> {
-        Ok(number(&self.ask(command)?, 0)? / 1e6)
+        Ok(number(&self.request(command)?, 0)? / 1e6)
     }
 }
 
-impl Drop for Module {
+impl Drop for WasmHost {
     fn drop(&mut self) {
-        // It may have stopped by itself; then there is nothing to end.
-        let _gone = self.node.kill().and_then(|()| self.node.wait());
+        // The process may have exited already.
+        let _exited = self.node.kill().and_then(|()| self.node.wait());
     }
 }
 
-/// The number at a place of an answer.
-pub(crate) fn number(words: &[String], place: usize) -> Result<f64, String> {
-    let word = words.get(place).and_then(|word| word.parse().ok());
-    word.ok_or_else(|| format!("Expected a number from Node, found: {}", words.join(" ")))
+/// Parses one field of a response as a number.
+pub(crate) fn number(fields: &[String], index: usize) -> Result<f64, String> {
+    let field = fields.get(index).and_then(|field| field.parse().ok());
+    field.ok_or_else(|| format!("Expected a number from Node, found: {}", fields.join(" ")))
 }
 
-/// Writes a site for tests in other hosts: the module, and the digests of all runs as the native
-/// build plays them.
+/// Writes a site for tests in other JavaScript hosts: the module, and the native digests of all
+/// runs.
 pub(crate) fn write_site() -> Result<(), String> {
     build()?;
     write_digests().map(drop)
@@ -89,7 +90,8 @@ fn build() -> Result<PathBuf, String> {
         .args(["run", "--quiet", "--package", "synod-bindgen", "--"])
         .args([&wasm, &site])
         .current_dir(crate_folder()))?;
-    // Node must be told that the glue is a module; a browser needs some page to load it from.
+    // Node needs the glue to be declared as an ES module, and a browser needs a page to load it
+    // from.
     write(&site.join("package.json"), r#"{"type":"module"}"#)?;
     write(&site.join("index.html"), "<!doctype html><title>The bench</title>")?;
     Ok(site)

@@ -1,9 +1,10 @@
-//! `synod-bindgen PROGRAM.wasm FOLDER [--no-names]`: writes the program and the JavaScript around it into a folder.
-//! Without the names of its functions, which a debugger shows, the program is a tenth smaller.
+//! `synod-bindgen PROGRAM.wasm FOLDER [--no-names]`: writes a Wasm module and its JavaScript
+//! bindings to a folder. `--no-names` strips the function names, which makes the module a tenth
+//! smaller.
 //!
-//! It does what the command `wasm-bindgen --target web` does, with the library behind it. So nobody has to install that
-//! command in the exact version of the crate: cargo builds this one with the workspace, from the same lock file.
-#![expect(clippy::print_stderr, reason = "a command line speaks")]
+//! It is equivalent to `wasm-bindgen --target web`. That command would have to be installed in the
+//! exact version of the crate, whereas cargo builds this one from the workspace's lock file.
+#![expect(clippy::print_stderr, reason = "this is a command-line tool")]
 
 use std::env;
 use std::process::ExitCode;
@@ -12,22 +13,21 @@ use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = env::args().skip(1).collect();
-    let (program, folder, names) = match arguments.as_slice() {
-        [program, folder] => (program, folder, true),
-        [program, folder, option] if option == "--no-names" => (program, folder, false),
+    let (module, folder, keep_names) = match arguments.as_slice() {
+        [module, folder] => (module, folder, true),
+        [module, folder, option] if option == "--no-names" => (module, folder, false),
         _ => {
             eprintln!("Usage: synod-bindgen PROGRAM.wasm FOLDER [--no-names]");
             return ExitCode::FAILURE;
         }
     };
     let mut bindgen = Bindgen::new();
-    bindgen.remove_name_section(!names);
-    let web =
-        bindgen.input_path(program).typescript(false).omit_default_module_path(true).web(true);
+    bindgen.remove_name_section(!keep_names);
+    let web = bindgen.input_path(module).typescript(false).omit_default_module_path(true).web(true);
     match web.and_then(|bindgen| bindgen.generate(folder)) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("{program}: {error:#}");
+            eprintln!("{module}: {error:#}");
             ExitCode::FAILURE
         }
     }

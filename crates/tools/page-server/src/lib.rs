@@ -1,6 +1,7 @@
-//! Serves the built page to this machine: a folder, or the one file `synod.html` from disk or memory.
+//! A minimal HTTP server for the built page: a folder, or the single file `synod.html` from disk or
+//! memory.
 //!
-//! Left out: anything a visitor from another machine would need. It answers on the loopback address only.
+//! It listens only on the loopback address, and is not meant for remote clients.
 
 use std::borrow::Cow;
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -10,13 +11,13 @@ use std::thread;
 use std::time::Duration;
 
 const PORT: u16 = 8080;
-/// How many further ports are tried where nobody asked for one.
+/// How many ports are tried if none is specified.
 const PORTS_TRIED: u16 = 20;
-/// A request line and its headers are never longer.
+/// The size limit of a request line with its headers.
 const REQUEST_BYTES_MAX: u64 = 16 * 1024;
 const HTML: &str = "text/html; charset=utf-8";
 
-/// What a server answers with.
+/// The content to serve.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Site {
     /// A folder with `index.html`, or a page in one file. It is read for each request.
@@ -38,44 +39,41 @@ impl Site {
     }
 }
 
-/// A server that has its port and answers nobody yet.
+/// A server that is bound to its port.
 #[derive(Debug)]
 pub struct PageServer {
     listener: TcpListener,
 }
 
 impl PageServer {
-    /// Takes this port, or the first free one from 8080 on. The error is a sentence.
+    /// Binds this port, or the first free one from 8080 on. The error is a message for the user.
     pub fn listen(port: Option<u16>) -> Result<Self, String> {
         let bind = |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
-        let listener =
-            match port {
-                Some(port) => {
-                    bind(port).map_err(|error| format!("Cannot listen on port {port}: {error}"))?
-                }
-                None => (PORT..PORT + PORTS_TRIED).find_map(|port| bind(port).ok()).ok_or_else(
-                    || format!("No free port found from {PORT} upwards. Choose one with --port N"),
-                )?,
-            };
-        Ok(Self { listener })
+        let listener = if let Some(port) = port {
+            bind(port).map_err(|error| format!("Cannot listen on port {port}: {error}"))
+        } else {
+            let free = (PORT..PORT + PORTS_TRIED).find_map(|port| bind(port).ok());
+            free.ok_or(format!("No free port found from {PORT} upwards. Choose one with --port N"))
+        };
+        Ok(Self { listener: listener? })
     }
 
-    /// Where it answers.
+    /// The bound address.
     pub fn address(&self) -> io::Result<SocketAddr> {
         self.listener.local_addr()
     }
 
-    /// Answers every request from this site, for as long as the program runs.
+    /// Serves this site until the process exits.
     pub fn serve(&self, site: &Site) {
         for stream in self.listener.incoming().flatten() {
             let site = site.clone();
-            // A visitor that went away before its answer is no concern of the server.
-            thread::spawn(move || drop(answer(stream, &site)));
+            // Errors are ignored, because a client may disconnect before the response.
+            thread::spawn(move || drop(respond(stream, &site)));
         }
     }
 }
 
-fn answer(mut stream: TcpStream, site: &Site) -> io::Result<()> {
+fn respond(mut stream: TcpStream, site: &Site) -> io::Result<()> {
     stream.set_read_timeout(Some(Duration::from_secs(10)))?;
     let mut reader = BufReader::new(stream.try_clone()?.take(REQUEST_BYTES_MAX));
     let mut request = String::new();
@@ -84,19 +82,19 @@ fn answer(mut stream: TcpStream, site: &Site) -> io::Result<()> {
     while 2 < reader.read_line(&mut header)? {
         header.clear();
     }
-    let mut words = request.split(' ');
-    let (method, target) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+    let mut parts = request.split(' ');
+    let (method, target) = (parts.next().unwrap_or_default(), parts.next().unwrap_or_default());
     let found = match method {
         "GET" | "HEAD" => site.content(target),
         _ => None,
     };
-    let (status, kind, body) = match found {
-        Some((kind, body)) => ("200 OK", kind, body),
+    let (status, mime_type, body) = match found {
+        Some((mime_type, body)) => ("200 OK", mime_type, body),
         None => ("404 Not Found", "text/plain; charset=utf-8", b"File not found.\n".into()),
     };
     write!(
         stream,
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\n\
+        "HTTP/1.1 {status}\r\nContent-Type: {mime_type}\r\nContent-Length: {}\r\nCache-Control: no-cache\r\n\
          X-Content-Type-Options: nosniff\r\nReferrer-Policy: no-referrer\r\n\
          Cross-Origin-Opener-Policy: same-origin\r\nConnection: close\r\n\r\n",
         body.len()
@@ -112,15 +110,15 @@ fn path_of(target: &str) -> Option<&str> {
     target.split(['?', '#']).next()?.strip_prefix('/')
 }
 
-/// The file that a request names, where it names one inside the site.
+/// The requested file, if it is inside the site.
 fn file_for(target: &str, site: &Path) -> Option<PathBuf> {
     let path = path_of(target)?;
     if path.is_empty() && site.is_file() {
         return Some(site.to_owned());
     }
-    let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte);
-    // Every file of the site has a plain name, so an escape or a backslash is never one of them.
-    if !path.bytes().all(plain) {
+    let is_safe = |byte: u8| byte.is_ascii_alphanumeric() || b"/._-".contains(&byte);
+    // No file of the site has a percent escape or a backslash in its name.
+    if !path.bytes().all(is_safe) {
         return None;
     }
     let inside = Path::new(path).components().all(|part| matches!(part, Component::Normal(_)));
@@ -143,7 +141,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn nothing_outside_the_site_is_served() {
+    fn rejects_paths_outside_site() {
         let site = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
         assert_eq!(file_for("/lib.rs?x=1", &site), Some(site.join("lib.rs")));
         for outside in
@@ -154,14 +152,14 @@ mod tests {
     }
 
     #[test]
-    fn an_embedded_page_is_served_at_the_root_only() {
+    fn serves_embedded_page_at_root_only() {
         let site = Site::Embedded(b"page");
         assert_eq!(site.content("/?x=1"), Some((HTML, b"page".into())));
         assert_eq!(site.content("/Cargo.toml"), None);
     }
 
     #[test]
-    fn one_file_is_a_site_too() {
+    fn serves_single_file_site() {
         let site = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/lib.rs");
         assert_eq!(file_for("/", &site), Some(site.clone()));
         assert_eq!(file_for("/lib.rs", &site), None);

@@ -6,19 +6,19 @@ use crate::{Address, Links, Network, Packet};
 
 impl<P: Process> Network<P> {
     pub(crate) fn send(&mut self, from: NodeId, to: NodeId, message: P::Message) {
-        let packet = Packet { from, to, message, due: self.after(self.travel) };
+        let packet = Packet { from, to, message, due: self.random_deadline(self.travel) };
         self.sent.push(packet.clone());
         if !(self.loses)(&packet) {
             self.flying.push(packet);
         }
     }
 
-    /// Gives a node a message as if another node had sent it.
+    /// Delivers a message to a node as if another node had sent it.
     pub fn hand(&mut self, from: impl Address, to: impl Address, message: P::Message) {
         self.step(to, Input::Message { from: self.id(from), message });
     }
 
-    /// Lets a message arrive, unless its receiver is down or its link is cut.
+    /// Delivers a packet, unless its receiver is down or its link is cut.
     pub fn deliver(&mut self, Packet { from, to, message, .. }: Packet<P>) {
         if self.node(to).is_some() && !self.cut.contains(&(from, to)) {
             self.hand(from, to, message);
@@ -28,7 +28,7 @@ impl<P: Process> Network<P> {
         }
     }
 
-    fn deliver_nth(&mut self, index: usize) {
+    fn deliver_at(&mut self, index: usize) {
         let packet = self.flying.remove(index);
         self.deliver(packet);
     }
@@ -45,7 +45,7 @@ impl<P: Process> Network<P> {
             let (from, to) = step.split_once('>').expect("a step is `from>to` or `!node`");
             let link = (self.id(from), self.id(to));
             if let Some(index) = self.flying.iter().rposition(|it| (it.from, it.to) == link) {
-                self.deliver_nth(index);
+                self.deliver_at(index);
             }
         }
     }
@@ -56,9 +56,9 @@ impl<P: Process> Network<P> {
             if self.flying.is_empty() {
                 return;
             }
-            self.deliver_nth(0);
+            self.deliver_at(0);
         }
-        panic!("messages go on for ever");
+        panic!("the network does not become idle");
     }
 
     /// [`Network::run`] for this many milliseconds.
@@ -66,8 +66,8 @@ impl<P: Process> Network<P> {
         self.run(Micros::from_millis(millis));
     }
 
-    /// Lets time pass, and handles the messages and timers that become due. Of those that are due
-    /// at the same time, messages come first.
+    /// Advances time, and handles the messages and timers that become due. On a tie, messages come
+    /// first.
     pub fn run(&mut self, time: Micros) {
         let end = Micros(self.now.0 + time.0);
         loop {
@@ -76,7 +76,7 @@ impl<P: Process> Network<P> {
             match (packet, timer) {
                 (Some((due, index)), timer) if timer.is_none_or(|(later, ..)| due <= later) => {
                     self.now = self.now.max(due);
-                    self.deliver_nth(index);
+                    self.deliver_at(index);
                 }
                 (_, Some((due, node, timer))) => {
                     self.now = self.now.max(due);
@@ -90,16 +90,17 @@ impl<P: Process> Network<P> {
     }
 
     fn next_packet(&self) -> Option<(Micros, usize)> {
-        let is_free = |packet: &Packet<P>| {
+        let is_deliverable = |packet: &Packet<P>| {
             !self.machine(packet.to).is_paused && !self.held.contains(&(packet.from, packet.to))
         };
-        let free = self.flying.iter().enumerate().filter(|(_, packet)| is_free(packet));
-        free.map(|(index, packet)| (packet.due, index)).min()
+        let deliverable =
+            self.flying.iter().enumerate().filter(|(_, packet)| is_deliverable(packet));
+        deliverable.map(|(index, packet)| (packet.due, index)).min()
     }
 
     fn next_timer(&self) -> Option<(Micros, NodeId, P::Timer)> {
-        let awake = self.nodes().zip(&self.machines).filter(|(_, machine)| !machine.is_paused);
-        let timers = awake.flat_map(|(node, machine)| {
+        let running = self.nodes().zip(&self.machines).filter(|(_, machine)| !machine.is_paused);
+        let timers = running.flat_map(|(node, machine)| {
             machine.timers.iter().map(move |(timer, due)| (*due, node, *timer))
         });
         timers.min()

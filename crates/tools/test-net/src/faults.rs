@@ -1,11 +1,11 @@
-//! The faults that a test can inject, and their repairs.
+//! Fault injection and recovery.
 
 use protocol::{Input, Micros, Process};
 
 use crate::{Address, Links, Network};
 
 impl<P: Process> Network<P> {
-    /// The process dies; its writes survive.
+    /// Kills the process. Its unsynced writes survive.
     pub fn crash(&mut self, node: impl Address) {
         let machine = self.machine_mut(node);
         for (_, record) in machine.unsynced.drain(..) {
@@ -14,7 +14,7 @@ impl<P: Process> Network<P> {
         self.lose_power(node);
     }
 
-    /// The process dies, and writes that were not synced are lost.
+    /// Kills the process, and discards its unsynced writes.
     pub fn lose_power(&mut self, node: impl Address) {
         let outputs = self.outputs.len();
         self.machine_mut(node).power_off(outputs);
@@ -32,7 +32,7 @@ impl<P: Process> Network<P> {
         self.flush(self.id(node));
     }
 
-    /// The messages and timers of a node wait until [`Network::resume`].
+    /// Delays the messages and timers of a node until [`Network::resume`].
     pub fn pause(&mut self, node: impl Address) {
         self.machine_mut(node).is_paused = true;
     }
@@ -61,17 +61,17 @@ impl<P: Process> Network<P> {
         self.cut.clear();
     }
 
-    /// The messages from one node to another wait until [`Network::release`].
+    /// Delays the messages from one node to another until [`Network::release`].
     pub fn hold(&mut self, from: impl Address, to: impl Address) {
         self.held.insert((self.id(from), self.id(to)));
     }
 
-    /// Lets held messages travel on.
+    /// Releases held messages.
     pub fn release(&mut self, from: impl Address, to: impl Address) {
         self.held.remove(&(self.id(from), self.id(to)));
     }
 
-    /// Loses the messages between two nodes and tells both, if links are streams.
+    /// If links are streams, drops the messages between two nodes and notifies both.
     pub fn break_stream(&mut self, one: impl Address, other: impl Address) {
         if self.links == Links::Streams {
             let ends = [(self.id(one), self.id(other)), (self.id(other), self.id(one))];

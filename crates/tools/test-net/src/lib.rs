@@ -1,8 +1,8 @@
-//! A small network in which the tests of a core run its nodes, without the simulator.
+//! An in-memory network for the unit tests of a protocol core, without the simulator.
 //!
-//! A message waits until the test delivers it ([`Network::play`], [`Network::settle`]) or lets time
-//! pass ([`Network::run`]). A disk syncs at once unless it is stalled. Nothing fails unless the test
-//! says so: random faults are the job of the fuzzer.
+//! A message waits until the test delivers it ([`Network::play`], [`Network::settle`]) or advances
+//! time ([`Network::run`]). A disk syncs immediately unless it is stalled. Only the test injects
+//! faults: random faults are the job of the fuzzer.
 
 use std::collections::BTreeSet;
 
@@ -14,17 +14,17 @@ mod machine;
 
 use machine::Machine;
 
-/// How messages travel.
+/// The delivery semantics of links.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Links {
-    /// Each message by itself.
+    /// Messages are independent.
     Datagrams,
-    /// In order. A crash or a cut breaks the stream, and both ends are told.
+    /// Messages arrive in order. A crash or a cut closes the stream, and both ends are notified.
     Streams,
 }
 
 impl Links {
-    /// How long a message travels, unless a test sets [`Network::travel`].
+    /// The default for [`Network::travel`].
     pub const fn travel(self) -> Micros {
         Micros::from_millis(match self {
             Self::Datagrams => 10,
@@ -42,7 +42,7 @@ pub struct Packet<P: Process> {
     pub to: NodeId,
     /// The content.
     pub message: P::Message,
-    /// When it arrives if time passes.
+    /// The arrival time, if the test advances time.
     pub due: Micros,
 }
 
@@ -77,7 +77,7 @@ type Filter<P> = Box<dyn Fn(&Packet<P>) -> bool>;
 
 /// Nodes with their disks and timers, the messages between them, and a record of all that they did.
 pub struct Network<P: Process> {
-    /// How long a message travels. Streams stay in order only if this is constant.
+    /// The one-way latency. Streams stay in order only if this is constant.
     pub travel: Span,
     /// Selects the messages that are lost when they are sent.
     pub loses: Filter<P>,
@@ -108,7 +108,7 @@ impl<P: Process> Network<P> {
     ) -> Self {
         let names: Vec<String> = groups
             .iter()
-            .flat_map(|(prefix, count)| (1..=*count).map(move |nth| format!("{prefix}{nth}")))
+            .flat_map(|(prefix, count)| (1..=*count).map(move |index| format!("{prefix}{index}")))
             .collect();
         let mut network = Self {
             travel: Span::exactly(links.travel()),
@@ -130,7 +130,7 @@ impl<P: Process> Network<P> {
         network
     }
 
-    /// Draws other timeouts and travel times from now on.
+    /// Reseeds the random timeouts and latencies.
     pub const fn reseed(&mut self, seed: u64) {
         self.rng = seed;
     }
@@ -153,29 +153,29 @@ impl<P: Process> Network<P> {
     /// The messages from one node to another so far, in order.
     pub fn between(&self, from: impl Address, to: impl Address) -> Vec<P::Message> {
         let link = (self.id(from), self.id(to));
-        let between = self.sent.iter().filter(|packet| (packet.from, packet.to) == link);
-        between.map(|packet| packet.message.clone()).collect()
+        let on_link = self.sent.iter().filter(|packet| (packet.from, packet.to) == link);
+        on_link.map(|packet| packet.message.clone()).collect()
     }
 
     /// The notes of a node, in order.
     pub fn notes_of(&self, node: impl Address) -> impl Iterator<Item = &P::Note> {
         let node = self.id(node);
-        self.notes.iter().filter(move |(_, by, _)| *by == node).map(|(.., note)| note)
+        self.notes.iter().filter(move |(_, author, _)| *author == node).map(|(.., note)| note)
     }
 
-    /// True if a node has made such a note.
-    pub fn noted(&self, node: impl Address, wanted: impl Fn(&P::Note) -> bool) -> bool {
-        self.notes_of(node).any(wanted)
+    /// True if a node has emitted a matching note.
+    pub fn noted(&self, node: impl Address, predicate: impl Fn(&P::Note) -> bool) -> bool {
+        self.notes_of(node).any(predicate)
     }
 
     /// The outputs of a node, in order, from this index of [`Network::outputs`] on.
     pub fn outputs_of(&self, node: impl Address, from: usize) -> impl Iterator<Item = &P::Output> {
         let node = self.id(node);
-        self.outputs[from..].iter().filter(move |(_, by, _)| *by == node).map(|(.., it)| it)
+        self.outputs[from..].iter().filter(move |(_, author, _)| *author == node).map(|(.., it)| it)
     }
 
     /// A time within the span from now, drawn with `SplitMix64` (Steele and others).
-    fn after(&mut self, span: Span) -> Micros {
+    fn random_deadline(&mut self, span: Span) -> Micros {
         self.rng = self.rng.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut mixed = (self.rng ^ (self.rng >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
         mixed = (mixed ^ (mixed >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);

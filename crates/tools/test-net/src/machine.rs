@@ -69,7 +69,7 @@ impl<P: Process> Network<P> {
         &self.machine(node).disk
     }
 
-    /// Gives a node another disk, for its next start.
+    /// Replaces the disk of a node, for its next start.
     pub fn replace_disk(&mut self, node: impl Address, disk: P::Disk) {
         self.machine_mut(node).disk = disk;
     }
@@ -94,18 +94,18 @@ impl<P: Process> Network<P> {
         self.step(node, Input::Start);
     }
 
-    /// Gives a node an input, unless it is down.
+    /// Passes an input to a node, unless it is down.
     pub fn step(&mut self, node: impl Address, input: Input<P>) {
         let now = self.clocks(node);
         self.call(node, |process, out| process.step(now, input, out));
     }
 
-    /// Gives a node a command, unless it is down.
+    /// Passes a command to a node, unless it is down.
     pub fn command(&mut self, node: impl Address, command: P::Command) {
         self.step(node, Input::Command(command));
     }
 
-    /// Calls a method of a process, unless it is down, and carries out the effects.
+    /// Calls a method of a process, unless it is down, and executes the effects.
     pub fn call(&mut self, node: impl Address, method: impl FnOnce(&mut P, &mut EffectList<P>)) {
         let node = self.id(node);
         let machine = self.machine_mut(node);
@@ -133,7 +133,7 @@ impl<P: Process> Network<P> {
             Effect::Output(output) => self.outputs.push((self.now, node, output)),
             Effect::Note(note) => self.notes.push((self.now, node, note)),
             Effect::SetTimer { timer, after, .. } => {
-                let due = self.after(after);
+                let due = self.random_deadline(after);
                 self.machine_mut(node).timers.insert(timer, due);
             }
             Effect::CancelTimer(timer) => {

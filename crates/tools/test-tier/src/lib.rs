@@ -1,4 +1,4 @@
-//! Tells a test whether it runs in the default or the long tier.
+//! Selects the size of a test: the default tier or the long tier.
 //!
 //! Both tiers run the same tests. An expensive test scales its work, as in
 //! `for seed in 0..test_tier::pick(200, 5_000)`. `cargo xtask test --long` selects the long tier by

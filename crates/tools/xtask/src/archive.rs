@@ -5,15 +5,15 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::progress::run_with_progress;
-use crate::shell::{Outcome, cargo, clear, command, root, run, target_folder, unusable};
+use crate::shell::{TaskResult, cargo, clear, command, file_error, root, run, target_folder};
 use crate::{site, tools};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Builds the page, then `synod` with the page embedded, and packs both.
-pub(crate) fn archive() -> Outcome {
+pub(crate) fn archive() -> TaskResult {
     tools::wasm_target()?;
-    let page = site::build_one_file()?;
+    let page = site::build_single_file()?;
     let mut build = cargo(&["build", "--release", "--package", "synod-cli"]);
     build.env("SYNOD_PAGE", &page).env("SYNOD_BUILD", format!("{VERSION} ({})", site::build_id()));
     run_with_progress(&mut build, "Compiling synod", "several minutes")?;
@@ -23,8 +23,8 @@ pub(crate) fn archive() -> Outcome {
     Ok(())
 }
 
-/// Writes the archive into `folder`, whose old content goes. It unpacks into a single directory.
-fn pack(program: &Path, page: &Path, folder: &Path) -> Outcome<PathBuf> {
+/// Replaces the content of `folder` with the archive, which unpacks into a single directory.
+fn pack(program: &Path, page: &Path, folder: &Path) -> TaskResult<PathBuf> {
     let name = format!("synod-{VERSION}-{ARCH}-{OS}");
     let content = folder.join(&name);
     clear(folder)?;
@@ -32,7 +32,7 @@ fn pack(program: &Path, page: &Path, folder: &Path) -> Outcome<PathBuf> {
     let licences = ["LICENSE-APACHE", "LICENSE-MIT"].map(|name| root().join(name));
     for file in [program, page].into_iter().chain(licences.iter().map(PathBuf::as_path)) {
         let copy = content.join(file.file_name().expect("the path names a file"));
-        fs::copy(file, copy).map_err(|error| unusable(file, &error))?;
+        fs::copy(file, copy).map_err(|error| file_error(file, &error))?;
     }
     let archive = format!("{name}.tar.gz");
     run(command("tar", &["-czf", &archive, &name]).current_dir(folder))?;
@@ -42,20 +42,20 @@ fn pack(program: &Path, page: &Path, folder: &Path) -> Outcome<PathBuf> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::shell::{ask, write};
+    use crate::shell::{capture, write};
 
     #[test]
-    fn the_archive_is_one_directory_with_the_program_the_page_and_the_licences() {
+    fn archive_has_program_page_and_licences() {
         let folder = std::env::temp_dir().join(format!("synod-archive-{}", std::process::id()));
         clear(&folder).unwrap();
         let [program, page] = ["synod", "synod.html"].map(|name| folder.join(name));
         write(&program, b"program").unwrap();
         write(&page, b"page").unwrap();
         let archive = pack(&program, &page, &folder.join("archive")).unwrap();
-        let listed = ask(command("tar", &["-tzf"]).arg(&archive)).unwrap();
+        let listing = capture(command("tar", &["-tzf"]).arg(&archive)).unwrap();
         fs::remove_dir_all(&folder).unwrap();
         let top = format!("synod-{VERSION}-{ARCH}-{OS}/");
-        let mut names: Vec<_> = listed.lines().map(|it| it.strip_prefix(&top).unwrap()).collect();
+        let mut names: Vec<_> = listing.lines().map(|it| it.strip_prefix(&top).unwrap()).collect();
         names.sort_unstable();
         assert_eq!(names, ["", "LICENSE-APACHE", "LICENSE-MIT", "synod", "synod.html"]);
     }

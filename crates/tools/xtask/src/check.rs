@@ -1,8 +1,8 @@
-//! `cargo xtask test`: everything that must hold, one named and timed step after another.
+//! `cargo xtask test`: runs all checks as a sequence of named, timed steps.
 
 use std::time::Instant;
 
-use crate::shell::{Background, Failure, Outcome, command, failure, root, run, run_seen};
+use crate::shell::{Background, Failure, TaskResult, command, failure, root, run, run_with_lines};
 use crate::site::{Profile, build, compile_command};
 use crate::{size, tools};
 
@@ -20,7 +20,7 @@ pub(crate) enum Tier {
 /// The state that the steps share.
 struct Context {
     tier: Tier,
-    tally: Tally,
+    counts: TestCounts,
     page_build: Option<Background>,
 }
 
@@ -31,9 +31,9 @@ impl Context {
     }
 }
 
-/// How many tests ran; the closing line says it.
+/// The test totals for the summary line.
 #[derive(Default)]
-struct Tally {
+struct TestCounts {
     passed: u32,
     failed: u32,
 }
@@ -41,70 +41,67 @@ struct Tally {
 struct Step {
     name: &'static str,
     tier: Tier,
-    run: fn(&mut Context) -> Outcome,
+    run: fn(&mut Context) -> TaskResult,
 }
 
 const STEPS: &[Step] = &[
-    Step { name: "tools", tier: Tier::Quick, run: tools_for_quick },
+    Step { name: "tools", tier: Tier::Quick, run: rust_tools },
     Step { name: "format", tier: Tier::Quick, run: format },
-    Step { name: "clippy", tier: Tier::Quick, run: clippy_native },
+    Step { name: "clippy", tier: Tier::Quick, run: |_| clippy(&["--workspace"]) },
     Step { name: "clippy, WebAssembly", tier: Tier::Long, run: clippy_wasm },
     Step { name: "start compiling the page", tier: Tier::Default, run: start_page_build },
     Step { name: "documentation", tier: Tier::Quick, run: documentation },
-    Step { name: "browser test tools", tier: Tier::Default, run: tools_for_page },
+    Step { name: "browser test tools", tier: Tier::Default, run: browser_tools },
     Step { name: "JavaScript lint", tier: Tier::Default, run: lint_javascript },
     Step { name: "tests and tidy", tier: Tier::Quick, run: tests },
     Step { name: "page build", tier: Tier::Default, run: page },
-    Step { name: "size budget", tier: Tier::Default, run: size_budget },
-    Step { name: "reference digests", tier: Tier::Long, run: runs_for_every_host },
+    Step { name: "size budget", tier: Tier::Default, run: |_| size::check(&root().join("dist")) },
+    Step { name: "reference digests", tier: Tier::Long, run: reference_digests },
     Step { name: "end-to-end tests", tier: Tier::Default, run: end_to_end },
 ];
 
 /// Runs the steps in order and stops at the first that fails.
-pub(crate) fn check(tier: Tier) -> Outcome {
-    let begun = Instant::now();
-    let mut context = Context { tier, tally: Tally::default(), page_build: None };
+pub(crate) fn check(tier: Tier) -> TaskResult {
+    let start = Instant::now();
+    let mut context = Context { tier, counts: TestCounts::default(), page_build: None };
     let steps = || STEPS.iter().filter(|step| step.tier <= tier);
-    for (nth, step) in steps().enumerate() {
-        println!("\n== {} of {}: {}", nth + 1, steps().count(), step.name);
-        let step_begun = Instant::now();
+    for (index, step) in steps().enumerate() {
+        println!("\n== {} of {}: {}", index + 1, steps().count(), step.name);
+        let step_start = Instant::now();
         let outcome = (step.run)(&mut context);
-        let seconds = step_begun.elapsed().as_secs_f32();
-        if let Err(Failure(why)) = outcome {
-            println!("\n{} passed, {} failed", context.tally.passed, context.tally.failed.max(1));
-            return failure(format!("Step \"{}\" failed after {seconds:.0} s: {why}", step.name));
+        let seconds = step_start.elapsed().as_secs_f32();
+        if let Err(Failure(error)) = outcome {
+            println!("\n{} passed, {} failed", context.counts.passed, context.counts.failed.max(1));
+            return failure(format!("Step \"{}\" failed after {seconds:.0} s: {error}", step.name));
         }
         println!("== {}: ok, {seconds:.1} s", step.name);
     }
-    println!("\nAll checks passed in {:.0} s.", begun.elapsed().as_secs_f32());
-    println!("{} passed, {} failed", context.tally.passed, context.tally.failed);
+    println!("\nAll checks passed in {:.0} s.", start.elapsed().as_secs_f32());
+    println!("{} passed, {} failed", context.counts.passed, context.counts.failed);
     Ok(())
 }
 
-fn tools_for_quick(_: &mut Context) -> Outcome {
+fn rust_tools(_: &mut Context) -> TaskResult {
     tools::wasm_target()?;
     tools::rust_components()
 }
 
-fn format(_: &mut Context) -> Outcome {
+fn format(_: &mut Context) -> TaskResult {
     run(&mut command("cargo", &["fmt", "--all", "--check"]))
 }
 
-fn clippy_native(_: &mut Context) -> Outcome {
-    clippy(&["--workspace"])
-}
-
-fn clippy_wasm(_: &mut Context) -> Outcome {
+fn clippy_wasm(_: &mut Context) -> TaskResult {
     clippy(&["--package", "synod-web", "--target", "wasm32-unknown-unknown"])
 }
 
-fn clippy(of: &[&str]) -> Outcome {
+fn clippy(targets: &[&str]) -> TaskResult {
     let mut clippy = command("cargo", &["clippy", "--quiet", "--all-targets"]);
-    clippy.args(of).arg("--");
+    clippy.args(targets).arg("--");
     run(clippy.args(tools::warnings_are_errors()))
 }
 
-fn tests(context: &mut Context) -> Outcome {
+fn tests(context: &mut Context) -> TaskResult {
+    // Without a target option, this includes the doctests.
     let mut tests = command("cargo", &["test", "--workspace", "--no-fail-fast"]);
     // `synod-bindgen` has no tests, and takes minutes to compile for them.
     tests.args(["--exclude", "synod-bindgen"]);
@@ -112,54 +109,52 @@ fn tests(context: &mut Context) -> Outcome {
         // The benchmark is not shipped, and compiles two other engines to compare with.
         tests.args(["--exclude", "synod-bench"]);
     }
-    run_seen(tests.env("SYNOD_TIER", context.test_tier()), |line| context.tally.read_cargo(line))
+    tests.env("SYNOD_TIER", context.test_tier());
+    run_with_lines(&mut tests, |line| context.counts.read_cargo(line))
 }
 
-fn documentation(_: &mut Context) -> Outcome {
+fn documentation(_: &mut Context) -> TaskResult {
     let mut doc = command("cargo", &["doc", "--quiet", "--workspace", "--no-deps"]);
     run(doc.arg("--document-private-items").env("RUSTDOCFLAGS", "-D warnings"))
 }
 
-fn tools_for_page(_: &mut Context) -> Outcome {
+fn browser_tools(_: &mut Context) -> TaskResult {
     tools::npm_tools()?;
     tools::browser()?;
     tools::other_browsers()
 }
 
-fn lint_javascript(_: &mut Context) -> Outcome {
+fn lint_javascript(_: &mut Context) -> TaskResult {
     let config = ["--config", "e2e/eslint.config.mjs", "--max-warnings", "0"];
     run(command("eslint", &config).args(["web/shell", "e2e", "crates/tools/bench/node"]))
 }
 
 /// Link-time optimisation keeps only one core busy, so it overlaps with the next steps.
-fn start_page_build(context: &mut Context) -> Outcome {
+fn start_page_build(context: &mut Context) -> TaskResult {
     context.page_build = Some(Background::start(&mut compile_command(Profile::Release))?);
     Ok(())
 }
 
 /// Cargo waits for the background build and reuses its output, or repeats and reports its errors.
-fn page(_: &mut Context) -> Outcome {
+fn page(_: &mut Context) -> TaskResult {
     build(Profile::Release, &root().join("dist"))
 }
 
-fn size_budget(_: &mut Context) -> Outcome {
-    size::check(&root().join("dist"))
-}
-
-/// The engine alone as a module, with the digests that it has without one; built like the tests,
-/// which have compiled most of it.
-fn runs_for_every_host(_: &mut Context) -> Outcome {
+/// Builds the engine as a Wasm module, and records the native digests. It uses the test profile, in
+/// which most of it is already compiled.
+fn reference_digests(_: &mut Context) -> TaskResult {
     let bench = ["run", "--quiet", "--profile", "test", "--package", "synod-bench", "--"];
     run(command("cargo", &bench).arg("--digests"))
 }
 
-fn end_to_end(context: &mut Context) -> Outcome {
+fn end_to_end(context: &mut Context) -> TaskResult {
     let mut node = tools::node_with_browsers("e2e/run.mjs")?;
-    run_seen(node.env("SYNOD_TIER", context.test_tier()), |line| context.tally.read_node(line))
+    node.env("SYNOD_TIER", context.test_tier());
+    run_with_lines(&mut node, |line| context.counts.read_node(line))
 }
 
-impl Tally {
-    /// `test result: ok. 12 passed; 0 failed; …`, once for each program of tests.
+impl TestCounts {
+    /// Parses `test result: ok. 12 passed; 0 failed; …`, which each test binary prints.
     fn read_cargo(&mut self, line: &str) {
         if let Some(result) = line.strip_prefix("test result: ") {
             let counted = |word: &str| result.split("; ").find_map(|part| part.strip_suffix(word));
@@ -168,7 +163,7 @@ impl Tally {
         }
     }
 
-    /// Node's reporter closes with `pass 12` and `fail 0`, each behind a sign.
+    /// Parses `pass 12` and `fail 0`, which Node's reporter prints after a symbol.
     fn read_node(&mut self, line: &str) {
         let mut words = line.split(' ').skip(1);
         match (words.next(), words.next().map(str::parse::<u32>), words.next()) {
@@ -188,14 +183,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_closing_line_counts_what_the_runners_report() {
-        let mut tally = Tally::default();
-        tally.read_cargo("test result: ok. 12 passed; 3 failed; 0 ignored; 0 measured; 0 filtered");
-        tally.read_cargo("test a_test ... ok");
-        tally.read_node("\u{2139} pass 5");
-        tally.read_node("\u{2139} fail 1");
-        tally.read_node("\u{2139} duration_ms 120");
-        tally.read_node("# a line of a test that says pass 5 times");
-        assert_eq!((tally.passed, tally.failed), (17, 4));
+    fn counts_cargo_and_node_results() {
+        let mut counts = TestCounts::default();
+        counts
+            .read_cargo("test result: ok. 12 passed; 3 failed; 0 ignored; 0 measured; 0 filtered");
+        counts.read_cargo("test a_test ... ok");
+        counts.read_node("\u{2139} pass 5");
+        counts.read_node("\u{2139} fail 1");
+        counts.read_node("\u{2139} duration_ms 120");
+        counts.read_node("# a line of a test that says pass 5 times");
+        assert_eq!((counts.passed, counts.failed), (17, 4));
     }
 }

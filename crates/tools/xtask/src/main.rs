@@ -1,8 +1,8 @@
-//! What a newcomer types: serve, test, build, archive, bench.
+//! The project's development commands: serve, test, build, archive and bench.
 //!
-//! Each command installs what it lacks, says so, and stops at the first failure with one sentence.
-#![expect(clippy::print_stdout, clippy::print_stderr, reason = "a command line speaks")]
-#![expect(clippy::disallowed_types, reason = "here time is the machine's, not the simulation's")]
+//! Each command installs missing tools, and stops at the first failure with an error message.
+#![expect(clippy::print_stdout, clippy::print_stderr, reason = "this is a command-line tool")]
+#![expect(clippy::disallowed_types, reason = "build steps measure wall-clock time")]
 
 mod archive;
 mod bench;
@@ -17,7 +17,7 @@ mod tools;
 use std::env;
 use std::process::ExitCode;
 
-use shell::{Failure, Outcome, failure, root};
+use shell::{Failure, TaskResult, failure, root};
 
 const USAGE: &str = "\
 Usage:
@@ -29,19 +29,19 @@ Usage:
   cargo xtask bench              measure the performance budgets and print them as a table";
 
 fn main() -> ExitCode {
-    let words: Vec<String> = env::args().skip(1).collect();
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    match dispatch(&words) {
+    let args: Vec<String> = env::args().skip(1).collect();
+    let args: Vec<&str> = args.iter().map(String::as_str).collect();
+    match dispatch(&args) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(Failure(sentence)) => {
-            eprintln!("{sentence}");
+        Err(Failure(message)) => {
+            eprintln!("{message}");
             ExitCode::FAILURE
         }
     }
 }
 
-fn dispatch(words: &[&str]) -> Outcome {
-    match words {
+fn dispatch(args: &[&str]) -> TaskResult {
+    match args {
         ["serve"] => serve::serve(None),
         ["serve", "--port", port] => match port.parse() {
             Ok(port) => serve::serve(Some(port)),
@@ -54,7 +54,7 @@ fn dispatch(words: &[&str]) -> Outcome {
         ["archive"] => archive::archive(),
         ["bench"] => bench::bench(),
         // The next two are called by the build script of `synod-cli` and by trunk.
-        ["page"] => site::build_one_file().map(drop),
+        ["page"] => site::build_single_file().map(drop),
         ["finish"] => site::finish_staged(),
         ["help" | "--help" | "-h"] => {
             println!("{USAGE}");
@@ -64,7 +64,7 @@ fn dispatch(words: &[&str]) -> Outcome {
     }
 }
 
-fn build() -> Outcome {
+fn build() -> TaskResult {
     let site = root().join("dist");
     tools::wasm_target()?;
     site::build(site::Profile::Release, &site)?;

@@ -1,7 +1,6 @@
-//! `cargo xtask serve`: the page on this machine, built again when a source changes.
+//! `cargo xtask serve`: serves the page on localhost, and rebuilds it when a source file changes.
 //!
-//! The address answers from the first second on. Until the page is built it shows a page that says so, and that loads
-//! itself again until Synod is there.
+//! Until the first build finishes, the server shows a placeholder that reloads itself.
 
 use std::path::{Path, PathBuf};
 use std::thread;
@@ -9,15 +8,15 @@ use std::time::{Duration, Instant, SystemTime};
 
 use page_server::{PageServer, Site};
 
-use crate::shell::{Failure, Outcome, files_below, root, target_folder, unusable, write};
+use crate::shell::{Failure, TaskResult, file_error, files_below, root, target_folder, write};
 use crate::site::{Profile, build};
 use crate::tools;
 
-/// How often the sources are looked at.
-const LOOK_EVERY: Duration = Duration::from_millis(500);
+/// How often the source files are checked for changes.
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
-/// What the address answers while the page is built for the first time.
-const WAITING: &str = r#"<!DOCTYPE html>
+/// The page that is served during the first build.
+const PLACEHOLDER: &str = r#"<!DOCTYPE html>
 <html lang="en">
 <meta charset="utf-8">
 <meta http-equiv="refresh" content="2">
@@ -27,14 +26,14 @@ const WAITING: &str = r#"<!DOCTYPE html>
 <p>This takes a few minutes the first time. The terminal shows the progress, and this page reloads automatically.</p>
 "#;
 
-/// Serves, prints the address, builds, and builds again when a source changes.
-pub(crate) fn serve(port: Option<u16>) -> Outcome {
+/// Starts the server, builds the page, and rebuilds it on changes.
+pub(crate) fn serve(port: Option<u16>) -> TaskResult {
     let server = PageServer::listen(port).map_err(Failure)?;
     let address = server.address().map_err(|error| Failure(error.to_string()))?;
     let site = target_folder().join("site");
     if !site.join("index.html").is_file() {
-        std::fs::create_dir_all(&site).map_err(|error| unusable(&site, &error))?;
-        write(&site.join("index.html"), WAITING.as_bytes())?;
+        std::fs::create_dir_all(&site).map_err(|error| file_error(&site, &error))?;
+        write(&site.join("index.html"), PLACEHOLDER.as_bytes())?;
     }
     let served = Site::Disk(site.clone());
     thread::spawn(move || server.serve(&served));
@@ -42,14 +41,14 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
         "Synod will be at http://{address}/ (Ctrl+C stops it). The first build takes a few minutes."
     );
     tools::wasm_target()?;
-    let mut seen = newest_source();
+    let mut last_change = newest_source();
     rebuild(&site)?;
     println!("Synod is at http://{address}/ (Ctrl+C stops it).");
     loop {
-        thread::sleep(LOOK_EVERY);
+        thread::sleep(POLL_INTERVAL);
         let newest = newest_source();
-        if newest != seen {
-            seen = newest;
+        if newest != last_change {
+            last_change = newest;
             println!("A source file changed; rebuilding.");
             match rebuild(&site) {
                 Ok(()) => println!("Reload the page."),
@@ -59,14 +58,14 @@ pub(crate) fn serve(port: Option<u16>) -> Outcome {
     }
 }
 
-fn rebuild(site: &Path) -> Outcome {
-    let begun = Instant::now();
+fn rebuild(site: &Path) -> TaskResult {
+    let start = Instant::now();
     build(Profile::Serve, site)?;
-    println!("Built in {:.1} s.", begun.elapsed().as_secs_f32());
+    println!("Built in {:.1} s.", start.elapsed().as_secs_f32());
     Ok(())
 }
 
-/// When a file of the page or the engine was last written.
+/// The latest modification time of any source file.
 fn newest_source() -> Option<SystemTime> {
     let mut files: Vec<PathBuf> =
         ["index.html", "Cargo.toml", "Cargo.lock"].iter().map(|name| root().join(name)).collect();

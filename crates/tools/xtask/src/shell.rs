@@ -1,4 +1,4 @@
-//! Running other programs, and saying in plain words what went wrong.
+//! Helpers that run programs and access files, with readable error messages.
 
 use std::env;
 use std::ffi::OsString;
@@ -8,14 +8,14 @@ use std::io::{BufRead, BufReader, Write};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 
-use crate::tools::node_processor;
+use crate::tools::node_arch;
 
-/// Why a task stopped, as the sentence that is printed.
+/// The error message of a failed task.
 #[derive(Debug)]
 pub(crate) struct Failure(pub(crate) String);
 
-/// What a task gives back.
-pub(crate) type Outcome<T = ()> = Result<T, Failure>;
+/// The result of a task.
+pub(crate) type TaskResult<T = ()> = Result<T, Failure>;
 
 impl Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -23,12 +23,12 @@ impl Display for Failure {
     }
 }
 
-/// A failure with this sentence.
-pub(crate) fn failure<T>(sentence: impl Into<String>) -> Outcome<T> {
-    Err(Failure(sentence.into()))
+/// A failure with this message.
+pub(crate) fn failure<T>(message: impl Into<String>) -> TaskResult<T> {
+    Err(Failure(message.into()))
 }
 
-/// The root of the project, wherever the command was typed.
+/// The root of the workspace, independent of the current directory.
 pub(crate) fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .ancestors()
@@ -36,20 +36,20 @@ pub(crate) fn root() -> &'static Path {
         .expect("the crate lives three folders below the root")
 }
 
-/// Where build output goes.
+/// The folder for build output.
 pub(crate) fn target_folder() -> PathBuf {
-    let chosen = env::var_os("CARGO_TARGET_DIR").and_then(|it| std::path::absolute(it).ok());
-    chosen.unwrap_or_else(|| root().join("target"))
+    let configured = env::var_os("CARGO_TARGET_DIR").and_then(|it| std::path::absolute(it).ok());
+    configured.unwrap_or_else(|| root().join("target"))
 }
 
-/// A cargo command whose output is in [`target_folder`], whatever cargo's configuration says.
+/// A cargo command whose output is in [`target_folder`], regardless of cargo's configuration.
 pub(crate) fn cargo(arguments: &[&str]) -> Command {
     let mut cargo = command("cargo", arguments);
     cargo.env("CARGO_TARGET_DIR", target_folder());
     cargo
 }
 
-/// Where tools go that only this project uses; git ignores it.
+/// The folder for project-local tools, which git ignores.
 pub(crate) fn tools_folder() -> PathBuf {
     root().join(".tools")
 }
@@ -58,7 +58,7 @@ pub(crate) fn tools_folder() -> PathBuf {
 pub(crate) fn command(program: &str, arguments: &[&str]) -> Command {
     let mut command = Command::new(program);
     command.args(arguments).current_dir(root()).env("PATH", search_path());
-    // A failing build has said why before any trace of the tool's own calls.
+    // A failing build prints its own error, so a backtrace of the tool would only add noise.
     command.env("RUST_LIB_BACKTRACE", "0");
     command
 }
@@ -67,7 +67,7 @@ fn search_path() -> OsString {
     let tools = tools_folder();
     let mut folders = vec![
         tools.join("bin"),
-        tools.join(format!("node/node_modules/node-linux-{}/bin", node_processor())),
+        tools.join(format!("node/node_modules/node-linux-{}/bin", node_arch())),
         root().join("e2e/node_modules/.bin"),
     ];
     if let Some(path) = env::var_os("PATH") {
@@ -77,45 +77,49 @@ fn search_path() -> OsString {
 }
 
 /// Runs a command to its end, with its output on the terminal.
-pub(crate) fn run(command: &mut Command) -> Outcome {
-    let shown = show(command);
-    match command.stdin(Stdio::null()).status() {
+pub(crate) fn run(command: &mut Command) -> TaskResult {
+    let child = spawn(command)?;
+    wait(child, command)
+}
+
+fn spawn(command: &mut Command) -> TaskResult<Child> {
+    let child = command.stdin(Stdio::null()).spawn();
+    child.or_else(|error| {
+        failure(format!("`{}` could not be started: {error}", format_command(command)))
+    })
+}
+
+fn wait(mut child: Child, command: &Command) -> TaskResult {
+    let command_line = format_command(command);
+    match child.wait() {
         Ok(status) if status.success() => Ok(()),
-        Ok(status) => failure(format!("`{shown}` failed ({status})")),
-        Err(error) => failure(format!("`{shown}` could not be started: {error}")),
+        Ok(status) => failure(format!("`{command_line}` failed ({status})")),
+        Err(error) => failure(format!("Cannot wait for `{command_line}`: {error}")),
     }
 }
 
-/// Runs a command with its output on the terminal, handing each line of it to `see` as well.
-pub(crate) fn run_seen(command: &mut Command, mut see: impl FnMut(&str)) -> Outcome {
-    let shown = show(command);
-    let unstarted = |error| Failure(format!("`{shown}` could not be started: {error}"));
-    let mut child =
-        command.stdin(Stdio::null()).stdout(Stdio::piped()).spawn().map_err(unstarted)?;
+/// Runs a command with its output on the terminal, and also passes each line to `on_line`.
+pub(crate) fn run_with_lines(command: &mut Command, mut on_line: impl FnMut(&str)) -> TaskResult {
+    let command_line = format_command(command);
+    let mut child = spawn(command.stdout(Stdio::piped()))?;
     let output = child.stdout.take().expect("stdout is piped");
     let mut terminal = std::io::stdout();
     for line in BufReader::new(output).lines() {
-        let line =
-            line.map_err(|error| Failure(format!("`{shown}` printed unreadable output: {error}")))?;
-        see(&line);
+        let line = line.map_err(|error| {
+            Failure(format!("`{command_line}` printed unreadable output: {error}"))
+        })?;
+        on_line(&line);
         writeln!(terminal, "{line}").map_err(|error| Failure(error.to_string()))?;
     }
-    match child.wait() {
-        Ok(status) if status.success() => Ok(()),
-        Ok(status) => failure(format!("`{shown}` failed ({status})")),
-        Err(error) => failure(format!("Cannot wait for `{shown}`: {error}")),
-    }
+    wait(child, command)
 }
 
 /// A silent command that runs until it exits or is dropped.
 pub(crate) struct Background(Child);
 
 impl Background {
-    pub(crate) fn start(command: &mut Command) -> Outcome<Self> {
-        match command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn() {
-            Ok(child) => Ok(Self(child)),
-            Err(error) => failure(format!("`{}` could not be started: {error}", show(command))),
-        }
+    pub(crate) fn start(command: &mut Command) -> TaskResult<Self> {
+        spawn(command.stdout(Stdio::null()).stderr(Stdio::null())).map(Self)
     }
 }
 
@@ -126,8 +130,8 @@ impl Drop for Background {
     }
 }
 
-/// What a command prints, or nothing where it cannot be started or fails.
-pub(crate) fn ask(command: &mut Command) -> Option<String> {
+/// The standard output of a command; `None` if it cannot be started or fails.
+pub(crate) fn capture(command: &mut Command) -> Option<String> {
     let output = command.stdin(Stdio::null()).stderr(Stdio::null()).output().ok()?;
     if !output.status.success() {
         return None;
@@ -136,37 +140,37 @@ pub(crate) fn ask(command: &mut Command) -> Option<String> {
 }
 
 /// The text of a file.
-pub(crate) fn read(path: &Path) -> Outcome<String> {
-    fs::read_to_string(path).map_err(|error| unusable(path, &error))
+pub(crate) fn read(path: &Path) -> TaskResult<String> {
+    fs::read_to_string(path).map_err(|error| file_error(path, &error))
 }
 
 /// The bytes of a file.
-pub(crate) fn read_bytes(path: &Path) -> Outcome<Vec<u8>> {
-    fs::read(path).map_err(|error| unusable(path, &error))
+pub(crate) fn read_bytes(path: &Path) -> TaskResult<Vec<u8>> {
+    fs::read(path).map_err(|error| file_error(path, &error))
 }
 
-/// Writes a file whole.
-pub(crate) fn write(path: &Path, content: &[u8]) -> Outcome {
-    fs::write(path, content).map_err(|error| unusable(path, &error))
+/// Creates or replaces a file.
+pub(crate) fn write(path: &Path, content: &[u8]) -> TaskResult {
+    fs::write(path, content).map_err(|error| file_error(path, &error))
 }
 
-/// Empties a folder, which is made where there is none.
-pub(crate) fn clear(folder: &Path) -> Outcome {
+/// Empties a folder, or creates it.
+pub(crate) fn clear(folder: &Path) -> TaskResult {
     if folder.exists() {
-        fs::remove_dir_all(folder).map_err(|error| unusable(folder, &error))?;
+        fs::remove_dir_all(folder).map_err(|error| file_error(folder, &error))?;
     }
-    fs::create_dir_all(folder).map_err(|error| unusable(folder, &error))
+    fs::create_dir_all(folder).map_err(|error| file_error(folder, &error))
 }
 
 /// Every file below a folder, in order of its path.
-pub(crate) fn files_below(folder: &Path) -> Outcome<Vec<PathBuf>> {
+pub(crate) fn files_below(folder: &Path) -> TaskResult<Vec<PathBuf>> {
     let mut found = Vec::new();
-    let mut left = vec![folder.to_owned()];
-    while let Some(folder) = left.pop() {
-        for entry in fs::read_dir(&folder).map_err(|error| unusable(&folder, &error))? {
-            let path = entry.map_err(|error| unusable(&folder, &error))?.path();
+    let mut pending = vec![folder.to_owned()];
+    while let Some(folder) = pending.pop() {
+        for entry in fs::read_dir(&folder).map_err(|error| file_error(&folder, &error))? {
+            let path = entry.map_err(|error| file_error(&folder, &error))?.path();
             if path.is_dir() {
-                left.push(path);
+                pending.push(path);
             } else {
                 found.push(path);
             }
@@ -176,12 +180,12 @@ pub(crate) fn files_below(folder: &Path) -> Outcome<Vec<PathBuf>> {
     Ok(found)
 }
 
-/// A sentence about a file that could not be used.
-pub(crate) fn unusable(path: &Path, error: &std::io::Error) -> Failure {
+/// The failure for an I/O error on this path.
+pub(crate) fn file_error(path: &Path, error: &std::io::Error) -> Failure {
     Failure(format!("Cannot access {}: {error}", path.display()))
 }
 
-fn show(command: &Command) -> String {
-    let words = std::iter::once(command.get_program()).chain(command.get_args());
-    words.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
+fn format_command(command: &Command) -> String {
+    let parts = std::iter::once(command.get_program()).chain(command.get_args());
+    parts.map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
 }

@@ -1,5 +1,5 @@
-//! Building the page: cargo compiles the program, `synod-bindgen` writes the JavaScript around it, and the page is put
-//! together from `index.html` and the files it names.
+//! Builds the page: cargo compiles the Wasm module, `synod-bindgen` generates its JavaScript
+//! bindings, and the site is assembled from `index.html` and the files that it references.
 //!
 //! Trunk builds the same page (`Trunk.toml`): it does the first two steps, and its hook calls [`finish_staged`].
 
@@ -13,16 +13,16 @@ use data_encoding::BASE64;
 
 use crate::progress::run_with_progress;
 use crate::shell::{
-    Background, Failure, Outcome, ask, cargo, clear, command, read, read_bytes, root,
+    Background, Failure, TaskResult, capture, cargo, clear, command, read, read_bytes, root,
     target_folder, write,
 };
 
-/// Which of the two builds of the page.
+/// The build profile of the page.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
     /// Lightly optimised, and quick to build again after a change.
     Serve,
-    /// What is published.
+    /// The published build.
     Release,
 }
 
@@ -37,126 +37,128 @@ impl Profile {
 }
 
 const TARGET: &str = "wasm32-unknown-unknown";
-/// The program and the JavaScript around it, under the names that `index.html` has for them.
-const PROGRAM: &str = "synod-web_bg.wasm";
+/// The Wasm module and its bindings, as `index.html` names them.
+const WASM: &str = "synod-web_bg.wasm";
 const GLUE: &str = "synod-web.js";
-/// The page as one file, which opens from a disk.
-pub(crate) const ONE_FILE: &str = "synod.html";
+/// The page as a single file, which works without a server.
+pub(crate) const SINGLE_FILE: &str = "synod.html";
 
-/// Builds the page into a folder, whose old content goes.
-pub(crate) fn build(profile: Profile, folder: &Path) -> Outcome {
+/// Builds the page, and replaces the content of a folder with it.
+pub(crate) fn build(profile: Profile, folder: &Path) -> TaskResult {
     // The last crates of the page compile one after another, which leaves a core free for this.
     let _bindgen = Background::start(&mut cargo(&["build", "--package", "synod-bindgen"]))?;
-    let bound = bind(profile, &compile(profile)?)?;
-    // What trunk would replace.
+    let bindings = generate_bindings(profile, &compile(profile)?)?;
+    // Only trunk uses the `data-trunk` lines.
     let page = read(&root().join("index.html"))?;
     let page: Vec<&str> = page.lines().filter(|line| !line.contains("data-trunk")).collect();
     clear(folder)?;
-    finish(&(page.join("\n") + "\n"), &bound, folder)
+    finish(&(page.join("\n") + "\n"), &bindings, folder)
 }
 
-/// Builds the release page for `synod` to embed, and gives the path of its single file.
-pub(crate) fn build_one_file() -> Outcome<PathBuf> {
+/// Builds the release page for `synod` to embed, and returns the path of its single file.
+pub(crate) fn build_single_file() -> TaskResult<PathBuf> {
     let folder = target_folder().join("page");
     build(Profile::Release, &folder)?;
-    Ok(folder.join(ONE_FILE))
+    Ok(folder.join(SINGLE_FILE))
 }
 
-/// For trunk's `post_build` hook: puts the page together in the folder that trunk is about to publish.
-pub(crate) fn finish_staged() -> Outcome {
+/// For trunk's `post_build` hook: assembles the page in trunk's staging folder.
+pub(crate) fn finish_staged() -> TaskResult {
     let staged = env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from);
     let staged =
         staged.ok_or_else(|| Failure("`finish` is for trunk's post_build hook only".to_owned()))?;
-    let bound =
-        Bound { glue: read(&staged.join(GLUE))?, program: read_bytes(&staged.join(PROGRAM))? };
+    let bindings =
+        Bindings { glue: read(&staged.join(GLUE))?, wasm: read_bytes(&staged.join(WASM))? };
     let page = read(&staged.join("index.html"))?;
     clear(&staged)?;
-    finish(&page, &bound, &staged)
+    finish(&page, &bindings, &staged)
 }
 
-/// The cargo command that compiles the program.
+/// The cargo command that compiles the Wasm module.
 pub(crate) fn compile_command(profile: Profile) -> Command {
     let mut build = cargo(&["build", "--profile", profile.name()]);
     build.args(["--package", "synod-web", "--target", TARGET]).env("SYNOD_BUILD", build_id());
     if profile == Profile::Release {
-        build.env("CARGO_ENCODED_RUSTFLAGS", without_folders());
+        build.env("CARGO_ENCODED_RUSTFLAGS", remap_path_flags());
     }
     build
 }
 
-/// Compiles the program, and gives its path.
-fn compile(profile: Profile) -> Outcome<PathBuf> {
-    let usual = match profile {
+/// Compiles the Wasm module, and returns its path.
+fn compile(profile: Profile) -> TaskResult<PathBuf> {
+    let estimate = match profile {
         Profile::Serve => "a few minutes the first time, less after a change",
         Profile::Release => "several minutes",
     };
-    run_with_progress(&mut compile_command(profile), "Compiling the page", usual)?;
+    run_with_progress(&mut compile_command(profile), "Compiling the page", estimate)?;
     Ok(target_folder().join(TARGET).join(profile.name()).join("synod-web.wasm"))
 }
 
-/// What `synod-bindgen` makes of a program.
-struct Bound {
+/// The output of `synod-bindgen`.
+struct Bindings {
     glue: String,
-    program: Vec<u8>,
+    wasm: Vec<u8>,
 }
 
-fn bind(profile: Profile, program: &Path) -> Outcome<Bound> {
+fn generate_bindings(profile: Profile, wasm: &Path) -> TaskResult<Bindings> {
     let folder = target_folder().join("bound");
     let mut bindgen = cargo(&["run", "--package", "synod-bindgen", "--"]);
-    bindgen.args([program, &folder]).args((profile == Profile::Release).then_some("--no-names"));
+    bindgen.args([wasm, &folder]).args((profile == Profile::Release).then_some("--no-names"));
     run_with_progress(
         &mut bindgen,
         "Generating the JavaScript bindings",
         "a minute the first time, then seconds",
     )?;
-    Ok(Bound { glue: read(&folder.join(GLUE))?, program: read_bytes(&folder.join(PROGRAM))? })
+    Ok(Bindings { glue: read(&folder.join(GLUE))?, wasm: read_bytes(&folder.join(WASM))? })
 }
 
-/// Writes the page, the files that it names, and the same in one file.
-fn finish(page: &str, bound: &Bound, folder: &Path) -> Outcome {
-    let site = assemble(page, bound, |name, content| {
-        let (stem, ending) = name.rsplit_once('.').expect("every file of the page has an ending");
+/// Writes the page with its assets, and the single-file version.
+fn finish(page: &str, bindings: &Bindings, folder: &Path) -> TaskResult {
+    let site = assemble(page, bindings, |name, content| {
+        let (stem, extension) =
+            name.rsplit_once('.').expect("every file of the page has an extension");
         let mut hash = DefaultHasher::new();
         hash.write(content);
-        let name = format!("{stem}-{:016x}.{ending}", hash.finish());
+        let name = format!("{stem}-{:016x}.{extension}", hash.finish());
         write(&folder.join(&name), content)?;
         Ok(format!("./{name}"))
     })?;
     write(&folder.join("index.html"), site.as_bytes())?;
-    // Whole files stand in it, so nothing can be loaded ahead.
+    // All assets are inlined, so there is nothing to preload.
     let lines = page.lines().filter(|line| {
         !line.contains("rel=\"preload\"") && !line.contains("rel=\"modulepreload\"")
     });
-    let alone = lines.collect::<Vec<_>>().join("\n").replace("'self'", "data:");
-    let alone = assemble(&alone, bound, |name, content| {
-        let kind = match name.rsplit_once('.') {
+    let single_file = lines.collect::<Vec<_>>().join("\n").replace("'self'", "data:");
+    let single_file = assemble(&single_file, bindings, |name, content| {
+        let mime_type = match name.rsplit_once('.') {
             Some((_, "js")) => "text/javascript",
             Some((_, "css")) => "text/css",
             _ => "application/wasm",
         };
-        Ok(format!("data:{kind};base64,{}", BASE64.encode(content)))
+        Ok(format!("data:{mime_type};base64,{}", BASE64.encode(content)))
     })?;
-    write(&folder.join(ONE_FILE), alone.as_bytes())
+    write(&folder.join(SINGLE_FILE), single_file.as_bytes())
 }
 
-/// The page with an address for each file that it names: `place` is given the name and the content of each, once.
+/// Replaces each asset reference with the URL that `emit` returns for the asset's name and content.
+/// Each asset is emitted once.
 fn assemble(
     page: &str,
-    bound: &Bound,
-    mut place: impl FnMut(&str, &[u8]) -> Outcome<String>,
-) -> Outcome<String> {
-    let glue = place(GLUE, bound.glue.as_bytes())?;
-    let program = place(PROGRAM, &bound.program)?;
-    let bytes = format!("data-wasm-bytes=\"{}\"", bound.program.len());
-    let mut page = bundle_styles(page, &mut place)?
+    bindings: &Bindings,
+    mut emit: impl FnMut(&str, &[u8]) -> TaskResult<String>,
+) -> TaskResult<String> {
+    let glue = emit(GLUE, bindings.glue.as_bytes())?;
+    let wasm = emit(WASM, &bindings.wasm)?;
+    let bytes = format!("data-wasm-bytes=\"{}\"", bindings.wasm.len());
+    let mut page = bundle_styles(page, &mut emit)?
         .replace(&format!("\"{GLUE}\""), &format!("\"{glue}\""))
-        .replace(&format!("\"{PROGRAM}\""), &format!("\"{program}\""))
+        .replace(&format!("\"{WASM}\""), &format!("\"{wasm}\""))
         .replace("data-wasm-bytes=\"\"", &bytes);
     while let Some((_, rest)) = page.split_once("\"web/") {
         let path = rest.split('"').next().unwrap_or_default();
         let name = path.rsplit('/').next().unwrap_or_default();
-        let address = place(name, &read_bytes(&root().join("web").join(path))?)?;
-        page = page.replace(&format!("\"web/{path}\""), &format!("\"{address}\""));
+        let url = emit(name, &read_bytes(&root().join("web").join(path))?)?;
+        page = page.replace(&format!("\"web/{path}\""), &format!("\"{url}\""));
     }
     Ok(page)
 }
@@ -164,8 +166,8 @@ fn assemble(
 /// The page with one style sheet in place of all of them, because each request delays the start.
 fn bundle_styles(
     page: &str,
-    place: &mut impl FnMut(&str, &[u8]) -> Outcome<String>,
-) -> Outcome<String> {
+    emit: &mut impl FnMut(&str, &[u8]) -> TaskResult<String>,
+) -> TaskResult<String> {
     const LINK: &str = "<link rel=\"stylesheet\" href=\"";
     let mut pieces = page.split(LINK);
     let before = pieces.next().unwrap_or_default();
@@ -177,29 +179,29 @@ fn bundle_styles(
         styles.extend(read_bytes(&root().join(path))?);
         after.push_str(rest.trim_start());
     }
-    Ok(format!("{before}{LINK}{}\">\n{after}", place("style.css", &styles)?))
+    Ok(format!("{before}{LINK}{}\">\n{after}", emit("style.css", &styles)?))
 }
 
-/// What the compiler is told so that the page names no folder of the machine that builds it: panics name
-/// their source, and that of other people's crates and of Rust itself stands in somebody's home.
-fn without_folders() -> String {
+/// Compiler flags that keep paths of the build machine out of the page. Panic messages name their
+/// source file, and those of dependencies and of the standard library are in a home directory.
+fn remap_path_flags() -> String {
     let home = env::home_dir().map(|home| home.join(".cargo"));
     let home = env::var_os("CARGO_HOME").map(PathBuf::from).or(home).unwrap_or_default();
     let registries = fs::read_dir(home.join("registry/src")).into_iter().flatten().flatten();
-    let sysroot = ask(&mut command("rustc", &["--print", "sysroot"])).unwrap_or_default();
+    let sysroot = capture(&mut command("rustc", &["--print", "sysroot"])).unwrap_or_default();
     let rust = Path::new(&sysroot).join("lib/rustlib/src/rust");
     let folders = registries.map(|registry| registry.path()).chain([rust]);
     let flags = folders.map(|folder| format!("--remap-path-prefix={}=", folder.display()));
     flags.collect::<Vec<_>>().join("\x1f")
 }
 
-/// Names the commit that is built, and says when the work tree differs from it.
+/// The commit that is built, with a suffix if the working tree has changes.
 pub(crate) fn build_id() -> String {
-    let commit = ask(&mut command("git", &["rev-parse", "--short=10", "HEAD"]));
+    let commit = capture(&mut command("git", &["rev-parse", "--short=10", "HEAD"]));
     let Some(commit) = commit.filter(|commit| !commit.is_empty()) else {
         return "unversioned".to_owned();
     };
-    match ask(&mut command("git", &["status", "--porcelain", "--untracked-files=no"])) {
+    match capture(&mut command("git", &["status", "--porcelain", "--untracked-files=no"])) {
         Some(changes) if changes.is_empty() => commit,
         _ => format!("{commit}+changes"),
     }
@@ -210,11 +212,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_file_that_the_page_names_gets_an_address() {
+    fn every_asset_gets_one_url() {
         let page = read(&root().join("index.html")).unwrap();
-        let bound = Bound { glue: "glue".to_owned(), program: vec![1, 2, 3] };
+        let bindings = Bindings { glue: "glue".to_owned(), wasm: vec![1, 2, 3] };
         let mut names = Vec::new();
-        let page = assemble(&page, &bound, |name, content| {
+        let page = assemble(&page, &bindings, |name, content| {
             assert!(!content.is_empty(), "{name}");
             if name == "style.css" {
                 let css = String::from_utf8_lossy(content);
@@ -229,9 +231,9 @@ mod tests {
             "{page}"
         );
         assert!(page.contains("href=\"./at/style.css\"") && !page.contains("\"web/"), "{page}");
-        let given = names.len();
+        let count = names.len();
         names.sort();
         names.dedup();
-        assert_eq!(names.len(), given, "each is placed once");
+        assert_eq!(names.len(), count, "each asset is emitted once");
     }
 }

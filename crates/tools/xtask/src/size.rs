@@ -1,27 +1,27 @@
-//! How many bytes the page costs on the wire, compressed as the common hosts do it.
+//! The download size of the page, gzipped as common hosts serve it.
 
 use std::path::Path;
 
 use miniz_oxide::deflate::compress_to_vec;
 
-use crate::shell::{Outcome, failure, files_below, read_bytes};
-use crate::site::ONE_FILE;
+use crate::shell::{TaskResult, failure, files_below, read_bytes};
+use crate::site::SINGLE_FILE;
 
-/// What the site may cost, in bytes.
+/// The size budget of the site, in bytes.
 pub(crate) const SITE_MAX: usize = 3_000_000;
 
 /// The header and the checksum that gzip puts around a deflated file.
 const GZIP_FRAME: usize = 18;
-/// The level that hosts use at most.
+/// The highest compression level that hosts use.
 const LEVEL: u8 = 9;
 
-/// The bytes of a built site on the wire, and each file with its own, heaviest first. The page in one file is not sent
-/// to visitors.
-pub(crate) fn weigh(site: &Path) -> Outcome<(usize, Vec<(String, usize)>)> {
+/// The gzipped size of a built site in total and by file, largest first. The single-file page is
+/// excluded, because visitors do not download it.
+pub(crate) fn gzipped_sizes(site: &Path) -> TaskResult<(usize, Vec<(String, usize)>)> {
     let mut files = Vec::new();
     for file in files_below(site)? {
         let name = file.strip_prefix(site).expect("the file is below the site");
-        if name != Path::new(ONE_FILE) {
+        if name != Path::new(SINGLE_FILE) {
             let bytes = compress_to_vec(&read_bytes(&file)?, LEVEL).len() + GZIP_FRAME;
             files.push((name.display().to_string(), bytes));
         }
@@ -30,24 +30,24 @@ pub(crate) fn weigh(site: &Path) -> Outcome<(usize, Vec<(String, usize)>)> {
     Ok((files.iter().map(|(_, bytes)| bytes).sum(), files))
 }
 
-/// Prints the weight of a built site, file by file. Fails where it is heavier than it may be.
-pub(crate) fn check(site: &Path) -> Outcome {
-    let (all, files) = weigh(site)?;
+/// Prints the size of each file of a built site. Fails if the total exceeds the budget.
+pub(crate) fn check(site: &Path) -> TaskResult {
+    let (total, files) = gzipped_sizes(site)?;
     for (name, bytes) in &files {
         println!("  {:>7.1} kB  {name}", kilobytes(*bytes));
     }
     println!(
         "  {:>7.1} kB  total (gzip); the limit is {:.0} kB",
-        kilobytes(all),
+        kilobytes(total),
         kilobytes(SITE_MAX)
     );
-    if SITE_MAX < all {
-        return failure(format!("the gzipped site is {all} bytes; the limit is {SITE_MAX}"));
+    if SITE_MAX < total {
+        return failure(format!("the gzipped site is {total} bytes; the limit is {SITE_MAX}"));
     }
     Ok(())
 }
 
-/// Thousands of bytes, for people.
+/// Converts bytes to kilobytes for display.
 #[expect(clippy::cast_precision_loss, reason = "shown with one decimal")]
 pub(crate) fn kilobytes(bytes: usize) -> f64 {
     bytes as f64 / 1000.0

@@ -1,4 +1,4 @@
-//! What must be on the machine: each tool is looked for in its exact version, and installed where it is missing.
+//! Finds the tools that the tasks need, and installs missing ones.
 //!
 //! Tools from npm are pinned by `e2e/package-lock.json`.
 
@@ -6,31 +6,31 @@ mod browser;
 mod node;
 
 pub(crate) use browser::{browser, firefox, other_browsers};
-pub(crate) use node::{node_processor, node_with_browsers, npm_tools};
+pub(crate) use node::{node_arch, node_with_browsers, npm_tools};
 
 use std::path::Path;
 
-use crate::shell::{Failure, Outcome, ask, command, failure, run};
+use crate::shell::{Failure, TaskResult, capture, command, failure, run};
 
-/// Rust's library for the browser.
-pub(crate) fn wasm_target() -> Outcome {
-    let sysroot = ask(&mut command("rustc", &["--print", "sysroot"])).unwrap_or_default();
+/// Installs Rust's WebAssembly target if it is missing.
+pub(crate) fn wasm_target() -> TaskResult {
+    let sysroot = capture(&mut command("rustc", &["--print", "sysroot"])).unwrap_or_default();
     let libraries = Path::new(&sysroot).join("lib/rustlib/wasm32-unknown-unknown/lib");
     if libraries.is_dir() {
         return Ok(());
     }
     println!("Adding the WebAssembly target to Rust (under a minute, once).");
-    run(&mut command("rustup", &["target", "add", "wasm32-unknown-unknown"])).map_err(|Failure(why)| {
+    run(&mut command("rustup", &["target", "add", "wasm32-unknown-unknown"])).map_err(|Failure(error)| {
         Failure(format!(
-            "Rust's WebAssembly target is missing ({why}). Install it with: rustup target add wasm32-unknown-unknown"
+            "Rust's WebAssembly target is missing ({error}). Install it with: rustup target add wasm32-unknown-unknown"
         ))
     })
 }
 
-/// The formatter and the linter, which a minimal Rust lacks.
-pub(crate) fn rust_components() -> Outcome {
+/// Installs rustfmt and clippy, which a minimal toolchain lacks.
+pub(crate) fn rust_components() -> TaskResult {
     for (program, component) in [("fmt", "rustfmt"), ("clippy", "clippy")] {
-        if ask(&mut command("cargo", &[program, "--version"])).is_none() {
+        if capture(&mut command("cargo", &[program, "--version"])).is_none() {
             println!("Adding {component} to Rust (seconds, once).");
             run(&mut command("rustup", &["component", "add", component]))?;
         }
@@ -38,35 +38,35 @@ pub(crate) fn rust_components() -> Outcome {
     Ok(())
 }
 
-/// What the linter is told about warnings. A newer Rust has newer warnings, which are no fault of this tree.
+/// The clippy flags that deny warnings, but only on the pinned Rust: newer versions add lints.
 pub(crate) fn warnings_are_errors() -> &'static [&'static str] {
-    let said = ask(&mut command("rustc", &["--version"])).unwrap_or_default();
+    let version = capture(&mut command("rustc", &["--version"])).unwrap_or_default();
     let pinned = env!("CARGO_PKG_RUST_VERSION");
-    if said.starts_with(&format!("rustc {pinned}.")) {
+    if version.starts_with(&format!("rustc {pinned}.")) {
         return &["-D", "warnings"];
     }
-    println!("Found {said}. Warnings are errors only on Rust {pinned}, which CI uses.");
+    println!("Found {version}. Warnings are errors only on Rust {pinned}, which CI uses.");
     &[]
 }
 
-/// Installs packages of Debian or Ubuntu, where this is one and we may.
-fn apt_install(packages: &[&str]) -> Outcome {
-    let by_hand = format!("Install it with: sudo apt-get install -y {}", packages.join(" "));
-    if ask(&mut command("apt-get", &["--version"])).is_none() {
+/// Installs packages with apt. This needs Debian or Ubuntu, and root.
+fn apt_install(packages: &[&str]) -> TaskResult {
+    let hint = format!("Install it with: sudo apt-get install -y {}", packages.join(" "));
+    if capture(&mut command("apt-get", &["--version"])).is_none() {
         return failure(format!(
             "Automatic installation needs Debian or Ubuntu. Install manually: {}",
             packages.join(" ")
         ));
     }
-    if ask(&mut command("id", &["-u"])).as_deref() != Some("0") {
-        return failure(by_hand);
+    if capture(&mut command("id", &["-u"])).as_deref() != Some("0") {
+        return failure(hint);
     }
     let mut update = command("apt-get", &["update", "-qq"]);
     let mut install = command("apt-get", &["install", "-y", "-qq"]);
     install.args(packages);
     for step in [&mut update, &mut install] {
         run(step.env("DEBIAN_FRONTEND", "noninteractive"))
-            .map_err(|Failure(why)| Failure(format!("{why}. {by_hand}")))?;
+            .map_err(|Failure(error)| Failure(format!("{error}. {hint}")))?;
     }
     Ok(())
 }

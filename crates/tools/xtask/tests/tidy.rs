@@ -1,6 +1,6 @@
-//! The rules of this repository that no compiler checks: layers, file names, sizes and banned words.
+//! Repository rules that the compiler cannot check: layers, file names, sizes and banned words.
 //!
-//! Each rule is one test, and each failure names the file and what to do.
+//! Each rule is one test, and each failure names the file and the fix.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -10,7 +10,7 @@ use std::process::Command;
 const LINES_MAX: usize = 800;
 const BYTES_MAX: u64 = 1_000_000;
 
-/// This file spells out what the others must not say.
+/// This file is exempt, because it has to contain the banned words.
 const SELF: &str = "crates/tools/xtask/tests/tidy.rs";
 
 /// The crates of this workspace on which a crate may depend. The crates of a system have
@@ -61,7 +61,7 @@ enum Layer {
     /// Settings, invariants and presentation for one or more cores.
     Model,
     Catalog,
-    /// It measures the engine from outside, so it may use all of it.
+    /// The benchmark may depend on any crate.
     Bench,
     /// A crate with a line in [`DEPENDENCIES`].
     Listed,
@@ -80,11 +80,11 @@ impl Layer {
     }
 }
 
-/// What a core must not name. `sim` decides what happens, so it keeps to this too.
+/// Sources of nondeterminism and I/O, which are banned in cores and in `sim`.
 const NOT_IN_CORES: &[&str] =
     &["HashMap", "HashSet", "Instant", "SystemTime", "f32", "f64", "println", "eprintln"];
 
-/// Words that no source says, each with the reason.
+/// Words that are banned in all sources, each with the reason.
 const BANNED: &[(&str, &str)] = &[
     ("FIXME", "fix it, or open an issue"),
     ("dbg!", "left from debugging"),
@@ -99,17 +99,17 @@ const BANNED: &[(&str, &str)] = &[
 ];
 
 struct File {
-    /// Below the root, with `/` between folders.
+    /// Relative to the root, with `/` as the separator.
     path: String,
     text: String,
 }
 
 impl File {
-    fn ends_with(&self, endings: &[&str]) -> bool {
-        endings.iter().any(|ending| self.path.ends_with(ending))
+    fn ends_with(&self, suffixes: &[&str]) -> bool {
+        suffixes.iter().any(|suffix| self.path.ends_with(suffix))
     }
 
-    /// Is it in the `src` of this crate, which is given by its folder below `crates`?
+    /// Whether the file is in the `src` of this crate, given by its folder below `crates`.
     fn is_in(&self, folder: &str) -> bool {
         self.path.starts_with(&format!("crates/{folder}/src/"))
     }
@@ -119,21 +119,21 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(3).expect("three folders below the root")
 }
 
-/// What git holds or would hold, so that nothing built is looked at.
+/// The tracked and untracked files, without ignored build output.
 fn paths() -> Vec<String> {
     let mut git = Command::new("git");
     git.args(["ls-files", "--cached", "--others", "--exclude-standard"]).current_dir(root());
-    let listed = git.output().expect("git starts").stdout;
-    let listed = String::from_utf8(listed).expect("every path is text");
-    let mut paths: Vec<String> = listed.lines().map(str::to_owned).collect();
+    let listing = git.output().expect("git starts").stdout;
+    let listing = String::from_utf8(listing).expect("every path is text");
+    let mut paths: Vec<String> = listing.lines().map(str::to_owned).collect();
     paths.retain(|path| root().join(path).is_file());
     assert!(!paths.is_empty(), "git lists no files: run the test in a clone");
     paths
 }
 
 fn sources() -> Vec<File> {
-    const ENDINGS: &[&str] = &[".rs", ".js", ".mjs", ".css", ".html", ".toml", ".yml", ".md"];
-    let is_source = |path: &String| ENDINGS.iter().any(|ending| path.ends_with(ending));
+    const EXTENSIONS: &[&str] = &[".rs", ".js", ".mjs", ".css", ".html", ".toml", ".yml", ".md"];
+    let is_source = |path: &String| EXTENSIONS.iter().any(|suffix| path.ends_with(suffix));
     let mut files = Vec::new();
     for path in paths().into_iter().filter(is_source) {
         let text = fs::read_to_string(root().join(&path)).expect("a source is text");
@@ -142,102 +142,101 @@ fn sources() -> Vec<File> {
     files
 }
 
-/// Fails with every complaint at once, one to a line.
-fn settle(complaints: &[String]) {
-    assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));
+/// Reports all errors at once, one per line.
+fn assert_no_errors(errors: &[String]) {
+    assert!(errors.is_empty(), "\n{}\n", errors.join("\n"));
 }
 
 #[test]
-fn no_file_is_too_long_to_read_in_one_sitting() {
-    let mut complaints = Vec::new();
+fn files_are_short() {
+    let mut errors = Vec::new();
     for file in sources().iter().filter(|file| file.ends_with(&[".rs", ".js", ".mjs", ".css"])) {
         let length = file.text.lines().count();
-        let reasoned = file.text.lines().take(5).any(|line| line.contains("Long:"));
-        if LINES_MAX < length && !reasoned {
-            complaints.push(format!(
+        let has_reason = file.text.lines().take(5).any(|line| line.contains("Long:"));
+        if LINES_MAX < length && !has_reason {
+            errors.push(format!(
                 "{}: {length} lines; split it, or begin with \"Long:\" and the reason",
                 file.path
             ));
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn every_rust_file_begins_with_what_it_is() {
-    let mut complaints = Vec::new();
+fn rust_files_have_module_docs() {
+    let mut errors = Vec::new();
     for file in sources().iter().filter(|file| file.ends_with(&[".rs"])) {
         if !file.text.starts_with("//! ") {
-            complaints.push(format!("{}: begin with `//!` and a sentence", file.path));
+            errors.push(format!("{}: begin with `//!` and a sentence", file.path));
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn no_source_says_a_banned_word() {
-    let mut complaints = Vec::new();
+fn no_banned_words() {
+    let mut errors = Vec::new();
     for file in sources().iter().filter(|file| file.path != SELF) {
-        for (nth, line) in file.text.lines().enumerate() {
-            let at = format!("{}:{}", file.path, nth + 1);
+        for (index, line) in file.text.lines().enumerate() {
+            let location = format!("{}:{}", file.path, index + 1);
             for (word, reason) in BANNED.iter().filter(|(word, _)| line.contains(word)) {
-                complaints.push(format!("{at}: `{word}`: {reason}"));
+                errors.push(format!("{location}: `{word}`: {reason}"));
             }
             if has_word(line, "TODO") && !line.contains("issue ") {
-                complaints.push(format!("{at}: a TODO without its issue"));
+                errors.push(format!("{location}: a TODO without its issue"));
             }
-            if let Some(emoji) = prose(file, line).chars().find(|letter| is_emoji(*letter)) {
-                complaints.push(format!("{at}: an emoji, U+{:X}", u32::from(emoji)));
+            if let Some(emoji) = prose(file, line).chars().find(|ch| is_emoji(*ch)) {
+                errors.push(format!("{location}: an emoji, U+{:X}", u32::from(emoji)));
             }
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn cores_know_no_clock_no_chance_no_floats_and_no_hash_order() {
-    let mut complaints = Vec::new();
+fn cores_are_deterministic() {
+    let mut errors = Vec::new();
     for file in sources() {
         let is_core = Layer::of(&file.path) == Layer::Core && file.path.contains("/src/");
         if !is_core && !file.is_in("engine/sim") {
             continue;
         }
-        for (nth, line) in file.text.lines().enumerate() {
+        for (index, line) in file.text.lines().enumerate() {
             let code = line.split("//").next().unwrap_or_default();
             for word in NOT_IN_CORES.iter().filter(|word| has_word(code, word)) {
-                complaints.push(format!("{}:{}: `{word}` in a core", file.path, nth + 1));
+                errors.push(format!("{}:{}: `{word}` in a core", file.path, index + 1));
             }
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
-/// What is compacted is there for monitors; a protocol that read it would do what no server can.
+/// The compacted prefix of a log is kept only for monitors. A real server could not read it.
 #[test]
-fn no_protocol_reads_the_compacted_part_of_a_log() {
-    let mut complaints = Vec::new();
+fn protocols_ignore_compacted_entries() {
+    let mut errors = Vec::new();
     let cores = ["raft/core", "raft/kv-server", "zookeeper/zab", "zookeeper/core"];
     let reads_logs = |file: &&File| cores.iter().any(|it| file.is_in(&format!("systems/{it}")));
     for file in sources().iter().filter(reads_logs) {
         for (number, line) in (1..).zip(file.text.lines()) {
             if line.contains(".history(") {
-                complaints
-                    .push(format!("{}:{number}: a protocol reads what is compacted", file.path));
+                errors.push(format!("{}:{number}: a protocol reads what is compacted", file.path));
             }
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn the_browser_is_known_to_the_ports_alone() {
-    let mut complaints = Vec::new();
+fn only_ports_use_browser_apis() {
+    let mut errors = Vec::new();
     for file in sources() {
         let outside = file.ends_with(&[".rs"])
             && file.path != SELF
             && !file.path.starts_with("web/src/ports/")
             && file.path != "web/src/ports.rs";
-        for (nth, line) in file.text.lines().enumerate().filter(|_| outside) {
+        for (index, line) in file.text.lines().enumerate().filter(|_| outside) {
             let code = line.split("//").next().unwrap_or_default();
             for name in [
                 "web_sys",
@@ -249,18 +248,18 @@ fn the_browser_is_known_to_the_ports_alone() {
                 "gloo_utils",
             ] {
                 if has_word(code, name) {
-                    complaints.push(format!("{}:{}: `{name}` outside ports", file.path, nth + 1));
+                    errors.push(format!("{}:{}: `{name}` outside ports", file.path, index + 1));
                 }
             }
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
-/// A system stands in its own crates and in one line of the catalog; whoever else names it keeps a second list.
+/// Generic code finds systems through the catalog. Naming one would start a second list.
 #[test]
-fn no_system_is_named_outside_its_crates() {
-    const GENERAL: &[&str] = &[
+fn generic_code_names_no_system() {
+    const GENERIC: &[&str] = &[
         "engine/sim",
         "engine/verify",
         "engine/lab",
@@ -269,13 +268,13 @@ fn no_system_is_named_outside_its_crates() {
         "cli",
         "tools/xtask",
     ];
-    let mut complaints = Vec::new();
-    let general = |file: &&File| {
+    let mut errors = Vec::new();
+    let is_generic = |file: &&File| {
         let page = file.path.starts_with("web/");
-        file.ends_with(&[".rs", ".js"]) && (page || GENERAL.iter().any(|folder| file.is_in(folder)))
+        file.ends_with(&[".rs", ".js"]) && (page || GENERIC.iter().any(|folder| file.is_in(folder)))
     };
-    for file in sources().iter().filter(general) {
-        // Tests may need some run.
+    for file in sources().iter().filter(is_generic) {
+        // Tests may name a system.
         let (code, _) = file.text.split_once("#[cfg(test)]").unwrap_or((&file.text, ""));
         for (number, line) in (1..).zip(code.lines()) {
             // The course lists deck files, and a test of the catalog compares it with the systems.
@@ -284,13 +283,12 @@ fn no_system_is_named_outside_its_crates() {
             }
             for name in ["\"raft\"", "\"zookeeper\"", "\"redis\""] {
                 if line.split("//").next().unwrap_or_default().contains(name) {
-                    complaints
-                        .push(format!("{}:{number}: {name} belongs to its crates", file.path));
+                    errors.push(format!("{}:{number}: {name} belongs to its crates", file.path));
                 }
             }
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 /// Whether a crate may have a dependency. `layers` has every crate of the workspace.
@@ -313,19 +311,19 @@ fn may_depend(layers: &BTreeMap<&str, Layer>, name: &str, dependency: &str) -> b
 }
 
 #[test]
-fn dependencies_follow_the_layers() {
+fn dependencies_follow_layers() {
     let files = sources();
     let manifests = || files.iter().filter(|file| file.path.ends_with("/Cargo.toml"));
     let layers: BTreeMap<&str, Layer> =
         manifests().map(|file| (crate_name(&file.text), Layer::of(&file.path))).collect();
-    let mut complaints = Vec::new();
+    let mut errors = Vec::new();
     for file in manifests() {
         let name = crate_name(&file.text);
         let forbidden =
             dependencies(&file.text).into_iter().filter(|it| !may_depend(&layers, name, it));
-        complaints.extend(forbidden.map(|it| format!("{}: must not depend on {it}", file.path)));
+        errors.extend(forbidden.map(|it| format!("{}: must not depend on {it}", file.path)));
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
     for (name, dependency) in [
         ("protocol", "rpds"),
         ("raft", "sim"),
@@ -341,24 +339,24 @@ fn dependencies_follow_the_layers() {
 }
 
 #[test]
-fn every_system_has_the_same_files() {
+fn models_have_standard_files() {
     let paths = paths();
     let models: Vec<&str> =
         paths.iter().filter_map(|path| path.strip_suffix("/model/Cargo.toml")).collect();
     assert!(models.contains(&"crates/systems/raft"));
-    let wanted = models.iter().flat_map(|system| {
+    let required = models.iter().flat_map(|system| {
         MODEL_FILES.iter().map(move |file| format!("{system}/model/src/{file}"))
     });
-    let missing = wanted.filter(|path| !paths.contains(path));
-    settle(&missing.map(|path| format!("{path} is missing")).collect::<Vec<_>>());
+    let missing = required.filter(|path| !paths.contains(path));
+    assert_no_errors(&missing.map(|path| format!("{path} is missing")).collect::<Vec<_>>());
 }
 
 /// Each test binary compiles and links the engine again. With `autotests = false`, a file that
 /// `tests/main.rs` does not declare would silently never run.
 #[test]
-fn each_crate_has_one_integration_test_binary_with_all_its_test_files() {
+fn one_test_binary_per_crate() {
     let mut crates_with_binary = BTreeSet::new();
-    let mut complaints = Vec::new();
+    let mut errors = Vec::new();
     for path in &paths() {
         let in_tests = path.strip_suffix(".rs").and_then(|path| path.split_once("/tests/"));
         let Some((folder, below)) = in_tests.filter(|(folder, _)| !folder.contains("/src")) else {
@@ -369,35 +367,35 @@ fn each_crate_has_one_integration_test_binary_with_all_its_test_files() {
         let read = |file| fs::read_to_string(root().join(folder).join(file)).unwrap();
         if read("Cargo.toml").contains("autotests = false") {
             if module != "main" && !read("tests/main.rs").contains(&format!("mod {module};")) {
-                complaints.push(format!("{path}: declare it in tests/main.rs"));
+                errors.push(format!("{path}: declare it in tests/main.rs"));
             }
         } else if parts.last() != Some(&"mod") && !crates_with_binary.insert(folder) {
-            complaints.push(format!("{path}: a second test binary; see crates/cli/Cargo.toml"));
+            errors.push(format!("{path}: a second test binary; see crates/cli/Cargo.toml"));
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn no_unit_test_is_in_a_crate_that_does_not_run_them() {
+fn no_test_is_disabled_by_manifest() {
     let files = sources();
-    let mut complaints = Vec::new();
-    for manifest in files.iter().filter(|file| file.text.contains("\ntest = false")) {
-        let folder = manifest.path.replace("Cargo.toml", "src/");
-        for file in files.iter().filter(|file| file.path.starts_with(&folder)) {
-            if file.text.contains("#[test]") {
-                complaints.push(format!("{}: move its tests to tests/", file.path));
-            }
+    let mut errors = Vec::new();
+    for (setting, marker) in [("test = false", "#[test]"), ("doctest = false", "```")] {
+        for manifest in files.iter().filter(|file| file.text.contains(&format!("\n{setting}"))) {
+            let folder = manifest.path.replace("Cargo.toml", "src/");
+            let tests =
+                files.iter().filter(|it| it.path.starts_with(&folder) && it.text.contains(marker));
+            errors.extend(tests.map(|it| format!("{}: `{setting}` skips its tests", it.path)));
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
 fn scenario_names_are_unique() {
     let mut names = BTreeSet::new();
     let mut titles = BTreeSet::new();
-    let mut complaints = Vec::new();
+    let mut errors = Vec::new();
     for file in sources() {
         if !file.path.contains("/scenarios/") || !file.ends_with(&[".toml"]) {
             continue;
@@ -405,26 +403,26 @@ fn scenario_names_are_unique() {
         let name = file.path.rsplit('/').next().unwrap().to_owned();
         let title = file.text.lines().find(|line| line.starts_with("title")).map(str::to_owned);
         if !names.insert(name) || title.is_some_and(|title| !titles.insert(title)) {
-            complaints.push(format!("{}: another scenario has this name or title", file.path));
+            errors.push(format!("{}: another scenario has this name or title", file.path));
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn nothing_large_is_kept_in_the_repository() {
-    let mut complaints = Vec::new();
+fn no_large_files() {
+    let mut errors = Vec::new();
     for path in paths() {
         let bytes = fs::metadata(root().join(&path)).unwrap().len();
         if BYTES_MAX < bytes {
-            complaints.push(format!("{path}: {bytes} bytes"));
+            errors.push(format!("{path}: {bytes} bytes"));
         }
     }
-    settle(&complaints);
+    assert_no_errors(&errors);
 }
 
 #[test]
-fn only_a_page_that_passed_the_checks_is_published() {
+fn publishing_requires_passed_checks() {
     let workflow = |name: &str| {
         let text = fs::read_to_string(root().join(".github/workflows").join(name)).unwrap();
         let lines = text.lines().filter(|line| !line.trim_start().starts_with('#'));
@@ -444,13 +442,14 @@ fn only_a_page_that_passed_the_checks_is_published() {
     assert!(!pages.contains("configure-pages"), "it fails in a new or private repository");
 }
 
-/// The name of a package, without the prefix that all of them have.
+/// The name of a package, without the `synod-` prefix.
 fn crate_name(manifest: &str) -> &str {
     let name = manifest.lines().find_map(|line| line.strip_prefix("name = \"synod-"));
     name.expect("every package begins with synod-").trim_end_matches('"')
 }
 
-/// The names in a manifest's `[dependencies]` and `[build-dependencies]`; what tests use is their own affair.
+/// The names in a manifest's `[dependencies]` and `[build-dependencies]`. Dev-dependencies are not
+/// restricted.
 fn dependencies(manifest: &str) -> Vec<&str> {
     let mut names = Vec::new();
     let mut inside = false;
@@ -465,25 +464,27 @@ fn dependencies(manifest: &str) -> Vec<&str> {
 }
 
 fn has_word(line: &str, word: &str) -> bool {
-    let part_of_name = |letter: char| letter.is_alphanumeric() || letter == '_';
-    line.match_indices(word).any(|(at, _)| {
-        !line[..at].ends_with(part_of_name) && !line[at + word.len()..].starts_with(part_of_name)
+    let part_of_name = |ch: char| ch.is_alphanumeric() || ch == '_';
+    line.match_indices(word).any(|(offset, _)| {
+        !line[..offset].ends_with(part_of_name)
+            && !line[offset + word.len()..].starts_with(part_of_name)
     })
 }
 
-/// What people read: all of the page and of documents, the comments of other code. A test may hold any letter.
+/// The human-readable part of a line: all of it in the page and the docs, only the comment in other
+/// code. Test data may contain any character.
 fn prose<'a>(file: &File, line: &'a str) -> &'a str {
     let code = file.ends_with(&[".rs", ".mjs"]) && !file.path.starts_with("web/");
     if code { line.split_once("//").map_or("", |(_, comment)| comment) } else { line }
 }
 
-/// Pictures that fonts draw in their own colours; arrows and marks of the notation are none.
-fn is_emoji(letter: char) -> bool {
-    matches!(letter, '\u{1F000}'..='\u{1FAFF}' | '\u{FE0F}' | '\u{2705}' | '\u{274C}' | '\u{2728}')
+/// Arrows and mathematical symbols do not count.
+fn is_emoji(ch: char) -> bool {
+    matches!(ch, '\u{1F000}'..='\u{1FAFF}' | '\u{FE0F}' | '\u{2705}' | '\u{274C}' | '\u{2728}')
 }
 
 #[test]
-fn the_rules_see_what_they_look_for() {
+fn helpers_detect_violations() {
     assert!(has_word("let x: f64 = 1;", "f64"));
     assert!(!has_word("let buf640 = 1;", "f64"));
     assert!(is_emoji('\u{1F680}'));

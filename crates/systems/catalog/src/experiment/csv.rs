@@ -4,13 +4,13 @@ use super::{Experiment, Measure, Row};
 use crate::batch::Spread;
 
 impl Experiment {
-    /// A heading, and a line for each row. Every field is a number or built-in text without a comma.
+    /// A header, and a line for each row. No field contains a comma, so none is quoted.
     pub fn csv(&self, rows: &[Row]) -> String {
         let factors = self.factors.iter().map(|factor| factor.name.to_owned());
         let names = |it: &Measure| format!("{0}_p10,{0}_median,{0}_p90", it.name);
-        let own = ["runs", "recommended", "failures_tolerated", "remarks"].map(str::to_owned);
-        let heading = self.line(factors.collect(), self.measures.iter().map(names).collect(), own);
-        rows.iter().fold(heading, |text, row| text + &self.row(row))
+        let fixed = ["runs", "recommended", "failures_tolerated", "remarks"].map(str::to_owned);
+        let header = self.line(factors.collect(), self.measures.iter().map(names).collect(), fixed);
+        rows.iter().fold(header, |text, row| text + &self.row(row))
     }
 
     fn row(&self, row: &Row) -> String {
@@ -21,16 +21,13 @@ impl Experiment {
         };
         let measures = self.measures.iter().zip(&row.spreads).map(spread);
         let recommended = if row.is_advised { "yes" } else { "no" }.to_owned();
-        let own = [row.runs.to_string(), recommended, row.tolerated.to_string(), row.remarks()];
-        self.line(factors.collect(), measures.collect(), own)
+        let fixed = [row.runs.to_string(), recommended, row.tolerated.to_string(), row.remarks()];
+        self.line(factors.collect(), measures.collect(), fixed)
     }
 
-    fn line(&self, mut fields: Vec<String>, mut measures: Vec<String>, own: [String; 4]) -> String {
-        let [runs, recommended, tolerated, remarks] = own;
+    fn line(&self, factors: Vec<String>, mut measures: Vec<String>, fixed: [String; 4]) -> String {
+        let [runs, recommended, tolerated, remarks] = fixed;
         measures.insert(self.csv_measures, recommended);
-        fields.push(runs);
-        fields.extend(measures);
-        fields.extend([tolerated, remarks]);
-        fields.join(",") + "\n"
+        [factors, vec![runs], measures, vec![tolerated, remarks]].concat().join(",") + "\n"
     }
 }

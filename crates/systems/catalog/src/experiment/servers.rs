@@ -6,12 +6,12 @@ use run_format::{Action, SavedRun, Trigger};
 use super::{Experiment, Measure, Row, Setup};
 use crate::batch::{Outcome, Unit};
 use crate::settings::size_key;
-use crate::{metrics_at, opened};
+use crate::{metrics_at, open_valid};
 
 const SIZES: [u8; 5] = [3, 4, 5, 7, 9];
 /// 3f + 1 for f from 1 to 4.
 const BYZANTINE_SIZES: [u8; 4] = [4, 7, 10, 13];
-/// When the outages of single servers begin and end.
+/// Outages of single servers happen between these two times.
 const FAULT_FREE_US: u64 = 2_000_000;
 const RUN_US: u64 = 20_000_000;
 /// How often each server fails in that time, and for how long, in milliseconds.
@@ -39,19 +39,20 @@ const MEASURES: [Measure; 6] = [
 const MESSAGES: usize = 4;
 const ZONE: usize = 5;
 
-pub(super) fn design(setup: &Setup) -> Result<Experiment, String> {
+pub(super) fn build(setup: &Setup) -> Result<Experiment, String> {
     let sizes: &[u8] = if size_key(setup.system) == "replicas" { &BYZANTINE_SIZES } else { &SIZES };
-    let has_zones = 1 < setup.place.sites;
-    let mut cells = Vec::new();
+    let has_zones = 1 < setup.topology.sites;
+    let mut variants = Vec::new();
     for &servers in sizes {
         let mut run = SavedRun { until_us: RUN_US, ..setup.cluster(servers)? };
         if has_zones {
             run.until_us = ZONE_FROM_US + ZONE_US;
-            let zone = (1..=servers).step_by(setup.place.sites.into());
-            let crash = |nth| Action::new(Trigger::At(ZONE_FROM_US), &format!("crash s{nth}"), "");
+            let zone = (1..=servers).step_by(setup.topology.sites.into());
+            let crash =
+                |server| Action::new(Trigger::At(ZONE_FROM_US), &format!("crash s{server}"), "");
             run.script.extend(zone.map(crash));
         }
-        cells.extend(setup.cell(vec![servers.into()], run, None));
+        variants.extend(setup.variant(vec![servers.into()], run, None));
     }
     let mut assumptions = setup.assumptions();
     assumptions.push(
@@ -71,31 +72,32 @@ pub(super) fn design(setup: &Setup) -> Result<Experiment, String> {
         measures: if has_zones { &MEASURES } else { &MEASURES[..ZONE] },
         assumptions,
         csv_measures: ZONE,
-        cells,
+        variants,
         seeds: 1,
         pause_us: setup.pause_us,
         add_faults,
-        probe,
-        advise,
+        measure_run,
+        recommend,
     })
 }
 
-/// Lets each server fail and come back. How and when depends on the seed and on the server alone, so
-/// a larger cluster has the faults of a smaller one, and those of its further servers.
+/// Adds outages of each server. They depend only on the seed and the server, so a larger cluster
+/// has all the faults of a smaller one, plus those of its additional servers.
 fn add_faults(run: &mut SavedRun, values: &[u64]) {
-    let part_ms = (RUN_US - FAULT_FREE_US) / OUTAGES / 1_000;
+    let period_ms = (RUN_US - FAULT_FREE_US) / OUTAGES / 1_000;
     for server in 1..=values[0] {
         let mut rng = Rng::new(run.seed * 100 + server);
-        for nth in 0..OUTAGES {
+        for index in 0..OUTAGES {
             let down_ms = rng.between(DOWN_MS.0, DOWN_MS.1);
-            let from_ms = FAULT_FREE_US / 1_000 + nth * part_ms + rng.below(part_ms - down_ms);
+            let from_ms =
+                FAULT_FREE_US / 1_000 + index * period_ms + rng.below(period_ms - down_ms);
             let [fail, recover] = match rng.below(3) {
                 0 => [format!("crash s{server}"), format!("restart s{server}")],
                 1 => super::pause(server),
                 _ => super::stall(server, down_ms * 1_000),
             };
-            for (at_ms, words) in [(from_ms, fail), (from_ms + down_ms, recover)] {
-                run.script.push(Action::new(Trigger::At(at_ms * 1_000), &words, ""));
+            for (at_ms, command) in [(from_ms, fail), (from_ms + down_ms, recover)] {
+                run.script.push(Action::new(Trigger::At(at_ms * 1_000), &command, ""));
             }
         }
     }
@@ -105,11 +107,11 @@ fn add_faults(run: &mut SavedRun, values: &[u64]) {
     });
 }
 
-fn probe(run: &SavedRun) -> Outcome {
-    let mut lab = opened(run);
-    let metrics = metrics_at(lab.as_mut(), RUN_US);
+fn measure_run(run: &SavedRun) -> Outcome {
+    let mut sim = open_valid(run);
+    let metrics = metrics_at(sim.as_mut(), RUN_US);
     let answered = u64::from(metrics.requests.answered);
-    let with_leader = |without_us: u64, all_us: u64| 1_000 - without_us * 1_000 / all_us;
+    let with_leader = |leaderless_us: u64, total_us: u64| 1_000 - leaderless_us * 1_000 / total_us;
     let mut outcome = vec![
         metrics.leader.map(|leader| with_leader(leader.without_us, RUN_US)),
         Some(answered),
@@ -119,21 +121,21 @@ fn probe(run: &SavedRun) -> Outcome {
     ];
     if RUN_US < run.until_us {
         let [before, after] =
-            [ZONE_FROM_US, run.until_us].map(|us| metrics_at(lab.as_mut(), us).leader);
-        let without_us =
+            [ZONE_FROM_US, run.until_us].map(|us| metrics_at(sim.as_mut(), us).leader);
+        let leaderless_us =
             after.zip(before).map(|(after, before)| after.without_us - before.without_us);
-        outcome.push(without_us.map(|us| with_leader(us, ZONE_US)));
+        outcome.push(leaderless_us.map(|us| with_leader(us, ZONE_US)));
     }
     outcome
 }
 
-fn advise(_: &Experiment, rows: &mut [Row]) -> Option<String> {
-    let place = rows.iter().position(|row| TOLERATED_MIN <= row.tolerated)?;
-    rows[place].is_advised = true;
-    let (smallest, advised) = (&rows[0], &rows[place]);
+fn recommend(_: &Experiment, rows: &mut [Row]) -> Option<String> {
+    let index = rows.iter().position(|row| TOLERATED_MIN <= row.tolerated)?;
+    rows[index].is_advised = true;
+    let (smallest, recommended) = (&rows[0], &rows[index]);
     let messages =
         |row: &Row| row.spreads[MESSAGES].map(|spread| Unit::Tenths.shown(spread.median));
-    let cost = match messages(advised).zip(messages(smallest)) {
+    let cost = match messages(recommended).zip(messages(smallest)) {
         Some((more, fewer)) => {
             format!(", at {more} messages per request against {fewer} with {}", smallest.values[0])
         }
@@ -141,7 +143,7 @@ fn advise(_: &Experiment, rows: &mut [Row]) -> Option<String> {
     };
     // A cluster that keeps its quorum has a leader for most of the outage.
     let survives = |row: &Row| Some(500 < row.spreads.get(ZONE).copied()??.median);
-    let zone = match survives(advised) {
+    let zone = match survives(recommended) {
         None => "",
         Some(true) => ", and they survive a zone outage",
         Some(false) if rows.iter().any(|row| survives(row) == Some(true)) => {
@@ -149,7 +151,7 @@ fn advise(_: &Experiment, rows: &mut [Row]) -> Option<String> {
         }
         Some(false) => ", but no size survives the outage of its largest zone",
     };
-    let (servers, tolerated) = (advised.values[0], advised.tolerated);
+    let (servers, tolerated) = (recommended.values[0], recommended.tolerated);
     Some(format!(
         "{servers} servers are the fewest that tolerate {tolerated} failures{cost}{zone}."
     ))

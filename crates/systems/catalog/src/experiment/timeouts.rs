@@ -1,15 +1,15 @@
-//! Which timeouts? Short ones fail over quickly, but take a pause of the leader for a crash.
+//! Which timeouts? Short ones fail over quickly, but mistake a paused leader for a crashed one.
 
 use lab::{SettingForm, spaced};
 use run_format::{Action, SavedRun, Trigger};
 
-use super::{Cell, Experiment, Measure, Note, Row, Setup};
+use super::{Experiment, Measure, Note, Row, Setup, Variant};
 use crate::batch::{Outcome, Unit};
 use crate::settings::{defaults, is_leader_timeout, set};
-use crate::{metrics_at, opened};
+use crate::{metrics_at, open_valid};
 
 const SERVERS: u8 = 5;
-/// The size of a cluster without heartbeats, which is that of PBFT.
+/// The cluster size for PBFT, which has no heartbeats.
 const REPLICAS: u8 = 4;
 const HEARTBEAT: &str = "heartbeat-interval";
 const HEARTBEATS_MS: [u64; 5] = [10, 25, 50, 100, 200];
@@ -41,14 +41,15 @@ const MEASURES: [Measure; 3] = [
 const VIEW_MEASURES: [Measure; 3] =
     [Measure { label: "Spurious view changes", ..MEASURES[0] }, MEASURES[1], MEASURES[2]];
 
-pub(super) fn design(setup: &Setup) -> Result<Experiment, String> {
+pub(super) fn build(setup: &Setup) -> Result<Experiment, String> {
     let forms = defaults(setup.system);
     let has_heartbeat = forms.iter().any(|form| form.key == HEARTBEAT);
     let servers = if has_heartbeat { SERVERS } else { REPLICAS };
     let run = with_faults(setup.cluster(servers)?, servers, setup.pause_us);
     let timeout = forms.iter().find(|form| is_leader_timeout(form));
-    let timeout = timeout.ok_or_else(|| setup.lacks("an election timeout"))?;
-    let cells = if has_heartbeat { grid(setup, &run, timeout) } else { list(setup, &run, timeout) };
+    let timeout = timeout.ok_or_else(|| setup.missing_feature("an election timeout"))?;
+    let build_variants = if has_heartbeat { heartbeat_variants } else { view_change_variants };
+    let variants = build_variants(setup, &run, timeout);
     let mut assumptions = setup.assumptions();
     assumptions.extend([
         format!(
@@ -60,7 +61,7 @@ pub(super) fn design(setup: &Setup) -> Result<Experiment, String> {
             true => format!(
                 "etcd's rules: an election timeout of at least 5 heartbeat intervals and 10 round \
                  trips of {}, and a heartbeat interval of at least half a round trip.",
-                spaced(setup.place.round_trip_us())
+                spaced(setup.topology.round_trip_us())
             ),
             false => "The client timeout equals the view-change timeout.".to_owned(),
         },
@@ -75,12 +76,12 @@ pub(super) fn design(setup: &Setup) -> Result<Experiment, String> {
         measures: if has_heartbeat { &MEASURES } else { &VIEW_MEASURES },
         assumptions,
         csv_measures: MEASURES.len(),
-        cells,
+        variants,
         seeds: 1,
         pause_us: setup.pause_us,
         add_faults: |_, _| {},
-        probe,
-        advise,
+        measure_run,
+        recommend,
     })
 }
 
@@ -101,36 +102,36 @@ fn with_faults(mut run: SavedRun, servers: u8, pause_us: u64) -> SavedRun {
 }
 
 /// Each election timeout with each shorter heartbeat interval that the system accepts.
-fn grid(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> Vec<Cell> {
+fn heartbeat_variants(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> Vec<Variant> {
     let pairs =
         ELECTIONS_MS.into_iter().flat_map(|it| HEARTBEATS_MS.map(|heartbeat| (it, heartbeat)));
-    let cell = |(election, heartbeat): (u64, u64)| {
+    let variant = |(election, heartbeat): (u64, u64)| {
         let mut run = run.clone();
         set(&mut run, HEARTBEAT, &format!("{heartbeat}ms"));
         set(&mut run, &timeout.key, &format!("{election}ms"));
         let values = [election, heartbeat].map(|ms| ms * 1_000);
-        let broken = broken_rule(values, setup.place.round_trip_us()).map(Note::Breaks);
-        let note = broken.or(((election, heartbeat) == ETCD_MS).then_some(Note::EtcdDefaults));
-        setup.cell(values.into(), run, note)
+        let violated = violated_rule(values, setup.topology.round_trip_us()).map(Note::Breaks);
+        let note = violated.or(((election, heartbeat) == ETCD_MS).then_some(Note::EtcdDefaults));
+        setup.variant(values.into(), run, note)
     };
-    pairs.filter(|(election, heartbeat)| heartbeat < election).filter_map(cell).collect()
+    pairs.filter(|(election, heartbeat)| heartbeat < election).filter_map(variant).collect()
 }
 
 /// Each view-change timeout. Backups start their timers only when a client has timed out.
-fn list(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> Vec<Cell> {
-    let cell = |ms: u64| {
+fn view_change_variants(setup: &Setup, run: &SavedRun, timeout: &SettingForm) -> Vec<Variant> {
+    let variant = |ms: u64| {
         let mut run = run.clone();
         [&timeout.key, "timeout"]
             .into_iter()
             .for_each(|key| set(&mut run, key, &format!("{ms}ms")));
-        setup.cell(vec![ms * 1_000], run, None)
+        setup.variant(vec![ms * 1_000], run, None)
     };
-    ELECTIONS_MS.into_iter().filter_map(cell).collect()
+    ELECTIONS_MS.into_iter().filter_map(variant).collect()
 }
 
 /// etcd refuses to start if the first rule is broken. The others are in its tuning guide
 /// (<https://etcd.io/docs/v3.6/tuning/>).
-fn broken_rule([election, heartbeat]: [u64; 2], round_trip: u64) -> Option<&'static str> {
+fn violated_rule([election, heartbeat]: [u64; 2], round_trip: u64) -> Option<&'static str> {
     let rules = [
         (5 * heartbeat <= election, "timeout under 5 heartbeats"),
         (10 * round_trip <= election, "timeout under 10 round trips"),
@@ -139,10 +140,10 @@ fn broken_rule([election, heartbeat]: [u64; 2], round_trip: u64) -> Option<&'sta
     rules.into_iter().find(|(holds, _)| !holds).map(|(_, rule)| rule)
 }
 
-fn probe(run: &SavedRun) -> Outcome {
-    let (mut lab, crash_us) = (opened(run), run.until_us - FAILOVER_US);
+fn measure_run(run: &SavedRun) -> Outcome {
+    let (mut sim, crash_us) = (open_valid(run), run.until_us - FAILOVER_US);
     let [start, before, after] =
-        [START_US - 1, crash_us - 1, run.until_us].map(|us| metrics_at(lab.as_mut(), us));
+        [START_US - 1, crash_us - 1, run.until_us].map(|us| metrics_at(sim.as_mut(), us));
     let sent = u64::from(before.messages() - start.messages());
     vec![
         before
@@ -154,7 +155,7 @@ fn probe(run: &SavedRun) -> Outcome {
     ]
 }
 
-fn advise(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
+fn recommend(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
     let failover = |row: &Row| row.spreads[1].map(|spread| spread.median);
     let is_safe = |row: &Row| {
         !matches!(row.note, Some(Note::Breaks(_)))
@@ -165,7 +166,7 @@ fn advise(experiment: &Experiment, rows: &mut [Row]) -> Option<String> {
     let [timeout, spurious] =
         [experiment.factors[0], experiment.measures[0]].map(|it| it.label.to_lowercase());
     let rules = if experiment.factors == FACTORS { " within etcd's rules" } else { "" };
-    // Of equal timeouts, that with the longest heartbeat interval sends the fewest messages.
+    // For equal timeouts, the longest heartbeat interval sends the fewest messages.
     let safe = rows.iter().filter(|row| is_safe(row));
     let Some(best) =
         safe.min_by_key(|row| (row.values[0], std::cmp::Reverse(row.values.get(1)))).cloned()

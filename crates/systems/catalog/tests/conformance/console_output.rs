@@ -1,55 +1,55 @@
-//! Console output: the transcript of a run and its trace hold what the consoles of the page show.
+//! The transcript and the trace of a run contain everything that the page's consoles show.
 
 use lab::trace::{End, Task};
 use lab::{Asks, Change, ConsoleOutput, OpensAt, Selection, Transcript, Travel};
 use scene::{Group, Panel};
 use serde_json::{Value, json};
 
-use super::harness::{Deployment, Lab, MS, SECOND, assert_all_systems, scripted};
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_deployments, scripted};
 
-fn outputs(lab: &Lab) -> Vec<ConsoleOutput> {
-    lab.0.transcript().outputs.into_iter().map(|(_, output)| output).collect()
+fn outputs(sim: &Sim) -> Vec<ConsoleOutput> {
+    sim.0.transcript().outputs.into_iter().map(|(_, output)| output).collect()
 }
 
 /// The field `console` of all lines of the trace, up to the playhead.
-fn traced(deployment: &Deployment, lab: &mut Lab) -> Vec<Value> {
-    let (mut text, task) = (Vec::new(), Task { end: End::Time(lab.now()), build: "", link: None });
+fn traced(deployment: &Deployment, sim: &mut Sim) -> Vec<Value> {
+    let (mut text, task) = (Vec::new(), Task { end: End::Time(sim.now()), build: "", link: None });
     let write = deployment.system.trace.expect("every system has traces");
-    write(&lab.0.saved(OpensAt::Start), &task, &mut text).expect("the run is open");
+    write(&sim.0.saved(OpensAt::Start), &task, &mut text).expect("the run is open");
     let lines = serde_json::Deserializer::from_slice(&text).into_iter::<Value>();
     let consoles =
-        lines.filter_map(|line| line.expect("it is JSON")["console"].as_array().cloned());
+        lines.filter_map(|line| line.expect("a trace line is JSON")["console"].as_array().cloned());
     consoles.flatten().collect()
 }
 
-fn problems(deployment: &Deployment) -> Vec<String> {
-    let mut lab = deployment.warm();
-    let Some(client) = lab.nodes(Group::Client).into_iter().next() else { return Vec::new() };
-    if !matches!(lab.0.inspect(&Selection::Actor(client.id)).asks, Some(Asks::Line(_))) {
+fn check_console(deployment: &Deployment) -> Vec<String> {
+    let mut sim = deployment.warm_up();
+    let Some(client) = sim.nodes(Group::Client).into_iter().next() else { return Vec::new() };
+    if !matches!(sim.0.inspect(&Selection::Actor(client.id)).asks, Some(Asks::Line(_))) {
         return Vec::new();
     }
-    for command in lab.commands(&client).into_iter().take(3) {
-        lab.act(&command);
-        lab.wait(SECOND);
+    for command in sim.commands(&client).into_iter().take(3) {
+        sim.intervene(&command);
+        sim.run_for(SECOND);
     }
-    let printed = outputs(&lab);
+    let printed = outputs(&sim);
     let text = printed.iter().map(|it| it.output.as_str()).collect::<Vec<_>>().join("\n");
-    let mut problems = Vec::new();
-    for panel in lab.frame().scene.panels {
+    let mut failures = Vec::new();
+    for panel in sim.frame().scene.panels {
         let Panel::Console(console) = panel else { continue };
         let shown = console.exchanges.into_iter().filter_map(|(_, output)| output);
         let missing = shown.filter(|output| !output.lines().all(|line| text.contains(line)));
-        problems.extend(missing.map(|output| format!("{deployment}: “{output}” is missing")));
+        failures.extend(missing.map(|output| format!("{deployment}: “{output}” is missing")));
     }
-    if json!(printed) != json!(traced(deployment, &mut lab)) {
-        problems.push(format!("{deployment}: the trace differs from {printed:?}"));
+    if json!(printed) != json!(traced(deployment, &mut sim)) {
+        failures.push(format!("{deployment}: the trace differs from {printed:?}"));
     }
-    problems
+    failures
 }
 
 #[test]
 fn transcript_and_trace_match_the_page() {
-    assert_all_systems(|system| Deployment::all(system).iter().flat_map(problems).collect());
+    assert_all_deployments(check_console);
 }
 
 #[test]
@@ -61,14 +61,14 @@ fn each_console_prints_its_replies() {
         ("registry", ["c1 watch", "i1 heartbeat"], ["Watching for changes", "Sent to r1"]),
     ] {
         let script = [(3_000, commands[0]), (4_000, commands[1])];
-        let lab = Lab::played(&scripted(&format!("lab = '{system}'\nuntil = '5s'"), &script));
-        let printed: Vec<String> = outputs(&lab).into_iter().map(|it| it.output).collect();
+        let sim = Sim::played(&scripted(&format!("lab = '{system}'\nuntil = '5s'"), &script));
+        let printed: Vec<String> = outputs(&sim).into_iter().map(|it| it.output).collect();
         assert_eq!(printed, expected, "{system}");
     }
 }
 
 #[test]
-fn zookeeper_prints_watch_events_but_not_recipes() {
+fn zookeeper_prints_watches_not_recipes() {
     let script = [
         (1_000, "c2 lock /lock"),
         (1_500, "c3 lock /lock"),
@@ -76,33 +76,33 @@ fn zookeeper_prints_watch_events_but_not_recipes() {
         (2_500, "c2 release"),
         (3_000, "c3 create /a"),
     ];
-    let lab = Lab::played(&scripted("lab = 'zookeeper'\nuntil = '4s'", &script));
-    let mut printed: Vec<String> = outputs(&lab).into_iter().map(|it| it.output).collect();
+    let sim = Sim::played(&scripted("lab = 'zookeeper'\nuntil = '4s'", &script));
+    let mut printed: Vec<String> = outputs(&sim).into_iter().map(|it| it.output).collect();
     printed.sort();
     assert_eq!(printed, ["NoNode", "NodeCreated /a", "created /a"]);
 }
 
 #[test]
 fn transcript_follows_the_playhead_and_undo() {
-    let mut lab = Lab::played(&scripted("lab = 'redis'\nuntil = '1s'", &[]));
-    lab.act("c1 SET a 1");
-    lab.wait(SECOND);
-    lab.go(Travel::To(SECOND));
-    assert_eq!(outputs(&lab), []);
-    lab.wait(SECOND);
-    assert_eq!(outputs(&lab).len(), 1);
-    lab.0.change(Change::Undo).expect("there is an intervention");
-    lab.wait(2 * SECOND);
-    assert_eq!(outputs(&lab), []);
+    let mut sim = Sim::played(&scripted("lab = 'redis'\nuntil = '1s'", &[]));
+    sim.intervene("c1 SET a 1");
+    sim.run_for(SECOND);
+    sim.seek(Travel::To(SECOND));
+    assert_eq!(outputs(&sim), []);
+    sim.run_for(SECOND);
+    assert_eq!(outputs(&sim).len(), 1);
+    sim.0.change(Change::Undo).expect("there is an intervention");
+    sim.run_for(2 * SECOND);
+    assert_eq!(outputs(&sim), []);
 }
 
 #[test]
 fn transcript_is_bounded() {
     let fields = "lab = 'etcd'\nuntil = '3s'\nconfig = { think = '1ms', workload = 'writes' }";
-    let mut lab = Lab::played(&scripted(fields, &[(2_500, "c1 watch \"\" --prefix")]));
-    assert!(!lab.0.transcript().is_truncated);
-    lab.wait(40_000 * MS);
-    let transcript = lab.0.transcript();
+    let mut sim = Sim::played(&scripted(fields, &[(2_500, "c1 watch \"\" --prefix")]));
+    assert!(!sim.0.transcript().is_truncated);
+    sim.run_for(40_000 * MS);
+    let transcript = sim.0.transcript();
     assert_eq!(
         (transcript.outputs.len(), transcript.is_truncated),
         (Transcript::OUTPUTS_MAX, true)

@@ -1,12 +1,12 @@
-//! Excuses: a violation is expected only if the assumption that it names has caused it, and few
-//! fuzz runs need an excuse.
+//! An *excuse* marks a violation or stall as expected, because the run broke a stated assumption.
+//! The broken assumption must be the real cause, and few fuzz runs may need an excuse.
 
 use lab::fuzz::{Excuse, Report};
 use lab::{InvariantState, SystemEntry, ViolationReport};
 use run_format::{Intervention, SavedRun, file};
 use test_tier::pick;
 
-use super::harness::{Lab, assert_all_systems, scenario, scripted};
+use crate::harness::{Sim, assert_all_systems, scenario, scripted};
 
 /// Faults that break an assumption of some system, each with its repair. `NODE` is any node.
 const REPAIRED_FAULTS: [&[&str]; 6] = [
@@ -20,7 +20,7 @@ const REPAIRED_FAULTS: [&[&str]; 6] = [
 
 /// The worst violation of a run: an unexpected one, if there is one.
 fn violation(run: &SavedRun) -> Option<ViolationReport> {
-    Lab::played(run).frame().violation
+    Sim::played(run).frame().violation
 }
 
 /// The invariant that a run violates, and the broken assumption or else `bug`.
@@ -38,7 +38,7 @@ fn without_bug(run: &SavedRun) -> SavedRun {
 /// The same run with more faults, at times in microseconds.
 fn with_faults(run: &SavedRun, faults: impl IntoIterator<Item = (u64, String)>) -> SavedRun {
     let interventions =
-        faults.into_iter().map(|(at_us, words)| Intervention { at_us, nth: 0, words });
+        faults.into_iter().map(|(at_us, command)| Intervention { at_us, nth: 0, words: command });
     SavedRun { interventions: interventions.collect(), ..run.clone() }
 }
 
@@ -54,7 +54,7 @@ fn repaired_fault_hides_no_bug() {
         let runs = system.scenarios.iter().map(|it| (it.slug, scenario(it.slug)));
         let mut problems = Vec::new();
         for (slug, run) in runs.filter(|(_, run)| *run != without_bug(run)) {
-            let nodes = Lab::open(&run).frame().scene.actors;
+            let nodes = Sim::open(&run).frame().scene.actors;
             for (node, faults) in nodes
                 .iter()
                 .take(pick(2, 20))
@@ -70,8 +70,8 @@ fn repaired_fault_hides_no_bug() {
     });
 }
 
-/// The largest share of a system's fuzz runs with an expected violation or stall, and with an
-/// expected stall, in per cent. Locks and leases fail under the faults that their runs inject.
+/// The maximum percentage of a system's fuzz runs with any excuse, and with an excused stall. Locks
+/// and leases legitimately fail under the injected faults.
 fn caps(system: &SystemEntry) -> (u64, u64) {
     match system.name {
         "paxos" | "pbft" => (0, 0),
@@ -80,11 +80,12 @@ fn caps(system: &SystemEntry) -> (u64, u64) {
         "multipaxos" => (11, 6),
         "redis" => (36, 5),
         "registry" => (42, 1),
-        other => panic!("{other} needs a cap"),
+        other => panic!("add a cap for {other} to `caps` in {}, such as (0, 0)", file!()),
     }
 }
 
-/// The faults that an excuse blames, by a phrase of it. Lost and late messages have too many causes.
+/// The faults that an excuse blames, by a phrase in its text. Lost and late messages have too many
+/// causes to be listed.
 const BLAMED: [(&str, &[&str]); 8] = [
     ("was paused beyond", &["pause"]),
     ("clock jumped", &["jump", "skew"]),
@@ -102,10 +103,10 @@ fn false_excuse(run: &SavedRun, excuse: &Excuse) -> Option<String> {
     let (_, verbs) = BLAMED.iter().find(|(phrase, _)| excuse.reason.contains(phrase))?;
     let mut run = SavedRun { until_us: excuse.at.0, ..run.clone() };
     run.interventions.retain(|it| !verbs.iter().any(|verb| it.words.starts_with(verb)));
-    let invariants = Lab::played(&run).frame().invariants;
-    let again = invariants.into_iter().find(|it| it.name == excuse.invariant)?;
-    let is_same = again.broken_assumption.is_none_or(|reason| reason == excuse.reason);
-    (again.state == InvariantState::Violated && is_same)
+    let invariants = Sim::played(&run).frame().invariants;
+    let replayed = invariants.into_iter().find(|it| it.name == excuse.invariant)?;
+    let is_same = replayed.broken_assumption.is_none_or(|reason| reason == excuse.reason);
+    (replayed.state == InvariantState::Violated && is_same)
         .then(|| format!("{} without {verbs:?}: {}", run.title, excuse.reason))
 }
 
@@ -135,7 +136,7 @@ fn fuzz_excuses_are_rare_and_causal() {
 }
 
 #[test]
-fn contracts_reject_false_excuses() {
+fn detects_false_excuse() {
     let excuse = |reason: &str| Excuse {
         invariant: "Mutual Exclusion",
         stall: None,
@@ -145,18 +146,18 @@ fn contracts_reject_false_excuses() {
     assert!(false_excuse(&scenario("expiry-ignored"), &excuse("s1's clock jumped")).is_some());
 }
 
-/// In the scenario, one liar and the bug cause the violation. Further liars exceed f, but do no harm.
+/// One Byzantine replica and the bug cause the violation. Further ones exceed f, but are harmless.
 #[test]
-fn harmless_liars_excuse_no_violation() {
-    for liars in [&["s2"][..], &["s2", "s4"]] {
-        let faults = liars.iter().map(|name| (1, format!("{name} byzantine replay")));
+fn harmless_byzantine_replicas_excuse_nothing() {
+    for replicas in [&["s2"][..], &["s2", "s4"]] {
+        let faults = replicas.iter().map(|name| (1, format!("{name} byzantine replay")));
         let run = with_faults(&scenario("first-reply"), faults);
-        assert_eq!(verdict(&run).unwrap(), "Reply correctness: bug", "{liars:?}");
+        assert_eq!(verdict(&run).unwrap(), "Reply correctness: bug", "{replicas:?}");
     }
 }
 
 #[test]
-fn liars_excuse_the_harm_that_needs_them_all() {
+fn colluding_replicas_excuse_wrong_reply() {
     let actions = [
         (10, "s2 byzantine wrong-reply"),
         (10, "s3 byzantine wrong-reply"),
@@ -169,7 +170,7 @@ fn liars_excuse_the_harm_that_needs_them_all() {
 }
 
 #[test]
-fn lost_disk_excuses_only_its_own_harm() {
+fn lost_disk_excuses_only_related_violations() {
     let run = scenario("returned-server");
     assert!(verdict(&run).unwrap().contains("s2 rejoined under its old name"));
     let faults = ["wipe s4", "return s4"].map(str::to_owned);
@@ -186,10 +187,10 @@ fn silent_replica_excuses_no_violation() {
 }
 
 #[test]
-fn liars_excuse_no_local_rule() {
+fn byzantine_replicas_excuse_no_local_invariant() {
     let faults = ["s2 byzantine wrong-reply", "s3 byzantine wrong-reply"].map(str::to_owned);
     let run = with_faults(&scenario("no-watermarks"), (1..).zip(faults));
-    let invariants = Lab::played(&run).frame().invariants;
+    let invariants = Sim::played(&run).frame().invariants;
     let logs = invariants.into_iter().find(|it| it.name == "Bounded logs").unwrap();
     assert_eq!((logs.state, logs.broken_assumption), (InvariantState::Violated, None));
 }
@@ -238,34 +239,35 @@ fn old_restart_excuses_no_late_reply() {
 }
 
 #[test]
-fn another_callers_fault_excuses_no_stale_list() {
+fn unrelated_caller_fault_excuses_nothing() {
     let run = scripted(
         "lab = 'registry'\nuntil = '150s'\nconfig = { bug = 'merge-lists' }",
         &[(5_000, "isolate c1"), (6_000, "i1 deregister")],
     );
-    let completeness = |run| Lab::played(run).frame().invariants.remove(0);
-    let (with, correct) = (completeness(&run), without_bug(&run));
-    assert_eq!((with.state, with.broken_assumption), (InvariantState::Violated, None));
+    let completeness = |run| Sim::played(run).frame().invariants.remove(0);
+    let (buggy, correct) = (completeness(&run), without_bug(&run));
+    assert_eq!((buggy.state, buggy.broken_assumption), (InvariantState::Violated, None));
     assert_eq!(completeness(&correct).broken_assumption.unwrap(), "c1 could not reach r1.");
 }
 
 #[test]
 fn accuracy_needs_a_committed_revocation() {
-    let on_etcd = |actions: &[(u64, &str)]| {
+    let play_on_etcd = |actions: &[(u64, &str)]| {
         let fields =
             "lab = 'registry'\nuntil = '120s'\nconfig = { backend = 'consistent', spares = 1 }";
-        Lab::played(&scripted(fields, actions))
+        Sim::played(&scripted(fields, actions))
     };
-    let mut deposed = on_etcd(&[(20_000, "fsync leader constant 60s"), (21_000, "i4 register")]);
-    assert_ne!(deposed.said("proposes to revoke it"), []);
+    let mut deposed =
+        play_on_etcd(&[(20_000, "fsync leader constant 60s"), (21_000, "i4 register")]);
+    assert_ne!(deposed.grep_log("proposes to revoke it"), []);
     assert_eq!(deposed.frame().violation, None);
-    let violation = on_etcd(&[(20_000, "isolate i2")]).frame().violation.unwrap();
+    let violation = play_on_etcd(&[(20_000, "isolate i2")]).frame().violation.unwrap();
     assert_eq!(violation.invariant, "Accuracy");
     assert!(violation.broken_assumption.unwrap().contains("no heartbeat from i2"));
 }
 
 #[test]
-fn key_without_ttl_is_orphaned_by_a_crash() {
+fn crash_orphans_key_without_ttl() {
     let after = |actions: &[(u64, &str)]| {
         violation(&scripted("lab = 'redis'\nuntil = '60s'\nconfig = { clients = 3 }", actions))
     };
@@ -284,7 +286,7 @@ fn key_without_ttl_is_orphaned_by_a_crash() {
 }
 
 #[test]
-fn overrun_excuses_no_worker_that_could_stop() {
+fn overrun_does_not_excuse_ignored_expiry() {
     let run = file::read(
         "lab = 'redis'\nuntil = '60s'\nconfig = { ttl = '5s', work = '8s', think = '1s', bug = 'expiry-ignored' }",
     )

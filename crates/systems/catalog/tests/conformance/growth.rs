@@ -1,7 +1,7 @@
-//! Growth: under any lasting fault, a run ten times as long costs at most twelve times as much.
+//! Under any lasting fault, a run ten times as long costs at most twelve times as much.
 //!
-//! Steps and allocated bytes stand for its time, and the peak of live bytes for its memory.
-//! [`views`] has the contract for frames, steps, "Why?" and exports.
+//! Steps and allocated bytes are proxies for time, and peak live bytes for memory. [`views`] has
+//! the contract for frames, steps, "Why?" and exports.
 
 mod views;
 
@@ -9,8 +9,8 @@ use std::fmt;
 
 use allocation_counter::{AllocationInfo, measure};
 
-use super::faults::{Offer, faults};
-use super::harness::{Deployment, Lab, SECOND, assert_all_systems};
+use super::faults::{ConsoleEntry, faults};
+use crate::harness::{Deployment, SECOND, Sim, assert_all_systems};
 
 /// The short run ends after this many steps, or at `SHORT_US`.
 const SHORT_STEPS: u64 = 3_000;
@@ -44,21 +44,22 @@ impl fmt::Display for Cost {
 }
 
 /// The cost of a run with a lasting fault, and the time at which it ends.
-fn cost(begin: &dyn Fn() -> Lab, steps: u64, until_us: u64) -> (Cost, u64) {
+fn cost(start: &dyn Fn() -> Sim, steps: u64, until_us: u64) -> (Cost, u64) {
     let mut end = (0, 0);
     let bytes = measure(|| {
-        let mut lab = begin();
-        lab.play(steps, until_us);
-        end = (lab.steps(), lab.now());
+        let mut sim = start();
+        sim.play(steps, until_us);
+        end = (sim.steps(), sim.now());
     });
     (Cost::of(end.0, bytes), end.1)
 }
 
 /// A cluster may take a while to settle after a fault, so a longer pair of runs must confirm it.
-fn excess(begin: &dyn Fn() -> Lab) -> Option<String> {
+fn superlinear_growth(deployment: &Deployment, faults: &[&str]) -> Option<String> {
+    let start = &|| with_faults(deployment, faults);
     let compare = |steps| {
-        let (short, us) = cost(begin, steps, SHORT_US);
-        let (long, _) = cost(begin, 12 * short.steps + 1, 10 * us);
+        let (short, us) = cost(start, steps, SHORT_US);
+        let (long, _) = cost(start, 12 * short.steps + 1, 10 * us);
         (!long.is_within(12, short)).then(|| {
             (
                 12 * short.steps < long.steps,
@@ -67,37 +68,39 @@ fn excess(begin: &dyn Fn() -> Lab) -> Option<String> {
         })
     };
     compare(SHORT_STEPS)?;
-    let (is_busier, excess) = compare(3 * SHORT_STEPS)?;
+    let (is_busier, report) = compare(3 * SHORT_STEPS)?;
     // A leader in a minority retransmits ever more slots, until its window is full.
-    if is_busier { compare(9 * SHORT_STEPS).map(|(_, excess)| excess) } else { Some(excess) }
+    if is_busier { compare(9 * SHORT_STEPS).map(|(_, report)| report) } else { Some(report) }
 }
 
-fn with_faults(deployment: &Deployment, faults: &[&str]) -> Lab {
-    let mut lab = deployment.warm();
-    faults.iter().for_each(|words| lab.act(words));
-    lab
+fn with_faults(deployment: &Deployment, faults: &[&str]) -> Sim {
+    let mut sim = deployment.warm_up();
+    faults.iter().for_each(|command| sim.intervene(command));
+    sim
 }
 
-fn usual(system: &str) -> Deployment {
-    Deployment::usual(synod_catalog::find(system).expect("it is listed"))
+fn baseline(system: &str) -> Deployment {
+    Deployment::baseline(synod_catalog::find(system).expect("the name is in the catalog"))
 }
 
 #[test]
-fn a_run_ten_times_as_long_costs_at_most_twelve_times_as_much() {
+fn run_cost_grows_linearly() {
     assert_all_systems(|system| {
         let mut failures = Vec::new();
-        for (nth, deployment) in Deployment::all(system).iter().enumerate() {
-            let faults = faults(&mut deployment.warm()).into_iter();
-            // The default tier leaves out what does not last, and most faults of other deployments.
-            let lasts = |it: &Offer| {
+        for (index, deployment) in Deployment::all(system).iter().enumerate() {
+            let faults = faults(&mut deployment.warm_up()).into_iter();
+            // The default tier skips transient faults, and most faults of the other deployments.
+            let is_lasting = |it: &ConsoleEntry| {
                 !with_faults(deployment, &[&it.action.words]).frame().faults.is_empty()
             };
-            let is_sampled =
-                |it: &Offer| if nth == 0 { lasts(it) } else { it.action.verb == "pause" };
-            for offer in faults.filter(|it| test_tier::is_long() || is_sampled(it)) {
-                let words = offer.action.words;
-                let why = excess(&|| with_faults(deployment, &[&words]));
-                failures.extend(why.map(|why| format!("{deployment}, “{words}”, {why}")));
+            let is_sampled = |it: &ConsoleEntry| {
+                if index == 0 { is_lasting(it) } else { it.action.verb == "pause" }
+            };
+            for entry in faults.filter(|it| test_tier::is_long() || is_sampled(it)) {
+                let command = entry.action.words;
+                let reason = superlinear_growth(deployment, &[&command]);
+                failures
+                    .extend(reason.map(|reason| format!("{deployment}, “{command}”, {reason}")));
             }
         }
         failures
@@ -107,7 +110,7 @@ fn a_run_ten_times_as_long_costs_at_most_twelve_times_as_much() {
 /// Self-preservation keeps requests flowing to a paused instance, and a flapping one adds to the
 /// history of etcd's store.
 #[test]
-fn a_registry_that_never_settles_also_grows_linearly() {
+fn unstable_registry_grows_linearly() {
     for (backend, fault) in [
         ("available", "pause i1"),
         ("available", "pause r1"),
@@ -115,46 +118,45 @@ fn a_registry_that_never_settles_also_grows_linearly() {
         ("consistent", "flap i1 off 5s on 5s"),
     ] {
         let deployment =
-            usual("registry").with("backend", backend).with("heartbeat", "1s").with("ttl", "3s");
-        assert_eq!(excess(&|| with_faults(&deployment, &[fault])), None, "{backend}, “{fault}”");
+            baseline("registry").with("backend", backend).with("heartbeat", "1s").with("ttl", "3s");
+        assert_eq!(superlinear_growth(&deployment, &[fault]), None, "{backend}, “{fault}”");
     }
 }
 
 #[test]
-fn a_server_that_hears_of_no_chosen_value_costs_the_same_each_second() {
-    let deaf = || with_faults(&usual("multipaxos"), &["lose chosen 1000 to s3"]);
-    assert_eq!(excess(&deaf), None);
+fn lost_chosen_messages_grow_linearly() {
+    assert_eq!(superlinear_growth(&baseline("multipaxos"), &["lose chosen 1000 to s3"]), None);
 }
 
 /// Each proposer accepts its own proposals, so the acceptances never stop growing.
 #[test]
-fn a_livelock_costs_the_same_each_second() {
-    assert_eq!(excess(&|| with_faults(&usual("paxos"), &["lose accept 1000"])), None);
+fn livelock_grows_linearly() {
+    assert_eq!(superlinear_growth(&baseline("paxos"), &["lose accept 1000"]), None);
 }
 
 /// Without checkpoints, each promise reports every slot that the proposer has missed.
 #[test]
-fn the_contract_fails_for_a_proposer_that_hears_nothing_unless_acceptors_compact() {
+fn detects_growth_without_checkpoints() {
     let faults = ["cut s1 > s3", "cut s2 > s3"];
-    let usual = usual("multipaxos");
-    assert!(excess(&|| with_faults(&usual, &faults)).is_some());
-    assert_eq!(excess(&|| with_faults(&usual.with("checkpoint", "20"), &faults)), None);
+    let baseline = baseline("multipaxos");
+    assert!(superlinear_growth(&baseline, &faults).is_some());
+    assert_eq!(superlinear_growth(&baseline.with("checkpoint", "20"), &faults), None);
 }
 
 #[test]
-fn ten_minutes_with_a_faulty_follower_take_little_memory() {
+fn faulty_follower_needs_little_memory() {
     for (system, fault) in
         [("multipaxos", "crash follower"), ("raft", "pause follower"), ("raft", "clog follower")]
     {
         let (cost, _) =
-            cost(&|| with_faults(&usual(system), &[fault]), u32::MAX.into(), 600 * SECOND);
+            cost(&|| with_faults(&baseline(system), &[fault]), u32::MAX.into(), 600 * SECOND);
         assert!(cost.peak < 30_000_000, "{system}, “{fault}”: {cost}");
     }
 }
 
 #[test]
-fn the_largest_pbft_cluster_takes_little_memory() {
-    let largest = usual("pbft").with("replicas", "13").with("clients", "4");
+fn largest_pbft_cluster_needs_little_memory() {
+    let largest = baseline("pbft").with("replicas", "13").with("clients", "4");
     let (cost, _) = cost(&|| largest.open(), u32::MAX.into(), 10 * SECOND);
     assert!(cost.peak < 35_000_000, "{cost}");
 }

@@ -1,7 +1,7 @@
-//! The contracts that every system of the catalog keeps, in every deployment, for every node group
-//! and kind of fault. A system is covered by being registered.
+//! The contracts that every system in the catalog must satisfy, in every deployment, for every node
+//! group and kind of fault. Registering a system is enough to have it checked.
 //!
-//! Each file has one contract, a control that breaks it, and the runs that once did.
+//! Each file has one contract, a negative control that violates it, and regression tests.
 //! `SYNOD_SYSTEM=raft` restricts the contracts to one system.
 
 mod actions;
@@ -11,7 +11,6 @@ mod diagrams;
 mod excuses;
 mod faults;
 mod growth;
-mod harness;
 mod metrics;
 mod outages;
 mod paste;

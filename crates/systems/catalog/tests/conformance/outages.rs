@@ -1,6 +1,6 @@
-//! Outages: under every fault, the metrics show the outages that clients observed, and no others.
+//! Under every fault, the metrics show the outages that clients observed, and no others.
 //!
-//! Clients write all the time, so the gaps between their successes are the outages. Those are read
+//! Clients write continuously, so the gaps between their successes are the outages. Those are read
 //! from the steps of the run, which the metrics do not use.
 
 use std::collections::BTreeMap;
@@ -9,32 +9,32 @@ use std::ops::Range;
 use lab::{Change, Leadership, Metrics, RequestEvent};
 use scene::{Actor, ActorId, Group};
 
-use super::faults::{faults, offers};
-use super::harness::{Deployment, Lab, MS, SECOND, assert_all_systems, group_of, scripted};
+use super::faults::{console_entries, faults};
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems, group_of, scripted};
 
-/// Each client is given a write after this time.
+/// The interval between two writes of a client.
 const SLICE_US: u64 = 200 * MS;
 const SLICES: u64 = 30;
-/// The most time between a success of a client and its next write.
+/// The maximum time between a success of a client and its next write.
 const IDLE_US: u64 = 500 * MS;
-/// The most time that clients need to find a leader that works.
+/// The maximum time that clients need to find a working leader.
 const RECOVERY_US: u64 = 700 * MS;
 const STALL_ALERT: &str = "No write succeeded for more than 1 s";
 
 /// The faults of a run, which begin together.
 struct Case {
     faults: Vec<String>,
-    /// The client that they strike.
+    /// The affected client, if any.
     client: Option<ActorId>,
 }
 
 impl Case {
-    fn has(&self, beginnings: &[&str]) -> bool {
-        self.faults.iter().any(|words| beginnings.iter().any(|it| words.starts_with(it)))
+    fn has(&self, prefixes: &[&str]) -> bool {
+        self.faults.iter().any(|command| prefixes.iter().any(|it| command.starts_with(it)))
     }
 
     /// Whether only clients and their messages are affected.
-    fn spares_servers(&self) -> bool {
+    fn affects_only_clients(&self) -> bool {
         self.client.is_some() || self.has(&["lose request ", "lose reply ", "lose command "])
     }
 }
@@ -62,10 +62,10 @@ struct Reported {
     leaderless: Vec<Range<u64>>,
 }
 
-/// The deployments of a system, with clients that only write and that give up soon.
+/// The deployments of a system, with write-only clients and short timeouts.
 fn deployments(system: &'static lab::SystemEntry) -> Vec<Deployment> {
     let settings: &[(&str, &str)] = match system.name {
-        // One client, because waiting for another holder is no outage.
+        // One client, because waiting for another lock holder is not an outage.
         "redis" => &[
             ("clients", "1"),
             ("think", "50ms"),
@@ -81,23 +81,29 @@ fn deployments(system: &'static lab::SystemEntry) -> Vec<Deployment> {
         _ => &[("clients", "2"), ("think", "off"), ("timeout", "200ms")],
     };
     let mut all = Deployment::variants(system);
-    let shapes = ["think", "deployment", "backend", "roles"];
-    all.retain(|it| it.run.config.iter().all(|setting| shapes.contains(&setting.key.as_str())));
+    let topology_keys = ["think", "deployment", "backend", "roles"];
+    all.retain(|it| {
+        it.run.config.iter().all(|setting| topology_keys.contains(&setting.key.as_str()))
+    });
     let loaded = |it| settings.iter().fold(it, |it: Deployment, (key, value)| it.with(key, value));
-    all.into_iter().map(loaded).collect()
+    let all: Vec<Deployment> = all.into_iter().map(loaded).collect();
+    let is_valid = all.iter().all(|it| (system.open)(&it.run).is_ok());
+    assert!(is_valid, "add the settings of {} to `deployments` in {}", system.name, file!());
+    all
 }
 
 /// The faults of the console, and their worst forms for the leader or else the first server.
-fn cases(lab: &mut Lab) -> Vec<Case> {
-    let mut offered = faults(lab);
-    let losses = offers(lab).into_iter().filter(|it| it.node.is_none() && it.action.verb == "lose");
-    offered.extend(losses.filter(|it| it.action.disabled.is_none() && !test_tier::is_long()));
-    let offered = offered.into_iter().map(|offer| Case {
-        faults: vec![offer.action.words],
-        client: offer.node.filter(|it| it.group == Group::Client).map(|it| it.id),
+fn cases(sim: &mut Sim) -> Vec<Case> {
+    let mut from_console = faults(sim);
+    let losses =
+        console_entries(sim).into_iter().filter(|it| it.node.is_none() && it.action.verb == "lose");
+    from_console.extend(losses.filter(|it| it.action.disabled.is_none() && !test_tier::is_long()));
+    let from_console = from_console.into_iter().map(|entry| Case {
+        faults: vec![entry.action.words],
+        client: entry.node.filter(|it| it.group == Group::Client).map(|it| it.id),
     });
-    let servers = lab.nodes(Group::Server);
-    let target = lab.leader().unwrap_or_else(|| servers[0].clone());
+    let servers = sim.nodes(Group::Server);
+    let target = sim.leader().unwrap_or_else(|| servers[0].clone());
     let peers = servers.iter().filter(|it| group_of(it) == group_of(&target) && it.id != target.id);
     let (name, peers) = (&target.name, peers.map(|it| it.name.as_str()).collect::<Vec<_>>());
     let each = |fault: &dyn Fn(&str) -> String| peers.iter().map(|peer| fault(peer)).collect();
@@ -114,69 +120,66 @@ fn cases(lab: &mut Lab) -> Vec<Case> {
         each(&|peer| format!("pause {peer}")),
         Vec::new(),
     ];
-    offered.chain(worst.map(|faults| Case { faults, client: None })).collect()
+    from_console.chain(worst.map(|faults| Case { faults, client: None })).collect()
 }
 
-fn leadership(lab: &mut Lab) -> Leadership {
-    lab.frame().metrics.leader.unwrap_or_default()
-}
-
-/// Plays 1 s of load, 4 s with the faults, and 1 s after they are healed. None if they are
+/// Plays 1 s of load, 4 s with the faults, and 1 s after they are healed. `None` if they are
 /// refused, such as a fault of a missing disk or a command to a busy client.
-fn play(deployment: &Deployment, case: &Case) -> Option<(Lab, Reported)> {
-    let mut lab = deployment.warm();
+fn play(deployment: &Deployment, case: &Case) -> Option<(Sim, Reported)> {
+    let mut sim = deployment.warm_up();
     let is_automatic = ["redis", "registry"].contains(&deployment.system.name);
     if is_automatic {
-        lab.wait(3 * SECOND);
+        sim.run_for(3 * SECOND);
     }
-    let clients: Vec<Actor> = if is_automatic { Vec::new() } else { lab.nodes(Group::Client) };
-    let writes: Vec<String> = clients.iter().map(|it| lab.commands(it).remove(0)).collect();
-    let (mut leaderless, mut without_us) = (Vec::new(), leadership(&mut lab).without_us);
+    let clients: Vec<Actor> = if is_automatic { Vec::new() } else { sim.nodes(Group::Client) };
+    let writes: Vec<String> = clients.iter().map(|it| sim.commands(it).remove(0)).collect();
+    let (mut leaderless, mut leaderless_us) = (Vec::new(), sim.leadership().without_us);
     for slice in 0..SLICES {
         if slice == 5 {
-            case.faults.iter().try_for_each(|words| lab.0.intervene(words)).ok()?;
+            case.faults.iter().try_for_each(|command| sim.0.intervene(command)).ok()?;
         } else if slice == 25 {
             // Some faults cannot be healed.
-            drop(lab.0.change(Change::HealAll));
+            drop(sim.0.change(Change::HealAll));
         }
         // A client that is busy or down may refuse it.
-        writes.iter().for_each(|words| drop(lab.0.intervene(words)));
-        lab.wait(SLICE_US);
-        let before_us = std::mem::replace(&mut without_us, leadership(&mut lab).without_us);
-        if without_us - before_us == SLICE_US {
-            leaderless.push(lab.now() - SLICE_US..lab.now());
+        writes.iter().for_each(|command| drop(sim.0.intervene(command)));
+        sim.run_for(SLICE_US);
+        let before_us = std::mem::replace(&mut leaderless_us, sim.leadership().without_us);
+        if leaderless_us - before_us == SLICE_US {
+            leaderless.push(sim.now() - SLICE_US..sim.now());
         }
     }
-    let has_alert = lab.0.series().alerts.iter().any(|alert| alert.rule == STALL_ALERT);
-    let reported = Reported { metrics: lab.frame().metrics, has_alert, leaderless };
-    Some((lab, reported))
+    let has_alert = sim.0.series().alerts.iter().any(|alert| alert.rule == STALL_ALERT);
+    let reported = Reported { metrics: sim.frame().metrics, has_alert, leaderless };
+    Some((sim, reported))
 }
 
-fn uncommitted_us(lab: &Lab) -> u64 {
-    let series = lab.0.series();
+fn uncommitted_us(sim: &Sim) -> u64 {
+    let series = sim.0.series();
     let committed = series.signals.iter().find(|signal| signal.label == "Committed entries");
     committed.map_or(u64::MAX, |signal| {
-        let samples = usize::try_from(SLICES * SLICE_US / series.every_us).expect("they are few");
+        let samples = usize::try_from(SLICES * SLICE_US / series.every_us)
+            .expect("the sample count is small");
         let unchanged = signal.values[signal.values.len() - samples..].chunk_by(PartialEq::eq);
         unchanged.map(|same| same.len() as u64).max().unwrap_or(0) * series.every_us
     })
 }
 
 impl Observed {
-    fn of(lab: &mut Lab) -> Self {
+    fn of(sim: &mut Sim) -> Self {
         let mut observed =
-            Self { uncommitted_us: uncommitted_us(lab), end_us: lab.now(), ..Self::default() };
-        let mut began = BTreeMap::new();
-        let last = lab.steps();
-        for step in lab.0.steps(1..=last) {
+            Self { uncommitted_us: uncommitted_us(sim), end_us: sim.now(), ..Self::default() };
+        let mut invoked = BTreeMap::new();
+        let last = sim.steps();
+        for step in sim.0.steps(1..=last) {
             for (number, event) in &step.requests {
-                let (client, at_us) = (step.node.expect("a client reports it"), step.at_us);
+                let (client, at_us) = (step.node.expect("a request has a client"), step.at_us);
                 let progress = observed.progress.entry(client).or_insert_with(|| vec![at_us]);
                 match event {
-                    RequestEvent::Asked => drop(began.insert((client, *number), at_us)),
+                    RequestEvent::Asked => drop(invoked.insert((client, *number), at_us)),
                     RequestEvent::Answered => {
                         progress.push(at_us);
-                        observed.successes.push(began[&(client, *number)]..at_us);
+                        observed.successes.push(invoked[&(client, *number)]..at_us);
                     }
                     RequestEvent::Refused | RequestEvent::Unknown => observed.failures.push(at_us),
                 }
@@ -202,59 +205,59 @@ impl Observed {
     }
 }
 
-/// The stalls are the gaps, apart from the time in which clients did not try.
-fn stall_problems(case: &Case, observed: &Observed, reported: &Reported) -> Vec<String> {
+/// The reported stalls match the gaps, apart from the time in which clients were idle.
+fn check_stalls(case: &Case, observed: &Observed, reported: &Reported) -> Vec<String> {
     let stalls = reported.metrics.stalls.unwrap_or_default();
     let stopped = case.client.filter(|_| case.has(&["crash", "power", "pause"]));
-    let tries = |client| Some(client) != stopped;
+    let is_active = |client| Some(client) != stopped;
     let bounds = [
-        ("write", stalls.all_clients_us, observed.gap_us(tries), observed.gap_us(|_| true)),
+        ("write", stalls.all_clients_us, observed.gap_us(is_active), observed.gap_us(|_| true)),
         (
             "client",
             stalls.one_client_us,
-            observed.client_gap_us(tries),
+            observed.client_gap_us(is_active),
             observed.client_gap_us(|_| true),
         ),
     ];
-    let wrong =
+    let mismatches =
         bounds.into_iter().filter(|(_, stall, low, high)| stall + IDLE_US < *low || high < stall);
-    let mut problems: Vec<String> = wrong
+    let mut failures: Vec<String> = mismatches
         .map(|(name, stall, low, high)| format!("{name} stall {stall}, gap {low} to {high}"))
         .collect();
     if reported.has_alert != (SECOND < stalls.all_clients_us) {
-        problems.push(format!("the alert disagrees with a stall of {}", stalls.all_clients_us));
+        failures.push(format!("the alert disagrees with a stall of {}", stalls.all_clients_us));
     }
     let requests = reported.metrics.requests;
     let counted = [requests.answered, requests.refused + requests.unknown].map(|it| it as usize);
     if counted != [observed.successes.len(), observed.failures.len()] {
-        problems.push(format!("it counts {requests:?}"));
+        failures.push(format!("it counts {requests:?}"));
     }
-    problems
+    failures
 }
 
 /// No write succeeds without a leader. If the servers are at fault, a gap is downtime.
-fn leader_problems(case: &Case, observed: &Observed, reported: &Reported) -> Vec<String> {
+fn check_downtime(case: &Case, observed: &Observed, reported: &Reported) -> Vec<String> {
     let Some(leader) = reported.metrics.leader else { return Vec::new() };
     let is_leaderless = |write: &Range<u64>| {
         reported.leaderless.iter().any(|it| it.start <= write.start && write.end <= it.end)
     };
-    // Replies that come too late for the clients are no downtime.
+    // Replies that come too late for the clients do not count as downtime.
     let gap_us = observed.gap_us(|_| true).min(observed.uncommitted_us);
     // These leave the leader in contact with a quorum, so only a missing commit reveals them.
-    let is_hidden = case.has(&["lose ", "ring", "s1 byzantine"]);
-    let allowed_us = leader.downtime_us + RECOVERY_US + if is_hidden { SECOND } else { 0 };
-    let facts = [
+    let is_silent_fault = case.has(&["lose ", "ring", "s1 byzantine"]);
+    let allowed_us = leader.downtime_us + RECOVERY_US + if is_silent_fault { SECOND } else { 0 };
+    let checks = [
         (observed.successes.iter().any(is_leaderless), "a write succeeds without a leader"),
-        (!case.spares_servers() && allowed_us < gap_us, "downtime is missing"),
-        (case.spares_servers() && 0 < leader.downtime_us, "a fault of clients is downtime"),
+        (!case.affects_only_clients() && allowed_us < gap_us, "downtime is missing"),
+        (case.affects_only_clients() && 0 < leader.downtime_us, "a fault of clients is downtime"),
         (leader.elections < leader.changes, "a leader changes without an election"),
     ];
-    let broken = facts.into_iter().filter(|(is_broken, _)| *is_broken);
-    broken.map(|(_, what)| format!("{what}: gap {gap_us}, {leader:?}")).collect()
+    let broken = checks.into_iter().filter(|(is_broken, _)| *is_broken);
+    broken.map(|(_, message)| format!("{message}: gap {gap_us}, {leader:?}")).collect()
 }
 
 /// A registry's failure window lasts as long as an outage of an instance makes requests fail.
-fn window_problem(case: &Case, observed: &Observed, reported: &Reported) -> Option<String> {
+fn check_failure_window(case: &Case, observed: &Observed, reported: &Reported) -> Option<String> {
     let mut counters = reported.metrics.counters.iter();
     let (_, window_us) = counters.find(|(counter, _)| counter.name == "failure_window")?;
     // The window is that of the latest outage, and a flapping link has one in every period.
@@ -268,61 +271,61 @@ fn window_problem(case: &Case, observed: &Observed, reported: &Reported) -> Opti
     is_wrong.then(|| format!("window {window_us}, failures for {failing_us}"))
 }
 
-fn problems(deployment: &Deployment, case: &Case) -> Option<Vec<String>> {
-    let (mut lab, reported) = play(deployment, case)?;
-    let observed = Observed::of(&mut lab);
+fn check_case(deployment: &Deployment, case: &Case) -> Option<Vec<String>> {
+    let (mut sim, reported) = play(deployment, case)?;
+    let observed = Observed::of(&mut sim);
     assert!(!observed.successes.is_empty(), "{deployment} is under load");
-    let mut all = stall_problems(case, &observed, &reported);
-    all.extend(window_problem(case, &observed, &reported));
+    let mut all = check_stalls(case, &observed, &reported);
+    all.extend(check_failure_window(case, &observed, &reported));
     // The requests of a registry's callers go to instances, and need no leader.
     if deployment.system.name != "registry" {
-        all.extend(leader_problems(case, &observed, &reported));
+        all.extend(check_downtime(case, &observed, &reported));
     }
-    Some(all.iter().map(|what| format!("{deployment}, {:?}: {what}", case.faults)).collect())
+    Some(all.iter().map(|message| format!("{deployment}, {:?}: {message}", case.faults)).collect())
 }
 
 #[test]
 fn metrics_match_what_clients_observed() {
     assert_all_systems(|system| {
-        let of_deployment = |deployment: &Deployment| -> Vec<String> {
-            let cases = cases(&mut deployment.warm());
+        let check_deployment = |deployment: &Deployment| -> Vec<String> {
+            let cases = cases(&mut deployment.warm_up());
             let played: Vec<_> =
-                cases.iter().filter_map(|case| problems(deployment, case)).collect();
+                cases.iter().filter_map(|case| check_case(deployment, case)).collect();
             assert!(8 * cases.len() < 10 * played.len(), "{deployment} refuses many faults");
             played.concat()
         };
-        deployments(system).iter().flat_map(of_deployment).collect()
+        deployments(system).iter().flat_map(check_deployment).collect()
     });
 }
 
 #[test]
-fn contract_rejects_missed_and_invented_outages() {
+fn detects_missed_and_invented_outages() {
     let deployment = deployments(synod_catalog::find("raft").unwrap()).remove(0);
-    let [(outage, of_outage), (healthy, of_healthy)] = [vec!["loss 1000".to_owned()], Vec::new()]
-        .map(|faults| {
-            let (mut lab, reported) = play(&deployment, &Case { faults, client: None }).unwrap();
-            (Observed::of(&mut lab), reported)
+    let [(outage, outage_metrics), (healthy, healthy_metrics)] =
+        [vec!["loss 1000".to_owned()], Vec::new()].map(|faults| {
+            let (mut sim, reported) = play(&deployment, &Case { faults, client: None }).unwrap();
+            (Observed::of(&mut sim), reported)
         });
     let case = Case { faults: Vec::new(), client: None };
     for (observed, reported, is_wrong) in [
-        (&outage, &of_outage, false),
-        (&healthy, &of_healthy, false),
-        (&outage, &of_healthy, true),
-        (&healthy, &of_outage, true),
+        (&outage, &outage_metrics, false),
+        (&healthy, &healthy_metrics, false),
+        (&outage, &healthy_metrics, true),
+        (&healthy, &outage_metrics, true),
     ] {
-        let stalls = stall_problems(&case, observed, reported);
+        let stalls = check_stalls(&case, observed, reported);
         assert_eq!(stalls.iter().any(|it| it.starts_with("write stall")), is_wrong);
-        assert_eq!(!leader_problems(&case, observed, reported).is_empty(), is_wrong);
+        assert_eq!(!check_downtime(&case, observed, reported).is_empty(), is_wrong);
     }
 }
 
 /// The metrics at the end of a run with these commands, at times in milliseconds.
 fn metrics(fields: &str, commands: &[(u64, &str)]) -> Metrics {
-    Lab::played(&scripted(fields, commands)).frame().metrics
+    Sim::played(&scripted(fields, commands)).frame().metrics
 }
 
 #[test]
-fn hung_disk_of_etcd_leader_is_downtime() {
+fn hung_etcd_leader_disk_is_downtime() {
     let fields = "lab = 'etcd'\nuntil = '20s'\nconfig = { clients = 2, think = '100ms' }";
     for fault in ["fsync leader constant 3s", "stall leader constant 3s"] {
         let hung = metrics(fields, &[(5_000, fault)]);
@@ -336,7 +339,7 @@ fn hung_disk_of_etcd_leader_is_downtime() {
 }
 
 #[test]
-fn promotion_by_hand_is_no_leader_change() {
+fn manual_promotion_is_not_leader_change() {
     let fields =
         "lab = 'redis'\nuntil = '60s'\n[config]\ndeployment = 'sentinel'\ndown-after = '30s'";
     let promotion = (6_000, "c1 -h s2 REPLICAOF NO ONE");
@@ -347,7 +350,7 @@ fn promotion_by_hand_is_no_leader_change() {
 }
 
 #[test]
-fn master_without_clients_or_sentinels_is_down() {
+fn unreachable_master_is_down() {
     let fields = "lab = 'redis'\nuntil = '20s'\nconfig = { deployment = 'sentinel' }";
     let leader = metrics(fields, &[(5_000, "partition s1 s2")]).leader.unwrap();
     assert!(3 * SECOND < leader.downtime_us && leader.changes == 1, "{leader:?}");
@@ -363,13 +366,13 @@ fn master_that_rejects_writes_is_down() {
 }
 
 #[test]
-fn contention_is_no_stall_but_an_orphaned_lock_is() {
+fn only_orphaned_locks_stall() {
     let run = |fault: Option<&str>| {
-        let mut lab = Lab::open(&scripted("lab = 'redis'\nconfig = { work = '8s' }", &[]));
-        lab.wait(5 * SECOND);
-        fault.into_iter().for_each(|words| lab.act(words));
-        lab.wait(20 * SECOND);
-        lab.frame().metrics.stalls.unwrap().all_clients_us / SECOND
+        let mut sim = Sim::open(&scripted("lab = 'redis'\nconfig = { work = '8s' }", &[]));
+        sim.run_for(5 * SECOND);
+        fault.into_iter().for_each(|command| sim.intervene(command));
+        sim.run_for(20 * SECOND);
+        sim.frame().metrics.stalls.unwrap().all_clients_us / SECOND
     };
     assert_eq!(run(None), 0);
     for fault in ["crash holder", "pause holder"] {
@@ -378,7 +381,7 @@ fn contention_is_no_stall_but_an_orphaned_lock_is() {
 }
 
 #[test]
-fn handing_over_a_lock_is_no_stall() {
+fn lock_handover_does_not_stall() {
     for deployment in ["single", "sentinel", "redlock"] {
         let fields = format!("lab = 'redis'\nuntil = '25min'\nconfig.deployment = '{deployment}'");
         let stalls = metrics(&fields, &[]).stalls.unwrap();
@@ -398,7 +401,7 @@ fn reads_do_not_end_a_stall() {
 }
 
 #[test]
-fn silent_storage_is_counted() {
+fn counts_storage_timeouts() {
     let timed_out = |faults| {
         let counters = metrics("lab = 'redis'\nuntil = '20s'", faults).counters;
         counters.into_iter().find(|(counter, _)| counter.name == "timed_out_writes").unwrap().1

@@ -1,5 +1,5 @@
-//! Pasted commands: a decorated command gives the digest of the plain one, on every path into a run.
-//! A damaged one gives that digest too, or is refused with the cause.
+//! A pasted command with prompts or typographic characters gives the digest of the plain command,
+//! on every input path. A damaged one gives that digest too, or is refused with the cause.
 
 use lab::{OpensAt, PlanState, SystemEntry};
 use run_format::{SavedRun, file, link};
@@ -8,11 +8,11 @@ use synod_catalog::find;
 use test_tier::pick;
 
 use super::faults::representatives;
-use super::harness::{Deployment, Lab, MS, SECOND, assert_all_systems};
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems};
 
 /// How text gets into a run.
 #[derive(Clone, Copy, Debug)]
-enum Path {
+enum InputPath {
     File,
     /// From a file to a link, and back to a file.
     Link,
@@ -22,11 +22,12 @@ enum Path {
     Inject,
     /// The page's console, whose field has `⏎` for a line break.
     Console,
-    /// The control: a field that turns line breaks into spaces, and loses what is not ASCII.
+    /// The negative control: a field that turns line breaks into spaces, and drops non-ASCII text.
     Lossy,
 }
 
-const PATHS: [Path; 5] = [Path::File, Path::Link, Path::Saved, Path::Inject, Path::Console];
+const PATHS: [InputPath; 5] =
+    [InputPath::File, InputPath::Link, InputPath::Saved, InputPath::Inject, InputPath::Console];
 
 /// The text of a file with these actions, all at one time.
 fn file_text(run: &SavedRun, at_us: u64, texts: &[String]) -> String {
@@ -39,55 +40,56 @@ fn file_text(run: &SavedRun, at_us: u64, texts: &[String]) -> String {
 }
 
 /// The run at its end, or why an action was refused.
-fn play(run: &SavedRun) -> Result<Lab, String> {
-    (find(&run.lab).expect("it is listed").open)(run).map_err(|error| error.to_string())?;
-    let mut lab = Lab::played(run);
-    let refused = lab.frame().plan.into_iter().find_map(|action| {
-        if let PlanState::Refused(why) = action.state { Some(why) } else { None }
+fn play(run: &SavedRun) -> Result<Sim, String> {
+    (find(&run.lab).expect("the name is in the catalog").open)(run)
+        .map_err(|error| error.to_string())?;
+    let mut sim = Sim::played(run);
+    let refused = sim.frame().plan.into_iter().find_map(|action| {
+        if let PlanState::Refused(reason) = action.state { Some(reason) } else { None }
     });
-    refused.map_or(Ok(lab), Err)
+    refused.map_or(Ok(sim), Err)
 }
 
 /// The digest after these texts were entered at one time, or the refusal.
-fn digest(run: &SavedRun, at_us: u64, texts: &[String], path: Path) -> Result<String, String> {
+fn digest(run: &SavedRun, at_us: u64, texts: &[String], path: InputPath) -> Result<String, String> {
     let from_file = || run_format::read(&file_text(run, at_us, texts));
     let through_link = |run: &SavedRun| run_format::read(&link::encode(run));
-    let by_hand = |convert: fn(&str) -> String| {
-        let mut lab = Lab::played(&SavedRun { until_us: at_us, ..run.clone() });
+    let manual = |convert: fn(&str) -> String| {
+        let mut sim = Sim::played(&SavedRun { until_us: at_us, ..run.clone() });
         for text in texts {
-            let before = lab.0.position();
-            lab.0.intervene(&convert(text)).map_err(|why| {
-                assert_eq!(lab.0.position(), before, "“{text}” is refused, but changes the run");
-                why.0
+            let before = sim.0.position();
+            sim.0.intervene(&convert(text)).map_err(|reason| {
+                assert_eq!(sim.0.position(), before, "“{text}” is refused, but changes the run");
+                reason.0
             })?;
         }
-        through_link(&SavedRun { until_us: at_us + 300 * MS, ..lab.0.saved(OpensAt::Start) })
+        through_link(&SavedRun { until_us: at_us + 300 * MS, ..sim.0.saved(OpensAt::Start) })
     };
     let run = match path {
-        Path::File => from_file()?,
-        Path::Link => run_format::read(&file::write(&through_link(&from_file()?)?))?,
-        Path::Saved => {
+        InputPath::File => from_file()?,
+        InputPath::Link => run_format::read(&file::write(&through_link(&from_file()?)?))?,
+        InputPath::Saved => {
             let saved = play(&from_file()?)?.0.saved(OpensAt::Start);
             through_link(&SavedRun { until_us: at_us + 300 * MS, ..saved })?
         }
-        Path::Inject => by_hand(str::to_owned)?,
-        Path::Console => by_hand(|text| text.replace("\r\n", "\n").replace('\n', "⏎"))?,
-        Path::Lossy => {
-            by_hand(|text| text.replace('\n', " ").replace(|c: char| !c.is_ascii(), ""))?
+        InputPath::Inject => manual(str::to_owned)?,
+        InputPath::Console => manual(|text| text.replace("\r\n", "\n").replace('\n', "⏎"))?,
+        InputPath::Lossy => {
+            manual(|text| text.replace('\n', " ").replace(|c: char| !c.is_ascii(), ""))?
         }
     };
     Ok(play(&run)?.0.position().digest)
 }
 
-/// Pasted text, and the plain actions that its author meant.
+/// Pasted text, and the equivalent plain actions.
 struct Case {
     pasted: String,
     plain: Vec<String>,
-    may_be_refused: bool,
+    may_fail: bool,
 }
 
-/// What stands before a command in the terminal of a system.
-fn terminals(system: &str) -> &'static [&'static str] {
+/// The prompts and program names that precede a command in a system's terminal.
+fn prompts_of(system: &str) -> &'static [&'static str] {
     match system {
         "etcd" => &["$ etcdctl", "# ./etcdctl", "sudo etcdctl"],
         "redis" => &["s1:6379>", "127.0.0.1:6379>", "redis>", "$ redis-cli", "not connected>"],
@@ -98,8 +100,8 @@ fn terminals(system: &str) -> &'static [&'static str] {
     }
 }
 
-/// The command as a word processor leaves it. Text in quotes is data, and stays.
-fn typeset(command: &str) -> String {
+/// The command after a word processor's autocorrection. Quoted text is data, and is unchanged.
+fn autocorrect(command: &str) -> String {
     let part = |(index, part): (usize, &str)| {
         if index % 2 == 0 {
             part.replace(" --", " –").replace(" -", " –")
@@ -113,16 +115,16 @@ fn typeset(command: &str) -> String {
 /// Ways to paste a command for a node, or a fault if `node` is empty.
 fn cases(system: &str, node: &str, command: &str, next: &str) -> Vec<Case> {
     let action = |text: &str| format!("{node} {text}").trim().to_owned();
-    let case = |pasted: &str, may_be_refused| Case {
+    let case = |pasted: &str, may_fail| Case {
         pasted: action(pasted),
         plain: vec![action(command)],
-        may_be_refused,
+        may_fail,
     };
-    let terminals = terminals(system).iter().filter(|_| !node.is_empty());
-    let prompts = ["$", "me@host:~$", "[root@host ~]#", ">"].iter().chain(terminals);
+    let system_prompts = prompts_of(system).iter().filter(|_| !node.is_empty());
+    let prompts = ["$", "me@host:~$", "[root@host ~]#", ">"].iter().chain(system_prompts);
     let mut all: Vec<Case> = prompts.map(|it| case(&format!("{it} {command}"), false)).collect();
     let decorated = [
-        typeset(command),
+        autocorrect(command),
         command.replacen(' ', " \\\n    ", 1),
         command.replacen(' ', " \\\r\n", 1),
         command.replacen(' ', "\u{a0}", 1),
@@ -139,20 +141,20 @@ fn cases(system: &str, node: &str, command: &str, next: &str) -> Vec<Case> {
     all.extend(damaged.iter().map(|pasted| case(pasted, true)));
     let second = if node.is_empty() { next.to_owned() } else { action(&format!("&& {next}")) };
     // Without a prompt, the line after `txn` may be one of its requests.
-    for (lines, may_be_refused) in [
+    for (lines, may_fail) in [
         (format!("{command}\n{next}"), command.starts_with("txn")),
         (format!("$ {command}\r\n\r\n$ {}", action(next)), false),
     ] {
         let plain = vec![action(command), second.clone()];
-        all.push(Case { plain, ..case(&lines, may_be_refused) });
+        all.push(Case { plain, ..case(&lines, may_fail) });
     }
     all
 }
 
-fn all_cases(system: &str, warm: &mut Lab) -> Vec<Case> {
+fn all_cases(system: &str, sim: &mut Sim) -> Vec<Case> {
     let mut all = Vec::new();
-    for node in representatives(warm) {
-        let commands = warm.commands(&node);
+    for node in representatives(sim) {
+        let commands = sim.commands(&node);
         let texts: Vec<&str> = commands.iter().map(|it| &it[node.name.len() + 1..]).collect();
         for (index, text) in texts.iter().filter(|it| !it.starts_with("redis-cli")).enumerate() {
             // The first command gets every decoration, and the others take turns.
@@ -161,10 +163,10 @@ fn all_cases(system: &str, warm: &mut Lab) -> Vec<Case> {
             all.extend(cases.skip(index % stride).step_by(stride));
         }
     }
-    let nodes = warm.frame().scene.actors;
+    let nodes = sim.frame().scene.actors;
     let [a, b, c] = [0, 1, 2].map(|index| nodes[index].name.as_str());
     all.extend(cases(system, "", &format!("skew {a} -1s"), &format!("pause {b}")));
-    for (pasted, plain, may_be_refused) in [
+    for (pasted, plain, may_fail) in [
         (format!("partition {a}, {b} | {c}"), format!("partition {a} {b} | {c}"), false),
         (format!("Partition {a},{b}|{c}"), format!("partition {a} {b} | {c}"), false),
         (format!("partition {a} {b}\n  | {c}"), format!("partition {a} {b} | {c}"), false),
@@ -176,50 +178,49 @@ fn all_cases(system: &str, warm: &mut Lab) -> Vec<Case> {
         (format!("crash “{a}”"), format!("crash {a}"), false),
         (format!("skew {a} −1,5 s"), format!("skew {a} -1.5s"), false),
     ] {
-        all.push(Case { pasted, plain: vec![plain], may_be_refused });
+        all.push(Case { pasted, plain: vec![plain], may_fail });
     }
     all
 }
 
-fn problems(system: &'static SystemEntry, paths: &[Path]) -> Vec<String> {
-    let Deployment { run, .. } = Deployment::usual(system);
-    let mut warm = Deployment::usual(system).warm();
-    let (at_us, mut problems, mut compared) = (warm.now(), Vec::new(), 0);
-    for Case { pasted, plain, may_be_refused } in all_cases(system.name, &mut warm) {
+fn check_paths(system: &'static SystemEntry, paths: &[InputPath]) -> Vec<String> {
+    let Deployment { run, .. } = Deployment::baseline(system);
+    let mut sim = Deployment::baseline(system).warm_up();
+    let (at_us, mut failures, mut compared) = (sim.now(), Vec::new(), 0);
+    for Case { pasted, plain, may_fail } in all_cases(system.name, &mut sim) {
         // Some examples are impossible at this moment, such as `release`.
-        let Ok(meant) = digest(&run, at_us, &plain, Path::Inject) else { continue };
+        let Ok(expected) = digest(&run, at_us, &plain, InputPath::Inject) else { continue };
         compared += 1;
-        let scripted = digest(&run, at_us, &plain, Path::File);
+        let scripted = digest(&run, at_us, &plain, InputPath::File);
         for &path in paths {
-            let is_script = matches!(path, Path::File | Path::Link | Path::Saved);
-            let meant = if is_script { scripted.clone() } else { Ok(meant.clone()) };
+            let is_script = matches!(path, InputPath::File | InputPath::Link | InputPath::Saved);
+            let expected = if is_script { scripted.clone() } else { Ok(expected.clone()) };
             let result = digest(&run, at_us, std::slice::from_ref(&pasted), path);
-            if result != meant
-                && !(may_be_refused && result.as_ref().is_err_and(|it| !it.is_empty()))
+            if result != expected && !(may_fail && result.as_ref().is_err_and(|it| !it.is_empty()))
             {
-                problems.push(format!("{}, {path:?}: {pasted:?} gives {result:?}", system.name));
+                failures.push(format!("{}, {path:?}: {pasted:?} gives {result:?}", system.name));
             }
         }
     }
     assert!(40 <= compared, "{}: only {compared} cases are possible", system.name);
-    problems
+    failures
 }
 
 #[test]
 fn decorated_commands_keep_their_digest() {
-    assert_all_systems(|system| problems(system, &PATHS));
+    assert_all_systems(|system| check_paths(system, &PATHS));
 }
 
 #[test]
-fn joined_lines_violate_the_contract() {
+fn detects_joined_lines() {
     assert_all_systems(|system| {
         let is_silent = |problem: &String| problem.contains("gives Ok");
-        let is_found = problems(system, &[Path::Lossy]).iter().any(is_silent);
+        let is_found = check_paths(system, &[InputPath::Lossy]).iter().any(is_silent);
         Vec::from_iter((!is_found).then(|| format!("{}: the control passes", system.name)))
     });
 }
 
-/// The run of a file with these actions, one each second from the third on.
+/// Parses a file with these actions, one per second from 3 s on.
 fn from_file(fields: &str, actions: &[&str]) -> SavedRun {
     let action = |(text, second): (&&str, u64)| {
         format!("[[action]]\nat = '{second}s'\ndo = {}\n", serde_json::Value::from(*text))
@@ -230,10 +231,10 @@ fn from_file(fields: &str, actions: &[&str]) -> SavedRun {
 }
 
 /// What the console of `c1` printed for each command.
-fn outputs(lab: &mut Lab) -> Vec<String> {
+fn outputs(sim: &mut Sim) -> Vec<String> {
     let client =
-        lab.nodes(Group::Client).into_iter().find(|it| it.name == "c1").expect("c1 exists");
-    let console = lab.frame().scene.panels.into_iter().find_map(|panel| {
+        sim.nodes(Group::Client).into_iter().find(|it| it.name == "c1").expect("c1 exists");
+    let console = sim.frame().scene.panels.into_iter().find_map(|panel| {
         if let Panel::Console(it) = panel { (it.actor == client.id).then_some(it) } else { None }
     });
     console
@@ -248,7 +249,7 @@ const ETCD: &str = "lab = 'etcd'";
 const REDIS: &str = "lab = 'redis'\nconfig = { think = 'off' }";
 
 #[test]
-fn etcdctl_lines_do_what_they_say() {
+fn accepts_pasted_etcdctl_commands() {
     let txn = "value(\"a\") = \"1\"\n\nput a 2\n\nput a 3\n\n";
     let interactive =
         "# compares:\nvalue(“a”) = “1”\n\n# success requests:\nput a “2”\n\n\n# SUCCESS";
@@ -280,14 +281,14 @@ fn etcdctl_lines_do_what_they_say() {
             "a\n1",
         ),
     ] {
-        let mut lab =
-            play(&from_file(ETCD, actions)).unwrap_or_else(|why| panic!("{actions:?}: {why}"));
-        assert_eq!(outputs(&mut lab).last().unwrap(), last, "{actions:?}");
+        let mut sim = play(&from_file(ETCD, actions))
+            .unwrap_or_else(|reason| panic!("{actions:?}: {reason}"));
+        assert_eq!(outputs(&mut sim).last().unwrap(), last, "{actions:?}");
     }
 }
 
 #[test]
-fn redis_cli_lines_do_what_they_say() {
+fn accepts_pasted_redis_cli_commands() {
     let script = "\"if redis.call('get',KEYS[1]) == ARGV[1] then\n  return redis.call('del',KEYS[1])\n\
                   else\n  return 0\nend\"";
     for (text, printed) in [
@@ -305,14 +306,14 @@ fn redis_cli_lines_do_what_they_say() {
         ("c1 redis-cli <<< 'PING'", &["PONG"]),
         (&format!("c1 SET k v\nEVAL {script} 1 k v"), &["OK", "(integer) 1"]),
     ] {
-        let mut lab =
-            play(&from_file(REDIS, &[text])).unwrap_or_else(|why| panic!("{text}: {why}"));
-        assert_eq!(outputs(&mut lab), printed, "{text}");
+        let mut sim =
+            play(&from_file(REDIS, &[text])).unwrap_or_else(|reason| panic!("{text}: {reason}"));
+        assert_eq!(outputs(&mut sim), printed, "{text}");
     }
 }
 
 #[test]
-fn other_consoles_take_their_spellings() {
+fn accepts_alternative_spellings() {
     let registry = "lab = 'registry'\nconfig = { services = 'orders' }";
     for (fields, pasted, plain) in [
         (
@@ -350,7 +351,7 @@ fn other_consoles_take_their_spellings() {
 }
 
 #[test]
-fn data_in_straight_quotes_survives_a_link() {
+fn quoted_data_survives_link() {
     for (fields, text, straightened) in [
         (ETCD, "c1 put a '“b” –w'", "c1 put a '\"b\" -w'"),
         (REDIS, "c1 SET a '“b”'", "c1 SET a '\"b\"'"),
@@ -358,18 +359,18 @@ fn data_in_straight_quotes_survives_a_link() {
         ("lab = 'zookeeper'", "c1 create /a 'b –e'", "c1 create -e /a b"),
     ] {
         let run = file::read(fields).unwrap();
-        let mut lab = Lab::played(&SavedRun { until_us: 3 * SECOND, ..run.clone() });
-        lab.act(text);
-        lab.wait(300 * MS);
-        let [replayed, other] =
-            [text, straightened].map(|it| digest(&run, 3 * SECOND, &[it.into()], Path::Inject));
-        assert_eq!(replayed, Ok(lab.0.position().digest), "{text}");
+        let mut sim = Sim::played(&SavedRun { until_us: 3 * SECOND, ..run.clone() });
+        sim.intervene(text);
+        sim.run_for(300 * MS);
+        let [replayed, other] = [text, straightened]
+            .map(|it| digest(&run, 3 * SECOND, &[it.into()], InputPath::Inject));
+        assert_eq!(replayed, Ok(sim.0.position().digest), "{text}");
         assert_ne!(replayed, other, "{text}");
     }
 }
 
 #[test]
-fn doubtful_text_is_refused_and_its_run_still_opens() {
+fn refuses_ambiguous_text() {
     for (fields, text, cause) in [
         (ETCD, "c1 put a “b c", "not part of a pair"),
         (ETCD, "c1 del app/ –prefx", "unknown flag: --prefx"),
@@ -389,33 +390,33 @@ fn doubtful_text_is_refused_and_its_run_still_opens() {
         ("lab = 'raft'", "partition s1 s2, s3 s4 s5", "Separate the groups with |"),
     ] {
         let run = from_file(fields, &[text]);
-        let state = Lab::played(&run).frame().plan.remove(0).state;
+        let state = Sim::played(&run).frame().plan.remove(0).state;
         assert!(
-            matches!(&state, PlanState::Refused(why) if why.contains(cause)),
+            matches!(&state, PlanState::Refused(reason) if reason.contains(cause)),
             "{text}: {state:?}"
         );
     }
 }
 
 #[test]
-fn an_error_names_the_action_as_it_was_written() {
+fn error_uses_original_action_number() {
     let run = from_file("lab = 'raft'", &["crash s1\ncrash s2", "explode s3"]);
     assert!(play(&run).err().unwrap().starts_with("Action 2: Unknown action"));
 }
 
 #[test]
-fn several_commands_happen_together_or_not_at_all() {
-    let mut lab = Lab::played(&from_file("lab = 'raft'", &[]));
-    let before = lab.0.position();
-    let refused = lab.0.intervene("crash s1\nrestart s1\nrestart s1").unwrap_err().0;
+fn multiline_command_is_atomic() {
+    let mut sim = Sim::played(&from_file("lab = 'raft'", &[]));
+    let before = sim.0.position();
+    let refused = sim.0.intervene("crash s1\nrestart s1\nrestart s1").unwrap_err().0;
     assert!(refused.starts_with("In “restart s1”"), "{refused}");
-    assert_eq!(lab.0.position(), before);
-    lab.act("crash s1\nrestart s1");
-    assert_eq!(lab.0.saved(OpensAt::Start).interventions.len(), 2);
+    assert_eq!(sim.0.position(), before);
+    sim.intervene("crash s1\nrestart s1");
+    assert_eq!(sim.0.saved(OpensAt::Start).interventions.len(), 2);
 }
 
 #[test]
-fn a_later_action_above_does_not_delay_a_second_line() {
+fn script_order_does_not_delay_lines() {
     let text = "lab = 'raft'\nuntil = '2s'\n[[action]]\nat = '2s'\ndo = 'pause s3'\n\
                 [[action]]\nat = '1s'\ndo = '''\ncrash s1\ncrash s2\n'''";
     let plan = play(&run_format::read(text).unwrap()).unwrap().frame().plan;
@@ -424,10 +425,10 @@ fn a_later_action_above_does_not_delay_a_second_line() {
 }
 
 #[test]
-fn a_trace_plays_every_line() {
+fn trace_executes_every_line() {
     let run = from_file(ETCD, &["c1 put a 1\nput b 2"]);
     let task = lab::trace::Task { end: lab::trace::End::Time(run.until_us), build: "", link: None };
     let write = find("etcd").unwrap().trace.unwrap();
     let digest = write(&run, &task, &mut std::io::sink()).unwrap();
-    assert_eq!(digest, Lab::played(&run).0.position().digest);
+    assert_eq!(digest, Sim::played(&run).0.position().digest);
 }

@@ -1,4 +1,4 @@
-//! Stalls: a fault outside a healthy majority excuses one only if that fault has caused it.
+//! A fault outside a healthy majority excuses a stall only if that fault caused it.
 
 use lab::fuzz::{Outcome, PROGRESS};
 use lab::kit::{Cluster, SystemRef};
@@ -6,7 +6,7 @@ use run_format::SavedRun;
 use verify::Named;
 use verify::fuzz::{Stall, stall_at_end};
 
-use super::harness::{Lab, assert_all_systems, scripted};
+use crate::harness::{Sim, assert_all_systems, scripted};
 
 fn stall(run: &SavedRun) -> Option<Stall> {
     let systems: [SystemRef; 8] = [
@@ -19,8 +19,9 @@ fn stall(run: &SavedRun) -> Option<Stall> {
         redis_model::Redis::WHICH,
         registry_model::Registry::WHICH,
     ];
-    let which = systems.into_iter().find(|it| it.spec().name == run.lab).expect("it is listed");
-    stall_at_end::<Cluster>(which, run)
+    let system = systems.into_iter().find(|it| it.spec().name == run.lab);
+    let system = system.unwrap_or_else(|| panic!("add {} to `stall` in {}", run.lab, file!()));
+    stall_at_end::<Cluster>(system, run)
 }
 
 const fn expected(cause: &'static str) -> Stall {
@@ -39,7 +40,7 @@ fn run(system: &str, config: &str, seconds: u64, actions: &[(u64, &str)]) -> Sav
     scripted(&fields, actions)
 }
 
-/// Clients that never ask cause a stall with which no server has anything to do.
+/// Idle clients cause a stall that is unrelated to any server.
 #[test]
 fn unrelated_fault_excuses_no_stall() {
     assert_all_systems(|system| {
@@ -52,22 +53,21 @@ fn unrelated_fault_excuses_no_stall() {
                 60,
             ),
             "zookeeper" => ("", 700),
-            _ => ("think = 'off'", 120),
+            "etcd" | "paxos" | "multipaxos" => ("think = 'off'", 120),
+            other => panic!("add settings with idle clients for {other} to {}", file!()),
         };
-        let mut warm = Lab::played(&SavedRun { seed: 0, ..run(system.name, config, 5, &[]) });
-        let server = warm.leader().unwrap_or_else(|| warm.frame().scene.actors.remove(1)).name;
-        let problem = |verb| {
+        let mut sim = Sim::played(&SavedRun { seed: 0, ..run(system.name, config, 5, &[]) });
+        let server = sim.leader().unwrap_or_else(|| sim.frame().scene.actors.remove(1)).name;
+        let failure = |verb| {
             let fault = format!("{verb} {server}");
             // With this seed, PBFT's first primary is the replica that need not be correct.
-            let stall = stall(&SavedRun {
-                seed: 0,
-                ..run(system.name, config, seconds, &[(5_000, &fault)])
-            });
+            let run = run(system.name, config, seconds, &[(5_000, &fault)]);
+            let stall = stall(&SavedRun { seed: 0, ..run });
             stall
                 .is_none_or(|it| it.is_expected)
                 .then(|| format!("{}, “{fault}”: {stall:?}", system.name))
         };
-        ["crash", "pause", "isolate", "clog"].into_iter().filter_map(problem).collect()
+        ["crash", "pause", "isolate", "clog"].into_iter().filter_map(failure).collect()
     });
 }
 
@@ -85,9 +85,10 @@ fn multipaxos_stalls_have_causes() {
     }
 }
 
-/// With equal timeouts, Raft's servers split their votes whether or not an outsider disrupts them.
+/// With equal timeouts, Raft's servers split their votes whether or not a faulty server disrupts
+/// them.
 #[test]
-fn stall_must_end_when_outsiders_are_isolated() {
+fn isolation_refutes_false_stall_excuse() {
     let fuzzer = raft_model::ENTRY.fuzz.unwrap();
     let ends_in_isolation = |outcome: &Outcome| {
         let mut faults = outcome
@@ -104,7 +105,7 @@ fn stall_must_end_when_outsiders_are_isolated() {
 }
 
 #[test]
-fn split_majority_depends_on_the_retry_delay() {
+fn split_majority_depends_on_retry_delay() {
     let stalls = |timeout: &str, retry_delay: &str| -> Vec<Stall> {
         let config = format!(
             "deployment = 'redlock', servers = 3, clients = 3, ttl = '1s', work = '20ms', think = '20ms', \
@@ -120,7 +121,7 @@ fn split_majority_depends_on_the_retry_delay() {
 }
 
 #[test]
-fn clock_excuse_needs_keys_that_block_a_quorum() {
+fn clock_excuse_needs_blocked_quorum() {
     let after = |actions: &[(u64, &str)]| {
         let config = "deployment = 'redlock', servers = 3, ttl = '1s', think = 'off', work = 'off'";
         let holder = [(100, "c1 acquire"), (200, "crash c1")];
@@ -131,9 +132,9 @@ fn clock_excuse_needs_keys_that_block_a_quorum() {
     assert_eq!(after(&[first, second, contender]), Some(expected("clock set back")));
     assert_eq!(after(&[first, contender]), None);
     assert_eq!(after(&[first]), Some(unexpected("no acquisition")));
-    let typed =
+    let manual =
         [(300, "c2 -h s1 PEXPIRE lock 600000"), (300, "c2 -h s2 PEXPIRE lock 600000"), contender];
-    assert_eq!(after(&typed), Some(unexpected("no acquisition")));
+    assert_eq!(after(&manual), Some(unexpected("no acquisition")));
 }
 
 #[test]

@@ -1,5 +1,5 @@
-//! Warnings: an unknown node is never accepted silently, a setting that is called unused changes
-//! nothing, and a correct run has no warning.
+//! An unknown node is never accepted silently, a setting that is reported as unused has no effect,
+//! and a correct run has no warnings.
 
 use std::collections::BTreeSet;
 
@@ -8,11 +8,13 @@ use run_format::{Action, Intervention, SavedRun, Trigger, file};
 use synod_catalog::decks::{self, COURSE, Runs};
 use synod_catalog::{SYSTEMS, scenarios};
 
-use super::faults::{offers, representatives};
-use super::harness::{Deployment, Lab, MS, SECOND, assert_all_systems, group_of, scripted};
+use super::faults::{console_entries, representatives};
+use crate::harness::{
+    Deployment, MS, SECOND, Sim, assert_all_deployments, assert_all_systems, group_of, scripted,
+};
 
 fn warnings(run: &SavedRun) -> Vec<Warning> {
-    Lab::open(run).0.warnings()
+    Sim::open(run).0.warnings()
 }
 
 fn messages(run: &SavedRun) -> Vec<String> {
@@ -20,77 +22,78 @@ fn messages(run: &SavedRun) -> Vec<String> {
 }
 
 /// The run with this action in its script, and the run with it as an intervention.
-fn with_action(run: &SavedRun, words: &str) -> [SavedRun; 2] {
-    let script = vec![Action::new(Trigger::At(SECOND), words, "")];
-    let interventions = vec![Intervention { at_us: SECOND, nth: 0, words: words.to_owned() }];
+fn with_action(run: &SavedRun, command: &str) -> [SavedRun; 2] {
+    let script = vec![Action::new(Trigger::At(SECOND), command, "")];
+    let interventions = vec![Intervention { at_us: SECOND, nth: 0, words: command.to_owned() }];
     [SavedRun { script, ..run.clone() }, SavedRun { interventions, ..run.clone() }]
 }
 
 fn is_done(run: &SavedRun) -> bool {
-    let mut lab = Lab::played(&SavedRun { until_us: SECOND, ..run.clone() });
-    matches!(lab.frame().plan[0].state, PlanState::Done(_))
+    let mut sim = Sim::played(&SavedRun { until_us: SECOND, ..run.clone() });
+    matches!(sim.frame().plan[0].state, PlanState::Done(_))
 }
 
-/// Each offered action has no warning. With any of its nodes misspelt, it has one or is refused.
-fn node_problems(deployment: &Deployment) -> Vec<String> {
-    let mut warm = deployment.warm();
-    let actors = warm.frame().scene.actors;
+/// A console action has no warning. With any of its nodes misspelt, it has one or is refused.
+fn check_node_names(deployment: &Deployment) -> Vec<String> {
+    let mut sim = deployment.warm_up();
+    let actors = sim.frame().scene.actors;
     let mut actions: Vec<String> =
-        offers(&mut warm).into_iter().map(|it| it.action.words).collect();
-    for node in representatives(&mut warm) {
-        actions.extend(warm.commands(&node).into_iter().take(1));
+        console_entries(&mut sim).into_iter().map(|it| it.action.words).collect();
+    for node in representatives(&mut sim) {
+        actions.extend(sim.commands(&node).into_iter().take(1));
         actions.extend(["leader", "crashed"].map(|role| format!("cut {role} {}", node.name)));
     }
-    let mut problems = Vec::new();
+    let mut failures = Vec::new();
     for action in actions {
         let [valid, _] = with_action(&deployment.run, &action);
-        if (deployment.system.open)(&valid).is_ok_and(|lab| !lab.warnings().is_empty()) {
-            problems.push(format!("{deployment}: “{action}” has a warning"));
+        if (deployment.system.open)(&valid).is_ok_and(|sim| !sim.warnings().is_empty()) {
+            failures.push(format!("{deployment}: “{action}” has a warning"));
         }
         let words: Vec<&str> = action.split(' ').collect();
         for (index, word) in words.iter().enumerate() {
             let Some(actor) = actors.iter().find(|actor| actor.name == *word) else { continue };
             let name = format!("{}99", group_of(actor));
-            let wrong = [&words[..index], &[name.as_str()], &words[index + 1..]].concat().join(" ");
+            let misspelt =
+                [&words[..index], &[name.as_str()], &words[index + 1..]].concat().join(" ");
             let is_complete = |it: &Warning| {
                 it.kind == WarningKind::UnknownNode
                     && it.message.contains(&name)
                     && actors.iter().all(|actor| it.message.contains(&actor.name))
             };
-            let runs = with_action(&deployment.run, &wrong);
+            let runs = with_action(&deployment.run, &misspelt);
             let is_silent = |run: &SavedRun| {
                 (deployment.system.open)(run)
-                    .is_ok_and(|lab| !lab.warnings().iter().any(is_complete))
+                    .is_ok_and(|sim| !sim.warnings().iter().any(is_complete))
             };
             // The name may be data, such as the value of a put.
             if runs.iter().any(is_silent) && !is_done(&runs[0]) {
-                problems.push(format!("{deployment}: “{wrong}” opens without a warning"));
+                failures.push(format!("{deployment}: “{misspelt}” opens without a warning"));
             }
         }
     }
-    problems
+    failures
 }
 
 #[test]
 fn unknown_nodes_are_reported() {
-    assert_all_systems(|system| Deployment::all(system).iter().flat_map(node_problems).collect());
+    assert_all_deployments(check_node_names);
 }
 
 /// Each condition of a built-in scenario that begins with a node, with that node misspelt.
 #[test]
-fn unknown_nodes_in_conditions_are_reported() {
+fn reports_unknown_nodes_in_conditions() {
     let mut checked = 0;
     for scenario in SYSTEMS.iter().flat_map(|system| system.scenarios) {
-        let run = file::read(scenario.toml).expect("it is valid");
-        let actors = Lab::open(&run).frame().scene.actors;
+        let run = file::read(scenario.toml).expect("the scenario is valid");
+        let actors = Sim::open(&run).frame().scene.actors;
         for (index, action) in run.script.iter().enumerate() {
             let Trigger::When(condition) = &action.trigger else { continue };
             let Some((name, state)) = condition.split_once(' ') else { continue };
             if actors.iter().any(|actor| actor.name == name) {
-                let mut wrong = run.clone();
-                wrong.script[index].trigger = Trigger::When(format!("node9 {state}"));
+                let mut misspelt = run.clone();
+                misspelt.script[index].trigger = Trigger::When(format!("node9 {state}"));
                 let start = format!("Action {}: Unknown node “node9”.", index + 1);
-                assert!(messages(&wrong)[0].starts_with(&start), "{}: {state}", scenario.slug);
+                assert!(messages(&misspelt)[0].starts_with(&start), "{}: {state}", scenario.slug);
                 checked += 1;
             }
         }
@@ -128,36 +131,36 @@ fn candidates(setting: &SettingForm) -> Vec<String> {
 
 /// The digest and the metrics after each kind of node has crashed and restarted.
 fn outcome(deployment: &Deployment) -> (String, Metrics) {
-    let mut lab = deployment.warm();
-    for node in representatives(&mut lab) {
+    let mut sim = deployment.warm_up();
+    for node in representatives(&mut sim) {
         for verb in ["crash", "restart"] {
-            lab.act(&format!("{verb} {}", node.name));
-            lab.play(lab.steps() + test_tier::pick(1_500, 20_000), lab.now() + 150 * SECOND);
-            lab.wait(MS);
+            sim.intervene(&format!("{verb} {}", node.name));
+            sim.play(sim.steps() + test_tier::pick(1_500, 20_000), sim.now() + 150 * SECOND);
+            sim.run_for(MS);
         }
     }
-    (lab.0.position().digest, lab.frame().metrics)
+    (sim.0.position().digest, sim.frame().metrics)
 }
 
-/// For each setting that a deployment calls unused, the runs that change only this setting.
+/// For each setting that is reported as unused, the runs that change only this setting.
 fn unused(deployment: &Deployment) -> Vec<(String, Vec<Deployment>)> {
     let warns =
-        |it: &Deployment| (it.system.open)(&it.run).is_ok_and(|lab| !lab.warnings().is_empty());
-    let of = |setting: SettingForm| {
+        |it: &Deployment| (it.system.open)(&it.run).is_ok_and(|sim| !sim.warnings().is_empty());
+    let changed_runs = |setting: SettingForm| {
         let values = candidates(&setting).into_iter().filter(|value| *value != setting.value);
         let runs: Vec<_> =
             values.map(|value| deployment.with(&setting.key, &value)).filter(warns).collect();
         (!runs.is_empty()).then_some((setting.key, runs))
     };
-    deployment.open().0.settings().into_iter().filter_map(of).collect()
+    deployment.open().0.settings().into_iter().filter_map(changed_runs).collect()
 }
 
 /// The default tier replays one deployment for each set of unused settings.
-fn setting_problems(system: &'static SystemEntry) -> Vec<String> {
-    let (mut problems, mut seen) = (Vec::new(), BTreeSet::new());
+fn check_unused_settings(system: &'static SystemEntry) -> Vec<String> {
+    let (mut failures, mut seen) = (Vec::new(), BTreeSet::new());
     let default = Deployment { system, run: SavedRun::new(system.name) };
     for deployment in Deployment::variants(system).into_iter().chain([default]) {
-        // A variant that warns by itself is among the changed runs of the usual one.
+        // A variant that has a warning of its own is covered by the changed runs of the baseline.
         if !warnings(&deployment.run).is_empty() {
             continue;
         }
@@ -167,17 +170,17 @@ fn setting_problems(system: &'static SystemEntry) -> Vec<String> {
         }
         let expected = outcome(&deployment);
         let changed = runs.iter().flatten().filter(|it| outcome(it) != expected);
-        problems.extend(changed.map(|it| format!("{it}: differs from {deployment}")));
+        failures.extend(changed.map(|it| format!("{it}: differs from {deployment}")));
     }
-    problems
+    failures
 }
 
 #[test]
 fn unused_settings_change_nothing() {
-    assert_all_systems(setting_problems);
+    assert_all_systems(check_unused_settings);
 }
 
-/// The control: where the same settings are used, the replay sees them and there is no warning.
+/// The negative control: where the same settings are used, they change the run without a warning.
 #[test]
 fn used_settings_change_the_run() {
     for (system, (other, needed), key, value) in [
@@ -188,17 +191,17 @@ fn used_settings_change_the_run() {
         ("registry", ("backend", "consistent"), "election-timeout", "7s"),
         ("etcd", ("think", "200ms"), "workload", "writes"),
     ] {
-        let system = synod_catalog::find(system).expect("it is listed");
-        let usual = Deployment::usual(system).with(other, needed);
-        let changed = usual.with(key, value);
+        let system = synod_catalog::find(system).expect("the name is in the catalog");
+        let baseline = Deployment::baseline(system).with(other, needed);
+        let changed = baseline.with(key, value);
         assert_eq!(warnings(&changed.run), []);
-        assert!(outcome(&usual) != outcome(&changed), "{changed}");
+        assert!(outcome(&baseline) != outcome(&changed), "{changed}");
     }
 }
 
-/// The help of a setting such as "Sentinel only: …" promises a restriction, which must be enforced.
+/// Help text such as "Sentinel only: …" states a restriction, which must be enforced.
 #[test]
-fn restricted_settings_warn_or_are_refused() {
+fn setting_restrictions_are_enforced() {
     assert_all_systems(|system| {
         let variants = Deployment::variants(system);
         let is_enforced = |setting: &SettingForm| {
@@ -206,7 +209,7 @@ fn restricted_settings_warn_or_are_refused() {
                 let mut values = candidates(setting).into_iter().filter(|it| it != "off");
                 values.all(|value| {
                     let opened = (system.open)(&deployment.with(&setting.key, &value).run);
-                    !opened.is_ok_and(|lab| lab.warnings().is_empty())
+                    !opened.is_ok_and(|sim| sim.warnings().is_empty())
                 })
             })
         };
@@ -234,16 +237,18 @@ fn built_in_runs_have_no_warnings() {
 }
 
 #[test]
-fn durations_without_a_unit_are_explained() {
+fn explains_missing_duration_unit() {
     assert_all_systems(|system| {
-        let usual = Deployment::usual(system);
-        let error = |key: &str, value| (system.open)(&usual.with(key, value).run).err();
-        let says =
+        let baseline = Deployment::baseline(system);
+        let error = |key: &str, value| (system.open)(&baseline.with(key, value).run).err();
+        let error_contains =
             |key: &str, value, part| error(key, value).is_some_and(|it| it.words.contains(part));
-        let keys = usual.open().0.settings().into_iter().map(|setting| setting.key);
-        let durations: Vec<String> = keys.filter(|key| says(key, "soon", "a duration")).collect();
+        let keys = baseline.open().0.settings().into_iter().map(|setting| setting.key);
+        let durations: Vec<String> =
+            keys.filter(|key| error_contains(key, "soon", "a duration")).collect();
         assert!(!durations.is_empty(), "{} has a duration", system.name);
-        let unexplained = durations.iter().filter(|key| !says(key, "5000", "the unit is missing"));
+        let unexplained =
+            durations.iter().filter(|key| !error_contains(key, "5000", "the unit is missing"));
         unexplained.map(|key| format!("{}: “{key}”", system.name)).collect()
     });
 }

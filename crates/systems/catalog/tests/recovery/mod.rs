@@ -1,5 +1,5 @@
-//! What fuzz runs must show beyond their invariants: that they reach the rare cases, and that the
-//! cluster converges once the faults are repaired. No monitor can check either in a single step.
+//! Fuzz runs must reach the rare cases, and the cluster must converge once the faults are healed.
+//! No per-step invariant can check either.
 
 mod multipaxos;
 mod pbft;
@@ -13,10 +13,10 @@ use sim::{Choice, Event, Fault, Setup, Step, World};
 use verify::{Plan, Run, Subject};
 
 /// A fuzz run without a violation, which can be continued past its end.
-struct Recovered {
+struct FuzzRun {
     seed: u64,
     run: Run<Cluster>,
-    plan: Plan<Cluster>,
+    script: Plan<Cluster>,
     now: Micros,
     /// All events so far.
     events: Vec<Event<Node>>,
@@ -24,40 +24,40 @@ struct Recovered {
 
 /// Plays the fuzz runs of these seeds, passes each to `check`, and returns their report.
 fn fuzz(
-    system: &str,
-    which: SystemRef,
+    name: &str,
+    system: SystemRef,
     seeds: impl IntoIterator<Item = u64>,
-    mut check: impl FnMut(Recovered),
+    mut check: impl FnMut(FuzzRun),
 ) -> Report {
-    let fuzzer = synod_catalog::find(system).and_then(|it| it.fuzz).expect("it has a fuzzer");
+    let fuzzer = synod_catalog::find(name).and_then(|it| it.fuzz).expect("the system has a fuzzer");
     let mut report = Report::new(fuzzer.goals, fuzzer.stalls);
     for seed in seeds {
         let outcome = (fuzzer.play)(seed, None);
         assert_eq!(outcome.found, None, "seed {seed}");
         report.add(&outcome);
         let saved = outcome.run;
-        let config = Cluster::read(which, &saved).expect("its settings are valid");
-        let plan = Plan::read(&saved, &config).expect("it has no script");
+        let config = Cluster::read(system, &saved).expect("the fuzzer generates valid settings");
+        let script = Plan::read(&saved, &config).expect("a fuzz run has no script");
         let setup = Setup { network: saved.network, fsync: saved.fsync, seed };
-        let run = Run::new(World::new(config, setup), &plan);
-        let mut recovered = Recovered { seed, run, plan, now: Micros(0), events: Vec::new() };
-        recovered.wait(Micros(saved.until_us));
-        check(recovered);
+        let run = Run::new(World::new(config, setup), &script);
+        let mut fuzz_run = FuzzRun { seed, run, script, now: Micros(0), events: Vec::new() };
+        fuzz_run.run_for(Micros(saved.until_us));
+        check(fuzz_run);
     }
     report
 }
 
 /// The coverage goals that no run of the report has reached.
-fn missed(report: &Report) -> Vec<&'static str> {
+fn missed_goals(report: &Report) -> Vec<&'static str> {
     report.goals.iter().filter(|goal| goal.runs == 0).map(|goal| goal.name).collect()
 }
 
-impl Recovered {
+impl FuzzRun {
     const fn world(&self) -> &World<Cluster> {
         self.run.world()
     }
 
-    /// The processes that run.
+    /// The running processes.
     fn nodes<N: 'static>(&self) -> impl Iterator<Item = &N> {
         let world = self.world();
         world.hosts().filter_map(|(node, _)| Some(world.process(node)?.get()))
@@ -67,21 +67,21 @@ impl Recovered {
         self.world().config().roster.clients().collect()
     }
 
-    fn wait(&mut self, time: Micros) {
+    fn run_for(&mut self, time: Micros) {
         self.now.0 += time.0;
         let mut events = Vec::new();
-        while self.run.step(&self.plan, self.now, &mut events).is_some() {
+        while self.run.step(&self.script, self.now, &mut events).is_some() {
             self.events.append(&mut events);
         }
         assert_eq!(self.run.unexpected(), None, "seed {}", self.seed);
     }
 
-    /// Plays on until `holds` is true, and fails if that takes more than `seconds`.
-    fn eventually(&mut self, what: &str, seconds: u64, holds: impl Fn(&Self) -> bool) {
+    /// Runs until `holds` is true, and fails if that takes more than `seconds`.
+    fn eventually(&mut self, condition: &str, seconds: u64, holds: impl Fn(&Self) -> bool) {
         let deadline = Micros(self.now.0 + seconds * 1_000_000);
         while !holds(self) {
-            assert!(self.now < deadline, "seed {}: expected that {what}", self.seed);
-            self.wait(Micros::from_millis(1));
+            assert!(self.now < deadline, "seed {}: expected that {condition}", self.seed);
+            self.run_for(Micros::from_millis(1));
         }
     }
 
@@ -89,7 +89,7 @@ impl Recovered {
     fn pause_clients(&mut self) {
         for client in self.clients() {
             let step = Step { at: self.now, choice: Choice::Fault(Box::new(Fault::Pause(client))) };
-            self.run.force(&self.plan, step, &mut Vec::new()).expect("a client can pause");
+            self.run.force(&self.script, step, &mut Vec::new()).expect("a client can pause");
         }
     }
 }

@@ -4,9 +4,9 @@ use kv_store::Phase;
 use multipaxos::{Node, Server};
 use multipaxos_model::MultiPaxos;
 
-use super::{Recovered, all_equal, fuzz};
+use super::{FuzzRun, all_equal, fuzz};
 
-fn servers(run: &Recovered) -> impl Iterator<Item = &Server> {
+fn servers(run: &FuzzRun) -> impl Iterator<Item = &Server> {
     run.nodes().filter_map(Node::server)
 }
 

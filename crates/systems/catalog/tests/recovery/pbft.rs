@@ -1,8 +1,7 @@
-//! After a fuzz run of PBFT, every request is answered, although Byzantine replicas remain.
+//! After a fuzz run of PBFT, every request completes, although Byzantine replicas remain.
 
 use lab::kit::outputs;
-use pbft_model::Pbft;
-use pbft_model::Store;
+use pbft_model::{Pbft, Store};
 
 use super::fuzz;
 
@@ -10,11 +9,11 @@ type Node = pbft::Node<Store>;
 type Output = pbft::Output<Store>;
 
 #[test]
-fn every_request_is_answered() {
+fn every_request_completes() {
     let (seeds, mut answered) = (test_tier::pick(30, 500), 0);
     fuzz("pbft", &Pbft, 0..seeds, |mut run| {
         for client in run.clients() {
-            run.eventually("a client gets its answer", 600, |run| {
+            run.eventually("a client gets its reply", 600, |run| {
                 let client = run.world().process(client).and_then(|it| it.get::<Node>().client());
                 client.is_some_and(|client| client.open().is_none())
             });

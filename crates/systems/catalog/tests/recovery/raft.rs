@@ -6,12 +6,12 @@ use raft::Note as Raft;
 use raft_model::{ClusterConfig, RaftKv};
 use verify::Named;
 
-use super::{fuzz, missed};
+use super::{fuzz, missed_goals};
 
 /// The first seed in which an election needs the vote of a non-voter.
 const RARE_SEED: u64 = 496;
 
-/// A case that the coverage goals do not single out, by its note and the settings of its run.
+/// A case without a coverage goal, recognised by its note and the settings of its run.
 type Case = (&'static str, fn(&Note, &raft::Config) -> bool);
 
 const CASES: [Case; 7] = [
@@ -34,12 +34,12 @@ const CASES: [Case; 7] = [
 ];
 
 #[test]
-fn fuzz_runs_reach_the_rare_cases() {
-    let mut open = CASES.to_vec();
+fn fuzzing_reaches_rare_cases() {
+    let mut uncovered = CASES.to_vec();
     let report = fuzz("raft", RaftKv::WHICH, (0..150).chain([RARE_SEED]), |run| {
         let config = &ClusterConfig::of(run.world().config()).store.raft;
-        open.retain(|(_, is_case)| !notes(&run.events).any(|(_, note)| is_case(note, config)));
+        uncovered.retain(|(_, is_case)| !notes(&run.events).any(|(_, note)| is_case(note, config)));
     });
-    assert_eq!(open.iter().map(|(name, _)| *name).collect::<Vec<_>>(), [""; 0]);
-    assert_eq!(missed(&report), ["session expired"], "only this takes thousands of seeds");
+    assert_eq!(uncovered.iter().map(|(name, _)| *name).collect::<Vec<_>>(), [""; 0]);
+    assert_eq!(missed_goals(&report), ["session expired"], "only this takes thousands of seeds");
 }

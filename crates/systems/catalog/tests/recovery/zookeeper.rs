@@ -1,5 +1,5 @@
-//! Fuzz runs of ZooKeeper reach the rare cases, what their clients are told is consistent, and the
-//! ensemble converges after each.
+//! Fuzz runs of ZooKeeper reach the rare cases, clients get consistent results, and the ensemble
+//! converges after each run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,22 +8,22 @@ use zab::Zxid;
 use zookeeper::{Answer, Client, Node, Note, Op, Output, Server, SessionState, Stage};
 use zookeeper_model::ZooKeeper;
 
-use super::{Recovered, all_equal, fuzz, missed};
+use super::{FuzzRun, all_equal, fuzz, missed_goals};
 
 /// The coverage goal that takes thousands of seeds.
 const RARE: &str = "back to election: stale leader epoch";
 
-fn servers(run: &Recovered) -> impl Iterator<Item = &Server> {
+fn servers(run: &FuzzRun) -> impl Iterator<Item = &Server> {
     run.nodes().filter_map(Node::server)
 }
 
 /// The clients that have not closed their sessions.
-fn clients(run: &Recovered) -> impl Iterator<Item = &Client> {
+fn clients(run: &FuzzRun) -> impl Iterator<Item = &Client> {
     run.nodes().filter_map(Node::client).filter(|client| client.state() != SessionState::Closed)
 }
 
 /// True if every election or lock that has contenders has a winner.
-fn has_winners(run: &Recovered) -> bool {
+fn has_winners(run: &FuzzRun) -> bool {
     let contenders = clients(run).filter_map(|client| client.recipe()?.contender());
     let contenders: Vec<_> = contenders.filter(|it| it.stage != Stage::Released).collect();
     let is_won = |root| contenders.iter().any(|it| &it.root == root && it.stage == Stage::Acting);
@@ -32,12 +32,12 @@ fn has_winners(run: &Recovered) -> bool {
 
 /// All servers but those that have accepted a higher epoch than the established one. As in
 /// ZooKeeper, they refuse its leader until the next election.
-fn eligible(run: &Recovered) -> impl Iterator<Item = &Server> {
+fn eligible(run: &FuzzRun) -> impl Iterator<Item = &Server> {
     let epoch = servers(run).filter_map(|server| Some(server.zab().established()?.epoch)).max();
     servers(run).filter(move |server| epoch.is_none_or(|it| server.zab().accepted() <= it))
 }
 
-fn converges(run: &mut Recovered) {
+fn converges(run: &mut FuzzRun) {
     run.eventually("all servers serve one tree, and all clients are connected", 20, |run| {
         eligible(run).all(|server| server.zab().established().is_some())
             && all_equal(eligible(run).map(Server::tree))
@@ -48,7 +48,7 @@ fn converges(run: &mut Recovered) {
 
 /// Checks that every acknowledged create was applied, and that no sequential name was given twice.
 /// Returns the number of transactions.
-fn creates_are_applied(run: &Recovered) -> usize {
+fn creates_are_applied(run: &FuzzRun) -> usize {
     let (mut applied, mut names) = (BTreeSet::from([Zxid(0)]), BTreeSet::new());
     for (_, output) in outputs(&run.events) {
         if let Output::Applied { zxid, .. } = output {
@@ -65,25 +65,25 @@ fn creates_are_applied(run: &Recovered) -> usize {
 }
 
 /// Checks that no client reads an older version of a znode than before in the same session.
-fn reads_are_monotonic(run: &Recovered) {
-    let (mut reading, mut seen) = (BTreeMap::new(), BTreeMap::new());
+fn reads_are_monotonic(run: &FuzzRun) {
+    let (mut pending_reads, mut last_read) = (BTreeMap::new(), BTreeMap::new());
     for (client, output) in outputs(&run.events) {
         if let Output::Turned(SessionState::Lost | SessionState::Closed) = output {
-            seen.retain(|(reader, _), _| *reader != client);
+            last_read.retain(|(reader, _), _| *reader != client);
         } else if let Output::Invoked { cxid, op } = output
             && let Op::Get { path, .. } = &**op
         {
-            reading.insert((client, *cxid), path);
+            pending_reads.insert((client, *cxid), path);
         } else if let Output::Answered { cxid, outcome: Ok(Answer::Data { stat, .. }) } = output {
-            let path = reading[&(client, *cxid)];
-            let before = seen.insert((client, path), stat.mzxid);
+            let path = pending_reads[&(client, *cxid)];
+            let before = last_read.insert((client, path), stat.mzxid);
             assert!(before <= Some(stat.mzxid), "seed {}: {client:?} reads {path}", run.seed);
         }
     }
 }
 
 #[test]
-fn fuzz_runs_reach_the_rare_cases_and_the_ensemble_converges() {
+fn fuzzing_reaches_rare_cases_and_converges() {
     let seeds = test_tier::pick(80, 1_000);
     let (mut transactions, mut epochs, mut has_truncated) = (0, 0, false);
     let report = fuzz("zookeeper", &ZooKeeper, 0..seeds, |mut run| {
@@ -97,6 +97,6 @@ fn fuzz_runs_reach_the_rare_cases_and_the_ensemble_converges() {
     assert!(25 * seeds < transactions, "the runs applied only {transactions} transactions");
     assert!(3 * seeds < epochs, "the runs had only {epochs} epochs");
     assert!(has_truncated, "no server discarded a transaction");
-    let missed = missed(&report);
+    let missed = missed_goals(&report);
     assert!(missed.iter().all(|goal| *goal == RARE), "{missed:?}");
 }

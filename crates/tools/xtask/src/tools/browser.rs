@@ -3,28 +3,31 @@
 use std::sync::OnceLock;
 
 use super::apt_install;
-use crate::shell::{Failure, Outcome, ask, command, failure, read, run};
+use crate::shell::{Failure, TaskResult, capture, command, failure, read, run};
 
-/// What a Chromium is called on the systems we know.
-const NAMES: &[&str] = &["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
-/// What a Firefox is called.
-const FIREFOXES: &[&str] = &["firefox-esr", "firefox"];
+/// The executable names of Chromium on common distributions.
+const CHROMIUM_NAMES: &[&str] =
+    &["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
+/// The executable names of Firefox.
+const FIREFOX_NAMES: &[&str] = &["firefox-esr", "firefox"];
 
-/// The program to start, or nothing where the browser driver keeps a browser of its own.
-pub(crate) fn browser() -> Outcome<Option<String>> {
+/// The Chromium executable; `None` if the browser driver brings its own.
+pub(crate) fn browser() -> TaskResult<Option<String>> {
     if let Some(found) = find() {
         return Ok(Some(found));
     }
-    let system = read(std::path::Path::new("/etc/os-release")).unwrap_or_default();
-    // Ubuntu's package is a pointer to a snap, which neither a container nor a CI machine can run.
-    if system.lines().any(|line| line == "ID=ubuntu") {
+    let os_release = read(std::path::Path::new("/etc/os-release")).unwrap_or_default();
+    // Ubuntu's package is a stub for a snap, which neither a container nor a CI machine can run.
+    if os_release.lines().any(|line| line == "ID=ubuntu") {
         println!("Installing a headless Chromium through playwright-core (a minute or two, once).");
         run(&mut command(
             "playwright-core",
             &["install", "--with-deps", "chromium-headless-shell"],
         ))
-        .map_err(|Failure(why)| {
-            Failure(format!("Chromium is missing ({why}). Install it with: snap install chromium"))
+        .map_err(|Failure(error)| {
+            Failure(format!(
+                "Chromium is missing ({error}). Install it with: snap install chromium"
+            ))
         })?;
         return Ok(None);
     }
@@ -35,22 +38,22 @@ pub(crate) fn browser() -> Outcome<Option<String>> {
     })
 }
 
-/// The Firefox to start. What is tested in it is left out, with a line that says so, where there is
-/// none and none can be installed.
+/// The Firefox executable. If none can be installed, its tests are skipped with a message.
 pub(crate) fn firefox() -> Option<String> {
     static FOUND: OnceLock<Option<String>> = OnceLock::new();
-    FOUND.get_or_init(look_for_firefox).clone()
+    FOUND.get_or_init(find_firefox).clone()
 }
 
-fn look_for_firefox() -> Option<String> {
-    let find = || FIREFOXES.iter().find(|name| starts(name)).map(|name| (*name).to_owned());
+fn find_firefox() -> Option<String> {
+    let find =
+        || FIREFOX_NAMES.iter().find(|name| is_runnable(name)).map(|name| (*name).to_owned());
     optional("Firefox", &["firefox-esr"], find)
 }
 
 /// Installs Firefox and the driver of `WebKit` where that is possible. Without one of them its tests
 /// are skipped, which is an error in CI.
-pub(crate) fn other_browsers() -> Outcome {
-    let on_path = |name: &str| ask(&mut command("which", &[name]));
+pub(crate) fn other_browsers() -> TaskResult {
+    let on_path = |name: &str| capture(&mut command("which", &[name]));
     let find = || on_path("xvfb-run").and_then(|_| on_path("WebKitWebDriver"));
     let webkit = optional("WebKit", &["webkit2gtk-driver", "xvfb", "xauth"], find);
     let ci = std::env::var("CI").unwrap_or_default();
@@ -58,21 +61,21 @@ pub(crate) fn other_browsers() -> Outcome {
 }
 
 /// `ci` is the value of the variable `CI`.
-fn require_in_ci(installed: &[(&str, bool)], ci: &str) -> Outcome {
+fn require_in_ci(installed: &[(&str, bool)], ci: &str) -> TaskResult {
     match installed.iter().find(|(_, is_installed)| !ci.is_empty() && !is_installed) {
         Some((name, _)) => failure(format!("{name} is missing, and CI may not skip a browser")),
         None => Ok(()),
     }
 }
 
-/// Finds a browser that the tests can do without, after installing it on Debian if necessary.
+/// Finds an optional browser, after installing it on Debian if necessary.
 fn optional(name: &str, packages: &[&str], find: impl Fn() -> Option<String>) -> Option<String> {
     let debian = read(std::path::Path::new("/etc/os-release"))
-        .is_ok_and(|system| system.lines().any(|line| line == "ID=debian"));
+        .is_ok_and(|os_release| os_release.lines().any(|line| line == "ID=debian"));
     if find().is_none() && debian {
         println!("Installing {name} (a minute or two, once).");
-        if let Err(Failure(why)) = apt_install(packages) {
-            println!("{why}");
+        if let Err(Failure(error)) = apt_install(packages) {
+            println!("{error}");
         }
     }
     let found = find();
@@ -87,12 +90,12 @@ fn optional(name: &str, packages: &[&str], find: impl Fn() -> Option<String>) ->
 }
 
 fn find() -> Option<String> {
-    NAMES.iter().find(|name| starts(name)).map(|name| (*name).to_owned())
+    CHROMIUM_NAMES.iter().find(|name| is_runnable(name)).map(|name| (*name).to_owned())
 }
 
-/// A name on PATH is not enough: Ubuntu's pointer to the snap is on PATH and does not start.
-fn starts(name: &str) -> bool {
-    ask(&mut command(name, &["--version"])).is_some()
+/// A name on PATH is not enough: Ubuntu's snap stub is on PATH and does not start.
+fn is_runnable(name: &str) -> bool {
+    capture(&mut command(name, &["--version"])).is_some()
 }
 
 #[cfg(test)]
@@ -100,11 +103,12 @@ mod tests {
     use super::require_in_ci;
 
     #[test]
-    fn a_missing_browser_fails_only_ci() {
+    fn missing_browser_fails_only_ci() {
         let without_webkit = [("Firefox", true), ("WebKit", false)];
         assert!(require_in_ci(&without_webkit, "").is_ok());
         assert!(
-            require_in_ci(&without_webkit, "true").is_err_and(|why| why.0.starts_with("WebKit"))
+            require_in_ci(&without_webkit, "true")
+                .is_err_and(|error| error.0.starts_with("WebKit"))
         );
         assert!(require_in_ci(&[("Firefox", true), ("WebKit", true)], "true").is_ok());
     }

@@ -1,23 +1,25 @@
-//! Node and what comes from npm: the browser driver, the accessibility checker and the linter.
+//! Node and the npm packages: the browser driver, the accessibility checker and the linter.
 
 use std::process::Command;
 
 use super::{apt_install, browser, firefox};
-use crate::shell::{Failure, Outcome, ask, command, failure, read, root, run, tools_folder, write};
+use crate::shell::{
+    Failure, TaskResult, capture, command, failure, read, root, run, tools_folder, write,
+};
 
 /// The oldest Node that the pinned packages run on.
 const NODE_MAJOR_MIN: u32 = 20;
-/// The oldest one that has a WebSocket unasked, which Firefox is driven through.
+/// The oldest Node with WebSocket enabled by default, which the Firefox driver needs.
 const NODE_MAJOR_WITH_SOCKETS: u32 = 22;
-/// Where the system's Node is older, this one from npm is put into `.tools/`.
+/// The version that is installed from npm into `.tools/` if the system's Node is too old.
 const NODE: &str = "22.23.3";
 
-/// `e2e/node_modules` as `e2e/package-lock.json` pins it.
-pub(crate) fn npm_tools() -> Outcome {
+/// Installs `e2e/node_modules` from `e2e/package-lock.json`, unless it is up to date.
+pub(crate) fn npm_tools() -> TaskResult {
     node()?;
     let lock = read(&root().join("e2e/package-lock.json"))?;
-    let mark = root().join("e2e/node_modules/.synod-lock");
-    if read(&mark).is_ok_and(|installed| installed == lock) {
+    let stamp = root().join("e2e/node_modules/.synod-lock");
+    if read(&stamp).is_ok_and(|installed| installed == lock) {
         return Ok(());
     }
     println!("Installing the browser test tools from npm (half a minute, once).");
@@ -25,12 +27,14 @@ pub(crate) fn npm_tools() -> Outcome {
         "npm",
         &["ci", "--prefix", "e2e", "--no-audit", "--no-fund", "--loglevel=error"],
     ))
-    .map_err(|Failure(why)| Failure(format!("{why}. Install them with: npm ci --prefix e2e")))?;
-    write(&mark, lock.as_bytes())
+    .map_err(|Failure(error)| {
+        Failure(format!("{error}. Install them with: npm ci --prefix e2e"))
+    })?;
+    write(&stamp, lock.as_bytes())
 }
 
-/// Node with a script that drives browsers, told which.
-pub(crate) fn node_with_browsers(script: &str) -> Outcome<Command> {
+/// A Node command for a script that drives browsers, with their executables in the environment.
+pub(crate) fn node_with_browsers(script: &str) -> TaskResult<Command> {
     let mut node = command("node", &[]);
     if node_major() < NODE_MAJOR_WITH_SOCKETS {
         node.arg("--experimental-websocket");
@@ -42,8 +46,8 @@ pub(crate) fn node_with_browsers(script: &str) -> Outcome<Command> {
     Ok(node)
 }
 
-fn node() -> Outcome {
-    if ask(&mut command("npm", &["--version"])).is_none() {
+fn node() -> TaskResult {
+    if capture(&mut command("npm", &["--version"])).is_none() {
         println!("Installing Node and npm (a minute or two, once).");
         apt_install(&["nodejs", "npm"])?;
     }
@@ -54,7 +58,7 @@ fn node() -> Outcome {
     let folder = tools_folder().join("node");
     let mut install =
         command("npm", &["install", "--no-save", "--no-audit", "--no-fund", "--prefix"]);
-    run(install.arg(folder).arg(format!("node-linux-{}@{NODE}", node_processor())))?;
+    run(install.arg(folder).arg(format!("node-linux-{}@{NODE}", node_arch())))?;
     if node_major() >= NODE_MAJOR_MIN {
         return Ok(());
     }
@@ -63,13 +67,13 @@ fn node() -> Outcome {
     ))
 }
 
-/// The word that npm's builds of Node use for this processor.
-pub(crate) fn node_processor() -> &'static str {
+/// The architecture name in npm's builds of Node.
+pub(crate) fn node_arch() -> &'static str {
     if cfg!(target_arch = "aarch64") { "arm64" } else { "x64" }
 }
 
 fn node_major() -> u32 {
-    let said = ask(&mut command("node", &["--version"])).unwrap_or_default();
-    let major = said.trim_start_matches('v').split('.').next().unwrap_or_default();
+    let version = capture(&mut command("node", &["--version"])).unwrap_or_default();
+    let major = version.trim_start_matches('v').split('.').next().unwrap_or_default();
     major.parse().unwrap_or(0)
 }

@@ -1,5 +1,5 @@
-//! Under any lasting fault, a frame, a step, a seek, "Why?" and an export cost the same after ten
-//! times as long. Allocated bytes stand for the cost, and so bound the size too.
+//! Under any lasting fault, a frame, a step, a seek, "Why?" and an export cost the same in a run
+//! ten times as long. Allocated bytes are the proxy for cost, and so bound the output size too.
 
 use allocation_counter::measure;
 use lab::{OpensAt, Selection, Travel};
@@ -8,17 +8,17 @@ use scene::svg::{self, Theme};
 use scene::{Fate, text};
 use sequence_diagram::{Diagram, Export, Filter, Format, View};
 
-use super::super::faults::{faults, representatives};
-use super::super::harness::{Deployment, Lab, MS, SECOND, assert_all_systems};
-use super::{SHORT_US, usual, with_faults};
+use super::{SHORT_US, baseline, with_faults};
+use crate::conformance::faults::{faults, representatives};
+use crate::harness::{Deployment, MS, SECOND, Sim, assert_all_systems};
 
 const SHORT_STEPS: u64 = 4_000;
 /// The most steps from one checkpoint to the next, in a small cluster with a backlog.
 const CHECKPOINT_GAP: u64 = 2_560;
-/// What a copy of a world may take for its latest messages, which it does not share.
+/// The bytes that a clone of a world may need for its latest messages, which are not shared.
 const COPY_BYTES: u64 = 200_000;
 
-/// The faults that cause backlogs, at their strongest. `_` stands for a node.
+/// The faults that cause backlogs, at their strongest. `_` is a placeholder for a node.
 const BACKLOG_FAULTS: [&str; 6] = [
     "pause _",
     "clog _",
@@ -35,72 +35,72 @@ struct Operation {
     /// How many times it may copy the world, and how many times replay from a checkpoint.
     copies: u64,
     replays: u64,
-    run: fn(&mut Lab),
+    run: fn(&mut Sim),
 }
 
-const fn operation(name: &'static str, copies: u64, replays: u64, run: fn(&mut Lab)) -> Operation {
+const fn operation(name: &'static str, copies: u64, replays: u64, run: fn(&mut Sim)) -> Operation {
     Operation { name, copies, replays, run }
 }
 
 const OPERATIONS: [Operation; 11] = [
     operation("frame", 0, 0, frame),
-    operation("timeline", 0, 0, |lab| drop(lab.0.timeline(16))),
+    operation("timeline", 0, 0, |sim| drop(sim.0.timeline(16))),
     operation("menus", 0, 0, menus),
-    operation("event log", 1, 1, |lab| drop(lab.0.story(80))),
-    operation("look ahead", 1, 0, |lab| _ = lab.0.outlook(1)),
-    operation("step", 1, 0, |lab| lab.go(Travel::Step)),
-    operation("step back", 1, 1, |lab| lab.go(Travel::Back)),
-    operation("inspector", 1, 1, |lab| drop(lab.0.inspect(&Selection::Actor(0)))),
-    operation("Why?", 2, 1, why),
+    operation("event log", 1, 1, |sim| drop(sim.0.story(80))),
+    operation("look ahead", 1, 0, |sim| _ = sim.0.outlook(1)),
+    operation("step", 1, 0, |sim| sim.seek(Travel::Step)),
+    operation("step back", 1, 1, |sim| sim.seek(Travel::Back)),
+    operation("inspector", 1, 1, |sim| drop(sim.0.inspect(&Selection::Actor(0)))),
+    operation("Why?", 2, 1, explain),
     operation("export", 2, 1, export),
     operation("seek", 2, 2, seek),
 ];
 
 /// The frame with its text and its picture.
-fn frame(lab: &mut Lab) {
-    let scene = lab.frame().scene;
+fn frame(sim: &mut Sim) {
+    let scene = sim.frame().scene;
     text::paint(&scene);
     svg::paint_with_logs(&scene, &arrange(&scene, 960.0, 600.0), &Theme::LIGHT);
 }
 
-fn menus(lab: &mut Lab) {
-    let scene = lab.frame().scene;
-    lab.0.inbox();
+fn menus(sim: &mut Sim) {
+    let scene = sim.frame().scene;
+    sim.0.inbox();
     for packet in scene.packets.first().into_iter().chain(scene.packets.last()) {
-        lab.0.inspect(&Selection::Packet(packet.id.clone()));
-        lab.0.inspect(&Selection::Link(packet.from, packet.to));
+        sim.0.inspect(&Selection::Packet(packet.id.clone()));
+        sim.0.inspect(&Selection::Link(packet.from, packet.to));
     }
 }
 
-/// Goes halfway back, and returns.
-fn seek(lab: &mut Lab) {
-    let (now_us, step) = (lab.now(), lab.steps());
-    lab.go(Travel::To(now_us / 2));
-    lab.go(Travel::AfterStep(step));
+/// Seeks halfway back, and returns to the playhead.
+fn seek(sim: &mut Sim) {
+    let (now_us, step) = (sim.now(), sim.steps());
+    sim.seek(Travel::To(now_us / 2));
+    sim.seek(Travel::AfterStep(step));
 }
 
 /// The diagram of the latest steps, as the page has it.
-fn diagram(lab: &mut Lab) -> Diagram {
-    let (mut diagram, now) = (Diagram::new(&lab.frame().scene), lab.steps());
-    lab.0.steps(now.saturating_sub(1_023)..=now).into_iter().for_each(|step| diagram.push(step));
+fn diagram(sim: &mut Sim) -> Diagram {
+    let (mut diagram, now) = (Diagram::new(&sim.frame().scene), sim.steps());
+    sim.0.steps(now.saturating_sub(1_023)..=now).into_iter().for_each(|step| diagram.push(step));
     diagram
 }
 
-fn why(lab: &mut Lab) {
-    let (diagram, saved) = (diagram(lab), lab.0.saved(OpensAt::Start));
-    sequence_diagram::why(&diagram, lab.steps());
-    sequence_diagram::draw(&diagram, &View::new((960.0, 600.0), lab.now(), &saved), &Theme::LIGHT);
-    diagram.lanes.iter().for_each(|lane| drop(lab.0.waiting(lane.node)));
+fn explain(sim: &mut Sim) {
+    let (diagram, saved) = (diagram(sim), sim.0.saved(OpensAt::Start));
+    sequence_diagram::why(&diagram, sim.steps());
+    sequence_diagram::draw(&diagram, &View::new((960.0, 600.0), sim.now(), &saved), &Theme::LIGHT);
+    diagram.lanes.iter().for_each(|lane| drop(sim.0.waiting(lane.node)));
 }
 
-/// Exports 100 steps that are too early for the replay of "Why?" to have them.
-fn export(lab: &mut Lab) {
-    let (first, saved) = (lab.steps().saturating_sub(1_500).max(1), lab.0.saved(OpensAt::Start));
-    let steps = lab.0.steps(first..=first + 100);
+/// Exports 100 steps that precede those which "Why?" has cached.
+fn export(sim: &mut Sim) {
+    let (first, saved) = (sim.steps().saturating_sub(1_500).max(1), sim.0.saved(OpensAt::Start));
+    let steps = sim.0.steps(first..=first + 100);
     let range = steps[0].at_us..=steps[steps.len() - 1].at_us;
     let (format, filter) = (Format::Mermaid, Filter::default());
     let export = Export { range, format, filter, theme: Theme::LIGHT, size: None };
-    export.write(&mut *lab.0, &saved).expect("the range is short");
+    export.write(&mut *sim.0, &saved).expect("the range is short");
 }
 
 fn allocated(work: impl FnOnce()) -> u64 {
@@ -109,38 +109,38 @@ fn allocated(work: impl FnOnce()) -> u64 {
 
 /// The operations that cost more than twice as much after ten times as long, apart from their copies
 /// and replays, whose cost varies with the distance from the last checkpoint.
-fn growing(lab: &mut Lab, operations: &[Operation], short_steps: u64) -> Vec<String> {
-    let costs = |lab: &mut Lab| -> Vec<u64> {
-        operations.iter().map(|operation| allocated(|| (operation.run)(lab))).collect()
+fn growing_operations(sim: &mut Sim, operations: &[Operation], short_steps: u64) -> Vec<String> {
+    let costs = |sim: &mut Sim| -> Vec<u64> {
+        operations.iter().map(|operation| allocated(|| (operation.run)(sim))).collect()
     };
-    let (began_us, began_step) = (lab.now(), lab.steps());
-    let bytes = allocated(|| lab.play(began_step + short_steps, began_us + SHORT_US));
-    let replay_bytes = CHECKPOINT_GAP * bytes / (lab.steps() - began_step).max(1);
-    let (lasted_us, short) = (lab.now() - began_us, costs(lab));
-    lab.play(began_step + 10 * short_steps, began_us + 10 * lasted_us);
-    let compared = operations.iter().zip(short.into_iter().zip(costs(lab)));
-    let excess = compared.filter(|(Operation { copies, replays, .. }, (short, long))| {
+    let (start_us, start_step) = (sim.now(), sim.steps());
+    let bytes = allocated(|| sim.play(start_step + short_steps, start_us + SHORT_US));
+    let replay_bytes = CHECKPOINT_GAP * bytes / (sim.steps() - start_step).max(1);
+    let (duration_us, short) = (sim.now() - start_us, costs(sim));
+    sim.play(start_step + 10 * short_steps, start_us + 10 * duration_us);
+    let compared = operations.iter().zip(short.into_iter().zip(costs(sim)));
+    let growing = compared.filter(|(Operation { copies, replays, .. }, (short, long))| {
         2 * short + 4_096 + copies * COPY_BYTES + replays * replay_bytes < *long
     });
-    excess.map(|(it, (short, long))| format!("{}: {short} bytes, then {long}", it.name)).collect()
+    growing.map(|(it, (short, long))| format!("{}: {short} bytes, then {long}", it.name)).collect()
 }
 
-/// Lists of a fixed length take a while to fill, so a longer pair of runs must confirm an excess.
-fn confirmed_growth(begin: &dyn Fn() -> Lab, operations: &[Operation]) -> Vec<String> {
-    if growing(&mut begin(), operations, SHORT_STEPS).is_empty() {
+/// Bounded lists take a while to fill, so a longer pair of runs must confirm the growth.
+fn confirmed_growth(start: &dyn Fn() -> Sim, operations: &[Operation]) -> Vec<String> {
+    if growing_operations(&mut start(), operations, SHORT_STEPS).is_empty() {
         return Vec::new();
     }
-    growing(&mut begin(), operations, 4 * SHORT_STEPS)
+    growing_operations(&mut start(), operations, 4 * SHORT_STEPS)
 }
 
-/// Faults of these kinds for each role. The long tier adds all that the page offers.
+/// Faults of these kinds for each role. The long tier adds all faults of the console.
 fn lasting_faults(deployment: &Deployment, kinds: &[&str]) -> Vec<String> {
-    let mut lab = deployment.warm();
-    let nodes = representatives(&mut lab);
+    let mut sim = deployment.warm_up();
+    let nodes = representatives(&mut sim);
     let mut all: Vec<String> =
         nodes.iter().flat_map(|node| kinds.iter().map(|it| it.replace('_', &node.name))).collect();
     if test_tier::is_long() {
-        all.extend(faults(&mut lab).into_iter().map(|offer| offer.action.words));
+        all.extend(faults(&mut sim).into_iter().map(|entry| entry.action.words));
     }
     all
 }
@@ -149,8 +149,8 @@ fn lasting_faults(deployment: &Deployment, kinds: &[&str]) -> Vec<String> {
 fn views_do_not_grow() {
     assert_all_systems(|system| {
         let mut failures = Vec::new();
-        for (nth, deployment) in Deployment::all(system).iter().enumerate() {
-            let kinds = if nth == 0 {
+        for (index, deployment) in Deployment::all(system).iter().enumerate() {
+            let kinds = if index == 0 {
                 BACKLOG_FAULTS.len()
             } else {
                 test_tier::pick(1, BACKLOG_FAULTS.len())
@@ -165,21 +165,21 @@ fn views_do_not_grow() {
 }
 
 #[test]
-fn contract_rejects_a_list_of_all_messages() {
-    let list_all = operation("list", 0, 0, |lab| {
-        let scene = lab.frame().scene;
+fn detects_unbounded_message_list() {
+    let list_all = operation("list", 0, 0, |sim| {
+        let scene = sim.frame().scene;
         std::hint::black_box(vec![scene.packets[0].clone(); scene.message_count()]);
     });
-    let paused = || with_faults(&usual("raft"), &["pause follower"]);
+    let paused = || with_faults(&baseline("raft"), &["pause follower"]);
     assert_eq!(confirmed_growth(&paused, &[list_all]).len(), 1);
 }
 
 #[test]
-fn backlog_is_a_few_and_a_count() {
-    let mut lab = with_faults(&usual("etcd"), &["pause follower"]);
-    lab.wait(120 * SECOND);
-    let scene = lab.frame().scene;
-    let steps = lab.0.steps(1..=lab.steps());
+fn backlog_shows_sample_and_count() {
+    let mut sim = with_faults(&baseline("etcd"), &["pause follower"]);
+    sim.run_for(120 * SECOND);
+    let scene = sim.frame().scene;
+    let steps = sim.0.steps(1..=sim.steps());
     let sent: usize = steps.iter().map(|step| step.sends.len()).sum();
     let ended = steps.iter().map(|step| step.losses.len() + step.delivered().iter().len());
     assert_eq!(scene.message_count(), sent - ended.sum::<usize>());
@@ -194,45 +194,45 @@ fn backlog_is_a_few_and_a_count() {
 }
 
 #[test]
-fn held_message_stays_listed_in_a_backlog() {
-    let mut lab = with_faults(&usual("raft"), &["pause follower"]);
-    lab.wait(5 * SECOND);
-    let receiver = lab.frame().scene.backlogs[0].to;
+fn held_message_stays_listed() {
+    let mut sim = with_faults(&baseline("raft"), &["pause follower"]);
+    sim.run_for(5 * SECOND);
+    let receiver = sim.frame().scene.backlogs[0].to;
     let id = loop {
-        lab.wait(MS);
-        let mut packets = lab.frame().scene.packets.into_iter();
+        sim.run_for(MS);
+        let mut packets = sim.frame().scene.packets.into_iter();
         if let Some(packet) = packets.find(|it| it.to == receiver && it.fate == Fate::Flying) {
             break packet.id;
         }
     };
-    lab.act(&format!("hold {id}"));
-    lab.wait(100 * SECOND);
-    assert!(lab.frame().scene.packets.iter().any(|it| it.id == id && it.fate == Fate::Held));
+    sim.intervene(&format!("hold {id}"));
+    sim.run_for(100 * SECOND);
+    assert!(sim.frame().scene.packets.iter().any(|it| it.id == id && it.fate == Fate::Held));
 }
 
 #[test]
 fn inbox_counts_a_backlog() {
-    let mut lab = with_faults(&usual("raft"), &["pause follower"]);
-    lab.wait(20 * SECOND);
-    let resume = lab.frame().faults[0].heal.clone();
-    lab.act(&resume);
-    let offers: Vec<_> = lab.0.inbox().into_iter().flat_map(|group| group.offers).collect();
-    let listed = offers.iter().filter(|offer| offer.verb == "deliver").count();
-    let counts = offers.iter().filter(|offer| offer.verb == "unlisted");
+    let mut sim = with_faults(&baseline("raft"), &["pause follower"]);
+    sim.run_for(20 * SECOND);
+    let resume = sim.frame().faults[0].heal.clone();
+    sim.intervene(&resume);
+    let actions: Vec<_> = sim.0.inbox().into_iter().flat_map(|group| group.offers).collect();
+    let listed = actions.iter().filter(|action| action.verb == "deliver").count();
+    let counts = actions.iter().filter(|action| action.verb == "unlisted");
     let counted: usize =
-        counts.filter_map(|offer| offer.label.split(' ').next()?.parse::<usize>().ok()).sum();
+        counts.filter_map(|action| action.label.split(' ').next()?.parse::<usize>().ok()).sum();
     assert!(listed < 100 && 300 < counted, "{listed} listed, {counted} counted");
-    assert_eq!(listed + counted, lab.frame().scene.message_count());
+    assert_eq!(listed + counted, sim.frame().scene.message_count());
 }
 
 #[test]
 fn diagram_counts_a_lost_backlog() {
-    let mut lab = with_faults(&usual("etcd"), &["pause follower"]);
-    lab.wait(60 * SECOND);
-    let resume = lab.frame().faults[0].heal.clone();
-    lab.act(&resume.replace("resume", "crash"));
-    let mut diagram = Diagram::new(&lab.frame().scene);
-    let crash = lab.0.steps(lab.steps()..=lab.steps()).remove(0);
+    let mut sim = with_faults(&baseline("etcd"), &["pause follower"]);
+    sim.run_for(60 * SECOND);
+    let resume = sim.frame().faults[0].heal.clone();
+    sim.intervene(&resume.replace("resume", "crash"));
+    let mut diagram = Diagram::new(&sim.frame().scene);
+    let crash = sim.0.steps(sim.steps()..=sim.steps()).remove(0);
     let omitted = crash.losses.len() - 128;
     diagram.push(crash);
     assert_eq!(diagram.arrows.len(), 128);
@@ -241,14 +241,14 @@ fn diagram_counts_a_lost_backlog() {
 
 #[test]
 fn timeline_merges_short_epochs() {
-    let mut lab = usual("raft").warm();
+    let mut sim = baseline("raft").warm_up();
     for _ in 0..40 {
-        let leader = lab.leader().expect("two seconds suffice for an election").name;
-        lab.act(&format!("crash {leader}"));
-        lab.act(&format!("restart {leader}"));
-        lab.wait(2 * SECOND);
+        let leader = sim.leader().expect("two seconds suffice for an election").name;
+        sim.intervene(&format!("crash {leader}"));
+        sim.intervene(&format!("restart {leader}"));
+        sim.run_for(2 * SECOND);
     }
-    let (all, merged) = (lab.0.timeline(1_000).bands, lab.0.timeline(16).bands);
+    let (all, merged) = (sim.0.timeline(1_000).bands, sim.0.timeline(16).bands);
     assert!(40 < all.len() && merged.len() <= 16, "{} and {}", all.len(), merged.len());
     assert_eq!(all.last(), merged.last());
 }
